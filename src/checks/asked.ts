@@ -7,10 +7,11 @@ import type { Fact } from './facts/said';
 import type { DeclarationRule } from './rule';
 import { rules } from './rules';
 
-/** A kind of fact, and its index in `factNames`. */
+/** A kind of fact, its index in `factNames`, and the step in which it is computed. */
 export interface NamedFact {
   readonly name: string;
   readonly place: number;
+  readonly step: number;
   readonly fact: Fact<FactTypes[keyof FactTypes]>;
 }
 
@@ -20,9 +21,12 @@ export interface Asked {
   readonly rules: readonly DeclarationRule[];
 }
 
-const allFacts: Asked['facts'] = factTables.map((table) =>
-  Object.entries(table).map(([name, fact]) => ({ name, place: factNames.indexOf(name), fact })),
+const allFacts: Asked['facts'] = factTables.map((table, step) =>
+  Object.entries(table).map(([name, fact]) => ({ name, place: factNames.indexOf(name), step, fact })),
 );
+
+/** All kinds of facts, in the order of `factNames`. */
+export const namedFacts: readonly NamedFact[] = allFacts.flat();
 
 const declarationRules: readonly DeclarationRule[] = rules.filter((rule) => 'check' in rule);
 

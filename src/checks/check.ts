@@ -4,8 +4,7 @@ import { ofEach } from '../model/each';
 import { finished } from '../model/slices';
 import { askedOf } from './asked';
 import { leavesUnclear } from './codes';
-import type { FactTypes } from './facts/facts';
-import { checkedInSlices, checkedOf, declarationsInSlice } from './incremental/checked';
+import { checkedOf } from './incremental/checked';
 import { checkDeclaration, checkWhole, isPart, listFindings } from './incremental/findings';
 import type { FindingsOfRules } from './incremental/findings';
 import type { DeclarationRule } from './rule';
@@ -18,6 +17,9 @@ import { suppressionsIn } from './shown/suppression';
 /** A check in slices of a few milliseconds. */
 export type Slices = Generator<undefined, readonly Finding[], undefined>;
 
+/** Number of declarations in a slice; takes a few milliseconds. */
+const declarationsInSlice = 100;
+
 /**
  * Checks a design once. To check successive versions of a design, use the faster checker in `incremental/checker.ts`,
  * which finds the same.
@@ -29,7 +31,7 @@ export function checkDesign(design: Design): readonly Finding[] {
 /** The same in slices. */
 export function* checkInSlices(design: Design): Slices {
   if (isPart(design)) return yield* checkPart(design);
-  const checked = yield* checkedInSlices(design);
+  const checked = checkedOf(design);
   const inDeclarations: FindingsOfRules[] = [];
   for (const [index, bound] of design.bound.entries()) {
     if (index % declarationsInSlice === 0) yield;
@@ -45,21 +47,11 @@ const declarationRules: readonly DeclarationRule[] = rules.filter((rule) => 'che
 
 const rulesOfMeaning = declarationRules.filter(({ code }) => leavesUnclear(code));
 
-/** The kinds of facts that these rules use. */
-const factsOfMeaning: ReadonlySet<keyof FactTypes> = new Set([
-  'uses',
-  'taken',
-  'dangling',
-  'brokenTexts',
-  'unknownLabels',
-  'unknownKeywords',
-] as const);
-
 /** Finds only what leaves the meaning of a design unclear. Before a simulation, that is enough, and takes a fraction of the time. */
 export function checkMeaning(design: Design): readonly Finding[] {
   const isUnclear = ({ code }: Finding): boolean => leavesUnclear(code);
   if (isPart(design)) return finished(checkPart(design)).filter(isUnclear);
-  const checked = checkedOf(design, factsOfMeaning);
+  const checked = checkedOf(design);
   const found = ofEach(design.bound, (bound) => {
     const own = checkDeclaration(rulesOfMeaning, bound, checked);
     return own ? [own] : [];
@@ -70,12 +62,9 @@ export function checkMeaning(design: Design): readonly Finding[] {
 
 const rulesOfParts = declarationRules.filter((rule) => rule.inParts === true);
 
-/** The kinds of facts that rules for partial designs use. */
-const factsOfParts: ReadonlySet<keyof FactTypes> = new Set(['damaged'] as const);
-
 /** Checks a file that is only a part of a design, in slices. This is fast enough without reusing earlier results. */
 export function* checkPart(design: Design): Slices {
-  const checked = checkedOf(design, factsOfParts);
+  const checked = checkedOf(design);
   const found: FindingsOfRules[] = [];
   for (const [index, bound] of design.bound.entries()) {
     const own = checkDeclaration(rulesOfParts, bound, checked);

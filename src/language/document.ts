@@ -76,7 +76,7 @@ function cut(file: string, text: string, starts: readonly number[], known: reado
   }
   return starts.map((start, index) => {
     const piece = text.slice(start, starts[index + 1] ?? text.length);
-    return byText.get(piece)?.shift() ?? parseDeclaration(file, piece);
+    return (known.length > 0 ? byText.get(piece)?.shift() : undefined) ?? parseDeclaration(file, piece);
   });
 }
 

@@ -8,7 +8,7 @@ export const legacyEncoding = 'Windows-1252';
  * Control characters except tabs and line breaks. Texts do not contain them. Those after ASCII are letters in legacy
  * encodings.
  */
-const controlCharacters = /[^\P{Cc}\t-\r\u0080-\u009F]+/gu;
+const controlCharacters = /[^\t-\r -~\u0080-\uFFFF]+/g;
 
 /**
  * Minimum number of control characters in a binary file, absolute and relative to its length. Files with fewer are

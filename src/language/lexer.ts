@@ -1,6 +1,7 @@
 import type { Comment, Problem } from './declaration';
 import { endOfLine } from './lines';
-import { isNumber, match, punctuation } from './tokens';
+import { blocks } from './schema/schema';
+import { endOf, isNumber, match, punctuation } from './tokens';
 import type { Token, TokenKind } from './tokens';
 import { begunAt, lexHidden, lexUnclear } from './unclear';
 import type { Push, Report } from './unclear';
@@ -12,8 +13,9 @@ export interface Lexed {
   readonly problems: readonly Problem[];
 }
 
-const wordStart = /[A-Za-z_]/;
 const name = /[A-Za-z_][A-Za-z0-9_-]*/y;
+/** A string up to its next quotation mark or the end of the line. */
+const stringPart = /[^"\r\n]*/y;
 const numberRun = /-?[0-9][0-9A-Za-z_.%]*/y;
 const lineBreak = /\r\n|\n|\r/g;
 
@@ -36,11 +38,25 @@ export function lex(text: string): Lexed {
   };
 
   while (at < text.length) {
+    const code = text.charCodeAt(at);
+    if (code === 32) {
+      at += 1;
+      continue;
+    }
     const character = text.charAt(at);
-    if (character === '\n' || character === '\r') {
+    if (isWordStart(code)) {
+      const end = endOf(name, text, at);
+      push('name', at, end, wordAt(text, at, end));
+      at = end;
+    } else if (character === '\n' || character === '\r') {
       startsLine = true;
       at += 1;
-    } else if (character === ' ' || character === '\t' || character === '\uFEFF' || character === '\u00A0') {
+    } else if (character === '"') {
+      at = lexString(text, at, push, report);
+    } else if (punctuation.has(character)) {
+      push(character as TokenKind, at, at + 1, character);
+      at += 1;
+    } else if (character === '\t' || character === '\uFEFF' || character === '\u00A0') {
       at += 1;
     } else if (character === '#' || (character === '/' && text[at + 1] === '/')) {
       const end = endOfLine(text, at);
@@ -56,15 +72,6 @@ export function lex(text: string): Lexed {
       at = end;
     } else if (character === '<' && text[at + 1] === '#') {
       at = lexPowerShellComment(text, at, comments, report);
-    } else if (character === '"') {
-      at = lexString(text, at, push, report);
-    } else if (punctuation.has(character)) {
-      push(character as TokenKind, at, at + 1, character);
-      at += 1;
-    } else if (wordStart.test(character)) {
-      const word = match(name, text, at);
-      push('name', at, at + word.length, word);
-      at += word.length;
     } else {
       const number = match(numberRun, text, at);
       if (isNumber(number) && !begunAt(at, tokens)) {
@@ -75,6 +82,26 @@ export function lex(text: string): Lexed {
   }
   push('end', text.length, text.length, '');
   return { tokens, comments, problems };
+}
+
+function isWordStart(code: number): boolean {
+  return (code >= 97 && code <= 122) || (code >= 65 && code <= 90) || code === 95;
+}
+
+/** The keywords of blocks and attributes, by their length and first letter. */
+const keywords = new Map<number, string[]>();
+
+const shapeOf = (text: string, start: number, end: number): number => (end - start) * 128 + text.charCodeAt(start);
+
+for (const word of new Set(Object.entries(blocks).flatMap(([kind, one]) => [kind, ...Object.keys(one.attributes)]))) {
+  const shape = shapeOf(word, 0, word.length);
+  keywords.set(shape, [...(keywords.get(shape) ?? []), word]);
+}
+
+/** Returns a part of the text; for a keyword, the string of the schema, which needs no memory and is compared and looked up faster. */
+function wordAt(text: string, start: number, end: number): string {
+  const word = text.slice(start, end);
+  return keywords.get(shapeOf(text, start, end))?.find((keyword) => keyword === word) ?? word;
 }
 
 /** Reads a PowerShell comment (`<# … #>`) as a comment and reports it. Returns the offset after it. */
@@ -90,21 +117,16 @@ function lexPowerShellComment(text: string, start: number, comments: Comment[], 
 }
 
 function lexString(text: string, start: number, push: Push, report: Report): number {
-  let at = start + 1;
+  let at = endOf(stringPart, text, start + 1);
   let doubled = false;
-  while (at < text.length) {
-    const character = text[at];
-    if (character === '\n' || character === '\r') break;
-    if (character === '"') {
-      if (text[at + 1] !== '"') {
-        const inner = lexHidden(text.slice(start + 1, at), start + 1, report);
-        push('string', start, at + 1, doubled ? inner.replaceAll('""', '"') : inner);
-        return at + 1;
-      }
-      doubled = true;
-      at += 1;
-    }
-    at += 1;
+  while (text.startsWith('""', at)) {
+    doubled = true;
+    at = endOf(stringPart, text, at + 2);
+  }
+  if (text.startsWith('"', at)) {
+    const inner = lexHidden(text.slice(start + 1, at), start + 1, report);
+    push('string', start, at + 1, doubled ? inner.replaceAll('""', '"') : inner);
+    return at + 1;
   }
   const inner = withoutBraces(text.slice(start + 1, at).trimEnd());
   const end = start + 1 + inner.length;

@@ -1,3 +1,10 @@
+/** Returns the start of the line that contains `offset`. */
+export function startOfLine(text: string, offset: number): number {
+  let start = offset;
+  while (start > 0 && text.charCodeAt(start - 1) !== 10 && text.charCodeAt(start - 1) !== 13) start -= 1;
+  return start;
+}
+
 /** Returns the end of the line that contains `offset`, before its line break. */
 export function endOfLine(text: string, offset: number): number {
   let end = offset;
@@ -8,11 +15,9 @@ export function endOfLine(text: string, offset: number): number {
 /** Returns the offsets at which lines begin. LF, CRLF and CR end a line, as in the Language Server Protocol. */
 export function lineStartsOf(text: string): number[] {
   const starts = [0];
-  for (let at = 0; at < text.length; at += 1) {
-    const code = text.charCodeAt(at);
-    if (code !== 10 && code !== 13) continue;
-    if (code === 13 && text.charCodeAt(at + 1) === 10) at += 1;
-    starts.push(at + 1);
-  }
+  lineBreak.lastIndex = 0;
+  while (lineBreak.test(text)) starts.push(lineBreak.lastIndex);
   return starts;
 }
+
+const lineBreak = /\r\n?|\n/g;

@@ -1,4 +1,4 @@
-import { endOfLine } from './lines';
+import { endOfLine, startOfLine } from './lines';
 import { topKeywords } from './schema/schema';
 
 /** The positions at which the declarations of a text begin. */
@@ -9,7 +9,13 @@ export interface Split {
   readonly openComment: boolean;
 }
 
-const header = new RegExp(`(?:${[...topKeywords].join('|')})(?![A-Za-z0-9_-]|[ \\t]*=)`, 'y');
+const header = new RegExp(`(?:${[...topKeywords].join('|')})(?![A-Za-z0-9_-]|[ \\t]*=)`);
+
+/** The line break before a header, or the start of a block comment. */
+const headerOrComment = new RegExp(`[\\r\\n](?=${header.source})|/\\*`, 'g');
+
+/** Strings and line comments, in which `/*` means nothing, the start of a block comment, and the end of a line. */
+const inLine = /"[^"\r\n]*"?|(?:#|\/\/)[^\r\n]*|\/\*|[\r\n]|$/g;
 
 /**
  * Splits a text where a line starts a top-level block at column 1; blocks that are still open end there. Lines inside a block comment do
@@ -18,36 +24,29 @@ const header = new RegExp(`(?:${[...topKeywords].join('|')})(?![A-Za-z0-9_-]|[ \
 export function splitDeclarations(text: string): Split {
   const starts = [0];
   let openComment = false;
-  let at = 0;
-  while (at < text.length) {
-    header.lastIndex = at;
-    if (at > 0 && header.test(text)) starts.push(at);
-    for (; at < text.length; at += 1) {
-      const code = text.charCodeAt(at);
-      if (code === 10) break;
-      if (code === 13) {
-        if (text.charCodeAt(at + 1) === 10) at += 1;
-        break;
-      }
-      if (code === 34) at = endOfString(text, at);
-      else if (code === 35 || (code === 47 && text.charCodeAt(at + 1) === 47)) at = endOfLine(text, at) - 1;
-      else if (code === 47 && text.charCodeAt(at + 1) === 42) {
-        const close = text.indexOf('*/', at + 2);
-        if (close < 0) openComment = true;
-        at = close < 0 ? endOfLine(text, at) - 1 : close + 1;
-      }
+  for (headerOrComment.lastIndex = 0; headerOrComment.test(text);) {
+    const end = headerOrComment.lastIndex;
+    if (text[end - 1] !== '*') {
+      starts.push(end);
+      continue;
     }
-    at += 1;
+    const line = readLine(text, startOfLine(text, end));
+    openComment ||= line.openComment;
+    headerOrComment.lastIndex = line.end;
   }
   return { starts, openComment };
 }
 
-/** Returns the offset of the closing quotation mark or, if it is missing, that of the last character in the line. */
-function endOfString(text: string, from: number): number {
-  for (let at = from + 1; at < text.length; at += 1) {
-    const code = text.charCodeAt(at);
-    if (code === 34) return at;
-    if (code === 10 || code === 13) return at - 1;
+/** Finds the end of a line. Block comments that begin in it extend it to the line on which they end. */
+function readLine(text: string, start: number): { readonly end: number; readonly openComment: boolean } {
+  inLine.lastIndex = start;
+  for (let found = inLine.exec(text); found; found = inLine.exec(text)) {
+    const [part] = found;
+    if (part.trim() === '') return { end: found.index, openComment: false };
+    if (part !== '/*') continue;
+    const close = text.indexOf('*/', inLine.lastIndex);
+    if (close < 0) return { end: endOfLine(text, found.index), openComment: true };
+    inLine.lastIndex = close + 2;
   }
-  return text.length;
+  return { end: text.length, openComment: false };
 }

@@ -46,10 +46,15 @@ export function writeString(text: string): string {
 export const lostBytes = '\uFFFD';
 
 /**
- * Returns the text that a sticky pattern matches at an offset. Uses `test`, because `exec` would create an array for
+ * Returns the end of what a sticky pattern matches at an offset. Uses `test`, because `exec` would create an array for
  * each of the half a million tokens in a large text.
  */
-export function match(pattern: RegExp, text: string, at: number): string {
+export function endOf(pattern: RegExp, text: string, at: number): number {
   pattern.lastIndex = at;
-  return pattern.test(text) ? text.slice(at, pattern.lastIndex) : '';
+  return pattern.test(text) ? pattern.lastIndex : at;
+}
+
+/** Returns the text that a sticky pattern matches at an offset. */
+export function match(pattern: RegExp, text: string, at: number): string {
+  return text.slice(at, endOf(pattern, text, at));
 }

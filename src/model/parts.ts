@@ -34,33 +34,41 @@ const none: readonly never[] = [];
 
 /** Groups the elements of top-level blocks. Most declarations have only one element. */
 export function partsIn(declared: readonly Declared[]): Parts {
-  const of = <K extends keyof DeclaredElements>(kind: K): readonly DeclaredElements[K][] =>
-    ofEach(declared, (one) => (one.kind === kind ? [one.element as DeclaredElements[K]] : none));
-  const [groups, guestClusters, disks] = [of('group'), of('guest_cluster'), of('disk')];
-  const resources = ofEach([groups, ofEach(guestClusters, (guest) => guest.groups)], resourcesOf);
+  const byKind: ElementsByKind = {};
+  for (const one of declared) add(byKind, one.kind, one.element);
+  const { group: groups = none, guest_cluster: guestClusters = none, disk: disks = none } = byKind;
+  const allGroups = together(
+    groups,
+    ofEach(guestClusters, (guest) => guest.groups),
+  );
+  const resources = ofEach(allGroups, (group) => group.resources);
   const grouped = ofEach(groups, (group) => fitted(group.resources.filter(isVirtualMachine)));
-  const virtualMachines = together(grouped, of('virtual_machine'));
+  const virtualMachines = together(grouped, byKind.virtual_machine ?? none);
   return {
-    cluster: of('cluster'),
-    networks: of('network'),
-    unnumberedNodes: of('node'),
-    sites: of('site'),
-    racks: of('rack'),
-    storages: of('storage'),
+    cluster: byKind.cluster ?? none,
+    networks: byKind.network ?? none,
+    unnumberedNodes: byKind.node ?? none,
+    sites: byKind.site ?? none,
+    racks: byKind.rack ?? none,
+    storages: byKind.storage ?? none,
     disks,
     volumes: ofEach(disks, (disk) => disk.volumes),
     groups,
-    affinityRules: of('affinity_rule'),
+    affinityRules: byKind.affinity_rule ?? none,
     resources,
-    diskResources: ofEach(resources, (resource) => (isDiskResource(resource) ? [resource] : none)),
+    diskResources: fitted(resources.filter(isDiskResource)),
     virtualMachines,
     workloads: ofEach(virtualMachines, ({ key, workloads }) => workloads.map((one) => workloadOf(one, key))),
     guestClusters,
-    nlbClusters: of('nlb_cluster'),
-    scenarios: of('scenario'),
+    nlbClusters: byKind.nlb_cluster ?? none,
+    scenarios: byKind.scenario ?? none,
   };
 }
 
-function resourcesOf(groups: readonly Group[]): readonly Resource[] {
-  return ofEach(groups, ({ resources }) => resources);
+type ElementsByKind = { [K in keyof DeclaredElements]?: DeclaredElements[K][] };
+
+function add<K extends keyof DeclaredElements>(byKind: ElementsByKind, kind: K, element: DeclaredElements[K]): void {
+  const known = byKind[kind];
+  if (known) known.push(element);
+  else byKind[kind] = [element] as ElementsByKind[K];
 }

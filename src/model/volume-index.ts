@@ -24,14 +24,15 @@ const mostSince = 512;
 
 /** Removes the braces from a GUID and converts it to lower case. */
 function bare(guid: string): string {
-  return guid.toLowerCase().replace(/^\{|\}$/g, '');
+  return guid.slice(guid.startsWith('{') ? 1 : 0, guid.endsWith('}') ? -1 : undefined).toLowerCase();
 }
 
 /** Returns the keys of a volume: its path and its GUIDs, in lower case. */
 export function pathKeysOf(volume: Volume): { readonly path: string | undefined; readonly guids: readonly string[] } {
   const { guid, guid_on: perNode } = volume.values;
   const own = guid === undefined ? [] : [bare(guid)];
-  return { path: volume.path?.text.toLowerCase(), guids: [...own, ...[...perNode.values()].flat().map(bare)] };
+  const further = perNode.size === 0 ? [] : [...perNode.values()].flat().map(bare);
+  return { path: volume.path?.text.toLowerCase(), guids: [...own, ...further] };
 }
 
 /** Returns the keys of a volume in the table. GUIDs are in braces, which no path begins with. */

@@ -1,7 +1,6 @@
 import type { Declaration } from '../../language/declaration';
 import { lostBytes } from '../../language/tokens';
-import { ofEach } from '../../model/each';
-import type { Cluster } from '../../model/cluster';
+import { ofEach, together } from '../../model/each';
 import { hostVolumeOf, resolvePath } from '../../model/paths';
 import type { Resolution } from '../../model/paths';
 import type { BoundDeclaration } from '../../model/bind/declaration';
@@ -19,11 +18,12 @@ import type { FactTable } from './said';
 
 /** Facts about names: which are used, which are not declared, and which may be declared in text that could not be read. */
 export interface NameFacts {
-  /**
-   * By `useKey`: one entry for each declaration that uses the element with this name. Only for namespaces in
-   * `countedUses`.
-   */
-  readonly uses: true;
+  /** By disk key: one entry for each use of the disk. */
+  readonly diskUses: true;
+  /** By name in lower case: one entry for each reference to a network, a resource or a storage. */
+  readonly networkUses: true;
+  readonly resourceUses: true;
+  readonly storageUses: true;
   /** By attribute: names to which it is set. Only for attributes whose value must be unique. */
   readonly taken: string;
   /** By name in lower case: references in scenarios that can mean a group. */
@@ -40,20 +40,6 @@ export interface NameFacts {
   readonly damaged: Declaration;
 }
 
-/** Namespaces whose uses are counted, because rules need them. */
-type Used = 'disk' | 'network' | 'resource' | 'storage';
-
-const countedUses: ReadonlySet<Namespace> = new Set<Used>(['disk', 'network', 'resource', 'storage']);
-
-/** Returns the key under which uses of a name are counted. */
-export function useKey(namespace: Used, key: string): string {
-  return `${namespace} ${key}`;
-}
-
-function isCounted(namespace: Namespace): namespace is Used {
-  return countedUses.has(namespace);
-}
-
 /** Returns a key for references that are looked up in the same namespaces. */
 export function danglingKey({ namespaces }: Pick<Reference, 'namespaces'>): string {
   return namespaces.join(' ');
@@ -63,7 +49,10 @@ export function danglingKey({ namespaces }: Pick<Reference, 'namespaces'>): stri
 const exclusive: ReadonlySet<string> = new Set(['configuration', 'physical_disk', 'storage_class', 'passthrough_disk']);
 
 export const nameFacts: FactTable<NameFacts> = {
-  uses: { say: (bound, design) => [...usesIn(bound, design)].map((key) => [key, true]) },
+  diskUses: { say: (bound, design) => together(usesIn(bound, design, 'disk'), disksOfPathsIn(bound, design)) },
+  networkUses: { say: (bound, design) => usesIn(bound, design, 'network') },
+  resourceUses: { say: (bound, design) => usesIn(bound, design, 'resource') },
+  storageUses: { say: (bound, design) => usesIn(bound, design, 'storage') },
   taken: {
     say: ({ uses }) =>
       ofEach(uses, ({ attribute, ref }) => (exclusive.has(attribute) ? [[attribute, ref.key] as const] : [])),
@@ -88,32 +77,32 @@ export const nameFacts: FactTable<NameFacts> = {
   },
 };
 
-/** Returns the used names. Disks are also used by files on them, and by volumes mounted in their folders. */
-function usesIn(bound: BoundDeclaration, design: Checked): ReadonlySet<string> {
-  const { cluster } = design;
-  const used = new Set<string>();
-  for (const { namespaces, ref } of referencesIn(bound, design)) {
-    for (const namespace of namespaces) if (isCounted(namespace)) used.add(useKey(namespace, ref.key));
-  }
-  const useDisk = (path: string, resolution: Resolution): void => {
-    const disk = resolution.kind === 'share' ? shareOfPath(cluster, path) : undefined;
-    if (resolution.kind === 'volume') used.add(useKey('disk', resolution.disk.key));
-    else if (disk) used.add(useKey('disk', disk.key));
-  };
-  for (const { path, resolution } of filesIn(bound, design)) useDisk(path.text, resolution);
-  for (const path of otherPathsIn(bound)) useDisk(path, resolvePath(cluster, path));
-  for (const host of hostsIn(bound, cluster)) used.add(useKey('disk', host));
-  return used;
+type Uses = readonly (readonly [string, true])[];
+
+function usesIn(bound: BoundDeclaration, design: Checked, namespace: Namespace): Uses {
+  return referencesIn(bound, design)
+    .filter(({ namespaces }) => namespaces.includes(namespace))
+    .map(({ ref }) => [ref.key, true]);
 }
 
-/** Returns the disks on which volumes of the declaration are mounted. */
-function hostsIn(bound: BoundDeclaration, cluster: Cluster): readonly string[] {
-  return bound.parts.volumes.flatMap((volume) => hostVolumeOf(cluster, volume)?.disk ?? []);
+/** Disks are also used by files on them, and by volumes mounted in their folders. */
+function disksOfPathsIn(bound: BoundDeclaration, design: Checked): Uses {
+  const { cluster } = design;
+  const use = (key: string | undefined): Uses => (key === undefined ? nothing : [[key, true]]);
+  const useDisk = (path: string, resolution: Resolution): Uses => {
+    if (resolution.kind === 'volume') return use(resolution.disk.key);
+    return resolution.kind === 'share' ? use(shareOfPath(cluster, path)?.key) : nothing;
+  };
+  return together(
+    ofEach(filesIn(bound, design), ({ path, resolution }) => useDisk(path.text, resolution)),
+    ofEach(otherPathsIn(bound), (path) => useDisk(path, resolvePath(cluster, path))),
+    ofEach(bound.parts.volumes, (volume) => use(hostVolumeOf(cluster, volume)?.disk)),
+  );
 }
 
 /** Returns the paths of virtual machines that are not clustered, and of other resources. */
 function otherPathsIn(bound: BoundDeclaration): readonly string[] {
-  const ofMachines = looseMachinesIn(bound).flatMap(({ vhds, values }) => [
+  const ofMachines = ofEach(looseMachinesIn(bound), ({ vhds, values }) => [
     ...vhds.flatMap((vhd) => [vhd.path, vhd.values.parent]),
     values.configuration_path,
   ]);

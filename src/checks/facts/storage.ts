@@ -55,20 +55,20 @@ export const storageFacts: FactTable<StorageFacts> = {
   resourcesOfDisk: {
     about: ['physical_disk', 'storage_class'],
     say: (bound) =>
-      groupsIn(bound).flatMap((group) =>
+      ofEach(groupsIn(bound), (group) =>
         group.resources.filter(isDiskResource).map((resource) => [resource.disk.key, resource] as const),
       ),
   },
   passedTo: {
     about: ['passthrough_disk'],
     say: (bound) =>
-      machinesIn(bound).flatMap((machine) => machine.passthroughDisks.map(({ disk }) => [disk.key, machine] as const)),
+      ofEach(machinesIn(bound), (machine) => machine.passthroughDisks.map(({ disk }) => [disk.key, machine] as const)),
   },
   mountedOn: {
     about: ['volume'],
     say: (bound, { cluster }) =>
-      elementsIn(bound, 'disk').flatMap((disk) =>
-        disk.volumes.flatMap((volume) => {
+      ofEach(elementsIn(bound, 'disk'), (disk) =>
+        ofEach(disk.volumes, (volume) => {
           const host = mountHostOf(cluster, volume);
           return host?.kind === 'disk' ? [[host.disk.key, disk] as const] : [];
         }),
@@ -81,17 +81,18 @@ export const storageFacts: FactTable<StorageFacts> = {
   },
   lettered: {
     about: ['volume'],
-    say: (bound) => all(elementsIn(bound, 'disk').flatMap(({ volumes }) => volumes.filter(isLettered))),
+    say: (bound) => all(ofEach(elementsIn(bound, 'disk'), ({ volumes }) => volumes.filter(isLettered))),
   },
   partialStorages: {
     about: ['storage'],
     say: (bound, { cluster }) =>
-      elementsIn(bound, 'storage')
-        .filter((storage) => isPartial(cluster, storage))
-        .flatMap((storage) => [
+      ofEach(
+        elementsIn(bound, 'storage').filter((storage) => isPartial(cluster, storage)),
+        (storage) => [
           [storage.key, true],
           [anyKey, true],
-        ]),
+        ],
+      ),
   },
 };
 

@@ -62,7 +62,8 @@ function mentions(text: string, key: string): boolean {
 }
 
 /** Returns the unknown keywords of top-level blocks in a declaration, in lower case. */
-export function unknownKeywordsIn({ declaration }: BoundDeclaration): readonly string[] {
+export function unknownKeywordsIn({ declaration, findings }: BoundDeclaration): readonly string[] {
+  if (findings.length === 0) return nothing;
   return declaration.blocks
     .map(({ keyword }) => keyword.text.toLowerCase())
     .filter((keyword) => !mayContain(undefined, keyword));

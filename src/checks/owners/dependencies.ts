@@ -31,6 +31,7 @@ export function waitsFor(cluster: Cluster, resource: Resource, provider: string)
 
 /** Checks whether a resource depends on itself, directly or indirectly. */
 export function waitsForItself(cluster: Cluster, resource: Resource): boolean {
+  if (!resource.values.depends_on) return false;
   const terms = termsOf(resource.values.depends_on);
   return leadsTo(
     cluster,

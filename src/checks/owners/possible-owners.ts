@@ -45,14 +45,13 @@ export interface Connected {
 
 /** Returns which possible owners are connected to the networks of the group's IP addresses. */
 export function connectedOwners(cluster: Cluster, group: Group): Connected {
-  const lists =
-    group.guestCluster === undefined
-      ? ownerListsBy(group, (resource) => {
-          const network = networkOfAddress(cluster, resource);
-          return network && cluster.nodes.all.filter((node) => isConnected(node, network));
-        })
-      : [];
-  const possible = lists.length === 0 ? [] : (possibleCandidates(cluster, group) ?? []);
+  if (group.guestCluster !== undefined) return unrestricted;
+  const lists = ownerListsBy(group, (resource) => {
+    const network = networkOfAddress(cluster, resource);
+    return network && cluster.nodes.all.filter((node) => isConnected(node, network));
+  });
+  if (lists.length === 0) return unrestricted;
+  const possible = possibleCandidates(cluster, group) ?? [];
   const isIn = ({ owners }: (typeof lists)[number], key: string): boolean => owners.some((owner) => owner.key === key);
   const narrow = lists.filter((list) => possible.some(({ key }) => !isIn(list, key)));
   return {
@@ -61,6 +60,8 @@ export function connectedOwners(cluster: Cluster, group: Group): Connected {
     addresses: [...new Set(narrow.flatMap(({ resources }) => resources))],
   };
 }
+
+const unrestricted: Connected = { possible: [], nodes: [], addresses: [] };
 
 /** Checks whether the owner is declared: as a node or, for a group of a guest cluster, as any virtual machine. */
 export function isDeclaredOwner(cluster: Cluster, group: Group, owner: Ref): boolean {

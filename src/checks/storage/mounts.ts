@@ -12,9 +12,10 @@ export type MountHost =
  * Cluster Shared Volumes, whose folder exists on every node.
  */
 export function mountHostOf(cluster: Cluster, volume: Volume): MountHost | undefined {
-  const disk = cluster.disks.get(volume.disk);
   const path = volume.path?.text;
-  if (!disk || disk.values.shared_volume || path === undefined || !/^[a-z]:\\/i.test(path)) return undefined;
+  if (path === undefined || !/^[a-z]:\\/i.test(path)) return undefined;
+  const disk = cluster.disks.get(volume.disk);
+  if (!disk || disk.values.shared_volume) return undefined;
   const host = hostVolumeOf(cluster, volume);
   if (host) {
     const other = cluster.disks.get(host.disk);

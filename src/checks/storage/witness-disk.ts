@@ -4,7 +4,6 @@ import { reaches } from '../../model/owners';
 import { hostVolumeOf } from '../../model/paths';
 import { listOf } from '../../model/words';
 import { homeOf } from './disks';
-import { useKey } from '../facts/names';
 import type { Checked } from '../rule';
 import { isPartial } from './zoning';
 
@@ -56,7 +55,7 @@ const driveLength = 2;
 export function freeWitnessDisks(design: Checked): readonly Disk[] {
   const sizeOf = ({ values }: Disk): number => values.size ?? Infinity;
   return design.cluster.disks.all
-    .filter(({ key }) => design.facts.uses(useKey('disk', key)).length === 0)
+    .filter(({ key }) => design.facts.diskUses(key).length === 0)
     .filter((disk) => obstaclesOf(design, disk).length === 0)
     .sort((one, other) => (sizeOf(one) === sizeOf(other) ? 0 : sizeOf(one) - sizeOf(other)));
 }

@@ -1,71 +1,62 @@
 import type { Problem } from '../declaration';
+import { startOfLine } from '../lines';
 import type { Span } from '../span';
 import type { Token } from '../tokens';
 import type { Word } from '../tree';
 
 /** Reads tokens from left to right and collects syntax errors. */
-export interface Cursor {
-  readonly text: string;
-  /**
-   * Whether indentation determines where an unclosed block ends. Set when a text with too few `}` is parsed a second
-   * time.
-   */
-  readonly byIndentation: boolean;
+export class Cursor {
+  readonly problems: Problem[] = [];
+  /** The spans passed to `replaceReports`, from left to right. */
+  readonly replaced: Span[] = [];
+  /** Whether the text has more `{` than `}`. */
+  readonly lacksClosing: boolean;
   /** Whether the text has more `}` than `{`. */
   readonly lacksOpening: boolean;
+  private readonly end: Token;
+  private index = 0;
+
+  /** The last token must be the `end` token. `byIndentation`: indentation determines where an unclosed block ends. */
+  constructor(
+    readonly text: string,
+    private readonly tokens: readonly Token[],
+    readonly byIndentation = false,
+  ) {
+    const open = tokens.reduce((sum, { kind }) => (kind === '{' ? sum + 1 : kind === '}' ? sum - 1 : sum), 0);
+    this.lacksClosing = open > 0;
+    this.lacksOpening = open < 0;
+    this.end = tokens.at(-1) ?? { kind: 'end', start: text.length, end: text.length, text: '', startsLine: true };
+  }
+
   /** Returns the token at a distance (0: the next one). After the end, returns the `end` token. */
-  peek(ahead?: number): Token;
-  next(): Token;
+  peek(ahead = 0): Token {
+    return this.tokens[this.index + ahead] ?? this.end;
+  }
+
+  next(): Token {
+    const token = this.peek();
+    if (token !== this.end) this.index += 1;
+    return token;
+  }
+
   /** Skips tokens. The `end` token must not be among them. */
-  skip(count: number): void;
+  skip(count: number): void {
+    this.index += count;
+  }
+
   /** Returns the end of the last token that was read; 0 at the beginning. */
-  lastEnd(): number;
-  report(message: string, span: Span, fix?: Problem['fix'], code?: Problem['code']): void;
+  lastEnd(): number {
+    return this.index === 0 ? 0 : this.peek(-1).end;
+  }
+
+  report(message: string, span: Span, fix?: Problem['fix'], code: Problem['code'] = 'language/syntax'): void {
+    this.problems.push({ code, severity: 'error', message, span, fix });
+  }
+
   /** Removes errors that the lexer reports in a span, because the parser reports the same problem. */
-  replaceReports(span: Span): void;
-  readonly problems: readonly Problem[];
-  /** The spans passed to `replaceReports`, from left to right. */
-  readonly replaced: readonly Span[];
-}
-
-/** Returns how many more `{` than `}` there are. */
-export function surplusOfOpening(tokens: readonly Token[]): number {
-  return tokens.reduce((open, { kind }) => open + Number(kind === '{') - Number(kind === '}'), 0);
-}
-
-/** Creates a cursor. The last token must be the `end` token. */
-export function createCursor(text: string, tokens: readonly Token[], byIndentation: boolean): Cursor {
-  const problems: Problem[] = [];
-  const replaced: Span[] = [];
-  let index = 0;
-  let lastEnd = 0;
-  const end: Token = tokens.at(-1) ?? { kind: 'end', start: text.length, end: text.length, text: '', startsLine: true };
-  const peek = (ahead = 0): Token => tokens[index + ahead] ?? end;
-  return {
-    text,
-    byIndentation,
-    lacksOpening: surplusOfOpening(tokens) < 0,
-    problems,
-    replaced,
-    replaceReports: (span) => replaced.push(span),
-    peek,
-    next: () => {
-      const token = peek();
-      if (token.kind !== 'end') {
-        index += 1;
-        lastEnd = token.end;
-      }
-      return token;
-    },
-    skip: (count) => {
-      lastEnd = peek(count - 1).end;
-      index += count;
-    },
-    lastEnd: () => lastEnd,
-    report: (message, span, fix, code = 'language/syntax') => {
-      problems.push({ code, severity: 'error', message, span, fix });
-    },
-  };
+  replaceReports(span: Span): void {
+    this.replaced.push(span);
+  }
 }
 
 /** The span of a token. */
@@ -102,8 +93,7 @@ export function describe(token: Token): string {
 
 /** Returns the width of the white space at the start of the line that contains `offset`. A tab counts as one. */
 export function indentationAt(text: string, offset: number): number {
-  let start = offset;
-  while (start > 0 && text[start - 1] !== '\n' && text[start - 1] !== '\r') start -= 1;
+  const start = startOfLine(text, offset);
   let end = start;
   while (text[end] === ' ' || text[end] === '\t') end += 1;
   return end - start;

@@ -52,10 +52,12 @@ function endsWithColon(token: Token, keyword: string, source: string): boolean {
 
 /** Checks whether the next tokens are a correct header or no header at all. */
 function isUsual(cursor: Cursor, parent: string | undefined): boolean {
-  const [first, second, third] = [cursor.peek(), cursor.peek(1), cursor.peek(2)];
+  const first = cursor.peek();
   if (first.kind !== 'name') return false;
   const schema = parent === undefined ? undefined : blockSchema(parent);
   if (schema && (schema.statements === true || attributeSchema(schema, first.text))) return true;
+  const second = cursor.peek(1);
+  const third = cursor.peek(2);
   if (!onSameLine(second) || second.kind === '{') return true;
   if (endsWithColon(second, first.text, cursor.text)) return false;
   return (isWord(second) || second.kind === 'number') && (third.kind === '{' || !onSameLine(third));

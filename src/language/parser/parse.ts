@@ -1,39 +1,31 @@
 import type { Declaration, Problem } from '../declaration';
 import { lex } from '../lexer';
-import type { Lexed } from '../lexer';
 import { lineStartsOf } from '../lines';
 import { fitted } from '../row';
 import type { Span } from '../span';
 import type { AtStatement, Block } from '../tree';
-import { createCursor, surplusOfOpening } from './cursor';
-import type { Cursor } from './cursor';
+import { Cursor } from './cursor';
 import { parseItems, topLevel } from './items';
 import { parseActionLine } from './statements';
 
 /**
  * Parses the text of one declaration. Never fails: syntax errors are reported, and the rest is parsed. If a `}` is
- * missing, the text is parsed again, using the indentation to find where.
+ * missing, the indentation shows where.
  */
 export function parseDeclaration(file: string, text: string): Declaration {
-  const lexed = lex(text);
-  const first = read(text, lexed, false);
-  const result = surplusOfOpening(lexed.tokens) > 0 ? read(text, lexed, true) : first;
+  const { tokens, comments, problems } = lex(text);
+  const usual = new Cursor(text, tokens);
+  const cursor = usual.lacksClosing ? new Cursor(text, tokens, true) : usual;
+  const blocks = blocksOf(cursor);
+  const all = problems.length === 0 ? cursor.problems : [...outside(problems, cursor.replaced), ...cursor.problems];
   return {
     file,
     text,
-    blocks: fitted(result.blocks),
-    comments: fitted(lexed.comments),
-    problems: [...outside(lexed.problems, result.replaced), ...result.problems].sort(
-      (a, b) => a.span.start - b.span.start,
-    ),
+    blocks: fitted(blocks),
+    comments: fitted(comments),
+    problems: fitted(all.sort((a, b) => a.span.start - b.span.start)),
     lineStarts: fitted(lineStartsOf(text)),
   };
-}
-
-interface Reading {
-  readonly blocks: readonly Block[];
-  readonly problems: readonly Problem[];
-  readonly replaced: readonly Span[];
 }
 
 /** Returns the problems that do not begin in one of the spans. Both lists must be sorted. */
@@ -45,18 +37,13 @@ function outside(problems: readonly Problem[], spans: readonly Span[]): readonly
   });
 }
 
-function read(text: string, lexed: Lexed, byIndentation: boolean): Reading {
-  const cursor = createCursor(text, lexed.tokens, byIndentation);
+function blocksOf(cursor: Cursor): readonly Block[] {
   const blocks: Block[] = [];
   for (const item of parseItems(cursor, topLevel)) {
     if (item.kind === 'block') blocks.push(item);
-    else reportOutside(cursor, item.span);
+    else cursor.report('Attributes are only allowed inside a block.', item.span);
   }
-  return { blocks, problems: cursor.problems, replaced: cursor.replaced };
-}
-
-function reportOutside(cursor: Cursor, span: { start: number; end: number }): void {
-  cursor.report('Attributes are only allowed inside a block.', span);
+  return blocks;
 }
 
 /**
@@ -65,7 +52,7 @@ function reportOutside(cursor: Cursor, span: { start: number; end: number }): vo
  */
 export function parseAction(text: string): { readonly statement: AtStatement; readonly problems: readonly Problem[] } {
   const lexed = lex(text);
-  const cursor = createCursor(text, lexed.tokens, false);
+  const cursor = new Cursor(text, lexed.tokens);
   const statement = parseActionLine(cursor);
   return { statement, problems: [...lexed.problems, ...cursor.problems] };
 }

@@ -2,6 +2,7 @@ import { fitted } from '../row';
 import { cover } from '../span';
 import { knownUnit } from '../schema/units';
 import type { NumberValue, Value } from '../tree';
+import { match } from '../tokens';
 import type { Token } from '../tokens';
 import { describe, isWord, onSameLine, spanOf } from './cursor';
 import type { Cursor } from './cursor';
@@ -9,9 +10,11 @@ import type { Cursor } from './cursor';
 /** Maximum nesting of parentheses. */
 const deepest = 1000;
 
+const leadingDigits = /-?[0-9.]+/y;
+
 /** Splits a number token into number and unit. */
 export function numberOf(token: Token): NumberValue {
-  const digits = /^-?[0-9.]+/.exec(token.text)?.[0] ?? '0';
+  const digits = match(leadingDigits, token.text, 0) || '0';
   const unit = token.text.slice(digits.length);
   return {
     kind: 'number',
@@ -107,7 +110,8 @@ function passOperators(cursor: Cursor): void {
 
 /** Reads a number with a decimal comma, such as `1,5TB`, and reports it. In a list, commas separate items. */
 function takeDecimals(cursor: Cursor, token: Token): Token {
-  const [comma, decimals] = [cursor.peek(), cursor.peek(1)];
+  const comma = cursor.peek();
+  const decimals = cursor.peek(1);
   const follow = comma.kind === ',' && comma.start === token.end && decimals.start === comma.end;
   if (!follow || !/^-?[0-9]+$/.test(token.text) || !/^[0-9]+(?:[A-Za-z]+|%)?$/.test(decimals.text)) return token;
   cursor.next();

@@ -8,6 +8,7 @@ export const durationUnits = { d: 86_400_000, h: 3_600_000, m: 60_000, s: 1000, 
 export const speedUnits = { Gbps: 1000, Mbps: 1 } as const;
 
 function factorOf(units: Readonly<Record<string, number>>, unit: string): number | undefined {
+  if (Object.hasOwn(units, unit)) return units[unit];
   const name = Object.keys(units).find((one) => one.toLowerCase() === unit.toLowerCase());
   return name === undefined ? undefined : units[name];
 }

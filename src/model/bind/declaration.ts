@@ -3,6 +3,7 @@ import type { Finding } from '../../language/finding';
 import { fitted } from '../../language/row';
 import { isBlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
+import { together } from '../each';
 import type {
   AffinityRule,
   ClusterNode,
@@ -74,17 +75,20 @@ export interface BoundDeclaration {
 export function bindDeclaration(declaration: Declaration, defaults: Defaults): BoundDeclaration {
   const reporter = createReporter(declaration);
   const uses: Use[] = [];
-  const declared = declaration.blocks.flatMap((block) => {
+  const binding = { defaults, reporter, uses };
+  const declared: Declared[] = [];
+  for (const block of declaration.blocks) {
     checkStructure(block, undefined, reporter);
-    return bindBlock(block, { defaults, reporter, uses }) ?? [];
-  });
+    const one = bindBlock(block, binding);
+    if (one) declared.push(one);
+  }
   return {
     declaration,
     declared: fitted(declared),
     parts: partsIn(declared),
     kinds: kindsIn(declaration.blocks),
     uses: fitted(uses),
-    findings: [...syntaxFindings(declaration), ...reporter.findings],
+    findings: together(syntaxFindings(declaration), reporter.findings),
   };
 }
 
@@ -159,9 +163,8 @@ function checkDefaults(block: Block, binding: Binding): void {
 
 function bindCluster(block: Block, binding: Binding): Declared {
   const { kind, name, key, values, declaration } = bindElement('cluster', block, binding);
-  const inner = blocksIn(block);
-  const quorumBlock = inner.find((one) => one.keyword.text === 'quorum');
-  const rulesBlock = inner.find((one) => one.keyword.text === 'rules');
+  const [quorumBlock] = blocksIn(block, 'quorum');
+  const [rulesBlock] = blocksIn(block, 'rules');
   const quorum = quorumBlock && bindElement('quorum', quorumBlock, binding);
   const rules = rulesBlock && bindElement('rules', rulesBlock, binding);
   return { kind, element: { kind, name, key, values, block, declaration, quorum, rules } };
@@ -169,9 +172,7 @@ function bindCluster(block: Block, binding: Binding): Declared {
 
 function bindDisk(block: Block, binding: Binding): Disk {
   const { kind, name, key, values, declaration } = bindElement('disk', block, binding);
-  const volumes = blocksIn(block)
-    .filter((inner) => inner.keyword.text === 'volume')
-    .map((inner) => bindVolume(inner, key, binding));
+  const volumes = blocksIn(block, 'volume').map((inner) => bindVolume(inner, key, binding));
   return { kind, name, key, values, block, declaration, volumes };
 }
 
@@ -184,11 +185,10 @@ function bindVolume(block: Block, disk: string, binding: Binding): Volume {
 
 function bindGuestCluster(block: Block, binding: Binding): GuestCluster {
   const { kind, name, key, values, declaration } = bindElement('guest_cluster', block, binding);
-  const inner = blocksIn(block);
-  const quorumBlock = inner.find((one) => one.keyword.text === 'quorum');
+  const [quorumBlock] = blocksIn(block, 'quorum');
   const uses: Use[] = [];
-  const groups = inner
-    .filter((one) => one.keyword.text === 'group' && one.label)
+  const groups = blocksIn(block, 'group')
+    .filter((one) => one.label)
     .map((one) => bindGroup(one, key, { ...binding, uses }));
   // References to nodes in a guest cluster refer to its members.
   for (const use of uses)

@@ -34,7 +34,9 @@ export function bindElement<B extends BlockName>(kind: B, block: Block, binding:
   };
 }
 
-/** Returns the inner blocks of a block, in order. */
-export function blocksIn(block: Block): readonly Block[] {
-  return block.items.filter((item) => item.kind === 'block');
+/** Returns the inner blocks of a block in order, or those with one keyword. */
+export function blocksIn(block: Block, keyword?: BlockName): readonly Block[] {
+  return block.items.filter(
+    (item): item is Block => item.kind === 'block' && (keyword === undefined || item.keyword.text === keyword),
+  );
 }

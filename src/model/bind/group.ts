@@ -1,6 +1,8 @@
 import { fitted } from '../../language/row';
 import { resourceKeywords } from '../../language/schema/group';
+import type { BlockName } from '../../language/schema/schema';
 import type { Block, Word } from '../../language/tree';
+import { ofEach } from '../each';
 import type { DiskResource, Group, PassthroughDisk, Resource, ResourceKind, Vhd, VirtualMachine } from '../elements';
 import type { Ref } from '../values';
 import { bindElement, blocksIn } from './element';
@@ -16,7 +18,9 @@ function isResourceKind(keyword: string): keyword is ResourceKind {
 export function bindGroup(block: Block, guestCluster: string | undefined, binding: Binding): Group {
   const { kind, name, key, values, declaration } = bindElement('group', block, binding);
   const isHost = guestCluster === undefined;
-  const resources = blocksIn(block).flatMap((inner) => bindResource(inner, key, isHost, binding) ?? []);
+  const resources = blocksIn(block)
+    .map((inner) => bindResource(inner, key, isHost, binding))
+    .filter((one) => one !== undefined);
   return { kind, name, key, values, block, declaration, resources: fitted(resources), guestCluster };
 }
 
@@ -56,11 +60,10 @@ function diskRef(label: Word, attribute: string, binding: Binding): Ref {
  * groups of the host cluster can use the short form.
  */
 export function bindVirtualMachine(block: Block, group: string, binding: Binding, isHost = false): VirtualMachine {
-  const inner = blocksIn(block);
-  const of = (keyword: string): readonly Block[] => inner.filter((one) => one.keyword.text === keyword && one.label);
+  const of = (keyword: BlockName): readonly Block[] => blocksIn(block, keyword).filter((one) => one.label);
   const vhds = of('vhd').map((one) => bindVhd(one, binding));
-  const passthroughDisks = of('passthrough_disk').flatMap((one) => bindPassthroughDisk(one, binding) ?? []);
-  const workloads = of('workload').map((one) => bindElement('workload', one, binding));
+  const passthroughDisks = ofEach(of('passthrough_disk'), (one) => bindPassthroughDisk(one, binding));
+  const workloads = ofEach(of('workload'), (one) => [bindElement('workload', one, binding)]);
   const { kind, name, key, values, declaration } = bindElement('virtual_machine', block, binding);
   const shortForm = isHost ? shortFormOf(block, values, binding) : undefined;
   return { kind, name, key, values, block, declaration, group, vhds, passthroughDisks, workloads, shortForm };
@@ -72,9 +75,9 @@ function bindVhd(block: Block, binding: Binding): Vhd {
   return { kind, name, key, values, block, declaration, path };
 }
 
-function bindPassthroughDisk(block: Block, binding: Binding): PassthroughDisk | undefined {
-  if (!block.label) return undefined;
+function bindPassthroughDisk(block: Block, binding: Binding): readonly PassthroughDisk[] {
+  if (!block.label) return [];
   const { kind, name, key, values, declaration } = bindElement('passthrough_disk', block, binding);
   const disk = diskRef(block.label, kind, binding);
-  return { kind, name, key, values, block, declaration, disk };
+  return [{ kind, name, key, values, block, declaration, disk }];
 }

@@ -6,16 +6,16 @@ import type { Block } from '../../language/tree';
  * spaces. Most designs have about a dozen different results.
  */
 export function kindsIn(blocks: readonly Block[]): string {
-  const kinds = new Set<string>();
+  const kinds: string[] = [];
   addKinds(blocks, kinds);
-  return [...kinds].join(' ');
+  return kinds.join(' ');
 }
 
-function addKinds(blocks: Block['items'], kinds: Set<string>): void {
+function addKinds(blocks: Block['items'], kinds: string[]): void {
   for (const block of blocks) {
     if (block.kind !== 'block') continue;
     const keyword = block.keyword.text;
-    if (isBlockName(keyword)) kinds.add(keyword);
+    if (isBlockName(keyword) && !kinds.includes(keyword)) kinds.push(keyword);
     addKinds(block.items, kinds);
   }
 }

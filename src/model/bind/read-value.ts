@@ -155,7 +155,9 @@ function readDependency(value: Value, context: ReadContext): Dependency | undefi
     return { kind: 'resource', ref };
   }
   if (value.kind === 'and' || value.kind === 'or') {
-    const operands = value.operands.flatMap((operand) => readDependency(operand, context) ?? []);
+    const operands = value.operands
+      .map((operand) => readDependency(operand, context))
+      .filter((one) => one !== undefined);
     const place = { declaration: context.reporter.declaration, span: value.span };
     return { kind: value.kind, operands: fitted(operands), parenthesized: value.parenthesized, place };
   }

@@ -36,45 +36,51 @@ export function readValues(
   if (!schema) return {};
   const blank = blankOf(schema, defaults.version);
   const values: Record<string, unknown> = { ...blank.values };
-  readAttributes(block, schema, reporter, values, uses);
+  const target: Target = { values, read: [] };
+  readAttributes(block, schema, reporter, target, uses);
   if (partial !== true && !isComplete(block, values, blank)) reportMissing(block, schema, values, defaults, reporter);
   const common = defaults.blocks.get(block.keyword.text);
   if (common && common.block !== block) {
-    readAttributes(common.block, schema, silentReporter(common.declaration), values, []);
+    readAttributes(common.block, schema, silentReporter(common.declaration), target, []);
   }
-  for (const [name, value] of blank.defaults) values[name] ??= value;
   return values;
 }
 
-/** Reads attributes into `values`. Existing values are kept. */
-function readAttributes(
-  block: Block,
-  schema: BlockSchema,
-  reporter: Reporter,
-  values: Record<string, unknown>,
-  uses: Use[],
-): void {
-  const seen = new Map<string, Attribute>();
+/** The values of a block, and the names of those that are no longer the default. */
+interface Target {
+  readonly values: Record<string, unknown>;
+  readonly read: string[];
+}
+
+/** Reads attributes into `target`. Values that were read before are kept. */
+function readAttributes(block: Block, schema: BlockSchema, reporter: Reporter, target: Target, uses: Use[]): void {
+  const seen: Attribute[] = [];
   for (const item of block.items) {
     if (item.kind !== 'attribute') continue;
-    const name = item.name.text;
-    const attribute = attributeSchema(schema, name);
+    const attribute = attributeSchema(schema, item.name.text);
     if (!attribute) {
       reportUnknown(item, block, schema, reporter);
       continue;
     }
-    const id = attribute.keyed === undefined ? name : `${name} ${item.key?.text.toLowerCase() ?? ''}`;
-    if (seen.has(id)) reportTwice(item, seen.get(id), block, reporter);
-    else if (item.value) readOne(item, attribute, reporter, values, uses);
-    seen.set(id, seen.get(id) ?? item);
+    const first = seen.find((other) => isSame(item, other, attribute));
+    if (first) reportTwice(item, first, block, reporter);
+    else {
+      seen.push(item);
+      readOne(item, attribute, reporter, target, uses);
+    }
   }
+}
+
+function isSame(one: Attribute, other: Attribute, { keyed }: AttributeSchema): boolean {
+  if (one.name.text !== other.name.text) return false;
+  return keyed === undefined || one.key?.text.toLowerCase() === other.key?.text.toLowerCase();
 }
 
 function readOne(
   item: Attribute,
   schema: AttributeSchema,
   reporter: Reporter,
-  values: Record<string, unknown>,
+  { values, read }: Target,
   uses: Use[],
 ): void {
   const name = item.name.text;
@@ -84,7 +90,10 @@ function readOne(
       reporter.report('language/syntax', `${name} does not take a name before '='.`, item.key.span);
       return;
     }
-    values[name] ??= readValue(schema, item.value, { name, reporter, uses });
+    const value = read.includes(name) ? undefined : readValue(schema, item.value, { name, reporter, uses });
+    if (value === undefined) return;
+    values[name] = value;
+    read.push(name);
     return;
   }
   if (!item.key) {
@@ -113,11 +122,16 @@ function reportUnknown(item: Attribute, block: Block, schema: BlockSchema, repor
   reporter.report('language/unknown-attribute', message, item.name.span, fixes);
 }
 
-function reportTwice(item: Attribute, first: Attribute | undefined, block: Block, reporter: Reporter): void {
+function reportTwice(item: Attribute, first: Attribute, block: Block, reporter: Reporter): void {
   const message = `Duplicate attribute ${item.name.text} in this ${block.keyword.text}. The first one is used.`;
-  const place = first && { declaration: reporter.declaration, span: first.name.span };
-  const related = place ? [{ place, message: 'The first one is here.' }] : [];
-  reporter.report('language/duplicate-name', message, item.name.span, [], related);
+  const place = { declaration: reporter.declaration, span: first.name.span };
+  reporter.report(
+    'language/duplicate-name',
+    message,
+    item.name.span,
+    [],
+    [{ place, message: 'The first one is here.' }],
+  );
 }
 
 /** Checks quickly whether all required attributes are set, which is true for nearly all blocks. */

@@ -1,7 +1,6 @@
 import { blockSchema, mayContain, topKeywords } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
 import { listOf, nearest } from '../words';
-import { blocksIn } from './element';
 import type { Reporter } from './report';
 
 /**
@@ -17,7 +16,8 @@ export function checkStructure(block: Block, parent: Block | undefined, reporter
   }
   checkLabel(block, parent?.keyword.text === 'defaults', reporter);
   let singles: Map<string, Block> | undefined;
-  for (const inner of blocksIn(block)) {
+  for (const inner of block.items) {
+    if (inner.kind !== 'block') continue;
     checkStructure(inner, block, reporter);
     if (blockSchema(inner.keyword.text)?.single !== true) continue;
     singles ??= new Map();

@@ -1,4 +1,4 @@
 /** Replaces `/` by `\` in a path, like Windows (`G:/VM2/os.vhd`, `//server/share`). The length does not change. */
 export function windowsPath(text: string): string {
-  return /^(?:[A-Za-z]:|\/\/)/.test(text) ? text.replaceAll('/', '\\') : text;
+  return text.includes('/') && /^(?:[A-Za-z]:|\/\/)/.test(text) ? text.replaceAll('/', '\\') : text;
 }

@@ -27,15 +27,15 @@ export const crossGroupDependency: DeclarationRule = {
 /** Reports each provider once, at the first reference to it. */
 function strayTerms(bound: BoundDeclaration, design: Checked, resource: Resource): readonly Found[] {
   const { cluster } = design;
-  const seen = new Set<string>();
-  return termsOf(resource.values.depends_on).flatMap((ref) => {
+  let seen: Set<string> | undefined;
+  return ofEach(termsOf(resource.values.depends_on), (ref) => {
     const provider = cluster.resources.get(ref.key);
-    if (!provider || provider.group === resource.group || seen.has(ref.key)) return [];
-    seen.add(ref.key);
+    if (!provider || provider.group === resource.group || seen?.has(ref.key) === true) return [];
+    (seen ??= new Set()).add(ref.key);
     // A resource with the name of an earlier one is already reported, so its group does not matter.
     if (resourcesIn(bound).some((one) => one.key === ref.key && one.group === resource.group)) return [];
     if (waitsFor(cluster, provider, resource.key) || isSaidElsewhere(design, resource, provider)) return [];
-    return stray(design, resource, provider, ref);
+    return [stray(design, resource, provider, ref)];
   });
 }
 

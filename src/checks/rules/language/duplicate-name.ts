@@ -25,6 +25,17 @@ const namespaces: readonly { readonly namespace: Namespace; readonly kind: strin
   { namespace: 'scenario', kind: 'scenarios' },
 ];
 
+/** The namespaces of the blocks that a large design has by the thousand. */
+const ofDisk = namespaces.filter(({ namespace }) => namespace === 'disk');
+const ofGroup = namespaces.filter(({ namespace }) =>
+  ['group', 'resource', 'virtual_machine', 'workload'].includes(namespace),
+);
+
+function namespacesIn({ declared }: BoundDeclaration): typeof namespaces {
+  const only = declared.length === 1 ? declared[0]?.kind : undefined;
+  return only === 'disk' ? ofDisk : only === 'group' ? ofGroup : namespaces;
+}
+
 const diskResources: ReadonlySet<string> = new Set(['physical_disk', 'storage_class']);
 
 /**
@@ -37,7 +48,7 @@ export const duplicateName: DeclarationRule = {
   check: (bound, design) =>
     together(
       secondClusters(bound, design),
-      ofEach(namespaces, ({ namespace, kind }) =>
+      ofEach(namespacesIn(bound), ({ namespace, kind }) =>
         ofEach(namedIn(bound, namespace), (one) => secondOf(one, design, namespace, kind)),
       ),
     ),

@@ -9,7 +9,7 @@ import type { Design } from '../../../model/design';
 import { nearest } from '../../../model/words';
 import { insertion, lineBreakOf } from '../../edits/text';
 import { machinesIn } from '../../names/elements';
-import { danglingKey, useKey } from '../../facts/names';
+import { danglingKey } from '../../facts/names';
 import { spellingsOf } from '../../names/names';
 import type { Namespace } from '../../names/names';
 import { danglingIn } from '../../names/references';
@@ -95,7 +95,7 @@ function rename(
 ): Fix {
   const places =
     attribute === 'configuration' ? [ref.place, ...termsBeside(bound, ref).map((term) => term.place)] : [ref.place];
-  const isOneOfMany = isDiskLabel(attribute) && design.facts.uses(useKey('resource', ref.key)).length > 0;
+  const isOneOfMany = isDiskLabel(attribute) && design.facts.resourceUses(ref.key).length > 0;
   const edits = places.map((place) => ({ place, newText: writeTerm(meant) }));
   return { title: `Change to ${meant}`, preferred: isSure && !isOneOfMany, edits };
 }

@@ -4,7 +4,6 @@ import { together } from '../../../model/each';
 import { classKeysOf } from '../../edits/anti-affinity';
 import { attributeIn } from '../../edits/statement';
 import { elementsIn, groupsIn } from '../../names/elements';
-import { useKey } from '../../facts/names';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { headerOf } from '../../names/written';
 
@@ -29,19 +28,19 @@ function faded(message: string, place: Place): Found {
 /** Disks are used by resources, files, pass-through disks, witnesses, scenarios, and volumes mounted on them. */
 function unusedDisks(bound: BoundDeclaration, { facts }: Checked): readonly Found[] {
   return elementsIn(bound, 'disk')
-    .filter(({ key }) => facts.uses(useKey('disk', key)).length === 0)
+    .filter(({ key }) => facts.diskUses(key).length === 0)
     .map((disk) => faded(`Nothing uses disk ${disk.name}: no resource, no file and no witness.`, headerOf(disk)));
 }
 
 function unusedStorages(bound: BoundDeclaration, { facts }: Checked): readonly Found[] {
   return elementsIn(bound, 'storage')
-    .filter(({ key }) => facts.uses(useKey('storage', key)).length === 0)
+    .filter(({ key }) => facts.storageUses(key).length === 0)
     .map((storage) => faded(`Nothing uses storage ${storage.name}: it has no disks.`, headerOf(storage)));
 }
 
 /** A node without a list of networks is connected to all of them, so all networks are used. */
 function unusedNetworks(bound: BoundDeclaration, { cluster, facts }: Checked): readonly Found[] {
-  const idle = elementsIn(bound, 'network').filter(({ key }) => facts.uses(useKey('network', key)).length === 0);
+  const idle = elementsIn(bound, 'network').filter(({ key }) => facts.networkUses(key).length === 0);
   if (idle.length === 0 || cluster.nodes.all.length === 0) return [];
   if (!cluster.nodes.all.every((node) => node.values.networks !== undefined)) return [];
   return idle.map((one) => faded(`No node is connected to network ${one.name}.`, headerOf(one)));
@@ -49,14 +48,16 @@ function unusedNetworks(bound: BoundDeclaration, { cluster, facts }: Checked): r
 
 /** Finds anti-affinity classes with a single group: they have no effect. */
 function unusedClasses(bound: BoundDeclaration, { facts }: Checked): readonly Found[] {
-  return groupsIn(bound).flatMap((group) =>
-    classKeysOf(group).flatMap((name) => {
-      const value = attributeIn(group.block, 'anti_affinity_class_names')?.value;
-      if (facts.classMembers(name).length > 1 || value?.kind !== 'list') return [];
-      const item = value.items.find((one) => one.kind === 'string' && one.text.toLowerCase() === name);
-      if (item?.kind !== 'string') return [];
-      const message = `Group ${group.name} is the only one in class ${item.text}, so the class has no effect.`;
-      return faded(message, { declaration: group.declaration, span: item.span });
-    }),
-  );
+  return groupsIn(bound)
+    .filter(({ values }) => values.anti_affinity_class_names)
+    .flatMap((group) =>
+      classKeysOf(group).flatMap((name) => {
+        const value = attributeIn(group.block, 'anti_affinity_class_names')?.value;
+        if (facts.classMembers(name).length > 1 || value?.kind !== 'list') return [];
+        const item = value.items.find((one) => one.kind === 'string' && one.text.toLowerCase() === name);
+        if (item?.kind !== 'string') return [];
+        const message = `Group ${group.name} is the only one in class ${item.text}, so the class has no effect.`;
+        return faded(message, { declaration: group.declaration, span: item.span });
+      }),
+    );
 }

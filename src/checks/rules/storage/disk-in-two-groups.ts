@@ -1,3 +1,4 @@
+import { ofEach } from '../../../model/each';
 import type { DiskResource } from '../../../model/elements';
 import { isDiskResource } from '../../../model/elements';
 import { groupsOnDisk } from '../../storage/disks';
@@ -11,8 +12,8 @@ export const diskInTwoGroups: DeclarationRule = {
   severity: 'error',
   about: ['physical_disk', 'storage_class'],
   check: (declaration, design) =>
-    groupsIn(declaration).flatMap((group) =>
-      group.resources.filter(isDiskResource).flatMap((resource) => second(design, resource)),
+    ofEach(groupsIn(declaration), (group) =>
+      ofEach(group.resources.filter(isDiskResource), (resource) => second(design, resource)),
     ),
 };
 

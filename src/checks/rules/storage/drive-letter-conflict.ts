@@ -1,3 +1,4 @@
+import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
 import { nodesOfDisk } from '../../storage/disks';
@@ -12,9 +13,10 @@ export const driveLetterConflict: DeclarationRule = {
   severity: 'error',
   about: ['volume'],
   check: (declaration, { cluster }) =>
-    elementsIn(declaration, 'disk')
-      .filter((disk) => cluster.disks.get(disk.key) === disk)
-      .flatMap((disk) => disk.volumes.flatMap((volume) => conflict(cluster, disk, volume))),
+    ofEach(
+      elementsIn(declaration, 'disk').filter((disk) => cluster.disks.get(disk.key) === disk),
+      (disk) => ofEach(disk.volumes, (volume) => conflict(cluster, disk, volume)),
+    ),
 };
 
 function conflict(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[] {

@@ -1,3 +1,4 @@
+import { ofEach } from '../../../model/each';
 import { listOf } from '../../../model/words';
 import type { Disk, Volume } from '../../../model/elements';
 import { nameOfVolume } from '../../storage/disks';
@@ -15,14 +16,13 @@ export const guidAmbiguous: DeclarationRule = {
   severity: 'warning',
   about: ['volume'],
   check: (declaration, { cluster }) =>
-    elementsIn(declaration, 'disk')
-      .filter(({ values }) => values.clustered)
-      .flatMap((disk) =>
-        disk.volumes.flatMap((volume) => ambiguous(disk, volume, (key) => cluster.nodes.get(key)?.name)),
-      ),
+    ofEach(elementsIn(declaration, 'disk'), (disk) =>
+      ofEach(disk.volumes, (volume) => ambiguous(disk, volume, (key) => cluster.nodes.get(key)?.name)),
+    ),
 };
 
 function ambiguous(disk: Disk, volume: Volume, nameOf: (key: string) => string | undefined): readonly Found[] {
+  if (!disk.values.clustered || volume.values.guid_on.size === 0) return [];
   const managed = volume.values.guid && bare(volume.values.guid);
   const further = [...volume.values.guid_on].flatMap(([key, guids]) => {
     const name = nameOf(key);

@@ -1,3 +1,4 @@
+import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import { isDiskResource } from '../../../model/elements';
 import type { Disk, DiskResource, Group, Resource } from '../../../model/elements';
@@ -20,8 +21,8 @@ export const mountPointDependency: DeclarationRule = {
   check: (declaration, { cluster }) =>
     isBroken(declaration.declaration)
       ? []
-      : groupsIn(declaration).flatMap((group) =>
-          group.resources.filter(isDiskResource).flatMap((resource) => independent(cluster, group, resource)),
+      : ofEach(groupsIn(declaration), (group) =>
+          ofEach(group.resources.filter(isDiskResource), (resource) => independent(cluster, group, resource)),
         ),
 };
 

@@ -1,4 +1,5 @@
 import type { Fix } from '../../../language/finding';
+import { ofEach } from '../../../model/each';
 import type { Disk, Group, Volume } from '../../../model/elements';
 import { groupOfDisk, groupsOnDisk, homeOf, isBuiltIn } from '../../storage/disks';
 import { addDiskResources } from '../../edits/resource';
@@ -15,9 +16,10 @@ export const mountPointGroup: DeclarationRule = {
   severity: 'error',
   about: ['volume'],
   check: (declaration, design) =>
-    elementsIn(declaration, 'disk')
-      .filter((disk) => design.cluster.disks.get(disk.key) === disk)
-      .flatMap((disk) => disk.volumes.flatMap((volume) => parted(design, disk, volume))),
+    ofEach(
+      elementsIn(declaration, 'disk').filter((disk) => design.cluster.disks.get(disk.key) === disk),
+      (disk) => ofEach(disk.volumes, (volume) => parted(design, disk, volume)),
+    ),
 };
 
 function parted(design: Checked, disk: Disk, volume: Volume): readonly Found[] {

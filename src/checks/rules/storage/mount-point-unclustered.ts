@@ -1,3 +1,4 @@
+import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
 import { addToCluster } from '../../edits/disk';
@@ -16,9 +17,10 @@ export const mountPointUnclustered: DeclarationRule = {
   severity: 'error',
   about: ['volume'],
   check: (declaration, { cluster }) =>
-    elementsIn(declaration, 'disk')
-      .filter((disk) => cluster.disks.get(disk.key) === disk)
-      .flatMap((disk) => disk.volumes.flatMap((volume) => half(cluster, disk, volume))),
+    ofEach(
+      elementsIn(declaration, 'disk').filter((disk) => cluster.disks.get(disk.key) === disk),
+      (disk) => ofEach(disk.volumes, (volume) => half(cluster, disk, volume)),
+    ),
 };
 
 function half(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[] {

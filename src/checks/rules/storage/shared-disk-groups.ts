@@ -1,3 +1,4 @@
+import { ofEach } from '../../../model/each';
 import type { Disk, Group } from '../../../model/elements';
 import { listOf } from '../../../model/words';
 import { groupsOnDisk, homeOf } from '../../storage/disks';
@@ -15,10 +16,9 @@ export const sharedDiskGroups: DeclarationRule = {
   severity: 'error',
   about: ['disk'],
   check: (declaration, design) =>
-    elementsIn(declaration, 'disk').flatMap((disk) => {
-      if (design.facts.passedTo(disk.key).length > 0) return [];
+    ofEach(elementsIn(declaration, 'disk'), (disk) => {
       const groups = groupsOnDisk(design, disk);
-      return groups.length > 1 ? torn(design, disk, groups) : [];
+      return groups.length > 1 && design.facts.passedTo(disk.key).length === 0 ? torn(design, disk, groups) : [];
     }),
 };
 

@@ -30,7 +30,7 @@ interface Term {
 function terms(expression: Dependency | undefined, isFree: boolean): readonly Term[] {
   if (!expression) return [];
   if (expression.kind === 'resource') return [{ ref: expression.ref, isFree }];
-  return expression.operands.flatMap((operand) => terms(operand, isFree && expression.kind === 'and'));
+  return ofEach(expression.operands, (operand) => terms(operand, isFree && expression.kind === 'and'));
 }
 
 function needless(cluster: Cluster, resource: Resource, { ref, isFree }: Term): readonly Found[] {

@@ -1,4 +1,5 @@
 import { writeSize } from '../../../language/schema/units';
+import { ofEach } from '../../../model/each';
 import type { Disk, Vhd } from '../../../model/elements';
 import { elementsIn } from '../../names/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
@@ -13,9 +14,10 @@ export const volumeOverfull: DeclarationRule = {
   severity: 'warning',
   about: ['disk'],
   check: (declaration, design) =>
-    elementsIn(declaration, 'disk')
-      .filter((disk) => design.cluster.disks.get(disk.key) === disk)
-      .flatMap((disk) => overfull(design, disk)),
+    ofEach(
+      elementsIn(declaration, 'disk').filter((disk) => design.cluster.disks.get(disk.key) === disk),
+      (disk) => overfull(design, disk),
+    ),
 };
 
 function overfull({ facts }: Checked, disk: Disk): readonly Found[] {

@@ -86,14 +86,15 @@ function youngerIn(block: Block, outer: Scope, cluster: Cluster): readonly (Youn
   const words = youngerWords(scope.version);
   if (words.isEmpty) return [];
   const attributes = words.attributes.get(keyword);
-  const own = together(
-    youngerBlock(block, words),
-    ofEach(block.items, (item) => {
-      if (item.kind === 'at') return youngerSteps(item, words, scope.version);
-      return item.kind === 'attribute' ? youngerValues(item, attributes?.get(item.name.text), keyword) : none;
-    }),
-  );
-  const inner = ofEach(block.items, (item) => (item.kind === 'block' ? youngerIn(item, scope, cluster) : none));
+  const own = [...youngerBlock(block, words)];
+  const inner: (Younger & Scope)[] = [];
+  for (const item of block.items) {
+    if (item.kind === 'block') for (const one of youngerIn(item, scope, cluster)) inner.push(one);
+    else if (item.kind === 'at') own.push(...youngerSteps(item, words, scope.version));
+    else if (item.kind === 'attribute' && attributes?.has(item.name.text) === true) {
+      own.push(...youngerValues(item, attributes.get(item.name.text), keyword));
+    }
+  }
   return own.length === 0 ? inner : [...own.map((one) => ({ ...one, ...scope })), ...inner];
 }
 
@@ -141,7 +142,7 @@ const fileReleases: readonly Version[] = [sharesSince, ...diskFormats.map(({ sin
 function youngerFiles(bound: BoundDeclaration, cluster: Cluster): readonly Found[] {
   const { version } = cluster;
   if (!fileReleases.some((since) => isYounger(since, version))) return [];
-  return machineFilesIn(bound).flatMap(({ path, user }) => youngerPath(path.text, path.place, user, cluster));
+  return ofEach(machineFilesIn(bound), ({ path, user }) => youngerPath(path.text, path.place, user, cluster));
 }
 
 /** Reports a file that the hosts cannot use, because their release does not support file shares or the format. */
