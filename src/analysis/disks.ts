@@ -1,4 +1,5 @@
 import type { Cluster } from '../model/cluster';
+import { ofEach } from '../model/each';
 import { isConfiguration, isDiskResource, isVirtualMachine } from '../model/elements';
 import type { Group } from '../model/elements';
 import { disksOfMachine } from '../model/owners';
@@ -23,7 +24,7 @@ export function disksOfGroup(cluster: Cluster, group: Group): ReadonlySet<string
 }
 
 function findDisks(cluster: Cluster, group: Group): ReadonlySet<string> {
-  const keys = group.resources.flatMap((resource): readonly (string | undefined)[] => {
+  const keys = ofEach(group.resources, (resource): readonly (string | undefined)[] => {
     if (isDiskResource(resource)) return [resource.disk.key];
     if (isConfiguration(resource)) return [diskOfPath(cluster, resource.values.path?.text)];
     if (!isVirtualMachine(resource)) return [];

@@ -1,4 +1,5 @@
 import type { Cluster } from '../model/cluster';
+import { ofEach } from '../model/each';
 import type { ClusterNode, Group } from '../model/elements';
 import type { FilePlace } from '../simulation/structure/dependencies';
 import { structureOf } from '../simulation/structure/structure';
@@ -13,6 +14,13 @@ function isFound(cluster: Cluster, place: FilePlace, { key }: ClusterNode, posit
   return disk.isVolume || !disk.storage || disk.storage.reachedBy[position] === 1;
 }
 
+/** Whether every node finds a place, as with most files: the nodes need not be asked one by one. */
+function isEverywhere(cluster: Cluster, place: FilePlace): boolean {
+  if (place.kind !== 'volume' || place.onlyOn || place.hidden) return false;
+  const { key, isVolume, storage } = place.disk;
+  return cluster.disks.get(key)?.values.clustered === true && (isVolume || !storage?.reachedBy.includes(0));
+}
+
 /**
  * Those of some nodes on which a group finds all that its virtual machines need, whatever memory they have.
  * `start` is the key of the node it is on when a run starts: a file that is not clustered is there, unless the design names another owner.
@@ -25,7 +33,8 @@ export function nodesWithFiles(
 ): readonly ClusterNode[] {
   const structure = structureOf(cluster);
   const parts = structure.groups.get(group.key)?.parts.filter(({ startsOnline }) => startsOnline) ?? [];
-  const places = parts.flatMap((part) => part.files(cluster));
+  const places = ofEach(parts, (part) => part.files(cluster)).filter((place) => !isEverywhere(cluster, place));
+  if (places.length === 0) return nodes;
   const home = cluster.nodes.get(group.values.owner?.key)?.key ?? start;
   const without = structure.nodes.filter(
     (node, position) => !places.every((place) => isFound(cluster, place, node, position, home)),

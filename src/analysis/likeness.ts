@@ -1,4 +1,5 @@
 import type { Cluster } from '../model/cluster';
+import { ofEach } from '../model/each';
 import type { ClusterNode, Disk, Group } from '../model/elements';
 import { isPool, serversOf } from '../model/pools';
 import { quorumSetup } from '../model/quorum';
@@ -102,7 +103,7 @@ export function looseDisks(cluster: Cluster): readonly Disk[] {
 }
 
 function usedDisks(cluster: Cluster): ReadonlySet<string> {
-  return new Set(cluster.groups.all.flatMap((group) => [...disksOfGroup(cluster, group)]));
+  return new Set(ofEach(cluster.groups.all, (group) => [...disksOfGroup(cluster, group)]));
 }
 
 /**

@@ -65,7 +65,8 @@ function createReach(cluster: Cluster): (group: Group) => Reach {
     const reach = known.get(group);
     if (reach) return reach;
     const unplugged = unpluggedFrom(group);
-    const nodes = nodesThatCanTake(cluster, group).filter(({ key }) => !unplugged.has(key));
+    const able = nodesThatCanTake(cluster, group);
+    const nodes = unplugged.size === 0 ? able : able.filter(({ key }) => !unplugged.has(key));
     const found = { owners: shared(possibleOwners(cluster, group)), nodes: shared(nodes), needsMb: groupMb(group) };
     known.set(group, found);
     return found;

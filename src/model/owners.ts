@@ -1,4 +1,5 @@
 import type { Cluster } from './cluster';
+import { ofEach } from './each';
 import { isVirtualMachine } from './elements';
 import type { ClusterNode, Disk, Group, Resource, Storage, VirtualMachine } from './elements';
 import { resolvePath } from './paths';
@@ -123,7 +124,7 @@ export function groupOfDisk(cluster: Cluster, disk: Disk): Group | undefined {
 export function filesOf(
   machine: VirtualMachine,
 ): readonly { readonly path: string; readonly role: 'vhd' | 'parent' }[] {
-  return machine.vhds.flatMap((vhd) => [
+  return ofEach(machine.vhds, (vhd) => [
     { path: vhd.path.text, role: 'vhd' as const },
     ...(vhd.values.parent ? [{ path: vhd.values.parent.text, role: 'parent' as const }] : []),
   ]);

@@ -159,7 +159,7 @@ export function resolveInGroup(
   group: string,
 ): Resolution {
   const found = resolvePath(cluster, path);
-  if (found.kind !== 'volume' || guidInPath(path) !== undefined) return found;
+  if (found.kind !== 'volume' || found.by === 'guid' || found.by === 'node_guid') return found;
   const all = cluster.paths.allByPath.get(found.volume.path?.text.toLowerCase() ?? '') ?? [];
   const own = all.length > 1 ? all.find(({ disk }) => cluster.diskResources.get(disk)?.group === group) : undefined;
   return own ? onVolume(cluster, own, found.by, undefined) : found;

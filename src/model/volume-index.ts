@@ -112,7 +112,10 @@ export function volumesByPath(index: VolumeIndex, path: string): readonly Volume
  */
 export function volumeByGuid(index: VolumeIndex, guid: string): Known | undefined {
   const all = named(index, `{${guid}}`);
-  const managed = all.find(({ values }) => values.guid !== undefined && bare(values.guid) === guid);
+  // Without GUIDs of single nodes, a volume can only be listed under its own.
+  const managed = all.find(
+    ({ values }) => values.guid !== undefined && (values.guid_on.size === 0 || bare(values.guid) === guid),
+  );
   if (managed) return { volume: managed, onlyOn: undefined };
   const [volume] = all;
   if (!volume) return undefined;
