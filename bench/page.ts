@@ -13,19 +13,13 @@ export interface Setting {
 const headlines: readonly (readonly [name: string, what: string])[] = [
   ['start of the server process, until the first diagnostics', 'open the design, until its findings appear'],
   ['keystroke anywhere, to published diagnostics', 'keystroke, until its findings appear'],
-  ['completion', 'completion'],
-  ['hover', 'hover'],
-  ['heap with the design open', 'memory of the language server'],
-  ['model to first picture on the screen, placement', 'first diagram'],
   ['edit to picture on the screen, placement', 'keystroke, until the diagram is updated'],
-  ['zoom, between frames, placement', 'time between frames while zooming'],
   ['the same, processor time', 'simulate the failure of a node (processor time)'],
   ['events of a long run in a second of processor time', 'simulated events per second (processor time)'],
   ['verify all pairs of nodes', 'verify all pairs of nodes (processor time)'],
   ['verify all triples of nodes', 'verify all triples of nodes, with 1,000 virtual machines (processor time)'],
   ['cut sets of a machine', 'find the pairs of faults that stop a virtual machine, of 1,000 (processor time)'],
   ['expected downtime', 'expected downtime of all virtual machines (processor time)'],
-  ['cut sets of up to 5 faults, 8 nodes, this project, process', '`cutsets`, 8 nodes, whole process (aim: `scram`)'],
   [
     'cut sets of up to 9 faults, 16 nodes, this project, calculation',
     'calculate 24,312 cut sets, 16 nodes (aim: `scram`)',
@@ -52,7 +46,7 @@ export function pageOf(setting: Setting, figures: readonly Figure[], former: str
     '# Speed',
     `A design with ${nodes} nodes and ${format(machines)} virtual machines, on ${machine.processors} processors (${machine.model}) with Node.js ${machine.node}.`,
     ['| what | median | 95th percentile | aim | measured |', '| --- | --- | --- | --- | --- |', ...rows].join('\n'),
-    `\`npm run bench -- --page docs/speed.md\` measures again and updates this page. The aim applies to the median of repeated runs. _Processor time_ does not count other work on the computer.`,
+    `\`npm run bench -- --page docs/speed.md\` measures again and updates this page. The aim applies to the median of repeated runs. _Processor time_ does not count other work on the computer. \`scram\` is compared in the calculation alone: as a whole command, \`cutsets\` is slower, because it starts Node.js and reads the design. The benchmark prints that and all other figures.`,
     `\`--only core,server,simulation,analysis,debug,timeline,pictures,scram,rivals\` selects parts, \`--nodes\` and \`--vms\` the size of the design.`,
   ].join('\n\n');
 }
