@@ -1,5 +1,4 @@
 /** The actions of scenarios and users, and what each of them calls. */
-
 import type { ActionPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { quorumSetup } from '../model/quorum';
@@ -24,15 +23,15 @@ import { failNode, forceQuorum, repairNode, shutDownHost, startNode, stopNode } 
 import { moveGroup } from './groups/moves';
 import {
   crashMachine,
-  failByHand,
+  injectResourceFault,
   orderGroup,
   orderResource,
-  repairByHand,
+  repairResource,
   saveMachine,
   stopMachine,
 } from './groups/orders';
-import { drainHost } from './guests/nlb-cluster';
-import { commandLocalMachine } from './machines/unclustered';
+import { drainNlbHost } from './guests/nlb-cluster';
+import { orderLocalMachine } from './machines/unclustered';
 import { failWorkload, repairWorkload } from './resources/health';
 import { recordRefusal } from './state/engine';
 import type { Engine } from './state/engine';
@@ -131,7 +130,7 @@ function engineWith(engine: Engine, has: (one: Engine) => boolean): Engine | und
   if (has(engine)) return engine;
   const guests = engine.guests.all();
   const position = guests.findIndex((guest) => has(guest.engine));
-  if (position >= 0) engine.guests.touch(position);
+  if (position >= 0) engine.guests.markAffected(position);
   return guests[position]?.engine;
 }
 
@@ -164,7 +163,7 @@ function onMachine(act: (engine: Engine, resource: ResourceRun, cause: number) =
     const resource = engine.resources.get(key);
     const local = engine.localMachines.find(({ run }) => run.machine.key === key);
     if (resource) act(engine, resource, cause);
-    else if (local) commandLocalMachine(engine, local, phrase.verb, cause);
+    else if (local) orderLocalMachine(engine, local, phrase.verb, cause);
     else noSuchMachine(engine, argumentOf(phrase, 'VIRTUAL_MACHINE') ?? '', cause);
   };
 }
@@ -225,7 +224,7 @@ function onWitness(failed: boolean): Handler {
   };
 }
 
-function onNlbHost(act: typeof drainHost): Handler {
+function onNlbHost(act: typeof drainNlbHost): Handler {
   return ({ engine, phrase, cause }) => {
     const machine = engine.machines.get(keyOf(phrase, 'VIRTUAL_MACHINE'));
     if (machine) act(engine, machine, cause);
@@ -294,13 +293,13 @@ export const handlers: ReadonlyMap<string, Handler> = new Map<string, Handler>([
   [
     'fail resource',
     onResource((engine, one, { phrase, cause }) => {
-      failByHand(engine, one, phrase.options.includes('permanently'), cause);
+      injectResourceFault(engine, one, phrase.options.includes('permanently'), cause);
     }),
   ],
   [
     'repair resource',
     onResource((engine, one, { cause }) => {
-      repairByHand(engine, one, cause);
+      repairResource(engine, one, cause);
     }),
   ],
   [
@@ -324,7 +323,7 @@ export const handlers: ReadonlyMap<string, Handler> = new Map<string, Handler>([
     }),
   ],
   ['save virtual_machine', onMachine(saveMachine)],
-  ['drain nlb_host', onNlbHost(drainHost)],
+  ['drain nlb_host', onNlbHost(drainNlbHost)],
   ['fail workload', onWorkload(failWorkload)],
   ['repair workload', onWorkload(repairWorkload)],
   [

@@ -1,28 +1,46 @@
-import { continueDrains, continueReturns, groupsStuckInDrains, retryDrain } from './cluster/drain';
-import { continueEvacuations } from './cluster/isolation';
-import { followWitnessShare, recordNetworks } from './cluster/faults';
+/** What follows a change: who reacts, and in which order. */
 import { groupsToReconnect, leaveLostNetwork, reviewMachineNetworks } from './cluster/client-networks';
+import { continueDrains, continueReturns, groupsStuckInDrains, retryDrain } from './cluster/drain';
+import { followWitnessShare, recordNetworks } from './cluster/faults';
+import { continueEvacuations } from './cluster/isolation';
 import { balanceAfterJoin } from './cluster/load-balancing';
 import { followQuorumDisk, joinCluster, reviewContact } from './cluster/membership';
-import { continueShutdowns, stopEmptyNodes, stopPostponedNodes, switchOffHosts } from './cluster/start-and-stop';
 import { countVotesNow, reviewWitness } from './cluster/quorum';
-import { handleFailures } from './groups/restart-policy';
-import { cancelMovesOnLostNetwork, continueLiveMoves, endInterruptedMove, shareSpeed } from './groups/live-migration';
-import { failBackAfterAll, failBackNow, failBackOverNetwork, failBackOverPath, failBackTo } from './groups/failback';
-import { redirect } from './groups/moves';
-import { advance, announceStates, carryMoveOut, startDependentGroups, startNextMachines } from './groups/steps';
+import { continueShutdowns, stopEmptyNodes, stopPostponedNodes, switchOffHosts } from './cluster/start-and-stop';
+import {
+  failBackIfDue,
+  failBackOverNetwork,
+  failBackOverPath,
+  failBackTo,
+  retryBlockedFailbacks,
+} from './groups/failback';
 import { placeStrandedGroups } from './groups/failover';
-import { leaveBarredNode, moveToFreeMemory, placeWaitingGroups } from './groups/waiting';
-import { announceService, followVirtualMachines } from './guests/guest-cluster';
+import {
+  cancelInterruptedMigration,
+  cancelMigrationsOnLostNetwork,
+  shareBandwidth,
+  startQueuedMigrations,
+} from './groups/live-migration';
+import { redirectMove } from './groups/moves';
+import { handleFailures } from './groups/restart-policy';
+import {
+  advanceMove,
+  advanceResources,
+  reportGroupStates,
+  startDependentGroups,
+  startNextMachines,
+} from './groups/steps';
+import { leaveUnsuitableOwner, moveToFreeMemory, placeWaitingGroups } from './groups/waiting';
+import { followVirtualMachines, reportAvailability } from './guests/guest-cluster';
 import { followHostNetworks, followHostPaths } from './guests/host-faults';
 import { followNlbCluster } from './guests/nlb-cluster';
 import { followLocalDisks, followLocalNetworks } from './machines/unclustered';
-import { hasPendingMembershipChange } from './questions/nodes';
 import { sortForPlacement } from './questions/groups';
+import { hasPendingMembershipChange } from './questions/nodes';
 import { haveUngroupedDisksChanged } from './questions/storage';
 import { checkAddresses, checkDiskUsers, followNeededResources, watchFailedWorkloads } from './resources/health';
 import type { Engine, GuestRun } from './state/engine';
-import { noteContact, noteMembers, schedule } from './state/planning';
+import { noteContactChange, noteMembershipChange, schedule } from './state/planning';
 import type { Consequences } from './state/planning';
 import { moveUngroupedDisks, recordDisks } from './storage/disks';
 import { reviewPool } from './storage/pools';
@@ -45,15 +63,15 @@ export const consequences: Consequences = {
    * A node has failed, or nodes can communicate again or no longer: nodes that are back join, others are removed after enough missed heartbeats
    * (`votes`, then `members`).
    */
-  contact: reviewContact,
+  contactChanged: reviewContact,
 
   /** Votes may have changed: they are counted, and the cluster stops without quorum. */
-  votes: countVotesNow,
+  votesChanged: countVotesNow,
 
   /** The cluster has stopped: the membership that postponed stops waited for is known. */
-  stopped: stopPostponedNodes,
+  clusterStopped: stopPostponedNodes,
 
-  quarantineOver: joinCluster,
+  quarantineEnded: joinCluster,
 
   /** A node was resumed or is no longer being stopped: groups that prefer it fail back. */
   nodeAvailable: (engine, node, cause) => {
@@ -73,7 +91,7 @@ export const consequences: Consequences = {
    * Groups may have lost their node, or find one now: the membership has changed, a node was resumed, or a pool is back. Votes are counted before (`votes`). Groups without a node fail over,
    * wait or fail; from 2016 on, virtual machines of a failed node only after their resiliency period (`keepUnmonitored` in cluster/isolation.ts).
    */
-  members(engine, cause) {
+  membershipChanged(engine, cause) {
     if (!hasPendingMembershipChange(engine)) stopPostponedNodes(engine);
     if (!engine.running) return;
     moveUngroupedDisks(engine, cause);
@@ -85,38 +103,38 @@ export const consequences: Consequences = {
     placeStrandedGroups(engine, cause);
     reviewMachineNetworks(engine, cause);
     // Waiting groups may have found no node before the failed one was removed.
-    engine.retryWaiting = cause;
+    engine.retryWaitingAfter = cause;
   },
 
   /**
    * A network, a connection or a partition has changed. IP addresses on it fail at their next health check, and their groups fail over. Virtual machines on it move live,
    * or clients cannot reach them (`leaveLostNetwork`).
    */
-  networks(engine, cause, heartbeats) {
+  networkChanged(engine, cause, heartbeats) {
     engine.outsideChanges += 1;
     const event = recordNetworks(engine, cause);
     engine.networksChanged = event;
-    engine.staying.clear();
+    engine.groupsWithoutNetwork.clear();
     // Groups may fail back to a node that has its networks again.
-    engine.retryWaiting = event;
+    engine.retryWaitingAfter = event;
     checkAddresses(engine, event);
-    cancelMovesOnLostNetwork(engine, event);
+    cancelMigrationsOnLostNetwork(engine, event);
     reviewMachineNetworks(engine, event);
     followLocalNetworks(engine, event);
-    engine.guests.touchAll();
-    engine.nlbClusters.touchAll();
+    engine.guests.markAllAffected();
+    engine.nlbClusters.markAllAffected();
     reviewWitness(engine, event);
-    if (heartbeats) noteContact(engine, event);
+    if (heartbeats) noteContactChange(engine, event);
   },
 
   /**
    * A disk, a storage, a path or the witness has failed, or is available again. Resources that use a lost disk fail at their next health check;
    * `react` then restarts them or moves their groups. Virtual machines with files on a Cluster Shared Volume are paused, or fail before 2016.
    */
-  storage(engine, cause, failed) {
+  storageChanged(engine, cause, failed) {
     engine.outsideChanges += 1;
     // Waiting groups may find a node now.
-    if (!failed) engine.retryWaiting = cause;
+    if (!failed) engine.retryWaitingAfter = cause;
     const events = recordDisks(engine, cause);
     // Only after all faults of this instant: a disk does not move to a node that the next fault takes it from.
     schedule(engine, 0, { class: 'storage' }, () => {
@@ -125,8 +143,8 @@ export const consequences: Consequences = {
     reviewWitness(engine, cause);
     followQuorumDisk(engine, cause);
     checkDiskUsers(engine, cause, events);
-    for (const guest of engine.guests.all()) consequences.storage(guest.engine, cause, failed);
-    engine.guests.touchAll();
+    for (const guest of engine.guests.all()) consequences.storageChanged(guest.engine, cause, failed);
+    engine.guests.markAllAffected();
   },
 };
 
@@ -142,20 +160,20 @@ function followPools(engine: Engine): void {
     if (event === undefined) continue;
     const { pools, volumes } = engine.faults;
     const isLost = pools.has(pool.storage.key) || pool.volumes.some(({ disk }) => volumes.has(disk.key));
-    consequences.storage(engine, event, isLost);
-    if (!isLost) noteMembers(engine, event);
+    consequences.storageChanged(engine, event, isLost);
+    if (!isLost) noteMembershipChange(engine, event);
   }
 }
 
 /** Groups were affected: they take their next steps, in the order of placement. */
 function advanceGroups(engine: Engine): void {
   for (const group of sortForPlacement(engine, engine.affectedGroups.take())) {
-    endInterruptedMove(engine, group);
-    redirect(engine, group);
-    leaveBarredNode(engine, group);
+    cancelInterruptedMigration(engine, group);
+    redirectMove(engine, group);
+    leaveUnsuitableOwner(engine, group);
     // During the move, others may have taken the memory that was promised to the group.
-    if (carryMoveOut(engine, group)) leaveBarredNode(engine, group);
-    advance(engine, group);
+    if (advanceMove(engine, group)) leaveUnsuitableOwner(engine, group);
+    advanceResources(engine, group);
     leaveLostNetwork(engine, group);
   }
 }
@@ -165,34 +183,35 @@ function advanceGroups(engine: Engine): void {
  * and groups fail back that could not before.
  */
 function retryWaitingGroups(engine: Engine): void {
-  const { retryWaiting } = engine;
-  engine.retryWaiting = undefined;
-  if (retryWaiting === undefined || !engine.running) return;
-  moveToFreeMemory(engine, retryWaiting);
-  placeWaitingGroups(engine, retryWaiting, {
+  const { retryWaitingAfter } = engine;
+  engine.retryWaitingAfter = undefined;
+  if (retryWaitingAfter === undefined || !engine.running) return;
+  moveToFreeMemory(engine, retryWaitingAfter);
+  placeWaitingGroups(engine, retryWaitingAfter, {
     groups: new Set([...groupsStuckInDrains(engine), ...groupsToReconnect(engine)]),
     leave: (group) => {
-      retryDrain(engine, group, retryWaiting);
-      leaveLostNetwork(engine, group, retryWaiting);
+      retryDrain(engine, group, retryWaitingAfter);
+      leaveLostNetwork(engine, group, retryWaitingAfter);
     },
   });
-  failBackAfterAll(engine, retryWaiting);
+  retryBlockedFailbacks(engine, retryWaitingAfter);
 }
 
 /**
  * Checks whether a task has changed nothing that a group or node reacts to. A list that a step of `react` reads must be counted here, unless
  * a group is affected whenever it grows: otherwise the step is skipped.
  */
-function isAtRest(engine: Engine): boolean {
-  const { failures, failedWorkloads, affectedGroups, startsFreed, liveWaiting, retryWaiting } = engine;
-  const changes = failedWorkloads.length + startsFreed.length + liveWaiting.size;
-  const orders = engine.draining.size + engine.leaving.size + engine.shutdowns.size;
-  return failures.length + affectedGroups.size + changes + orders === 0 && retryWaiting === undefined;
+function hasNothingToReactTo(engine: Engine): boolean {
+  const { failures, failedWorkloads, affectedGroups, nodesReadyForStarts, queuedMigrations, retryWaitingAfter } =
+    engine;
+  const changes = failedWorkloads.length + nodesReadyForStarts.length + queuedMigrations.size;
+  const orders = engine.drainingNodes.size + engine.stoppingNodes.size + engine.shutdowns.size;
+  return failures.length + affectedGroups.size + changes + orders === 0 && retryWaitingAfter === undefined;
 }
 
 /** Lets everything in one cluster react, in this order, until nothing more happens at this instant. */
 function react(engine: Engine): void {
-  if (isAtRest(engine)) return;
+  if (hasNothingToReactTo(engine)) return;
   do {
     // An application has failed: its virtual machine is restarted or moved, if it is monitored.
     watchFailedWorkloads(engine);
@@ -204,7 +223,7 @@ function react(engine: Engine): void {
     startNextMachines(engine);
     advanceGroups(engine);
     // A live migration has ended: the next ones begin.
-    continueLiveMoves(engine);
+    startQueuedMigrations(engine);
     // Groups have left or reached a node: drains, returns, evacuations, shutdowns and stops continue.
     continueDrains(engine);
     continueReturns(engine);
@@ -213,10 +232,10 @@ function react(engine: Engine): void {
     stopEmptyNodes(engine);
     switchOffHosts(engine);
   } while (engine.failures.length > 0 || engine.affectedGroups.size > 0);
-  const affected = announceStates(engine);
+  const affected = reportGroupStates(engine);
   startDependentGroups(engine);
   retryWaitingGroups(engine);
-  for (const group of affected) if (group.failback !== undefined) failBackNow(engine, group);
+  for (const group of affected) if (group.failbackDueAfter !== undefined) failBackIfDue(engine, group);
   if (engine.failures.length > 0 || engine.affectedGroups.size > 0) react(engine);
 }
 
@@ -226,9 +245,9 @@ function reactInGuest(engine: Engine, guest: GuestRun): void {
   followHostNetworks(engine, guest);
   followHostPaths(engine, guest);
   followWitnessShare(engine, guest.engine);
-  if (guest.engine.countPlanned) return;
+  if (guest.engine.voteCountPlanned) return;
   react(guest.engine);
-  announceService(engine, guest);
+  reportAvailability(engine, guest);
 }
 
 /**
@@ -237,16 +256,16 @@ function reactInGuest(engine: Engine, guest: GuestRun): void {
  * stop places no groups.
  */
 export function reactToTask(engine: Engine): void {
-  if (!engine.countPlanned) {
+  if (!engine.voteCountPlanned) {
     followPools(engine);
     react(engine);
-    shareSpeed(engine);
+    shareBandwidth(engine);
   }
   followLocalDisks(engine);
   if (engine.witnessServerChanged) {
     engine.witnessServerChanged = false;
     followWitnessShare(engine, engine);
   }
-  for (const guest of engine.guests.takeTouched()) reactInGuest(engine, guest);
-  for (const nlb of engine.nlbClusters.takeTouched()) followNlbCluster(engine, nlb);
+  for (const guest of engine.guests.takeAffected()) reactInGuest(engine, guest);
+  for (const nlb of engine.nlbClusters.takeAffected()) followNlbCluster(engine, nlb);
 }

@@ -1,3 +1,4 @@
+/** The times, limits and assumptions of the simulation, with their sources. */
 import { sources } from '../language/sources';
 import type { Source } from '../language/sources';
 import type { TraceEvent } from '../run/trace';

@@ -44,7 +44,7 @@ function planActions(engine: Engine, actions: readonly TimedAction[]): void {
 }
 
 /** Checks whether only repetitions are pending that would have the same result. */
-function isQuiet(engine: Engine): boolean {
+function onlyRepetitionsLeft(engine: Engine): boolean {
   return engine.queue.pending().every(({ repetition }) => repetition?.settled() ?? false);
 }
 
@@ -54,14 +54,14 @@ export interface RunProgress {
   readonly events: number;
 }
 
-function* runOut(
+function* runTasks(
   engine: Engine,
   setTime: (time_ms: number) => void,
   { until_ms: until, events = timings.maximumEvents }: RunInput,
 ): Generator<RunProgress, { readonly bounded: boolean }> {
   let tasks = 0;
   for (let task = engine.queue.peek(); task; task = engine.queue.peek()) {
-    if (until === undefined ? task.repetition && isQuiet(engine) : task.time_ms > until) break;
+    if (until === undefined ? task.repetition && onlyRepetitionsLeft(engine) : task.time_ms > until) break;
     if (engine.recorder.log.length >= events) return { bounded: true };
     engine.queue.next();
     setTime(task.time_ms);
@@ -73,7 +73,7 @@ function* runOut(
   return { bounded: false };
 }
 
-function* started(cluster: Cluster): Generator<RunProgress, StartedRun> {
+function* startWithProgress(cluster: Cluster): Generator<RunProgress, StartedRun> {
   for (const slices = startInSlices(cluster); ;) {
     const slice = slices.next();
     if (slice.done) return slice.value;
@@ -86,12 +86,12 @@ function* started(cluster: Cluster): Generator<RunProgress, StartedRun> {
  * ask for the next slice.
  */
 export function* simulateInSlices(cluster: Cluster, input: RunInput): Generator<RunProgress, Run> {
-  const { engine, initial, setTime, end } = yield* started(cluster);
+  const { engine, initial, setTime, end } = yield* startWithProgress(cluster);
   if (input.details === false) engine.recorder.log.keepOnlyChanges();
   planActions(engine, input.actions);
   if (input.periodic !== false) balancePeriodically(engine);
   yield { time_ms: 0, events: 0 };
-  const { bounded } = yield* runOut(engine, setTime, input);
+  const { bounded } = yield* runTasks(engine, setTime, input);
   const { log } = engine.recorder;
   const end_ms = input.until_ms ?? engine.now;
   const waiting = engine.queue

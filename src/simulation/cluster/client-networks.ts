@@ -3,24 +3,30 @@ import { isAtLeast } from '../../language/schema/version';
 import type { Network } from '../../model/elements';
 import { ofClients } from '../../model/switches';
 import { listOf } from '../../model/words';
-import { beginLiveMove, canMoveLive, giveUpLiveMove, runningMachines, whyNotLive } from '../groups/live-migration';
+import {
+  beginLiveMigration,
+  canMoveLive,
+  cancelLiveMigration,
+  runningMachines,
+  whyNotLive,
+} from '../groups/live-migration';
 import { setCutOff } from '../machines/virtual-machine';
 import { liveObstacle } from '../placement/obstacles';
 import { place, recordPlacement } from '../placement/placement';
 import type { Placement } from '../placement/placement';
-import { isActive, latestOf, machineOf } from '../questions/groups';
-import { firstLost, hasNetwork, hasNetworkFaults, inContact, lostNetwork } from '../questions/networks';
+import { isActive, latestEventOf, machineOf } from '../questions/groups';
+import { firstLostNetwork, hasNetwork, hasNetworkFaults, inContact, lostProtectedNetwork } from '../questions/networks';
 import { firstWithProtectedNetworks, ruleDetails } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 
 /** Returns why a queued live migration no longer makes sense: the network that the node had lost is back, or the target has lost one, too. */
-function whyPointless(engine: Engine, { owner, live, machines }: GroupRun): string | undefined {
+function whyUnnecessary(engine: Engine, { owner, live, machines }: GroupRun): string | undefined {
   if (!owner || !live) return undefined;
-  const { network, target } = live;
-  if (network && hasNetwork(engine, owner, network)) return `network ${network.name} is available again`;
-  const lost = lostNetwork(engine, machines, target);
+  const { lostNetwork, target } = live;
+  if (lostNetwork && hasNetwork(engine, owner, lostNetwork)) return `network ${lostNetwork.name} is available again`;
+  const lost = lostProtectedNetwork(engine, machines, target);
   // Without the network on either node, the move is as good as staying.
   return lost && hasNetwork(engine, owner, lost) ? `${target.subject.name} has lost network ${lost.name}` : undefined;
 }
@@ -28,8 +34,8 @@ function whyPointless(engine: Engine, { owner, live, machines }: GroupRun): stri
 const noGroups: ReadonlySet<GroupRun> = new Set();
 
 /** Returns the groups with virtual machines that clients cannot reach. */
-function groupsCutOff({ cutOff, resources }: Engine): ReadonlySet<GroupRun> {
-  const groups = [...cutOff].map(({ machine }) => resources.get(machine.key)?.group);
+function groupsCutOff({ cutOffMachines, resources }: Engine): ReadonlySet<GroupRun> {
+  const groups = [...cutOffMachines].map(({ machine }) => resources.get(machine.key)?.group);
   return new Set(groups.filter((group) => group !== undefined));
 }
 
@@ -41,17 +47,17 @@ export function reviewMachineNetworks(engine: Engine, cause: number): void {
       if (machine?.values.virtual_switches) engine.affectedGroups.add(engine.groups.of(group));
     }
   } else for (const group of groupsCutOff(engine)) engine.affectedGroups.add(group);
-  for (const group of engine.liveWaiting) {
-    const why = whyPointless(engine, group);
+  for (const group of engine.queuedMigrations) {
+    const why = whyUnnecessary(engine, group);
     if (why === undefined) continue;
-    giveUpLiveMove(engine, group, cause, why);
-    engine.liveWaiting.delete(group);
+    cancelLiveMigration(engine, group, cause, why);
+    engine.queuedMigrations.delete(group);
   }
 }
 
 /** Returns the first network that the node has lost and over which clients reach the virtual machine. */
 function lostClientNetwork(engine: Engine, { part }: ResourceRun, node: NodeRun): Network | undefined {
-  return firstLost(engine, ofClients(part.networks(engine.cluster)), node);
+  return firstLostNetwork(engine, ofClients(part.networks(engine.cluster)), node);
 }
 
 function namesOf(machines: readonly ResourceRun[]): string {
@@ -71,19 +77,19 @@ function cutOffSettings(
 }
 
 function isCutOff(engine: Engine, { machine }: ResourceRun): boolean {
-  return machine !== undefined && engine.cutOff.has(machine);
+  return machine !== undefined && engine.cutOffMachines.has(machine);
 }
 
 /** Lets clients reach virtual machines again whose node has all their networks. */
 function reconnect(engine: Engine, group: GroupRun, owner: NodeRun): void {
-  if (engine.cutOff.size === 0) return;
+  if (engine.cutOffMachines.size === 0) return;
   const back = group.machines.filter((one) => isCutOff(engine, one) && !lostClientNetwork(engine, one, owner));
   const sets = cutOffSettings(engine, back, false);
   if (sets.length === 0) return;
   const text = `Clients can reach ${namesOf(back)} again: ${owner.subject.name} has the network`;
-  const cause = latestOf(group, engine.networksChanged);
+  const cause = latestEventOf(group, engine.networksChanged);
   const { subject } = group;
-  engine.reachChanged = record(engine, { kind: 'group', subject, node: owner.subject.name, cause, text, sets });
+  engine.clientAccessChanged = record(engine, { kind: 'group', subject, node: owner.subject.name, cause, text, sets });
 }
 
 /** Returns why the group stays on a node that has lost a network, as the end of a sentence. `placement` is the search for another node. */
@@ -91,7 +97,9 @@ function whyItStays(engine: Engine, group: GroupRun, placement: Placement | unde
   if (!isAtLeast(engine.cluster.version, firstWithProtectedNetworks))
     return 'virtual machines leave such a node only from Windows Server 2012 R2 on';
   if (!placement) return canMoveLive(engine, group) ? 'protected_network is false' : whyNotLive(engine, group);
-  const full = placement.short.filter((node) => lostNetwork(engine, group.machines, node) === undefined);
+  const full = placement.lackingMemory.filter(
+    (node) => lostProtectedNetwork(engine, group.machines, node) === undefined,
+  );
   const names = listOf(full.map(({ subject }) => subject.name));
   return full.length > 0
     ? `${names} ${full.length === 1 ? 'has' : 'have'} too little free memory`
@@ -99,9 +107,9 @@ function whyItStays(engine: Engine, group: GroupRun, placement: Placement | unde
 }
 
 /** Says that a group stays on a node without a network that its clients do not need, once until a network changes. */
-function stay(engine: Engine, group: GroupRun, network: Network, cause: number, why: string): void {
-  if (engine.staying.has(group)) return;
-  engine.staying.add(group);
+function reportStay(engine: Engine, group: GroupRun, network: Network, cause: number, why: string): void {
+  if (engine.groupsWithoutNetwork.has(group)) return;
+  engine.groupsWithoutNetwork.add(group);
   const { subject } = group;
   const node = group.owner?.subject.name ?? '';
   const text = `Group ${subject.name} stays on ${node} without network ${network.name}: ${why}`;
@@ -109,14 +117,20 @@ function stay(engine: Engine, group: GroupRun, network: Network, cause: number, 
 }
 
 /** Says that clients cannot reach these virtual machines, if it is new. */
-function cutOff(engine: Engine, group: GroupRun, lacking: readonly ResourceRun[], cause: number, why?: string): void {
+function reportCutOff(
+  engine: Engine,
+  group: GroupRun,
+  lacking: readonly ResourceRun[],
+  cause: number,
+  why?: string,
+): void {
   const found = lacking.filter((machine) => !isCutOff(engine, machine));
   const [first] = found;
   const { owner } = group;
   const network = first && owner && lostClientNetwork(engine, first, owner);
   if (!network) return;
   const [node, names] = [owner.subject.name, namesOf(found)];
-  engine.reachChanged = record(engine, {
+  engine.clientAccessChanged = record(engine, {
     kind: 'group',
     subject: group.subject,
     node,
@@ -136,22 +150,22 @@ function cutOff(engine: Engine, group: GroupRun, lacking: readonly ResourceRun[]
  */
 export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): void {
   const { owner } = group;
-  if ((!hasNetworkFaults(engine) && engine.cutOff.size === 0) || !owner || group.move) return;
+  if ((!hasNetworkFaults(engine) && engine.cutOffMachines.size === 0) || !owner || group.move) return;
   reconnect(engine, group, owner);
   const running = runningMachines(group);
   const lacking = running.filter((machine) => lostClientNetwork(engine, machine, owner));
-  const network = lostNetwork(engine, running, owner);
+  const network = lostProtectedNetwork(engine, running, owner);
   // While something in the group starts or stops, it is too early to say.
   const isAtRest = group.resources.every((one) => !isActive(one) || (one.state === 'online' && one.wanted));
-  if ((lacking.length === 0 && !network) || owner.apart || !isAtRest) return;
-  const cause = latestOf(group, Math.max(engine.networksChanged, retried));
+  if ((lacking.length === 0 && !network) || owner.excludedAs || !isAtRest) return;
+  const cause = latestEventOf(group, Math.max(engine.networksChanged, retried));
   if (group.live) {
-    cutOff(engine, group, lacking, cause);
+    reportCutOff(engine, group, lacking, cause);
     return;
   }
   const suits = (node: NodeRun): boolean =>
     inContact(engine, owner, node) &&
-    lostNetwork(engine, running, node) === undefined &&
+    lostProtectedNetwork(engine, running, node) === undefined &&
     liveObstacle(engine, group, owner, node) === undefined;
   const placement =
     network && canMoveLive(engine, group)
@@ -160,24 +174,24 @@ export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): 
   const target = placement?.target;
   if (!network || !placement || !target || !suits(target)) {
     const why = whyItStays(engine, group, placement);
-    if (network && lacking.length === 0) stay(engine, group, network, cause, why);
-    else cutOff(engine, group, lacking, cause, why);
+    if (network && lacking.length === 0) reportStay(engine, group, network, cause, why);
+    else reportCutOff(engine, group, lacking, cause, why);
     return;
   }
   const text = `Group ${group.subject.name} moves to ${target.subject.name}: ${owner.subject.name} has lost network ${network.name}`;
   const sets = cutOffSettings(engine, lacking, true);
   const event = recordPlacement(engine, group, { ...placement, rule: 'leaves-lost-network' }, { cause, text, sets });
-  if (sets.length > 0) engine.reachChanged = event;
-  beginLiveMove(engine, group, target, event, network);
+  if (sets.length > 0) engine.clientAccessChanged = event;
+  beginLiveMigration(engine, group, target, event, network);
 }
 
 /** Returns the groups with running virtual machines without one of their networks, which another node may have. */
 export function groupsToReconnect(engine: Engine): ReadonlySet<GroupRun> {
   const { networks } = engine.faults;
   const mayLeave = (group: GroupRun): boolean => {
-    const network = group.owner && lostNetwork(engine, runningMachines(group), group.owner);
+    const network = group.owner && lostProtectedNetwork(engine, runningMachines(group), group.owner);
     return network !== undefined && !networks.has(network.key);
   };
-  if (engine.cutOff.size + engine.staying.size === 0) return noGroups;
-  return new Set([...groupsCutOff(engine), ...engine.staying].filter(mayLeave));
+  if (engine.cutOffMachines.size + engine.groupsWithoutNetwork.size === 0) return noGroups;
+  return new Set([...groupsCutOff(engine), ...engine.groupsWithoutNetwork].filter(mayLeave));
 }

@@ -1,6 +1,6 @@
 /** Nodes are drained, paused and resumed. */
 import { listOf } from '../../model/words';
-import { giveUpLiveMove } from '../groups/live-migration';
+import { cancelLiveMigration } from '../groups/live-migration';
 import { mayMove, moveGroup } from '../groups/moves';
 import type { MoveOrder } from '../groups/moves';
 import { inPlacementOrder, isActive } from '../questions/groups';
@@ -9,16 +9,16 @@ import { liveFromPriority } from '../rules';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { noteMembers } from '../state/planning';
+import { noteMembershipChange } from '../state/planning';
 import type { Drain, GroupRun, NodeRun } from '../state/records';
-import { endDrain, refuse, setNodeState } from './node-changes';
+import { endDrain, refuseOnNode, setNodeState } from './node-changes';
 
-const order: RuleId = 'drain-order';
+const drainRule: RuleId = 'drain-order';
 
 /** Cancels moves to a node that takes no more groups: virtual machines that were about to arrive live stay where they are. */
 export function cancelIncomingMoves(engine: Engine, node: NodeRun, cause: number): void {
   for (const group of [...node.incoming]) {
-    if (group.live) giveUpLiveMove(engine, group, cause);
+    if (group.live) cancelLiveMigration(engine, group, cause);
     else engine.affectedGroups.add(group);
   }
 }
@@ -26,16 +26,16 @@ export function cancelIncomingMoves(engine: Engine, node: NodeRun, cause: number
 /** Pauses the node and moves its groups to other nodes: running virtual machines live, unless their priority is low. */
 export function drainNode(engine: Engine, node: NodeRun, cause: number): void {
   if (!engine.cluster.profile.drains) {
-    refuse(
+    refuseOnNode(
       engine,
       node,
       cause,
       'cannot be drained: this requires Windows Server 2012 or later; pause the node and move its groups',
     );
-  } else if (!isUp(node) || node.leaving) refuse(engine, node, cause, 'cannot be drained: it is not up');
-  else if (node.drain) refuse(engine, node, cause, 'is already being drained');
+  } else if (!isUp(node) || node.stopping) refuseOnNode(engine, node, cause, 'cannot be drained: it is not up');
+  else if (node.drain) refuseOnNode(engine, node, cause, 'is already being drained');
   else {
-    if (!node.paused) node.drained = [];
+    if (!node.paused) node.drainedGroups = [];
     node.paused = true;
     beginDrain(engine, node, cause, `${node.subject.name} is paused and drained: its groups move to other nodes`);
   }
@@ -45,9 +45,9 @@ export function drainNode(engine: Engine, node: NodeRun, cause: number): void {
 export function beginDrain(engine: Engine, node: NodeRun, cause: number, text: string): void {
   engine.outsideChanges += 1;
   const state = node.paused ? 'paused' : 'up';
-  const event = setNodeState(engine, node, state, cause, text, { details: { drain: 'in progress', rule: order } });
+  const event = setNodeState(engine, node, state, cause, text, { details: { drain: 'in progress', rule: drainRule } });
   node.drain = { cause: event, stuck: new Map() };
-  engine.draining.add(node);
+  engine.drainingNodes.add(node);
   cancelIncomingMoves(engine, node, event);
 }
 
@@ -65,31 +65,31 @@ function isAtRest(group: GroupRun): boolean {
   return !group.move && !group.live && !group.queued && !isPending(group);
 }
 
-function departure(group: GroupRun, { subject }: NodeRun): MoveOrder {
+function drainOrder(group: GroupRun, { subject }: NodeRun): MoveOrder {
   const why = `Group ${group.subject.name} moves to another node: ${subject.name} is being drained`;
-  return { target: undefined, mode: modeOf(group), why, waits: true };
+  return { target: undefined, mode: modeOf(group), text: why, mayQueue: true };
 }
 
 /** Moves a group to another node. If none can take it, it is tried again when memory becomes free. */
-function sendAway(engine: Engine, group: GroupRun, node: NodeRun, { stuck }: Drain, cause: number): void {
-  moveGroup(engine, group, departure(group, node), cause);
+function drainGroup(engine: Engine, group: GroupRun, node: NodeRun, { stuck }: Drain, cause: number): void {
+  moveGroup(engine, group, drainOrder(group, node), cause);
   if (group.move ?? group.live) {
     stuck.delete(group);
-    node.drained = [...node.drained.filter((other) => other !== group), group];
+    node.drainedGroups = [...node.drainedGroups.filter((other) => other !== group), group];
   } else stuck.set(group, cause);
 }
 
 /** Returns the groups that are still on a drained node because no other node could take them. */
-export function groupsStuckInDrains({ draining }: Engine): readonly GroupRun[] {
-  return [...draining].flatMap(({ drain }) => [...(drain?.stuck.keys() ?? [])]);
+export function groupsStuckInDrains({ drainingNodes }: Engine): readonly GroupRun[] {
+  return [...drainingNodes].flatMap(({ drain }) => [...(drain?.stuck.keys() ?? [])]);
 }
 
 /** Moves such a group if another node can take it now. A second refusal is not reported. */
 export function retryDrain(engine: Engine, group: GroupRun, cause: number): void {
   const { owner } = group;
   if (!owner?.drain?.stuck.has(group)) return;
-  if (isAtRest(group) && mayMove(engine, group, departure(group, owner))) {
-    sendAway(engine, group, owner, owner.drain, cause);
+  if (isAtRest(group) && mayMove(engine, group, drainOrder(group, owner))) {
+    drainGroup(engine, group, owner, owner.drain, cause);
   } else owner.drain.stuck.set(group, cause);
   // The drain continues, or ends.
   engine.affectedGroups.add(group);
@@ -100,14 +100,14 @@ function hasGone({ queued, resources }: GroupRun): boolean {
   return queued && !resources.some(isActive);
 }
 
-function endOfDrain(engine: Engine, node: NodeRun, { cause, stuck }: Drain): void {
+function completeDrain(engine: Engine, node: NodeRun, { cause, stuck }: Drain): void {
   const left = [...stuck.keys()].filter(({ owner }) => owner === node).map(({ subject }) => subject.name);
   endDrain(engine, node);
   const event = record(engine, {
     kind: 'node',
     subject: node.subject,
     node: node.subject.name,
-    cause: Math.max(cause, engine.retryWaiting ?? 0, ...stuck.values()),
+    cause: Math.max(cause, engine.retryWaitingAfter ?? 0, ...stuck.values()),
     text:
       left.length === 0
         ? `${node.subject.name} is drained`
@@ -120,28 +120,28 @@ function endOfDrain(engine: Engine, node: NodeRun, { cause, stuck }: Drain): voi
 
 /** Continues to drain nodes: groups at rest leave, and the drain ends when no group is on its way any more. */
 export function continueDrains(engine: Engine): void {
-  for (const node of engine.draining) {
+  for (const node of engine.drainingNodes) {
     const { drain } = node;
     if (!drain) continue;
     for (const group of inPlacementOrder(engine, node.groups)) {
-      if (isAtRest(group) && !drain.stuck.has(group)) sendAway(engine, group, node, drain, drain.cause);
+      if (isAtRest(group) && !drain.stuck.has(group)) drainGroup(engine, group, node, drain, drain.cause);
     }
     const isDone = [...node.groups].every((group) => hasGone(group) || drain.stuck.has(group));
     // Groups that found no place are tried once more if memory has become free at this instant.
-    const isTriedAgain = drain.stuck.size > 0 && engine.retryWaiting !== undefined;
-    if (isDone && !isTriedAgain) endOfDrain(engine, node, drain);
+    const isTriedAgain = drain.stuck.size > 0 && engine.retryWaitingAfter !== undefined;
+    if (isDone && !isTriedAgain) completeDrain(engine, node, drain);
   }
 }
 
 /** Brings groups back to resumed nodes from which a drain has moved them away, as soon as both are ready. */
 export function continueReturns(engine: Engine): void {
-  for (const [group, { node, cause }] of engine.returning) {
+  for (const [group, { node, cause }] of engine.returningGroups) {
     const isObsolete = node.paused || (group.owner === node && !group.move && !group.live);
     if (!isObsolete && (!takesGroups(node) || !isAtRest(group))) continue;
-    engine.returning.delete(group);
+    engine.returningGroups.delete(group);
     if (isObsolete) continue;
     const why = `Group ${group.subject.name} returns to ${node.subject.name}, which was drained and has been resumed`;
-    const order: MoveOrder = { target: node, mode: modeOf(group), why, waits: true, isFailback: true };
+    const order: MoveOrder = { target: node, mode: modeOf(group), text: why, mayQueue: true, isFailback: true };
     // An automatic failback at the same instant reports why it is not possible.
     const isReported = group.failbackPlanned?.time_ms === engine.now && !mayMove(engine, group, order);
     if (!isReported) moveGroup(engine, group, order, cause);
@@ -149,20 +149,20 @@ export function continueReturns(engine: Engine): void {
 }
 
 /** Ends a drain: groups that have not begun to leave stay, those on their way continue. */
-function stopDrain(engine: Engine, node: NodeRun, cause: number): void {
+function cancelDrain(engine: Engine, node: NodeRun, cause: number): void {
   if (!node.drain) return;
   endDrain(engine, node);
-  for (const group of node.groups) if (group.live && !group.live.task) giveUpLiveMove(engine, group, cause);
+  for (const group of node.groups) if (group.live && !group.live.task) cancelLiveMigration(engine, group, cause);
 }
 
 /** Pauses the node: it takes no more groups, and keeps its own groups and its vote. */
 export function pauseNode(engine: Engine, node: NodeRun, cause: number): void {
   if (!isUp(node) || node.paused) {
-    refuse(engine, node, cause, node.paused ? 'is already paused' : 'is not up');
+    refuseOnNode(engine, node, cause, node.paused ? 'is already paused' : 'is not up');
     return;
   }
   node.paused = true;
-  node.drained = [];
+  node.drainedGroups = [];
   const rule: RuleId = 'paused-keeps-vote';
   const text = `${node.subject.name} is paused and accepts no further groups`;
   cancelIncomingMoves(engine, node, setNodeState(engine, node, 'paused', cause, text, { details: { rule } }));
@@ -170,24 +170,24 @@ export function pauseNode(engine: Engine, node: NodeRun, cause: number): void {
 
 /** Resumes the node: it takes groups again. With `failback`, those that its drain has moved away return at once. */
 export function resumeNode(engine: Engine, node: NodeRun, failback: boolean, cause: number): void {
-  if (!node.paused || node.shutsDown) {
-    refuse(engine, node, cause, node.paused ? 'is shutting down' : 'is not paused');
+  if (!node.paused || node.shuttingDown) {
+    refuseOnNode(engine, node, cause, node.paused ? 'is shutting down' : 'is not paused');
     return;
   }
   node.paused = false;
-  if (failback) for (const group of node.drained) engine.returning.set(group, { node, cause });
+  if (failback) for (const group of node.drainedGroups) engine.returningGroups.set(group, { node, cause });
   if (!isUp(node)) {
     const text = `${node.subject.name} accepts groups again when it rejoins the cluster`;
     record(engine, { kind: 'node', subject: node.subject, node: node.subject.name, cause, text });
     return;
   }
   engine.outsideChanges += 1;
-  stopDrain(engine, node, cause);
+  cancelDrain(engine, node, cause);
   const rule: RuleId = 'resume-by-policy';
   const event = setNodeState(engine, node, 'up', cause, `${node.subject.name} resumes and accepts groups again`, {
     details: { rule },
   });
-  engine.retryWaiting = event;
-  noteMembers(engine, event);
+  engine.retryWaitingAfter = event;
+  noteMembershipChange(engine, event);
   engine.consequences.nodeAvailable(engine, node, event);
 }

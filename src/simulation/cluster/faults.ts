@@ -11,24 +11,24 @@ import { record, recordRefusal } from '../state/engine';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
 import { recordState } from '../storage/disks';
-import { refuse } from './node-changes';
-import { failNode, repairNode } from './start-and-stop';
+import { refuseOnNode } from './node-changes';
 import { reviewWitness } from './quorum';
+import { failNode, repairNode } from './start-and-stop';
 
 /** Checks whether some interfaces of a working network cannot reach the others. */
 function isPartitioned(engine: Engine, network: Network): boolean {
-  const { links, withoutNetworks, splits } = engine.faults;
+  const { links, withoutNetworks, partitions } = engine.faults;
   const nodes = engine.nodeList.filter(({ node }) => isConnected(node, network));
   const keys = nodes.map(({ node }) => node.key);
   if (keys.some((key) => links.has(linkKey(key, network.key)))) return true;
   const isOfCluster = nodes.some(({ node }) => heartbeatNetworks(engine.cluster, node).includes(network.key));
   if (isOfCluster && keys.some((key) => withoutNetworks.has(key))) return true;
-  return splits.some(({ left, right }) => keys.some((key) => left.has(key)) && keys.some((key) => right.has(key)));
+  return partitions.some(({ left, right }) => keys.some((key) => left.has(key)) && keys.some((key) => right.has(key)));
 }
 
-type NetworkWord = 'up' | 'down' | 'partitioned';
+type NetworkState = 'up' | 'down' | 'partitioned';
 
-const sentences: Readonly<Record<NetworkWord, string>> = {
+const sentences: Readonly<Record<NetworkState, string>> = {
   up: 'is up again on all its nodes',
   down: 'fails',
   partitioned: 'is partitioned: it no longer connects all its nodes',
@@ -38,7 +38,7 @@ const sentences: Readonly<Record<NetworkWord, string>> = {
 export function recordNetworks(engine: Engine, cause: number): number {
   let last = cause;
   for (const network of engine.cluster.networks.all) {
-    const works: NetworkWord = isPartitioned(engine, network) ? 'partitioned' : 'up';
+    const works: NetworkState = isPartitioned(engine, network) ? 'partitioned' : 'up';
     const to = engine.faults.networks.has(network.key) ? 'down' : works;
     const subject = subjectOf('network', network.name);
     const from = engine.recorder.state.get('network', network.name, 'state');
@@ -71,7 +71,7 @@ export function setNetworkFault(engine: Engine, key: string, failed: boolean, ca
   }
   if (failed) networks.add(key);
   else networks.delete(key);
-  engine.consequences.networks(engine, cause, carriesHeartbeats(network));
+  engine.consequences.networkChanged(engine, cause, carriesHeartbeats(network));
   if (!failed) for (const node of engine.nodeList) engine.consequences.networkAvailable(engine, node, network, cause);
 }
 
@@ -81,13 +81,13 @@ export function setLinkFault(engine: Engine, node: NodeRun, network: string, fai
   const key = linkKey(node.node.key, network);
   const { links } = engine.faults;
   if (!found || !isConnected(node.node, found))
-    refuse(engine, node, cause, `is not connected to ${found?.name ?? network}`);
+    refuseOnNode(engine, node, cause, `is not connected to ${found?.name ?? network}`);
   else if (links.has(key) === failed) {
-    refuse(engine, node, cause, `${failed ? 'has already lost' : 'already has'} its connection to ${found.name}`);
+    refuseOnNode(engine, node, cause, `${failed ? 'has already lost' : 'already has'} its connection to ${found.name}`);
   } else {
     if (failed) links.add(key);
     else links.delete(key);
-    engine.consequences.networks(engine, cause, carriesHeartbeats(found));
+    engine.consequences.networkChanged(engine, cause, carriesHeartbeats(found));
     if (!failed) engine.consequences.networkAvailable(engine, node, found, cause);
   }
 }
@@ -96,11 +96,11 @@ export function setLinkFault(engine: Engine, node: NodeRun, network: string, fai
 export function isolateNode(engine: Engine, node: NodeRun, cause: number): void {
   const { withoutNetworks } = engine.faults;
   if (withoutNetworks.has(node.node.key)) {
-    refuse(engine, node, cause, 'has already lost its cluster networks');
+    refuseOnNode(engine, node, cause, 'has already lost its cluster networks');
     return;
   }
   withoutNetworks.add(node.node.key);
-  engine.consequences.networks(engine, cause, true);
+  engine.consequences.networkChanged(engine, cause, true);
 }
 
 /** Connects the node to every cluster network again, including those it was disconnected from by name. */
@@ -110,12 +110,12 @@ export function rejoinNode(engine: Engine, node: NodeRun, cause: number): void {
     .map((network) => linkKey(node.node.key, network))
     .filter((key) => links.has(key));
   if (!withoutNetworks.has(node.node.key) && lost.length === 0) {
-    refuse(engine, node, cause, 'has not lost any of its cluster networks');
+    refuseOnNode(engine, node, cause, 'has not lost any of its cluster networks');
     return;
   }
   withoutNetworks.delete(node.node.key);
   for (const key of lost) links.delete(key);
-  engine.consequences.networks(engine, cause, true);
+  engine.consequences.networkChanged(engine, cause, true);
 }
 
 function setOf(nodes: readonly NodeRun[]): ReadonlySet<string> {
@@ -133,19 +133,19 @@ export function partitionNodes(
     left: setOf(left.filter((node) => !right.includes(node))),
     right: setOf(right.filter((node) => !left.includes(node))),
   };
-  engine.faults.splits = [...engine.faults.splits, split];
-  engine.consequences.networks(engine, cause, true);
+  engine.faults.partitions = [...engine.faults.partitions, split];
+  engine.consequences.networkChanged(engine, cause, true);
 }
 
 /** Removes all partitions. */
 export function healPartition(engine: Engine, cause: number): void {
-  if (engine.faults.splits.length === 0) {
+  if (engine.faults.partitions.length === 0) {
     const subject = subjectOf('cluster', engine.cluster.name);
     recordRefusal(engine, { kind: 'network', subject, cause, text: 'There is no partition to heal' });
     return;
   }
-  engine.faults.splits = [];
-  engine.consequences.networks(engine, cause, true);
+  engine.faults.partitions = [];
+  engine.consequences.networkChanged(engine, cause, true);
 }
 
 /** Adds a fault, or removes it. Returns false if nothing has changed; `refusal` is recorded then. */
@@ -174,7 +174,7 @@ export function setDiskFault(engine: Engine, key: string, failed: boolean, cause
   const subject = subjectOf('disk', engine.cluster.disks.get(key)?.name ?? key);
   const refusal = { kind: 'disk', subject, cause, text: sayUnchanged(subject.name, failed) } as const;
   if (changeFault(engine, engine.faults.disks, key, failed, refusal))
-    engine.consequences.storage(engine, cause, failed);
+    engine.consequences.storageChanged(engine, cause, failed);
 }
 
 /** Lets the storage fail with all its disks, or repairs it. */
@@ -183,7 +183,7 @@ export function setStorageFault(engine: Engine, key: string, failed: boolean, ca
   const refusal = { kind: 'storage', subject, cause, text: sayUnchanged(subject.name, failed) } as const;
   if (!changeFault(engine, engine.faults.storages, key, failed, refusal)) return;
   const text = `Storage ${subject.name} ${failed ? 'fails with all its disks' : 'is available again'}`;
-  engine.consequences.storage(
+  engine.consequences.storageChanged(
     engine,
     recordState(engine, 'storage', subject, storageState(engine, key), cause, text),
     failed,
@@ -199,7 +199,7 @@ export function setPathFault(engine: Engine, node: string, storage: string, fail
   if (!changeFault(engine, engine.faults.paths, path, failed, { kind: 'storage', subject, cause, text })) return;
   engine.pathsChanged.set(path, cause);
   engine.poolsChanged = cause;
-  engine.consequences.storage(engine, cause, failed);
+  engine.consequences.storageChanged(engine, cause, failed);
   if (!failed) engine.consequences.pathAvailable(engine, node, storage, cause);
 }
 
@@ -219,7 +219,7 @@ export function setWitnessFault(engine: Engine, failed: boolean, cause: number):
     const event = engine.running
       ? cause
       : recordState(engine, 'quorum', subject, failed ? 'failed' : 'online', cause, text);
-    engine.consequences.storage(engine, event, failed);
+    engine.consequences.storageChanged(engine, event, failed);
   } else {
     const text = sayUnchanged('The witness', failed);
     recordRefusal(engine, { kind: 'quorum', subject: subjectOf('witness', witness), cause, text });
@@ -229,7 +229,7 @@ export function setWitnessFault(engine: Engine, failed: boolean, cause: number):
 type DomainKind = 'site' | 'rack';
 
 /** The contents of a site or a rack: nodes, directly or in a rack of the site, and the storage and the share witness of a site. */
-interface Domain {
+interface FaultDomain {
   readonly name: string;
   readonly nodes: readonly NodeRun[];
   readonly storages: readonly string[];
@@ -237,7 +237,7 @@ interface Domain {
   readonly hasWitness: boolean;
 }
 
-function domainOf({ cluster, nodeList: all }: Engine, kind: DomainKind, key: string): Domain {
+function domainOf({ cluster, nodeList: all }: Engine, kind: DomainKind, key: string): FaultDomain {
   if (kind === 'rack') {
     const inRack = all.filter(({ node }) => node.values.rack?.key === key);
     return { name: cluster.racks.get(key)?.name ?? key, nodes: inRack, storages: [], hasWitness: false };
@@ -260,7 +260,7 @@ function refuseDomain(engine: Engine, kind: DomainKind, name: string, failed: bo
 /** Lets everything in a site or rack fail at one instant, or repairs it. */
 export function setDomainFault(engine: Engine, kind: DomainKind, key: string, failed: boolean, cause: number): void {
   const { name, nodes, storages, hasWitness } = domainOf(engine, kind, key);
-  const concerned = nodes.filter(({ powered, isOff }) => powered === failed && !isOff);
+  const concerned = nodes.filter(({ powered, isShutDown }) => powered === failed && !isShutDown);
   const affected = storages.filter((storage) => engine.faults.storages.has(storage) !== failed);
   const affectsWitness = hasWitness && engine.faults.witness !== failed;
   if (concerned.length === 0 && affected.length === 0 && !affectsWitness) {
@@ -277,7 +277,7 @@ export function setDomainFault(engine: Engine, kind: DomainKind, key: string, fa
  * Returns whether clients can access the shares of a virtual machine or clustered name of the host cluster, and the
  * last event about it.
  */
-function serviceOf(
+function shareServerState(
   host: Engine,
   { key, kind }: Pick<VirtualMachine, 'key'> & { readonly kind: string },
 ): [boolean, number | null] {
@@ -296,7 +296,7 @@ export function followWitnessShare(host: Engine, voter: Engine): void {
   const { witness, disk } = quorumSetup(voter.cluster);
   const server = witness === undefined || disk !== undefined ? undefined : serverOfShare(host.cluster, witness);
   if (!server) return;
-  const [serves, event] = serviceOf(host, server);
+  const [serves, event] = shareServerState(host, server);
   if (voter.faults.witnessServer !== serves) return;
   voter.faults.witnessServer = !serves;
   reviewWitness(voter, event ?? 0);

@@ -1,50 +1,49 @@
 /** Isolated and quarantined nodes with their virtual machines, and how nodes join the cluster. */
-
 import { clusterBlocks } from '../../language/schema/cluster';
 import { sayDuration } from '../../model/duration';
 import { countOf, listOf } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import { placeStrandedGroups, terminateGroup } from '../groups/failover';
-import { beginLiveMove, canMoveLive, giveUpLiveMove } from '../groups/live-migration';
+import { beginLiveMigration, canMoveLive, cancelLiveMigration } from '../groups/live-migration';
 import { pauseMachine } from '../machines/virtual-machine';
 import { hostObstacle } from '../placement/obstacles';
 import { place, recordPlacement } from '../placement/placement';
-import { inPlacementOrder, isActive, latestOf, machineOf } from '../questions/groups';
+import { lostNeed } from '../questions/files';
+import { inPlacementOrder, isActive, latestEventOf, machineOf } from '../questions/groups';
 import { inContact } from '../questions/networks';
 import { isBooting } from '../questions/nodes';
 import type { Tally } from '../questions/quorum';
-import { lostNeed } from '../questions/files';
-import { isOnBlockStorage, lostVolume } from '../questions/storage';
+import { isOnBlockStorage, lostSharedDisk } from '../questions/storage';
 import { giveUp, reserveMemoryAgain, turnOffWithoutStorage } from '../resources/resource';
 import { quarantineShare } from '../rules';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { afterGroups, cancel, noteMembers, schedule } from '../state/planning';
+import { afterGroups, cancel, noteMembershipChange, schedule } from '../state/planning';
 import type { GroupRun, NodeRun } from '../state/records';
-import { endDrain, goDown, nodeComesUp, setLeaving, setNodeState } from './node-changes';
+import { endDrain, goDown, nodeComesUp, setNodeState, setStopping } from './node-changes';
 
-const offRule: RuleId = 'isolated-block-storage';
+const blockStorageRule: RuleId = 'isolated-block-storage';
 
 function pauseOnBlockStorage(engine: Engine, group: GroupRun, cause: number): void {
   const why = `${group.owner?.subject.name ?? 'its node'} is isolated and the virtual machine is not on a file share`;
   for (const machine of group.machines) {
     if (machine.state !== 'online' || !isOnBlockStorage(engine, machine)) continue;
-    pauseMachine(engine, machine, true, { cause, why, details: { rule: offRule } }, turnOffWithoutStorage);
+    pauseMachine(engine, machine, true, { cause, why, details: { rule: blockStorageRule } }, turnOffWithoutStorage);
   }
 }
 
 /** Resumes the virtual machines of a group whose storage is available; others stay paused until it is. */
-function resume(engine: Engine, group: GroupRun, cause: number): void {
+function resumeMachines(engine: Engine, group: GroupRun, cause: number): void {
   const why = `${group.owner?.subject.name ?? 'its node'} can access its storage again`;
   for (const machine of group.machines) {
-    if (machine.state === 'online' && lostVolume(engine, machine) === undefined && !lostNeed(engine, machine))
+    if (machine.state === 'online' && lostSharedDisk(engine, machine) === undefined && !lostNeed(engine, machine))
       pauseMachine(engine, machine, false, { cause, why }, turnOffWithoutStorage);
   }
 }
 
 /** Returns how long the node stays isolated, in ms: as long as any of its groups is kept. */
-function lengthOf(engine: Engine, kept: readonly GroupRun[]): number {
+function isolationTime(engine: Engine, kept: readonly GroupRun[]): number {
   if (kept.length === 0) return resiliencyPeriod(engine);
   return Math.max(...kept.map((group) => resiliencyPeriod(engine, group)));
 }
@@ -57,21 +56,21 @@ function endOfIsolation(engine: Engine, node: NodeRun, cause: number): void {
 function isolate(engine: Engine, node: NodeRun, tally: Tally, cause: number): number {
   const kept = resilientGroups(engine, node);
   const others = [...node.groups].filter((group) => !kept.includes(group));
-  node.apart = 'isolated';
-  setLeaving(engine, node, false);
+  node.excludedAs = 'isolated';
+  setStopping(engine, node, false);
   endDrain(engine, node);
   const text = `${node.subject.name} is isolated: its partition has ${tally.present} of ${tally.votes} votes`;
   const id = setNodeState(engine, node, 'isolated', cause, text, { details: { ...tally } });
-  for (const group of [...node.incoming]) if (group.live) giveUpLiveMove(engine, group, id);
+  for (const group of [...node.incoming]) if (group.live) cancelLiveMigration(engine, group, id);
   for (const group of kept) {
-    if (group.live) giveUpLiveMove(engine, group, id);
+    if (group.live) cancelLiveMigration(engine, group, id);
     for (const resource of group.resources) cancel(resource.retry);
   }
   keepUnmonitored(engine, node, kept, id);
   for (const group of kept) pauseOnBlockStorage(engine, group, group.cause ?? id);
   for (const group of others.toSorted((left, right) => left.part.order - right.part.order))
     terminateGroup(engine, group, id);
-  node.isolation = schedule(engine, lengthOf(engine, kept), afterGroups(engine), () => {
+  node.isolationEnd = schedule(engine, isolationTime(engine, kept), afterGroups(engine), () => {
     endOfIsolation(engine, node, id);
   });
   return id;
@@ -83,7 +82,7 @@ function isolate(engine: Engine, node: NodeRun, tally: Tally, cause: number): nu
  * Returns the last event.
  */
 export function loseMembership(engine: Engine, node: NodeRun, tally: Tally, cause: number): number {
-  if (node.leaving) {
+  if (node.stopping) {
     // It was being stopped, and still has groups.
     node.service = 'stopped';
     return goDown(engine, node, cause, `${node.subject.name} stops its cluster service`);
@@ -96,14 +95,14 @@ export function loseMembership(engine: Engine, node: NodeRun, tally: Tally, caus
 }
 
 /** Monitors the groups again that kept running unmonitored on the node, and restarts what has failed meanwhile. */
-function takeBack(engine: Engine, node: NodeRun, cause: number): void {
+function monitorGroupsAgain(engine: Engine, node: NodeRun, cause: number): void {
   for (const group of node.groups) {
     if (!group.unmonitored) continue;
     cancel(group.unmonitored);
     group.unmonitored = undefined;
     const id = monitorAgain(engine, group, cause);
     group.cause = id;
-    resume(engine, group, id);
+    resumeMachines(engine, group, id);
     for (const machine of group.machines) {
       for (const run of machineOf(engine, machine)?.workloads ?? [])
         if (run.failed) engine.failedWorkloads.push({ run, cause: id });
@@ -119,11 +118,11 @@ function takeBack(engine: Engine, node: NodeRun, cause: number): void {
 
 /** Lets the node join the membership: its cluster service runs, and its groups are monitored again. Returns the event. */
 export function addToMembership(engine: Engine, node: NodeRun, cause: number): number {
-  cancel(node.isolation);
-  node.apart = undefined;
+  cancel(node.isolationEnd);
+  node.excludedAs = undefined;
   forgetOldDepartures(engine, node);
   const id = nodeComesUp(engine, node, cause);
-  takeBack(engine, node, id);
+  monitorGroupsAgain(engine, node, id);
   // Orders given while the node was isolated are carried out now.
   for (const group of node.groups) engine.affectedGroups.add(group);
   return id;
@@ -154,7 +153,7 @@ export function resilientGroups(engine: Engine, node: NodeRun): readonly GroupRu
   return [...node.groups].filter(isResilient).toSorted((left, right) => left.part.order - right.part.order);
 }
 
-function statusOf(groups: readonly GroupRun[], value: 'unmonitored' | null): readonly Setting[] {
+function statusSettings(groups: readonly GroupRun[], value: 'unmonitored' | null): readonly Setting[] {
   const subjects = groups.flatMap((group) => [group.subject, ...group.machines.map(({ subject }) => subject)]);
   return subjects.map((subject) => ({ subject, property: 'status', value }));
 }
@@ -167,14 +166,14 @@ function namesOf(groups: readonly GroupRun[]): string {
 }
 
 /** Ends the resiliency period of groups whose node has not returned: they fail over like the groups of any failed node, by priority. */
-function expire(engine: Engine, node: NodeRun, groups: readonly GroupRun[], cause: number): void {
+function endResiliencyPeriod(engine: Engine, node: NodeRun, groups: readonly GroupRun[], cause: number): void {
   const event = record(engine, {
     kind: 'node',
     subject: node.subject,
     node: node.subject.name,
     cause,
     text: `The resiliency period of ${namesOf(groups)} on ${node.subject.name} ends`,
-    sets: statusOf(groups, null),
+    sets: statusSettings(groups, null),
   });
   for (const group of groups) {
     group.unmonitored = undefined;
@@ -201,10 +200,10 @@ export function keepUnmonitored(engine: Engine, node: NodeRun, groups: readonly 
       cause,
       text: `${namesOf(together)} ${isOne ? 'is' : 'are'} unmonitored: ${isOne ? 'it fails' : 'they fail'} over in ${sayDuration(period)} unless ${node.subject.name} rejoins the cluster`,
       details: { resiliency_period_ms: period },
-      sets: statusOf(together, 'unmonitored'),
+      sets: statusSettings(together, 'unmonitored'),
     });
     const end = schedule(engine, period, { class: 'timer' }, () => {
-      expire(engine, node, together, event);
+      endResiliencyPeriod(engine, node, together, event);
     });
     for (const group of together) {
       group.unmonitored = end;
@@ -222,31 +221,31 @@ function monitorAgain(engine: Engine, group: GroupRun, cause: number): number {
     node: group.owner?.subject.name,
     cause,
     text: `${group.subject.name} is monitored again`,
-    sets: statusOf([group], null),
+    sets: statusSettings([group], null),
   });
 }
 
 const { quarantine_threshold, quarantine_duration } = clusterBlocks.cluster.attributes;
 
-const rule: RuleId = 'quarantine-after-isolation';
+const quarantineRule: RuleId = 'quarantine-after-isolation';
 
-function thresholdOf({ cluster }: Engine): number {
+function quarantineThreshold({ cluster }: Engine): number {
   return cluster.settings?.values.quarantine_threshold ?? quarantine_threshold.default;
 }
 
-function durationOf({ cluster }: Engine): number {
+function quarantineDuration({ cluster }: Engine): number {
   return cluster.settings?.values.quarantine_duration ?? quarantine_duration.default;
 }
 
 /** Remembers that the node is a member again: only a further departure quarantines it. */
 function forgetOldDepartures(engine: Engine, node: NodeRun): void {
-  const spare = node.departures.length - (thresholdOf(engine) - 1);
+  const spare = node.departures.length - (quarantineThreshold(engine) - 1);
   if (spare > 0) node.departures = node.departures.slice(spare);
 }
 
 /** Checks whether another node may be quarantined: a quarter of the nodes at once, or one of two or three. */
-function hasPlace({ nodeList }: Engine): boolean {
-  const quarantined = nodeList.filter((node) => node.quarantine !== undefined).length;
+function isBelowQuarantineLimit({ nodeList }: Engine): boolean {
+  const quarantined = nodeList.filter((node) => node.quarantineEnd !== undefined).length;
   return quarantined < Math.max(1, Math.floor(nodeList.length / quarantineShare));
 }
 
@@ -256,40 +255,42 @@ function hasPlace({ nodeList }: Engine): boolean {
  */
 export function isDueForQuarantine(engine: Engine, node: NodeRun): boolean {
   const last = node.departures.at(-1);
-  const isRecent = last !== undefined && last + durationOf(engine) > engine.now;
-  return isRecent && node.departures.length >= thresholdOf(engine) && hasPlace(engine);
+  const isRecent = last !== undefined && last + quarantineDuration(engine) > engine.now;
+  return isRecent && node.departures.length >= quarantineThreshold(engine) && isBelowQuarantineLimit(engine);
 }
 
 /** Quarantines the node: it cannot join until its time is over. Returns the event. */
 export function quarantine(engine: Engine, node: NodeRun, cause: number): number {
-  const duration = durationOf(engine);
+  const duration = quarantineDuration(engine);
   const { name } = node.subject;
   const count = node.departures.length;
-  cancel(node.isolation);
+  cancel(node.isolationEnd);
   node.departures = [];
-  node.apart = 'quarantined';
+  node.excludedAs = 'quarantined';
   const text = `${name} is quarantined for ${sayDuration(duration)}: it left the cluster ${count === 1 ? 'once' : `${count} times`} within an hour without being stopped`;
-  const id = setNodeState(engine, node, 'quarantined', cause, text, { details: { isolations: count, rule } });
-  node.quarantine = schedule(engine, duration, { class: 'timer' }, () => {
+  const id = setNodeState(engine, node, 'quarantined', cause, text, {
+    details: { isolations: count, rule: quarantineRule },
+  });
+  node.quarantineEnd = schedule(engine, duration, { class: 'timer' }, () => {
     const over = setNodeState(engine, node, 'down', id, `The quarantine of ${name} ends`);
     clearQuarantine(node);
-    if (node.powered && !isBooting(node)) engine.consequences.quarantineOver(engine, node, over);
+    if (node.powered && !isBooting(node)) engine.consequences.quarantineEnded(engine, node, over);
   });
   return id;
 }
 
 /** Ends the quarantine of a node: its time is over, or an administrator has started the node. */
 export function clearQuarantine(node: NodeRun): void {
-  cancel(node.quarantine);
-  node.quarantine = undefined;
-  node.apart = undefined;
+  cancel(node.quarantineEnd);
+  node.quarantineEnd = undefined;
+  node.excludedAs = undefined;
 }
 
 /** Checks whether the node cannot join yet; one that went down meanwhile is quarantined again. */
-export function quarantineAgain(engine: Engine, node: NodeRun, cause: number): boolean {
-  if (!node.quarantine) return false;
-  if (node.apart === 'quarantined') return true;
-  node.apart = 'quarantined';
+export function keepInQuarantine(engine: Engine, node: NodeRun, cause: number): boolean {
+  if (!node.quarantineEnd) return false;
+  if (node.excludedAs === 'quarantined') return true;
+  node.excludedAs = 'quarantined';
   node.service = 'waiting';
   setNodeState(engine, node, 'quarantined', cause, `${node.subject.name} is available again but still quarantined`);
   return true;
@@ -306,22 +307,22 @@ function moveOffQuarantined(engine: Engine, group: GroupRun, node: NodeRun, caus
   const target = placement?.target;
   if (placement && target && suits(target)) {
     const text = `Group ${group.subject.name} moves to another node: ${node.subject.name} is quarantined`;
-    beginLiveMove(engine, group, target, recordPlacement(engine, group, placement, { cause, text }));
+    beginLiveMigration(engine, group, target, recordPlacement(engine, group, placement, { cause, text }));
     return;
   }
   const runs = group.machines.some(({ state }) => state === 'online');
   if (runs && engine.running && !place(engine, group, { trigger: 'best possible' }).target) return;
   terminateGroup(engine, group, cause);
-  noteMembers(engine, cause);
+  noteMembershipChange(engine, cause);
 }
 
 /** Moves away the virtual machines that kept running unmonitored on a node that is quarantined now. */
 export function evacuate(engine: Engine, node: NodeRun, cause: number): void {
-  takeBack(engine, node, cause);
+  monitorGroupsAgain(engine, node, cause);
   for (const group of inPlacementOrder(engine, node.groups))
     moveOffQuarantined(engine, group, node, group.cause ?? cause);
-  engine.evacuated.add(node);
-  noteMembers(engine, cause);
+  engine.evacuatingNodes.add(node);
+  noteMembershipChange(engine, cause);
 }
 
 /** Checks whether the group still has to leave a quarantined node: it runs there, or it has failed there and should run. */
@@ -333,11 +334,11 @@ function isToLeave({ resources, stranded, queued, move }: GroupRun): boolean {
 
 /** Moves groups away from quarantined nodes in another way if their live migration was canceled. */
 export function continueEvacuations(engine: Engine): void {
-  for (const node of engine.evacuated) {
+  for (const node of engine.evacuatingNodes) {
     const left = [...node.groups].filter(isToLeave);
-    if (node.apart !== 'quarantined' || left.length === 0) engine.evacuated.delete(node);
+    if (node.excludedAs !== 'quarantined' || left.length === 0) engine.evacuatingNodes.delete(node);
     else
       for (const group of left)
-        if (!group.live) moveOffQuarantined(engine, group, node, latestOf(group, group.cause ?? 0));
+        if (!group.live) moveOffQuarantined(engine, group, node, latestEventOf(group, group.cause ?? 0));
   }
 }

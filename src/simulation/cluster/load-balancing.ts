@@ -6,8 +6,8 @@ import { siteOf } from '../../model/sites';
 import { canMoveLive } from '../groups/live-migration';
 import { mayMove, moveGroup } from '../groups/moves';
 import type { MoveOrder } from '../groups/moves';
-import { bookedMb, neededMb, uncommittedMb } from '../placement/memory';
-import { drawbackOf, newRivalOn, wouldBreakRule } from '../placement/preferences';
+import { neededMb, reservedMb, uncommittedMb } from '../placement/memory';
+import { drawbackOf, newRivalOn, wouldBreakAffinityRule } from '../placement/preferences';
 import { destinationOf } from '../questions/groups';
 import { takesGroups } from '../questions/nodes';
 import { balancing, ruleDetails } from '../rules';
@@ -32,32 +32,32 @@ interface Host {
   readonly allowedMb: number;
 }
 
-function hostOf({ cluster }: Engine, node: NodeRun): Host {
+function loadOf({ cluster }: Engine, node: NodeRun): Host {
   const totalMb = (node.node.values.memory ?? 0) / bytesPerMb;
   const level = cluster.settings?.values.auto_balancer_level ?? auto_balancer_level.default;
   const allowedMb = totalMb * (balancing.thresholds[level - 1] ?? 1);
   let usedMb = totalMb - uncommittedMb(node);
   // Groups that are leaving are only visited if that can matter.
   if (usedMb > allowedMb) {
-    for (const group of node.groups) if (destinationOf(group) !== node) usedMb -= bookedMb(group, node);
+    for (const group of node.groups) if (destinationOf(group) !== node) usedMb -= reservedMb(group, node);
   }
   return { node, totalMb, usedMb, allowedMb };
 }
 
-function share({ usedMb, totalMb }: Host): number {
+function usedShare({ usedMb, totalMb }: Host): number {
   return usedMb / totalMb;
 }
 
 /** A live migration that makes a full host less full. */
-interface Relief {
+interface BalancingMove {
   readonly group: GroupRun;
   readonly from: Host;
   readonly target: NodeRun;
 }
 
-function reliefTo(group: GroupRun, target: NodeRun): MoveOrder {
+function balancingOrder(group: GroupRun, target: NodeRun): MoveOrder {
   const why = `Group ${group.subject.name} moves to ${target.subject.name} to balance the hosts`;
-  return { target, mode: 'live', why, waits: true };
+  return { target, mode: 'live', text: why, mayQueue: true };
 }
 
 /** Returns the groups of a host that can move live: first those that are enough alone, the smallest first, then the others, the largest first. */
@@ -71,12 +71,12 @@ function candidatesOn(engine: Engine, { node, usedMb, allowedMb }: Host): readon
 }
 
 /** Returns the next live migration to balance the hosts (rule `load-balancing`); undefined if none is needed or possible. */
-function nextRelief(engine: Engine): Relief | undefined {
-  const hosts = engine.nodeList.filter(takesGroups).map((node) => hostOf(engine, node));
+function nextBalancingMove(engine: Engine): BalancingMove | undefined {
+  const hosts = engine.nodeList.filter(takesGroups).map((node) => loadOf(engine, node));
   const full = hosts.filter(({ usedMb, allowedMb }) => usedMb > allowedMb);
   if (full.length === 0 || full.length === hosts.length) return undefined;
-  const emptiest = hosts.toSorted((left, right) => share(left) - share(right));
-  for (const from of full.toSorted((left, right) => share(right) - share(left))) {
+  const emptiest = hosts.toSorted((left, right) => usedShare(left) - usedShare(right));
+  for (const from of full.toSorted((left, right) => usedShare(right) - usedShare(left))) {
     const site = siteOf(engine.cluster, from.node.node);
     const others = emptiest.filter(({ node }) => node !== from.node && siteOf(engine.cluster, node.node) === site);
     const roomMb = Math.max(...others.map(({ usedMb, allowedMb }) => allowedMb - usedMb));
@@ -87,9 +87,9 @@ function nextRelief(engine: Engine): Relief | undefined {
         ({ node, usedMb, allowedMb }) =>
           usedMb + neededMb(group) <= allowedMb &&
           !newRivalOn(engine, group, node) &&
-          !wouldBreakRule(engine, group, node) &&
+          !wouldBreakAffinityRule(engine, group, node) &&
           drawbackOf(engine, group, node) === undefined &&
-          mayMove(engine, group, reliefTo(group, node)),
+          mayMove(engine, group, balancingOrder(group, node)),
       );
       if (target) return { group, from, target: target.node };
     }
@@ -104,11 +104,11 @@ function nextRelief(engine: Engine): Relief | undefined {
 function balanceHosts(engine: Engine, cause: number | null): void {
   if (!engine.running) return;
   const events = new Map<NodeRun, number>();
-  for (let next = nextRelief(engine); next; next = nextRelief(engine)) {
+  for (let next = nextBalancingMove(engine); next; next = nextBalancingMove(engine)) {
     const { group, from, target } = next;
     const event = events.get(from.node) ?? recordFullHost(engine, from, cause);
     events.set(from.node, event);
-    moveGroup(engine, group, reliefTo(group, target), event);
+    moveGroup(engine, group, balancingOrder(group, target), event);
   }
 }
 
@@ -143,6 +143,6 @@ export function balancePeriodically(engine: Engine): void {
   };
   engine.queue.add(engine.now + balancing.interval, rank, balance, {
     text: undefined,
-    settled: () => !engine.running || nextRelief(engine) === undefined,
+    settled: () => !engine.running || nextBalancingMove(engine) === undefined,
   });
 }

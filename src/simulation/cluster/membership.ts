@@ -1,5 +1,4 @@
 /** The cluster membership: missed heartbeats, partitions, and nodes that join. */
-
 import { sayDuration } from '../../model/duration';
 import { detectionTime, earlier, heartbeatBetween } from '../../model/heartbeats';
 import type { Heartbeat } from '../../model/heartbeats';
@@ -8,23 +7,23 @@ import { listOf } from '../../model/words';
 import type { DetailValue } from '../../run/trace';
 import { hasNetworkFaults, inContact } from '../questions/networks';
 import { haveLostContact, isClusterPaused, isUp, membersUp, pairKey } from '../questions/nodes';
-import { arbitrate, mayBeMember, partition, withAllConnected } from '../questions/quorum';
+import { arbitrate, divideIntoSides, mayBeMember, withAllConnected } from '../questions/quorum';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { noteMembers, noteVotes, schedule } from '../state/planning';
+import { noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import {
   addToMembership,
-  loseMembership,
   evacuate,
   isDueForQuarantine,
+  keepInQuarantine,
   keepUnmonitored,
+  loseMembership,
   quarantine,
-  quarantineAgain,
 } from './isolation';
-import { endWhatRuns, goDown, removeMember, dropMember, settleContact } from './node-changes';
-import { formCluster, stopCluster, reportWaiting } from './quorum';
+import { dropMember, endLostContact, goDown, removeMember, terminateRunningGroups } from './node-changes';
+import { formCluster, reportWaiting, stopCluster } from './quorum';
 
 /** Checks whether the others count the node as a member that does not answer; a node that is back and waits to join answers. */
 function isMissing(node: NodeRun): boolean {
@@ -45,13 +44,13 @@ function reachesCluster(engine: Engine, node: NodeRun): boolean {
 /** Starts the cluster service of the node: it joins the running cluster, forms the cluster with other nodes, or waits. */
 export function joinCluster(engine: Engine, node: NodeRun, cause: number): void {
   engine.outsideChanges += 1;
-  if (quarantineAgain(engine, node, cause)) return;
+  if (keepInQuarantine(engine, node, cause)) return;
   node.service = 'waiting';
   if (!engine.running) {
     formCluster(engine, cause);
     if (isUp(node)) return;
     reportWaiting(engine, node, cause);
-    endWhatRuns(engine, node, cause);
+    terminateRunningGroups(engine, node, cause);
     return;
   }
   if (!reachesCluster(engine, node)) {
@@ -60,9 +59,9 @@ export function joinCluster(engine: Engine, node: NodeRun, cause: number): void 
       : 'access the disk witness, which has the only vote';
     const text = `${node.subject.name} waits to join: it cannot ${lacks}`;
     const event = record(engine, { kind: 'node', subject: node.subject, node: node.subject.name, cause, text });
-    endWhatRuns(engine, node, event);
-    noteMembers(engine, event);
-    if (isClusterPaused(engine)) noteVotes(engine, event);
+    terminateRunningGroups(engine, node, event);
+    noteMembershipChange(engine, event);
+    if (isClusterPaused(engine)) noteVoteChange(engine, event);
     return;
   }
   if (node.member) {
@@ -72,16 +71,16 @@ export function joinCluster(engine: Engine, node: NodeRun, cause: number): void 
       cause,
       `${node.subject.name} has lost its cluster state and rejoins the cluster`,
     );
-    noteVotes(engine, left);
-    noteMembers(engine, left);
+    noteVoteChange(engine, left);
+    noteMembershipChange(engine, left);
   }
   if (isDueForQuarantine(engine, node)) {
     evacuate(engine, node, quarantine(engine, node, cause));
     return;
   }
   const event = addToMembership(engine, node, cause);
-  noteVotes(engine, event);
-  noteMembers(engine, event);
+  noteVoteChange(engine, event);
+  noteMembershipChange(engine, event);
   if (node.paused) return;
   engine.consequences.nodeJoined(engine, node, event);
 }
@@ -112,12 +111,12 @@ function declareDown(
     missedText(engine, node, heartbeat, 'is removed from the cluster membership'),
     details,
   );
-  keepUnmonitored(engine, node, node.lost, event);
+  keepUnmonitored(engine, node, node.groupsAtPowerLoss, event);
   return event;
 }
 
 /** Removes the members that have been silent since `since`. Returns the last event, or undefined if there are none. */
-function removeDead(engine: Engine, since: number, heartbeat: Heartbeat): number | undefined {
+function removeFailedMembers(engine: Engine, since: number, heartbeat: Heartbeat): number | undefined {
   let last: number | undefined;
   for (const node of engine.nodeList) {
     if (!node.member || isUp(node) || node.silentSince !== since) continue;
@@ -143,16 +142,16 @@ function ruleOf(race: boolean, pruned: boolean): RuleId {
 }
 
 /** Resolves a partition: one side continues, and the nodes of the others lose their membership. Returns the last event. */
-function part(engine: Engine, heartbeat: Heartbeat, cause: number): number | 'stopped' | undefined {
+function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): number | 'stopped' | undefined {
   const together = (left: NodeRun, right: NodeRun): boolean =>
     engine.lostContacts.get(pairKey(left, right))?.detected !== true;
   const hears = (left: NodeRun, right: NodeRun): boolean =>
     isUp(left) && isUp(right) && !haveLostContact(engine, left, right);
   const members = engine.nodeList.filter(({ member }) => member);
-  const { views, pruned } = partition(members, together, hears);
-  if (views.length < 2) return undefined;
-  const { winner: majority, tallies, race } = arbitrate(engine, views);
-  const forced = engine.forced ? views.find((view) => view.some((node) => node === engine.coreOwner)) : undefined;
+  const { sides, pruned } = divideIntoSides(members, together, hears);
+  if (sides.length < 2) return undefined;
+  const { winner: majority, tallies, race } = arbitrate(engine, sides);
+  const forced = engine.forcedQuorum ? sides.find((view) => view.some((node) => node === engine.coreOwner)) : undefined;
   const winner = majority ?? forced;
   if (!winner) {
     stopCluster(engine, cause, [...tallies.values()]);
@@ -161,7 +160,7 @@ function part(engine: Engine, heartbeat: Heartbeat, cause: number): number | 'st
   const staying = withAllConnected(winner, members, together);
   const others = listOf(staying.map(({ subject }) => subject.name));
   let last: number | undefined;
-  for (const view of views) {
+  for (const view of sides) {
     const tally = tallies.get(view) ?? { votes: 0, present: 0, needed: 0 };
     const details = { rule: ruleOf(race, pruned), ...tally };
     for (const node of view) {
@@ -190,14 +189,14 @@ function part(engine: Engine, heartbeat: Heartbeat, cause: number): number | 'st
  */
 function regroup(engine: Engine, since: number, heartbeat: Heartbeat, cause: number): number {
   if (!engine.running || isClusterPaused(engine)) return cause;
-  const isWitnessDue = engine.witnessLostWith === since;
-  if (isWitnessDue) engine.witnessLostWith = undefined;
-  const dead = removeDead(engine, since, heartbeat);
-  const cut = detectContacts(engine, since) ? part(engine, heartbeat, cause) : undefined;
+  const isWitnessDue = engine.witnessLostAt === since;
+  if (isWitnessDue) engine.witnessLostAt = undefined;
+  const dead = removeFailedMembers(engine, since, heartbeat);
+  const cut = detectContacts(engine, since) ? resolvePartition(engine, heartbeat, cause) : undefined;
   const last = cut ?? dead;
   if (last === 'stopped') return cause;
-  if (last !== undefined || isWitnessDue) noteVotes(engine, last ?? cause);
-  if (last !== undefined) noteMembers(engine, last);
+  if (last !== undefined || isWitnessDue) noteVoteChange(engine, last ?? cause);
+  if (last !== undefined) noteMembershipChange(engine, last);
   return last ?? cause;
 }
 
@@ -207,7 +206,7 @@ function updateContacts(engine: Engine, members: readonly NodeRun[], cause: numb
   if (lostContacts.size === 0 && !hasNetworkFaults(engine)) return [];
   const parted: [NodeRun, NodeRun][] = [];
   // This includes members that have failed: they are missed for that alone.
-  for (const [key, { nodes }] of lostContacts) if (inContact(engine, ...nodes)) settleContact(engine, key);
+  for (const [key, { nodes }] of lostContacts) if (inContact(engine, ...nodes)) endLostContact(engine, key);
   for (const [index, left] of members.entries()) {
     for (const right of members.slice(index + 1)) {
       const key = pairKey(left, right);
@@ -221,7 +220,7 @@ function updateContacts(engine: Engine, members: readonly NodeRun[], cause: numb
 }
 
 /** Returns the members that failed at this instant. */
-function newlyDead(engine: Engine): readonly NodeRun[] {
+function justFailedMembers(engine: Engine): readonly NodeRun[] {
   return engine.nodeList.filter((node) => node.member && !isUp(node) && node.silentSince === engine.now);
 }
 
@@ -232,7 +231,7 @@ function firstMissed(
   parted: readonly [NodeRun, NodeRun][],
 ): Heartbeat | undefined {
   let first: Heartbeat | undefined;
-  for (const dead of newlyDead(engine)) {
+  for (const dead of justFailedMembers(engine)) {
     for (const other of members) first = earlier(first, heartbeatBetween(engine.cluster, dead.node, other.node));
   }
   for (const [left, right] of parted) first = earlier(first, heartbeatBetween(engine.cluster, left.node, right.node));
@@ -242,7 +241,7 @@ function firstMissed(
 /** Lets nodes join again whose cluster service waits and that can communicate with all members. */
 function joinWaitingNodes(engine: Engine, cause: number): void {
   for (const node of engine.nodeList) {
-    const waits = node.powered && node.service === 'waiting' && node.apart !== 'quarantined';
+    const waits = node.powered && node.service === 'waiting' && node.excludedAs !== 'quarantined';
     if (waits && reachesCluster(engine, node)) joinCluster(engine, node, cause);
   }
 }
@@ -272,8 +271,8 @@ export function reviewContact(engine: Engine, cause: number): void {
     });
   }
   if (before > 0 && engine.lostContacts.size === 0) {
-    noteVotes(engine, cause);
-    noteMembers(engine, cause);
+    noteVoteChange(engine, cause);
+    noteMembershipChange(engine, cause);
   }
   joinWaitingNodes(engine, cause);
 }
@@ -294,8 +293,8 @@ export function followQuorumDisk(engine: Engine, cause: number): void {
     const { name } = node.subject;
     const text = `${name} stops its cluster service: it cannot access disk witness ${witness ?? ''}, which has the only vote`;
     const event = goDown(engine, node, cause, text);
-    noteVotes(engine, event);
-    noteMembers(engine, event);
+    noteVoteChange(engine, event);
+    noteMembershipChange(engine, event);
   }
   joinWaitingNodes(engine, cause);
 }

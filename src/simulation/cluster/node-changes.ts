@@ -2,7 +2,7 @@
 import type { Setting } from '../../run/recorder';
 import type { DetailValue, NodeState } from '../../run/trace';
 import { terminateGroup } from '../groups/failover';
-import { giveUpLiveMove } from '../groups/live-migration';
+import { cancelLiveMigration } from '../groups/live-migration';
 import { stopLocalMachine } from '../machines/unclustered';
 import { isActive } from '../questions/groups';
 import { membersUp, pairKey } from '../questions/nodes';
@@ -12,7 +12,7 @@ import type { Engine } from '../state/engine';
 import { cancel } from '../state/planning';
 import type { GroupRun, NodeRun } from '../state/records';
 
-function stateOf(engine: Engine, node: NodeRun): string {
+function recordedState(engine: Engine, node: NodeRun): string {
   const state = engine.recorder.state.get('node', node.subject.name, 'state');
   return typeof state === 'string' ? state : 'down';
 }
@@ -32,7 +32,7 @@ export function setNodeState(
   text: string,
   { details, sets = [] }: NodeNote = {},
 ): number {
-  const from = stateOf(engine, node);
+  const from = recordedState(engine, node);
   const id = record(engine, {
     kind: 'node',
     subject: node.subject,
@@ -53,23 +53,23 @@ export function setNodeState(
 }
 
 /** Records why an action on a node has no effect. */
-export function refuse(engine: Engine, node: NodeRun, cause: number, why: string): void {
+export function refuseOnNode(engine: Engine, node: NodeRun, cause: number, why: string): void {
   const { subject } = node;
   recordRefusal(engine, { kind: 'node', subject, node: subject.name, cause, text: `${subject.name} ${why}` });
 }
 
 /** Sets whether the node is being stopped in order. */
-export function setLeaving(engine: Engine, node: NodeRun, leaving: boolean): void {
-  node.leaving = leaving;
-  if (leaving) engine.leaving.add(node);
-  else engine.leaving.delete(node);
+export function setStopping(engine: Engine, node: NodeRun, leaving: boolean): void {
+  node.stopping = leaving;
+  if (leaving) engine.stoppingNodes.add(node);
+  else engine.stoppingNodes.delete(node);
 }
 
 /** Removes the node from the membership: lost contacts with it no longer matter, and it misses later changes of the configuration. */
 export function dropMember(engine: Engine, node: NodeRun): void {
   forgetContacts(engine, node);
   node.member = false;
-  if (engine.running && membersUp(engine).length > 0) node.isCurrent = false;
+  if (engine.running && membersUp(engine).length > 0) node.hasLatestConfiguration = false;
 }
 
 /** Remembers that the node has left the cluster without being stopped. Only departures within the last hour count. */
@@ -105,7 +105,7 @@ export function removeMember(
 }
 
 /** Ends what still runs on a quarantined node: at the end of its quarantine if it does not join, or when the cluster stops. */
-export function endWhatRuns(engine: Engine, node: NodeRun, cause: number): void {
+export function terminateRunningGroups(engine: Engine, node: NodeRun, cause: number): void {
   for (const group of [...node.groups]) if (group.resources.some(isActive)) terminateGroup(engine, group, cause);
 }
 
@@ -117,21 +117,21 @@ function hasLeft({ move, resources }: GroupRun): boolean {
 /** Ends the drain of a node: it is empty, or the drain was stopped. */
 export function endDrain(engine: Engine, node: NodeRun): void {
   node.drain = undefined;
-  engine.draining.delete(node);
+  engine.drainingNodes.delete(node);
 }
 
 /** Takes down the node, because its power or its cluster service is gone, and ends what runs there. Returns the event. */
 export function goDown(engine: Engine, node: NodeRun, cause: number, text: string, note?: NodeNote): number {
-  setLeaving(engine, node, false);
-  node.apart = undefined;
-  cancel(node.isolation);
+  setStopping(engine, node, false);
+  node.excludedAs = undefined;
+  cancel(node.isolationEnd);
   endDrain(engine, node);
   const groups = [...node.groups];
   const id = setNodeState(engine, node, 'down', cause, text, note);
   for (const group of groups) if (!hasLeft(group)) terminateGroup(engine, group, id);
   for (const group of [...node.incoming]) {
     if (!group.live) engine.affectedGroups.add(group);
-    else giveUpLiveMove(engine, group, id);
+    else cancelLiveMigration(engine, group, id);
   }
   if (!node.powered) {
     for (const local of engine.localMachines) if (local.host === node) stopLocalMachine(engine, local, id);
@@ -143,7 +143,7 @@ export function goDown(engine: Engine, node: NodeRun, cause: number, text: strin
 export function nodeComesUp(engine: Engine, node: NodeRun, cause: number): number {
   node.service = 'running';
   node.member = true;
-  node.isCurrent = true;
+  node.hasLatestConfiguration = true;
   node.silentSince = undefined;
   const id = setNodeState(
     engine,
@@ -152,12 +152,12 @@ export function nodeComesUp(engine: Engine, node: NodeRun, cause: number): numbe
     cause,
     `${node.subject.name} rejoins the cluster`,
   );
-  engine.retryWaiting = id;
+  engine.retryWaitingAfter = id;
   return id;
 }
 
 /** Removes a lost contact: groups that waited for its outcome take their next steps. */
-export function settleContact(engine: Engine, key: string): void {
+export function endLostContact(engine: Engine, key: string): void {
   const contact = engine.lostContacts.get(key);
   if (!contact) return;
   engine.lostContacts.delete(key);
@@ -184,5 +184,5 @@ export function startSilence(engine: Engine, dead: NodeRun): void {
 /** Forgets all lost contacts with a node that has left the membership. */
 function forgetContacts(engine: Engine, node: NodeRun): void {
   node.silentSince = undefined;
-  for (const [key, { nodes }] of engine.lostContacts) if (nodes.includes(node)) settleContact(engine, key);
+  for (const [key, { nodes }] of engine.lostContacts) if (nodes.includes(node)) endLostContact(engine, key);
 }

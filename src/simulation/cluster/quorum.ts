@@ -11,26 +11,26 @@ import { isClusterPaused, isUp, membersUp } from '../questions/nodes';
 import {
   arbitrate,
   countAmong,
+  divideIntoSides,
   hasMajority,
   hasWitnessVote,
   mayBeMember,
-  partition,
   reachesWitness,
   tallyOf,
   voters,
 } from '../questions/quorum';
-import type { Count, Outcome, Tally, View } from '../questions/quorum';
+import type { Arbitration, Side, Tally, VoteCount } from '../questions/quorum';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { noteMembers, noteVotes, schedule } from '../state/planning';
+import { noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import { setUngroupedDisksOnline } from '../storage/disks';
 import { reviewPool } from '../storage/pools';
 import { addToMembership } from './isolation';
-import { endWhatRuns, goDown, removeMember, dropMember } from './node-changes';
+import { dropMember, goDown, removeMember, terminateRunningGroups } from './node-changes';
 
-function isDifferent(engine: Engine, settings: readonly Setting[]): boolean {
+function changesAnything(engine: Engine, settings: readonly Setting[]): boolean {
   return settings.some(
     ({ subject, property, value }) => engine.recorder.state.get(subject.kind, subject.name, property) !== value,
   );
@@ -41,25 +41,25 @@ function isDifferent(engine: Engine, settings: readonly Setting[]): boolean {
  * until a majority of the nodes is back and has quorum by the settings, too, not by the witness alone. Then the
  * settings count again (*Configure and manage quorum*).
  */
-function countAgain(engine: Engine, nodes: readonly NodeRun[]): Count {
+function countAgain(engine: Engine, nodes: readonly NodeRun[]): VoteCount {
   const setup = quorumSetup(engine.cluster);
   const askers = membersUp(engine);
   const usual = countAmong(engine, nodes, setup, askers);
-  if (!engine.forced) return usual;
+  if (!engine.forcedQuorum) return usual;
   const forced = countAmong(engine, nodes, { ...setup, dynamic: false, weighted: false }, askers);
-  const hasOwnVotes = usual.held > 0 || setup.model === 'disk_only';
-  engine.forced = !hasMajority(forced) || !hasMajority(usual) || !hasOwnVotes;
-  return engine.forced ? forced : usual;
+  const hasOwnVotes = usual.nodeVotes > 0 || setup.model === 'disk_only';
+  engine.forcedQuorum = !hasMajority(forced) || !hasMajority(usual) || !hasOwnVotes;
+  return engine.forcedQuorum ? forced : usual;
 }
 
 function sayVotes({ votes, present, needed }: Tally): string {
   return `${present} of ${votes} votes are present, ${needed} are needed`;
 }
 
-function recountText({ forced }: Engine, before: Tally, { votes, present, needed }: Tally): string {
+function recountText({ forcedQuorum }: Engine, before: Tally, { votes, present, needed }: Tally): string {
   // Only a cluster that was forced to start has had too few votes.
   if (before.present < before.needed)
-    return `The cluster ${forced ? 'runs with forced quorum' : 'has quorum again'}: ${sayVotes({ votes, present, needed })}`;
+    return `The cluster ${forcedQuorum ? 'runs with forced quorum' : 'has quorum again'}: ${sayVotes({ votes, present, needed })}`;
   const isSame = votes === before.votes && present === before.present;
   const anew = isSame ? '' : `; dynamic quorum adjusts this to ${present} of ${votes} votes, ${needed} needed`;
   return `The cluster keeps quorum: ${sayVotes(before)}${anew}`;
@@ -69,7 +69,7 @@ function recountText({ forced }: Engine, before: Tally, { votes, present, needed
 export function recount(engine: Engine, cause: number, before: Tally): void {
   const { counted, tally } = countAgain(engine, voters(engine));
   const sets = [...votesSettings(engine, counted), ...tallySettings(engine, tally)];
-  if (!isDifferent(engine, sets)) return;
+  if (!changesAnything(engine, sets)) return;
   const rule: RuleId = 'vote-highest-number';
   const chance = counted.victim === undefined ? {} : { rule };
   record(engine, {
@@ -109,8 +109,8 @@ function stopText(tally: Tally, sides: number): string {
 export function stopCluster(engine: Engine, cause: number, tallies: readonly Tally[]): void {
   const tally = strongestOf(tallies);
   engine.running = false;
-  engine.forced = false;
-  engine.witnessLostWith = undefined;
+  engine.forcedQuorum = false;
+  engine.witnessLostAt = undefined;
   const subject = subjectOf('cluster', engine.cluster.name);
   const event = record(engine, {
     kind: 'quorum',
@@ -125,13 +125,13 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
   for (const node of engine.nodeList) {
     dropMember(engine, node);
     for (const group of node.incoming) engine.affectedGroups.add(group);
-    if (node.apart === 'quarantined') endWhatRuns(engine, node, event);
+    if (node.excludedAs === 'quarantined') terminateRunningGroups(engine, node, event);
     if (!isUp(node)) continue;
-    node.service = node.leaving ? 'stopped' : 'waiting';
+    node.service = node.stopping ? 'stopped' : 'waiting';
     goDown(engine, node, event, `${node.subject.name} stops its cluster service: the cluster has no quorum`);
   }
   setUngroupedDisksOnline(engine, false, event);
-  engine.consequences.stopped(engine);
+  engine.consequences.clusterStopped(engine);
   // Nodes that have returned meanwhile may have a majority with some of those that stopped.
   formCluster(engine, event);
 }
@@ -141,7 +141,7 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
  * a majority without them: they wait until enough heartbeats are missed.
  */
 function replacePausedMembers(engine: Engine, cause: number): void {
-  const founders = foundersOf(engine, undefined);
+  const founders = formingSide(engine, undefined);
   if (!founders) return;
   const still = engine.nodeList.filter(({ member, frozen }) => member && frozen);
   const missedAt = still.flatMap(({ node, silentSince }) => {
@@ -151,7 +151,7 @@ function replacePausedMembers(engine: Engine, cause: number): void {
   const wait = Math.max(...missedAt) - engine.now;
   if (wait > 0) {
     schedule(engine, wait, { class: 'membership' }, () => {
-      if (isClusterPaused(engine)) noteVotes(engine, cause);
+      if (isClusterPaused(engine)) noteVoteChange(engine, cause);
     });
     return;
   }
@@ -193,7 +193,8 @@ export function countVotesNow(engine: Engine, cause: number): void {
   // A witness is not lost just because no node is left to ask it.
   const because = (left.length > 0 ? recordWitness(engine, cause) : undefined) ?? cause;
   const tally = tallyOf(engine, left, hasWitnessVote(engine, askers));
-  if (left.length === 0 || (tally.present < tally.needed && !engine.forced)) stopCluster(engine, because, [tally]);
+  if (left.length === 0 || (tally.present < tally.needed && !engine.forcedQuorum))
+    stopCluster(engine, because, [tally]);
   else recount(engine, because, tally);
 }
 
@@ -212,8 +213,8 @@ function hasJustLost({ nodeList, lostContacts, now }: Engine): boolean {
 function countWithWitness(engine: Engine, cause: number): void {
   const isLost = !reachesWitness(engine, membersUp(engine));
   schedule(engine, 0, { class: 'quorum' }, () => {
-    if (engine.running && isLost && hasJustLost(engine)) engine.witnessLostWith = engine.now;
-    else noteVotes(engine, cause);
+    if (engine.running && isLost && hasJustLost(engine)) engine.witnessLostAt = engine.now;
+    else noteVoteChange(engine, cause);
   });
 }
 
@@ -226,35 +227,35 @@ export function reviewWitness(engine: Engine, cause: number): void {
 
 /** Checks the witness after all members were paused: only now its state is noticed, and a loss that no node could count. */
 export function reviewWitnessAfterPause(engine: Engine, cause: number): void {
-  const isUncounted = engine.witnessLostWith !== undefined;
-  engine.witnessLostWith = undefined;
+  const isUncounted = engine.witnessLostAt !== undefined;
+  engine.witnessLostAt = undefined;
   const event = recordWitness(engine, cause);
   if (event !== undefined || isUncounted) countWithWitness(engine, event ?? cause);
 }
 
-interface Founders {
-  readonly nodes: View;
+interface FormingSide {
+  readonly nodes: Side;
   readonly tally: Tally;
 }
 
 /** Returns the nodes that wait to form the cluster, grouped by which can communicate, with the votes of each side. */
-function waitingSides(engine: Engine, forced?: NodeRun): Outcome & { readonly views: readonly View[] } {
+function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonly views: readonly Side[] } {
   const waiting = engine.nodeList.filter(
     (node) =>
       node.powered &&
       node.service === 'waiting' &&
-      node.apart !== 'quarantined' &&
+      node.excludedAs !== 'quarantined' &&
       (forced !== undefined || mayBeMember(engine, node)),
   );
-  const { views } = partition(waiting, (left, right) => inContact(engine, left, right));
-  return { views, ...arbitrate(engine, views) };
+  const { sides } = divideIntoSides(waiting, (left, right) => inContact(engine, left, right));
+  return { views: sides, ...arbitrate(engine, sides) };
 }
 
 /**
  * Returns the nodes that can form the cluster: a side with a majority of the votes last counted, or the side of the
  * node that is forced to start.
  */
-function foundersOf(engine: Engine, forced: NodeRun | undefined): Founders | undefined {
+function formingSide(engine: Engine, forced: NodeRun | undefined): FormingSide | undefined {
   const { views, winner, tallies } = waitingSides(engine, forced);
   const own = forced && views.find((view) => view.includes(forced));
   const nodes = own ?? winner;
@@ -271,12 +272,12 @@ export function reportWaiting(engine: Engine, node: NodeRun, cause: number): voi
     const tally = tallies.get(view);
     if (!tally) return;
     const { present, votes, needed } = tally;
-    const current = engine.nodeList.filter(({ isCurrent }) => isCurrent);
+    const current = engine.nodeList.filter(({ hasLatestConfiguration }) => hasLatestConfiguration);
     const names = listOf(
       current.map(({ subject }) => subject.name),
       'or',
     );
-    const isBehind = current.length > 0 && !view.some(({ isCurrent }) => isCurrent);
+    const isBehind = current.length > 0 && !view.some(({ hasLatestConfiguration }) => hasLatestConfiguration);
     const { witness } = quorumSetup(engine.cluster);
     const isAlone = witness !== undefined && !reachesWitness(engine, view);
     const other = isAlone ? `; the witness ${witness} is unavailable: start more nodes, or force quorum` : '';
@@ -292,12 +293,12 @@ export function reportWaiting(engine: Engine, node: NodeRun, cause: number): voi
  * without one, too (*Configure and manage quorum*).
  */
 export function formCluster(engine: Engine, cause: number, forced?: NodeRun): void {
-  const founders = foundersOf(engine, forced);
+  const founders = formingSide(engine, forced);
   if (!founders) return;
   const { nodes, tally } = founders;
   engine.running = true;
-  engine.formed = engine.now;
-  engine.forced = tally.present < tally.needed;
+  engine.formedAt = engine.now;
+  engine.forcedQuorum = tally.present < tally.needed;
   const subject = subjectOf('cluster', engine.cluster.name);
   const event = record(engine, {
     kind: 'quorum',
@@ -305,13 +306,13 @@ export function formCluster(engine: Engine, cause: number, forced?: NodeRun): vo
     from: 'stopped',
     to: 'running',
     cause,
-    text: `The cluster ${engine.forced ? 'starts with forced quorum' : 'forms again'}: ${tally.present} of ${tally.votes} votes are present, ${tally.needed} are needed`,
+    text: `The cluster ${engine.forcedQuorum ? 'starts with forced quorum' : 'forms again'}: ${tally.present} of ${tally.votes} votes are present, ${tally.needed} are needed`,
     details: { votes: tally.votes, present: tally.present, needed: tally.needed },
     sets: [
       { subject, property: 'state', value: 'running' },
       ...tallySettings(engine, tally),
       // What waited for a node before waits for its owner now.
-      ...[...engine.stranded].flatMap(stopWaiting),
+      ...[...engine.strandedGroups].flatMap(stopWaiting),
     ],
   });
   for (const node of nodes) addToMembership(engine, node, event);
@@ -321,8 +322,8 @@ export function formCluster(engine: Engine, cause: number, forced?: NodeRun): vo
   recordWitness(engine, event);
   recount(engine, event, tally);
   setUngroupedDisksOnline(engine, true, event);
-  for (const group of engine.stranded) group.startsWithCluster = true;
-  noteMembers(engine, event);
+  for (const group of engine.strandedGroups) group.startsWithCluster = true;
+  noteMembershipChange(engine, event);
 }
 
 /** Records whether voting nodes can access the witness, if that has changed; returns the event. */
@@ -333,7 +334,7 @@ function recordWitness(engine: Engine, cause: number): number | undefined {
   const subject = subjectOf('witness', witness);
   const from = engine.recorder.state.get('witness', witness, 'state');
   if (from === to) return undefined;
-  if (to === 'online') engine.witnessLostWith = undefined;
+  if (to === 'online') engine.witnessLostAt = undefined;
   const event = record(engine, {
     kind: 'quorum',
     subject,

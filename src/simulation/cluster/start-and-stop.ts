@@ -1,8 +1,8 @@
 /** Hosts and their cluster services: power loss, start, stop and shutdown. */
 import { quorumSetup } from '../../model/quorum';
-import { giveUpLiveMove } from '../groups/live-migration';
+import { cancelLiveMigration } from '../groups/live-migration';
 import { beginMove } from '../groups/steps';
-import { goOffline, preemptGroups } from '../groups/waiting';
+import { preemptGroups, stopWithNode } from '../groups/waiting';
 import { saveWithHost, startLocalMachine } from '../machines/unclustered';
 import { suitsProcessors } from '../placement/obstacles';
 import { recordPlacement } from '../placement/placement';
@@ -13,102 +13,104 @@ import { tallyOf, voters, wouldHaveQuorum } from '../questions/quorum';
 import { ruleDetails } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { cancel, noteContact, noteMembers, noteVotes, schedule } from '../state/planning';
+import { cancel, noteContactChange, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { NodeRun } from '../state/records';
 import { beginDrain, cancelIncomingMoves, continueDrains } from './drain';
 import { clearQuarantine, isDueForQuarantine, quarantine, resilientGroups } from './isolation';
 import { joinCluster } from './membership';
-import { dropMember, goDown, refuse, setLeaving, setNodeState, startSilence } from './node-changes';
+import { dropMember, goDown, refuseOnNode, setNodeState, setStopping, startSilence } from './node-changes';
 import { formCluster, recount } from './quorum';
 
 /** Lets the node send no more heartbeats; the others notice after enough missed heartbeats. */
 export function fallSilent(engine: Engine, node: NodeRun, cause: number): void {
   startSilence(engine, node);
-  noteContact(engine, cause);
+  noteContactChange(engine, cause);
 }
 
 /** Switches the node off: what runs there ends now; the others notice by missed heartbeats. */
 export function failNode(engine: Engine, node: NodeRun, cause: number, how = 'loses power'): void {
   if (!node.powered) {
-    refuse(engine, node, cause, 'already has no power');
+    refuseOnNode(engine, node, cause, 'already has no power');
     return;
   }
   const wasUp = isUp(node);
-  cancel(node.boot);
+  cancel(node.bootEnd);
   engine.postponedStops.delete(node);
-  if (engine.shutdowns.delete(node)) node.shutsDown = false;
+  if (engine.shutdowns.delete(node)) node.shuttingDown = false;
   node.powered = false;
   node.service = 'stopped';
   engine.outsideChanges += 1;
   // A power loss ends the isolation, too.
-  const isDue = node.apart === 'isolated' && isDueForQuarantine(engine, node);
+  const isDue = node.excludedAs === 'isolated' && isDueForQuarantine(engine, node);
   const last = isDue ? quarantine(engine, node, cause) : cause;
-  if (wasUp) node.lost = resilientGroups(engine, node);
+  if (wasUp) node.groupsAtPowerLoss = resilientGroups(engine, node);
   const event = goDown(engine, node, last, `${node.subject.name} ${how}`);
   if (!wasUp) {
-    noteMembers(engine, event);
+    noteMembershipChange(engine, event);
     return;
   }
   fallSilent(engine, node, event);
   // The others count votes when they remove the node; if no member is left, that is clear at once.
-  if (membersUp(engine).length === 0) noteVotes(engine, event);
+  if (membersUp(engine).length === 0) noteVoteChange(engine, event);
 }
 
 /** Starts the cluster service of the node. If the node was missing, others may have waited for it before they could join. */
 function startService(engine: Engine, node: NodeRun, cause: number): void {
   joinCluster(engine, node, cause);
-  if (isUp(node)) noteContact(engine, node.lastEvent ?? cause);
+  if (isUp(node)) noteContactChange(engine, node.lastEvent ?? cause);
 }
 
 /** Restores the power of the node, and boots it. */
 export function repairNode(engine: Engine, node: NodeRun, cause: number): void {
-  if (node.powered) refuse(engine, node, cause, 'has not failed');
+  if (node.powered) refuseOnNode(engine, node, cause, 'has not failed');
   else bootNode(engine, node, cause);
 }
 
 /** Switches the host on; its cluster service starts after `boot_time`. */
 function bootNode(engine: Engine, node: NodeRun, cause: number): void {
   node.powered = true;
-  node.isOff = false;
+  node.isShutDown = false;
   const boot = node.node.values.boot_time;
   const back = (): void => {
-    node.boot = undefined;
+    node.bootEnd = undefined;
     for (const local of engine.localMachines) if (local.host === node) startLocalMachine(engine, local, cause);
     startService(engine, node, cause);
   };
   if (boot === 0) back();
-  else node.boot = schedule(engine, boot, { class: 'membership', node: node.node.id }, back);
+  else node.bootEnd = schedule(engine, boot, { class: 'membership', node: node.node.id }, back);
 }
 
 /** Cancels an orderly stop: the node stays a member, and groups that have begun to leave continue. */
-function stayAfterAll(engine: Engine, node: NodeRun, cause: number): void {
-  const wasLeaving = node.leaving;
-  setLeaving(engine, node, false);
+function cancelStop(engine: Engine, node: NodeRun, cause: number): void {
+  const wasLeaving = node.stopping;
+  setStopping(engine, node, false);
   engine.postponedStops.delete(node);
   const text = `${node.subject.name} is no longer being stopped`;
-  const event = setNodeState(engine, node, node.apart ?? (node.paused ? 'paused' : 'up'), cause, text);
+  const event = setNodeState(engine, node, node.excludedAs ?? (node.paused ? 'paused' : 'up'), cause, text);
   engine.outsideChanges += 1;
-  engine.retryWaiting = event;
+  engine.retryWaitingAfter = event;
   for (const group of node.groups) {
-    group.stopping = false;
+    group.stopsWithNode = false;
     engine.affectedGroups.add(group);
   }
-  noteVotes(engine, event);
+  noteVoteChange(engine, event);
   // Groups that have left the node, or are about to, fail back as after a drain.
   if (wasLeaving && !node.paused) engine.consequences.nodeAvailable(engine, node, event);
 }
 
 /** Starts the cluster service of a node that has power; this also ends its quarantine. */
 export function startNode(engine: Engine, node: NodeRun, cause: number): void {
-  if (node.isOff) bootNode(engine, node, cause);
-  else if (!node.powered) refuse(engine, node, cause, 'has no power: its cluster service cannot start');
-  else if (isBooting(node)) refuse(engine, node, cause, 'is still booting: its cluster service starts afterwards');
-  else if (node.shutsDown) refuse(engine, node, cause, 'is still shutting down, and can be started afterwards');
-  else if (node.leaving || engine.postponedStops.has(node)) stayAfterAll(engine, node, cause);
-  else if (isUp(node)) refuse(engine, node, cause, 'is already running its cluster service');
-  else if (node.apart === 'isolated')
-    refuse(engine, node, cause, 'is isolated: it rejoins when it can communicate with the other nodes again');
+  if (node.isShutDown) bootNode(engine, node, cause);
+  else if (!node.powered) refuseOnNode(engine, node, cause, 'has no power: its cluster service cannot start');
+  else if (isBooting(node))
+    refuseOnNode(engine, node, cause, 'is still booting: its cluster service starts afterwards');
+  else if (node.shuttingDown)
+    refuseOnNode(engine, node, cause, 'is still shutting down, and can be started afterwards');
+  else if (node.stopping || engine.postponedStops.has(node)) cancelStop(engine, node, cause);
+  else if (isUp(node)) refuseOnNode(engine, node, cause, 'is already running its cluster service');
+  else if (node.excludedAs === 'isolated')
+    refuseOnNode(engine, node, cause, 'is isolated: it rejoins when it can communicate with the other nodes again');
   else {
     endQuarantine(engine, node, cause);
     startService(engine, node, cause);
@@ -117,26 +119,27 @@ export function startNode(engine: Engine, node: NodeRun, cause: number): void {
 
 /** Ends a quarantine before its time, on order of an administrator. */
 function endQuarantine(engine: Engine, node: NodeRun, cause: number): void {
-  if (node.apart === 'quarantined')
+  if (node.excludedAs === 'quarantined')
     setNodeState(engine, node, 'down', cause, `${node.subject.name} is no longer quarantined`);
   clearQuarantine(node);
   // Groups that have not begun to leave stay.
-  for (const group of node.groups) if (group.live && !group.live.task) giveUpLiveMove(engine, group, cause);
+  for (const group of node.groups) if (group.live && !group.live.task) cancelLiveMigration(engine, group, cause);
 }
 
 /** Starts the cluster without quorum, on this node and all nodes that wait. */
 export function forceQuorum(engine: Engine, node: NodeRun, cause: number): void {
-  if (!node.powered) refuse(engine, node, cause, 'has no power: its cluster service cannot start');
+  if (!node.powered) refuseOnNode(engine, node, cause, 'has no power: its cluster service cannot start');
   else if (engine.running && isUp(node))
-    refuse(engine, node, cause, 'does not need to force quorum: the cluster is running');
+    refuseOnNode(engine, node, cause, 'does not need to force quorum: the cluster is running');
   else if (engine.running)
-    refuse(
+    refuseOnNode(
       engine,
       node,
       cause,
       'cannot force quorum: the cluster is running without it, and a second running partition is not simulated',
     );
-  else if (isBooting(node)) refuse(engine, node, cause, 'is still booting: its cluster service starts afterwards');
+  else if (isBooting(node))
+    refuseOnNode(engine, node, cause, 'is still booting: its cluster service starts afterwards');
   else {
     endQuarantine(engine, node, cause);
     node.service = 'waiting';
@@ -147,23 +150,23 @@ export function forceQuorum(engine: Engine, node: NodeRun, cause: number): void 
 
 /** Checks whether the cluster would lose its quorum if the node left in order. */
 export function wouldBreakQuorum(engine: Engine, node: NodeRun): boolean {
-  const others = membersUp(engine).filter((other) => other !== node && !other.leaving);
+  const others = membersUp(engine).filter((other) => other !== node && !other.stopping);
   return others.length === 0 || !wouldHaveQuorum(engine, others);
 }
 
-function sendGroupsAway(engine: Engine, node: NodeRun, cause: number): void {
+function moveGroupsOffStoppingNode(engine: Engine, node: NodeRun, cause: number): void {
   for (const group of inPlacementOrder(engine, node.groups)) {
     if (group.move) continue;
-    if (group.live) giveUpLiveMove(engine, group, cause);
+    if (group.live) cancelLiveMigration(engine, group, cause);
     if (group.queued) {
-      engine.retryWaiting = cause;
+      engine.retryWaitingAfter = cause;
       continue;
     }
     group.tried = noNodes;
     const suits = (other: NodeRun): boolean => suitsProcessors(group, node, other);
     const { preempted, ...placement } = placeOrPreempt(engine, group, { trigger: 'node failure', suits });
     if (!placement.target) {
-      goOffline(engine, group, placement, cause);
+      stopWithNode(engine, group, placement, cause);
       continue;
     }
     const text = `Group ${group.subject.name} moves to ${placement.target.subject.name}${sayPreempted(preempted)}: its node is being stopped`;
@@ -176,14 +179,14 @@ function sendGroupsAway(engine: Engine, node: NodeRun, cause: number): void {
 /** Stops the cluster service of a node that is not a member, and what still runs there. It does not join until it is started again. */
 function stopWaitingNode(engine: Engine, node: NodeRun, cause: number): void {
   if (!node.powered || node.service === 'stopped') {
-    refuse(engine, node, cause, 'is not running its cluster service');
+    refuseOnNode(engine, node, cause, 'is not running its cluster service');
     return;
   }
-  const what = node.apart ? 'stops its cluster service' : 'no longer waits to join the cluster';
+  const what = node.excludedAs ? 'stops its cluster service' : 'no longer waits to join the cluster';
   clearQuarantine(node);
   node.service = 'stopped';
   engine.outsideChanges += 1;
-  noteMembers(engine, goDown(engine, node, cause, `${node.subject.name} ${what}`));
+  noteMembershipChange(engine, goDown(engine, node, cause, `${node.subject.name} ${what}`));
 }
 
 /**
@@ -192,7 +195,7 @@ function stopWaitingNode(engine: Engine, node: NodeRun, cause: number): void {
  */
 function postponeStop(engine: Engine, node: NodeRun, cause: number): void {
   if (engine.postponedStops.has(node)) {
-    refuse(engine, node, cause, 'is already about to stop');
+    refuseOnNode(engine, node, cause, 'is already about to stop');
     return;
   }
   const event = record(engine, {
@@ -216,15 +219,15 @@ export function stopNode(engine: Engine, node: NodeRun, cause: number): void {
     return;
   }
   // A host shuts down even then.
-  if (!node.shutsDown && wouldBreakQuorum(engine, node)) {
-    refuse(engine, node, cause, 'cannot be stopped: the cluster would lose quorum');
+  if (!node.shuttingDown && wouldBreakQuorum(engine, node)) {
+    refuseOnNode(engine, node, cause, 'cannot be stopped: the cluster would lose quorum');
     return;
   }
-  setLeaving(engine, node, true);
+  setStopping(engine, node, true);
   node.lastEvent = cause;
   engine.outsideChanges += 1;
   cancelIncomingMoves(engine, node, cause);
-  sendGroupsAway(engine, node, cause);
+  moveGroupsOffStoppingNode(engine, node, cause);
 }
 
 /** Stops the nodes whose stop was postponed until the membership is known. */
@@ -244,9 +247,9 @@ function inOrder(nodes: ReadonlySet<NodeRun>): readonly NodeRun[] {
  * there are none.
  */
 export function stopEmptyNodes(engine: Engine): void {
-  for (const node of inOrder(engine.leaving)) {
+  for (const node of inOrder(engine.stoppingNodes)) {
     // An undetected loss is counted first: the vote of the node does not make up for it.
-    if (!node.leaving || hasPendingMembershipChange(engine)) continue;
+    if (!node.stopping || hasPendingMembershipChange(engine)) continue;
     if ([...node.groups].some((group) => group.move ?? group.resources.some(isActive))) continue;
     const causes = [...node.groups].map(({ cause }) => cause ?? 0);
     const before = tallyOf(engine, voters(engine));
@@ -255,8 +258,8 @@ export function stopEmptyNodes(engine: Engine): void {
     const cause = Math.max(node.lastEvent ?? 0, ...causes);
     const event = goDown(engine, node, cause, `${node.subject.name} stops its cluster service`);
     if (quorumSetup(engine.cluster).dynamic && wouldHaveQuorum(engine, voters(engine))) recount(engine, event, before);
-    noteVotes(engine, event);
-    noteMembers(engine, event);
+    noteVoteChange(engine, event);
+    noteMembershipChange(engine, event);
   }
 }
 
@@ -265,11 +268,11 @@ export function stopEmptyNodes(engine: Engine): void {
  * stops, then the host is off, or starts again.
  */
 export function shutDownHost(engine: Engine, node: NodeRun, restarts: boolean, cause: number): void {
-  if (!node.powered) refuse(engine, node, cause, node.isOff ? 'is already shut down' : 'has no power');
-  else if (isBooting(node)) refuse(engine, node, cause, 'is still booting, and can be shut down afterwards');
-  else if (engine.shutdowns.has(node)) refuse(engine, node, cause, 'is already shutting down');
+  if (!node.powered) refuseOnNode(engine, node, cause, node.isShutDown ? 'is already shut down' : 'has no power');
+  else if (isBooting(node)) refuseOnNode(engine, node, cause, 'is still booting, and can be shut down afterwards');
+  else if (engine.shutdowns.has(node)) refuseOnNode(engine, node, cause, 'is already shutting down');
   else {
-    node.shutsDown = true;
+    node.shuttingDown = true;
     engine.outsideChanges += 1;
     engine.shutdowns.set(node, { cause, restarts, wasDrained: false });
   }
@@ -277,7 +280,7 @@ export function shutDownHost(engine: Engine, node: NodeRun, restarts: boolean, c
 
 /** Checks whether the host is drained before its cluster service stops, and another node can take groups. */
 function isToBeDrained({ cluster, nodeList, running }: Engine, node: NodeRun): boolean {
-  const canMove = running && isUp(node) && !node.leaving && !node.drain;
+  const canMove = running && isUp(node) && !node.stopping && !node.drain;
   return cluster.profile.drainsOnShutdown && canMove && nodeList.some((other) => takesGroups(other));
 }
 
@@ -290,9 +293,9 @@ export function continueShutdowns(engine: Engine): void {
       continueDrains(engine);
     }
     shutdown.wasDrained = true;
-    const isStopping = node.drain !== undefined || node.leaving || engine.postponedStops.has(node);
+    const isStopping = node.drain !== undefined || node.stopping || engine.postponedStops.has(node);
     if (isStopping) continue;
-    for (const local of node.locals) saveWithHost(engine, local, shutdown.cause);
+    for (const local of node.localMachines) saveWithHost(engine, local, shutdown.cause);
     if (node.service !== 'stopped') stopNode(engine, node, shutdown.cause);
   }
 }
@@ -300,11 +303,11 @@ export function continueShutdowns(engine: Engine): void {
 /** Switches off hosts on which nothing runs any more. Those that restart boot at once. */
 export function switchOffHosts(engine: Engine): void {
   for (const [node, { cause, restarts }] of engine.shutdowns) {
-    if (node.service !== 'stopped' || node.locals.some(({ active }) => active)) continue;
+    if (node.service !== 'stopped' || node.localMachines.some(({ active }) => active)) continue;
     engine.shutdowns.delete(node);
-    node.shutsDown = false;
+    node.shuttingDown = false;
     node.powered = false;
-    node.isOff = true;
+    node.isShutDown = true;
     engine.outsideChanges += 1;
     const { subject } = node;
     const event = record(engine, {
@@ -319,7 +322,7 @@ export function switchOffHosts(engine: Engine): void {
     // Only after the others have counted their votes without it.
     if (restarts)
       schedule(engine, 0, { class: 'action' }, () => {
-        if (node.isOff) bootNode(engine, node, event);
+        if (node.isShutDown) bootNode(engine, node, event);
       });
   }
 }

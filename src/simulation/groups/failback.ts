@@ -1,8 +1,8 @@
 /** Failback: groups return to a more preferred owner, now or when their failback window opens. */
 import type { Network } from '../../model/elements';
-import { freeMemoryMb, neededMb } from '../placement/memory';
-import { isOpenTo } from '../placement/placement';
-import { destinationOf, untilWindow } from '../questions/groups';
+import { availableMb, neededMb } from '../placement/memory';
+import { canOwnAndAccess } from '../placement/placement';
+import { destinationOf, untilFailbackWindow } from '../questions/groups';
 import { hasNetwork } from '../questions/networks';
 import { isUp, takesGroups } from '../questions/nodes';
 import { fileSharesOf } from '../questions/storage';
@@ -28,45 +28,45 @@ function betterOwners(engine: Engine, group: GroupRun): readonly NodeRun[] {
   return nodes.filter(takesGroups);
 }
 
-function returnTo(group: GroupRun, target: NodeRun): MoveOrder {
+function failbackOrder(group: GroupRun, target: NodeRun): MoveOrder {
   const why = `Group ${group.subject.name} fails back to ${target.subject.name}, a more preferred owner`;
-  return { target, mode: undefined, why, waits: true, isFailback: true };
+  return { target, mode: undefined, text: why, mayQueue: true, isFailback: true };
 }
 
 /**
  * Moves a group back to the first of these nodes that can take it, or notes that none can. That is reported for the
  * first node, and once each time it becomes available.
  */
-function sendBack(engine: Engine, group: GroupRun, better: readonly NodeRun[], cause: number): void {
-  const target = better.find((node) => mayMove(engine, group, returnTo(group, node)));
+function failBack(engine: Engine, group: GroupRun, better: readonly NodeRun[], cause: number): void {
+  const target = better.find((node) => mayMove(engine, group, failbackOrder(group, node)));
   const [first] = better;
   if (!first || (!target && engine.blockedFailbacks.has(group))) return;
   const to = target ?? first;
   // It may have returned after a better node for which the failback was planned and which is down again.
   const because = Math.max(cause, to.lastEvent ?? 0);
-  moveGroup(engine, group, returnTo(group, to), because);
-  if (group.live) group.live.failback = because;
+  moveGroup(engine, group, failbackOrder(group, to), because);
+  if (group.live) group.live.failbackDueAfter = because;
   const closed = target ? better.slice(0, better.indexOf(target)) : better;
   if (closed.length > 0) engine.blockedFailbacks.set(group, closed);
   else engine.blockedFailbacks.delete(group);
 }
 
 /** Carries out a due failback, if there still is a more preferred node and the group is at rest. */
-export function failBackNow(engine: Engine, group: GroupRun): void {
-  const cause = group.failback;
+export function failBackIfDue(engine: Engine, group: GroupRun): void {
+  const cause = group.failbackDueAfter;
   const better = betterOwners(engine, group);
   if (cause === undefined || group.queued) return;
   if (better.length === 0) {
-    group.failback = undefined;
+    group.failbackDueAfter = undefined;
     return;
   }
   const restarts = group.resources.some(({ state, halted }) => state === 'failed' && halted === 'restarts');
   const moves = group.move !== undefined || group.live !== undefined;
   const isOwnerGone = group.owner !== undefined && !isUp(group.owner);
   if (group.state === 'pending' || restarts || moves || isOwnerGone) return;
-  group.failback = undefined;
-  if (untilWindow(group, engine.now) > 0) planFailback(engine, group, cause);
-  else sendBack(engine, group, better, cause);
+  group.failbackDueAfter = undefined;
+  if (untilFailbackWindow(group, engine.now) > 0) planFailback(engine, group, cause);
+  else failBack(engine, group, better, cause);
 }
 
 function planFailback(engine: Engine, group: GroupRun, cause: number): void {
@@ -74,26 +74,26 @@ function planFailback(engine: Engine, group: GroupRun, cause: number): void {
   const rank = { class: 'timer', group: group.part.order } as const;
   const begin = (): void => {
     group.failbackPlanned = undefined;
-    group.failback = cause;
-    failBackNow(engine, group);
+    group.failbackDueAfter = cause;
+    failBackIfDue(engine, group);
   };
   // This alone does not keep a run going once the group is back in another way.
   const settled = (): boolean => betterOwners(engine, group).length === 0;
-  group.failbackPlanned = engine.queue.add(engine.now + untilWindow(group, engine.now), rank, begin, {
+  group.failbackPlanned = engine.queue.add(engine.now + untilFailbackWindow(group, engine.now), rank, begin, {
     text: undefined,
     settled,
   });
 }
 
-type Concerns = (group: GroupRun) => boolean;
+type GroupFilter = (group: GroupRun) => boolean;
 
 /** Lets groups fail back that prefer this node, which is available again: now, or when their failback window opens. */
-export function failBackTo(engine: Engine, node: NodeRun, cause: number, concerns: Concerns = () => true): void {
+export function failBackTo(engine: Engine, node: NodeRun, cause: number, concerns: GroupFilter = () => true): void {
   for (const key of structureOf(engine.cluster).failsBackTo.get(node.node.key) ?? []) {
     const group = engine.groups.get(key);
     if (!group || !concerns(group)) continue;
     // It is not known yet where a waiting group will find enough memory.
-    if (group.queued) group.failback = cause;
+    if (group.queued) group.failbackDueAfter = cause;
     if (group.queued || rankIn(group, node) >= rankIn(group, destinationOf(group))) continue;
     engine.blockedFailbacks.delete(group);
     // If a better node is available, the group fails back to that one when its window opens.
@@ -128,19 +128,19 @@ export function failBackOverNetwork(engine: Engine, node: NodeRun, network: Netw
 
 /** Checks the cheap and frequent obstacles first: hundreds of groups may wait for the same node. */
 function isBlocked(engine: Engine, group: GroupRun, node: NodeRun): boolean {
-  return neededMb(group) > freeMemoryMb(group, node) || !isOpenTo(engine, group, node);
+  return neededMb(group) > availableMb(group, node) || !canOwnAndAccess(engine, group, node);
 }
 
 /**
  * Lets groups fail back that could not before, now or when their window opens, after memory or a path has become
  * available (*Group Common Properties*). Groups that still cannot are not reported again.
  */
-export function failBackAfterAll(engine: Engine, cause: number): void {
+export function retryBlockedFailbacks(engine: Engine, cause: number): void {
   if (engine.blockedFailbacks.size === 0) return;
-  const canTake = (group: GroupRun, node: NodeRun): boolean => mayMove(engine, group, returnTo(group, node));
+  const canTake = (group: GroupRun, node: NodeRun): boolean => mayMove(engine, group, failbackOrder(group, node));
   for (const [group, nodes] of engine.blockedFailbacks) {
     if (nodes.every((node) => isBlocked(engine, group, node))) continue;
-    if (group.queued || group.failbackPlanned || group.failback !== undefined) continue;
+    if (group.queued || group.failbackPlanned || group.failbackDueAfter !== undefined) continue;
     const better = betterOwners(engine, group);
     if (better.length === 0) engine.blockedFailbacks.delete(group);
     else if (group.move ?? group.live ?? better.some((node) => canTake(group, node)))

@@ -3,12 +3,12 @@ import { sayDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import { rejectionOf } from '../../run/placements';
 import type { Trigger } from '../../run/placements';
-import { freeMemoryMb, neededMb } from '../placement/memory';
-import { beyondThreshold, isOpenTo, place, recordPlacement } from '../placement/placement';
-import { drawbackOf } from '../placement/preferences';
+import { availableMb, neededMb } from '../placement/memory';
+import { beyondThreshold, canOwnAndAccess, place, recordPlacement } from '../placement/placement';
 import type { Placement } from '../placement/placement';
 import { placeOrPreempt, sayPreempted } from '../placement/preemption';
-import { inPlacementOrder, isActive, isNever, mayStop, startsByItself } from '../questions/groups';
+import { drawbackOf } from '../placement/preferences';
+import { hasNoActiveDependents, inPlacementOrder, isActive, isNever, startsByItself } from '../questions/groups';
 import { isUp, takesGroups } from '../questions/nodes';
 import { lacksPool } from '../questions/storage';
 import { keepFailed, terminate } from '../resources/resource';
@@ -18,13 +18,13 @@ import type { Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { giveUpLiveMove } from './live-migration';
+import { cancelLiveMigration } from './live-migration';
 import { beginMove, endMove } from './steps';
-import { awaitOrder, comesBack, preemptGroups, queueGroup } from './waiting';
+import { applyNoAutoStart, preemptGroups, queueGroup, restartOnOwner } from './waiting';
 
 /** Checks whether the group has reached its failover threshold, counting failovers within its period and since the cluster formed. */
-export function isUsedUp(engine: Engine, group: GroupRun): boolean {
-  const since = Math.max(engine.now - group.part.failoverPeriod, engine.formed ?? 0);
+export function hasReachedFailoverThreshold(engine: Engine, group: GroupRun): boolean {
+  const since = Math.max(engine.now - group.part.failoverPeriod, engine.formedAt ?? 0);
   const [first] = group.failovers;
   if (first !== undefined && first < since) group.failovers = timesSince(group.failovers, since);
   return group.failovers.length >= group.part.failoverThreshold;
@@ -44,46 +44,52 @@ function staysText(group: GroupRun, why: string): string {
  * answer changes; otherwise it is reported once at an instant, whichever resource has failed.
  */
 function recordStay(engine: Engine, group: GroupRun, placement: Placement, cause: number, text: string): number {
-  const { stay, stranded } = group;
-  if (stay?.text === text && ((stranded && stay.stranded) || stay.time_ms === engine.now)) return stay.event;
+  const { lastStay, stranded } = group;
+  if (lastStay?.text === text && ((stranded && lastStay.stranded) || lastStay.time_ms === engine.now))
+    return lastStay.event;
   const event = recordPlacement(engine, group, placement, { cause, text });
-  group.stay = { text, event, stranded, time_ms: engine.now };
+  group.lastStay = { text, event, stranded, time_ms: engine.now };
   return event;
 }
 
 /** The result of an attempt to move a group after a failure. */
 export interface Failover {
-  readonly goes: boolean;
+  readonly moves: boolean;
   /** The event of the decision. */
   readonly event: number;
   readonly placement: Placement;
-  readonly usedUp: boolean;
+  readonly thresholdReached: boolean;
 }
 
-function usedUpText(count: number, period: string): string {
+function thresholdText(count: number, period: string): string {
   if (count === 0) return 'its failover threshold is 0';
   return count === 1
     ? `it has reached its failover threshold (1 failover within ${period})`
     : `it has reached its failover threshold (${count} failovers within ${period})`;
 }
 
-function stays(engine: Engine, group: GroupRun, trigger: Trigger, cause: number): Failover {
+function stayAtThreshold(engine: Engine, group: GroupRun, trigger: Trigger, cause: number): Failover {
   const count = group.part.failoverThreshold;
   const period = sayDuration(group.part.failoverPeriod);
-  const text = staysText(group, usedUpText(count, period));
+  const text = staysText(group, thresholdText(count, period));
   const rule = trigger === 'node failure' ? ('crash-counts' as const) : undefined;
   const placement = { ...beyondThreshold(engine, group, trigger), rule };
-  return { goes: false, usedUp: true, placement, event: recordStay(engine, group, placement, cause, text) };
+  return { moves: false, thresholdReached: true, placement, event: recordStay(engine, group, placement, cause, text) };
 }
 
-const goesTo: Wording = ({ subject, node }) => `Group ${subject.name} fails over to ${node ?? ''}`;
+const failsOverTo: Wording = ({ subject, node }) => `Group ${subject.name} fails over to ${node ?? ''}`;
 
-const goesUnstarted: Wording = ({ subject, node }) =>
+const failsOverUnstarted: Wording = ({ subject, node }) =>
   `Group ${subject.name} fails over to ${node ?? ''} but is not started: its priority is no_auto_start`;
 
-function goesText(engine: Engine, group: GroupRun, target: NodeRun, preempted: readonly GroupRun[]): string | Wording {
-  if (!startsByItself(engine, group) && !group.resources.some(({ wanted }) => wanted)) return goesUnstarted;
-  if (preempted.length === 0) return goesTo;
+function failoverText(
+  engine: Engine,
+  group: GroupRun,
+  target: NodeRun,
+  preempted: readonly GroupRun[],
+): string | Wording {
+  if (!startsByItself(engine, group) && !group.resources.some(({ wanted }) => wanted)) return failsOverUnstarted;
+  if (preempted.length === 0) return failsOverTo;
   return `Group ${group.subject.name} fails over to ${target.subject.name}${sayPreempted(preempted)}`;
 }
 
@@ -92,9 +98,10 @@ function goesText(engine: Engine, group: GroupRun, target: NodeRun, preempted: r
  * the result, with the event that gives the reason.
  */
 export function failOver(engine: Engine, group: GroupRun, trigger: Trigger, cause: number): Failover {
-  if (group.owner && trigger === 'resource failure') tryNode(group, group.owner);
+  if (group.owner && trigger === 'resource failure') markTried(group, group.owner);
   const startsWithCluster = trigger === 'node failure' && group.startsWithCluster;
-  if (!startsWithCluster && isUsedUp(engine, group)) return stays(engine, group, trigger, cause);
+  if (!startsWithCluster && hasReachedFailoverThreshold(engine, group))
+    return stayAtThreshold(engine, group, trigger, cause);
   const placement = placeOrPreempt(engine, group, { trigger });
   const { target, preempted } = placement;
   if (!target) {
@@ -102,23 +109,26 @@ export function failOver(engine: Engine, group: GroupRun, trigger: Trigger, caus
     const all = placement.record.history.nodes.map((_, node) => rejectionOf(placement.record, node));
     const rule = all.includes('not_possible_owner') ? ('possible-owners-only' as const) : undefined;
     const event = recordStay(engine, group, { ...placement, rule }, cause, text);
-    return { goes: false, usedUp: false, placement, event };
+    return { moves: false, thresholdReached: false, placement, event };
   }
-  group.stay = undefined;
+  group.lastStay = undefined;
   // After a node failure this is decided already, and an administrator may have ordered the group online since.
-  if (trigger !== 'node failure') awaitOrder(engine, group);
-  const event = recordPlacement(engine, group, placement, { cause, text: goesText(engine, group, target, preempted) });
+  if (trigger !== 'node failure') applyNoAutoStart(engine, group);
+  const event = recordPlacement(engine, group, placement, {
+    cause,
+    text: failoverText(engine, group, target, preempted),
+  });
   preemptGroups(engine, preempted, group, event);
-  if (group.attemptsSince === engine.outsideChanges && group.failedOn.includes(target)) group.returnsToFailed = true;
-  tryNode(group, target);
+  if (group.failedOnAsOf === engine.outsideChanges && group.failedOn.includes(target)) group.returnsToFailed = true;
+  markTried(group, target);
   beginMove(engine, group, target, event, startsWithCluster ? 'placement' : 'failure');
-  return { goes: true, usedUp: false, placement, event };
+  return { moves: true, thresholdReached: false, placement, event };
 }
 
 /** Handles a group whose node is gone and that no other node can take: from 2012 on it waits, in earlier versions it fails. */
-function strand(engine: Engine, group: GroupRun, { event, placement, usedUp }: Failover): void {
+function queueOrFail(engine: Engine, group: GroupRun, { event, placement, thresholdReached }: Failover): void {
   if (!group.resources.some(({ wanted }) => wanted)) return;
-  if (engine.cluster.profile.queuesGroups && !usedUp) {
+  if (engine.cluster.profile.queuesGroups && !thresholdReached) {
     queueGroup(engine, group, event, placement.conflict);
     return;
   }
@@ -128,13 +138,13 @@ function strand(engine: Engine, group: GroupRun, { event, placement, usedUp }: F
       engine,
       resource,
       event,
-      `${resource.subject.name} fails: its group ${usedUp ? 'has reached its failover threshold' : 'has no node to run on'}`,
+      `${resource.subject.name} fails: its group ${thresholdReached ? 'has reached its failover threshold' : 'has no node to run on'}`,
     );
   }
 }
 
 /** Returns the node that a group waits for when the cluster forms: its most preferred owner, else its last owner. */
-function awaited(engine: Engine, { part, owner }: GroupRun): NodeRun | undefined {
+function awaitedOwner(engine: Engine, { part, owner }: GroupRun): NodeRun | undefined {
   const [first] = part.group.values.preferred_owners ?? [];
   return first === undefined ? owner : engine.nodes.get(first.key);
 }
@@ -149,8 +159,8 @@ function preferredStart(engine: Engine, group: GroupRun): NodeRun | undefined {
   for (const position of part.preferred) {
     const node = engine.nodeList[position];
     if (node === owner) return undefined;
-    const isFit = node && takesGroups(node) && isOpenTo(engine, group, node) && !drawbackOf(engine, group, node);
-    if (isFit && neededMb(group) <= freeMemoryMb(group, node)) return node;
+    const isFit = node && takesGroups(node) && canOwnAndAccess(engine, group, node) && !drawbackOf(engine, group, node);
+    if (isFit && neededMb(group) <= availableMb(group, node)) return node;
   }
   return undefined;
 }
@@ -160,13 +170,14 @@ function preferredStart(engine: Engine, group: GroupRun): NodeRun | undefined {
  * after the wait the group is placed like any other.
  */
 function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
-  if (engine.formed === undefined || !group.startsWithCluster) return false;
-  const left = engine.formed + engine.cluster.profile.groupWaitDelay - engine.now;
+  if (engine.formedAt === undefined || !group.startsWithCluster) return false;
+  const left = engine.formedAt + engine.cluster.profile.groupWaitDelay - engine.now;
   if (left <= 0) return false;
-  const node = awaited(engine, group);
+  const node = awaitedOwner(engine, group);
   if (!node || isUp(node) || !group.resources.some(({ wanted }) => wanted)) return false;
-  if (group.waitsSince === engine.formed) return group.again !== undefined && !group.again.cancelled;
-  group.waitsSince = engine.formed;
+  if (group.ownerWaitStart === engine.formedAt)
+    return group.nextPlacement !== undefined && !group.nextPlacement.cancelled;
+  group.ownerWaitStart = engine.formedAt;
   const event = record(engine, {
     kind: 'group',
     subject: group.subject,
@@ -174,10 +185,10 @@ function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
     text: `Group ${group.subject.name} waits up to ${sayDuration(left)} for ${node.subject.name}`,
   });
   group.cause = event;
-  cancel(group.again);
-  group.again = schedule(engine, left, { class: 'timer', group: group.part.order }, () => {
-    group.again = undefined;
-    if (engine.running && group.stranded && group.waitsSince === engine.formed) placeStrandedGroups(engine);
+  cancel(group.nextPlacement);
+  group.nextPlacement = schedule(engine, left, { class: 'timer', group: group.part.order }, () => {
+    group.nextPlacement = undefined;
+    if (engine.running && group.stranded && group.ownerWaitStart === engine.formedAt) placeStrandedGroups(engine);
   });
   return true;
 }
@@ -191,13 +202,13 @@ function placeAgainLater(engine: Engine, group: GroupRun, cause: number): void {
   const counted = group.failovers.at(-failoverThreshold);
   const root = group.resources.find(({ wanted, part }) => wanted && part.providers.length === 0);
   const period = root?.part.resource.values.retry_period_on_failure ?? timings.never;
-  const isPlanned = group.again !== undefined && !group.again.cancelled;
+  const isPlanned = group.nextPlacement !== undefined && !group.nextPlacement.cancelled;
   if (isPlanned || failoverThreshold === 0 || counted === undefined || isNever(period)) return;
   group.cause = cause;
   const left = Math.max(0, counted + failoverPeriod - engine.now);
   const delay = (Math.floor(left / period) + 1) * period;
-  group.again = schedule(engine, delay, { class: 'timer', group: group.part.order }, () => {
-    group.again = undefined;
+  group.nextPlacement = schedule(engine, delay, { class: 'timer', group: group.part.order }, () => {
+    group.nextPlacement = undefined;
     if (engine.running && group.stranded) placeStrandedGroups(engine);
   });
 }
@@ -206,7 +217,7 @@ function placeAgainLater(engine: Engine, group: GroupRun, cause: number): void {
 function startOnPreferred(engine: Engine, group: GroupRun, home: NodeRun, cause: number): void {
   const text = `Group ${group.subject.name} starts on ${home.subject.name}, a more preferred owner`;
   const placement = place(engine, group, { trigger: 'start', named: home });
-  cancel(group.again);
+  cancel(group.nextPlacement);
   beginMove(engine, group, home, recordPlacement(engine, group, placement, { cause, text }));
 }
 
@@ -215,8 +226,8 @@ function startOnPreferred(engine: Engine, group: GroupRun, home: NodeRun, cause:
  * online there again. Without `event`, the cause is the last event of each group.
  */
 export function placeStrandedGroups(engine: Engine, event?: number): void {
-  for (const group of engine.stranded) if (!group.stranded) engine.stranded.delete(group);
-  for (const group of inPlacementOrder(engine, engine.stranded)) {
+  for (const group of engine.strandedGroups) if (!group.stranded) engine.strandedGroups.delete(group);
+  for (const group of inPlacementOrder(engine, engine.strandedGroups)) {
     if (!group.stranded || group.move || group.queued || group.unmonitored) continue;
     const cause = event ?? group.cause;
     if (cause === null) continue;
@@ -228,14 +239,14 @@ export function placeStrandedGroups(engine: Engine, event?: number): void {
       continue;
     }
     if (group.owner && isUp(group.owner)) {
-      comesBack(engine, group, cause);
+      restartOnOwner(engine, group, cause);
       continue;
     }
     if (group.owner?.member) continue;
     const failover = failOver(engine, group, 'node failure', cause);
-    if (failover.goes) cancel(group.again);
-    else strand(engine, group, failover);
-    if (failover.usedUp) placeAgainLater(engine, group, failover.event);
+    if (failover.moves) cancel(group.nextPlacement);
+    else queueOrFail(engine, group, failover);
+    if (failover.thresholdReached) placeAgainLater(engine, group, failover.event);
   }
 }
 
@@ -243,19 +254,19 @@ const stopsWithNode: Wording = ({ subject, node }) => `${subject.name} stops on 
 
 /** Ends everything of the group that runs on its node, dependents first. */
 export function terminateGroup(engine: Engine, group: GroupRun, cause: number): void {
-  if (group.live) giveUpLiveMove(engine, group, cause);
+  if (group.live) cancelLiveMigration(engine, group, cause);
   if (group.move) endMove(group);
-  group.stopping = false;
+  group.stopsWithNode = false;
   group.stranded = true;
   group.startsWithCluster = false;
   // A new chain of attempts begins.
   group.tried = noNodes;
-  engine.stranded.add(group);
+  engine.strandedGroups.add(group);
   group.cause = cause;
   engine.affectedGroups.add(group);
   for (const resource of group.resources) cancel(resource.retry);
   // A waiting group has gone offline in order, and starts once there is enough memory.
-  if (!group.queued) awaitOrder(engine, group);
+  if (!group.queued) applyNoAutoStart(engine, group);
   while (terminateReady(engine, group, cause));
 }
 
@@ -267,7 +278,7 @@ function terminateReady(engine: Engine, { resources }: GroupRun, cause: number):
     const resource = resources[order];
     if (!resource || !isActive(resource)) continue;
     active += 1;
-    if (!mayStop(resource)) continue;
+    if (!hasNoActiveDependents(resource)) continue;
     if (ready) ready.push(resource);
     else ready = [resource];
   }
@@ -278,7 +289,7 @@ function terminateReady(engine: Engine, { resources }: GroupRun, cause: number):
 }
 
 /** Remembers that the group has tried a node in this chain of attempts. */
-export function tryNode(group: GroupRun, node: NodeRun): void {
+export function markTried(group: GroupRun, node: NodeRun): void {
   group.tried = withNode(group.tried, node);
 }
 

@@ -1,9 +1,9 @@
 /** Live migrations: when they are possible, how long they take, and which network they need. */
 import { sayDuration } from '../../model/duration';
 import type { Network } from '../../model/elements';
-import { book } from '../placement/memory';
+import { updateReservation } from '../placement/memory';
 import { hostObstacle } from '../placement/obstacles';
-import { isActive, liveTime, untilWindow } from '../questions/groups';
+import { isActive, liveMigrationTime, untilFailbackWindow } from '../questions/groups';
 import { inContact, linkBetween } from '../questions/networks';
 import { isUp, takesGroups } from '../questions/nodes';
 import { followMachineStorage } from '../resources/health';
@@ -12,10 +12,15 @@ import type { RuleId } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, rankOf, schedule } from '../state/planning';
-import type { GroupRun, Link, LiveMove, NodeRun, ResourceRun } from '../state/records';
+import type { GroupRun, Link, LiveMigration, NodeRun, ResourceRun } from '../state/records';
 import { countMigration, setIncoming, setOwner } from './steps';
 
-const movesLive = new Set(['virtual_machine', 'virtual_machine_configuration', 'physical_disk', 'storage_class']);
+const liveMigratedKinds = new Set([
+  'virtual_machine',
+  'virtual_machine_configuration',
+  'physical_disk',
+  'storage_class',
+]);
 
 /** Returns the virtual machines of the group that run. */
 export function runningMachines(group: GroupRun): readonly ResourceRun[] {
@@ -32,7 +37,8 @@ export function canMoveLive(engine: Engine, group: GroupRun): boolean {
   for (const resource of group.resources) {
     if (!isActive(resource)) continue;
     // Resources that were ordered offline at this instant are about to stop.
-    if (resource.state !== 'online' || !resource.wanted || !movesLive.has(resource.part.resource.kind)) return false;
+    if (resource.state !== 'online' || !resource.wanted || !liveMigratedKinds.has(resource.part.resource.kind))
+      return false;
     if (resource.part.machine) runs = true;
   }
   return runs;
@@ -42,7 +48,7 @@ export function canMoveLive(engine: Engine, group: GroupRun): boolean {
 export function whyNotLive({ cluster }: Engine, { resources }: GroupRun): string {
   if (!cluster.profile.liveMigration) return 'live migration requires Windows Server 2008 R2 or later';
   const active = resources.filter(isActive);
-  const other = active.find(({ part }) => !movesLive.has(part.resource.kind));
+  const other = active.find(({ part }) => !liveMigratedKinds.has(part.resource.kind));
   if (other)
     return `only virtual machines and their disks can be live migrated, and ${other.subject.name} would be interrupted`;
   const pending = active.find(({ state, wanted }) => state !== 'online' || !wanted);
@@ -57,14 +63,14 @@ function obstacleBetween(engine: Engine, group: GroupRun, source: NodeRun, targe
   return hostObstacle(engine, group, source, target)?.text;
 }
 
-function finish(engine: Engine, group: GroupRun, target: NodeRun, cause: number): void {
+function completeMigration(engine: Engine, group: GroupRun, target: NodeRun, cause: number): void {
   const { owner } = group;
   const why = owner && obstacleBetween(engine, group, owner, target);
   if (why !== undefined) {
-    giveUpLiveMove(engine, group, cause, why);
+    cancelLiveMigration(engine, group, cause, why);
     return;
   }
-  endLiveMove(group);
+  endLiveMigration(group);
   const moved = setOwner(engine, group, target, cause);
   for (const resource of runningMachines(group)) {
     resource.lastEvent = record(engine, {
@@ -94,38 +100,38 @@ function mostAtOnce({ cluster: { profile, settings } }: Engine): number {
 }
 
 /** Checks whether another live migration can begin now. */
-export function hasTurn(engine: Engine, source: NodeRun, target: NodeRun): boolean {
+export function hasFreeMigrationSlot(engine: Engine, source: NodeRun, target: NodeRun): boolean {
   const atOnce = mostAtOnce(engine);
   if (engine.cluster.profile.liveMigrationsPer === 'pair') return migrationsBetween(source, target) < atOnce;
   return source.migrations < atOnce && target.migrations < atOnce;
 }
 
 /** Plans the end of a live migration, `delay` ms from now. */
-function planEnd(engine: Engine, group: GroupRun, live: LiveMove, delay: number): void {
+function planEnd(engine: Engine, group: GroupRun, live: LiveMigration, delay: number): void {
   const first = runningMachines(group)[0];
   live.task = schedule(engine, delay, first ? rankOf(first) : { class: 'resource' }, () => {
-    finish(engine, group, live.target, live.started);
+    completeMigration(engine, group, live.target, live.started);
   });
 }
 
 /** Returns how many live migrations of a node use the same network. */
 function countOn(engine: Engine, node: NodeRun, { network }: Link): number {
-  return [...engine.liveCopying].filter(
+  return [...engine.activeMigrations].filter(
     ({ live, owner }) => live?.task && live.link.network === network && (owner === node || live.target === node),
   ).length;
 }
 
 /** Live migrations of a node over the same network share its speed: when one starts or ends, the others become slower or faster. */
-export function shareSpeed(engine: Engine): void {
-  for (const group of engine.liveCopying) {
+export function shareBandwidth(engine: Engine): void {
+  for (const group of engine.activeMigrations) {
     const { live, owner } = group;
     if (!live?.task || !owner) {
-      engine.liveCopying.delete(group);
+      engine.activeMigrations.delete(group);
       continue;
     }
     const revisions = owner.migrationsRevision + live.target.migrationsRevision;
-    if (revisions === live.counted) continue;
-    live.counted = revisions;
+    if (revisions === live.sharingAsOf) continue;
+    live.sharingAsOf = revisions;
     const sharing = Math.max(countOn(engine, owner, live.link), countOn(engine, live.target, live.link));
     if (sharing === live.sharing) continue;
     const left = ((live.task.time_ms - engine.now) * sharing) / live.sharing;
@@ -135,12 +141,15 @@ export function shareSpeed(engine: Engine): void {
   }
 }
 
-function copy(engine: Engine, group: GroupRun, source: NodeRun, live: LiveMove): void {
+function startCopying(engine: Engine, group: GroupRun, source: NodeRun, live: LiveMigration): void {
   const { target } = live;
   const machines = runningMachines(group);
   const link = linkBetween(engine, source, target);
   live.link = link;
-  const duration = machines.reduce((sum, { part }) => sum + (part.machine ? liveTime(part.machine, link.speed) : 0), 0);
+  const duration = machines.reduce(
+    (sum, { part }) => sum + (part.machine ? liveMigrationTime(part.machine, link.speed) : 0),
+    0,
+  );
   const condition = mostAtOnce(engine) > 1 ? ' if no other shares its network' : '';
   live.started = record(engine, {
     kind: 'group',
@@ -151,14 +160,14 @@ function copy(engine: Engine, group: GroupRun, source: NodeRun, live: LiveMove):
     details: { target: target.subject.name, duration_ms: duration, ...ruleDetails['live-migration-speed'] },
   });
   planEnd(engine, group, live, duration);
-  engine.liveCopying.add(group);
+  engine.activeMigrations.add(group);
   countMigration(source, 1);
   countMigration(target, 1);
 }
 
-function waitForTurn(engine: Engine, group: GroupRun, target: NodeRun, cause: number): void {
+function queueMigration(engine: Engine, group: GroupRun, target: NodeRun, cause: number): void {
   const rule: RuleId = 'live-migrations-at-once';
-  engine.liveWaiting.add(group);
+  engine.queuedMigrations.add(group);
   record(engine, {
     kind: 'group',
     subject: group.subject,
@@ -172,7 +181,7 @@ function waitForTurn(engine: Engine, group: GroupRun, target: NodeRun, cause: nu
 const noLink: Link = { network: undefined, speed: 0 };
 
 /** Begins a live migration, or queues it. The virtual machines keep running on the source until their memory is copied. */
-export function beginLiveMove(
+export function beginLiveMigration(
   engine: Engine,
   group: GroupRun,
   target: NodeRun,
@@ -185,29 +194,29 @@ export function beginLiveMove(
   group.live = {
     target,
     cause,
-    failback: undefined,
+    failbackDueAfter: undefined,
     task: undefined,
     started: cause,
     link: noLink,
     sharing: 1,
-    counted: -1,
-    checked: -1,
-    network,
+    sharingAsOf: -1,
+    checkedAtRevision: -1,
+    lostNetwork: network,
   };
-  book(group);
-  if (hasTurn(engine, owner, target)) copy(engine, group, owner, group.live);
-  else waitForTurn(engine, group, target, cause);
+  updateReservation(group);
+  if (hasFreeMigrationSlot(engine, owner, target)) startCopying(engine, group, owner, group.live);
+  else queueMigration(engine, group, target, cause);
 }
 
 /** Cancels a live migration: the group stays where it is. `why` is given if the cause does not explain it. */
-export function giveUpLiveMove(engine: Engine, group: GroupRun, cause: number, why?: string): void {
+export function cancelLiveMigration(engine: Engine, group: GroupRun, cause: number, why?: string): void {
   const { owner } = group;
   const target = group.live?.target.subject.name ?? '';
   // Other events say what follows if the node is isolated, quarantined, stopping or down.
-  const staysUp = owner !== undefined && isUp(owner) && !owner.leaving;
+  const staysUp = owner !== undefined && isUp(owner) && !owner.stopping;
   const goesOn = staysUp && runningMachines(group).some(({ machine }) => machine?.paused !== true);
-  endLiveMove(group);
-  book(group);
+  endLiveMigration(group);
+  updateReservation(group);
   engine.affectedGroups.add(group);
   const event = record(engine, {
     kind: 'group',
@@ -218,22 +227,22 @@ export function giveUpLiveMove(engine: Engine, group: GroupRun, cause: number, w
   });
   group.cause = event;
   // The memory reserved on the target is free.
-  engine.retryWaiting = event;
+  engine.retryWaitingAfter = event;
 }
 
 /** Cancels the live migration of a group if one of its resources goes offline. */
-export function endInterruptedMove(engine: Engine, group: GroupRun): void {
+export function cancelInterruptedMigration(engine: Engine, group: GroupRun): void {
   if (!group.live) return;
   const stopping = group.resources.find(({ state }) => state === 'offline_pending');
-  if (stopping) giveUpLiveMove(engine, group, stopping.lastEvent ?? group.live.cause);
+  if (stopping) cancelLiveMigration(engine, group, stopping.lastEvent ?? group.live.cause);
 }
 
 /** Checks whether a queued group can still move live; only checked again when the group has changed. */
-function canStillMove(engine: Engine, group: GroupRun, live: LiveMove): boolean {
-  const { revision } = group.booked;
-  if (live.checked === revision) return true;
+function canStillMove(engine: Engine, group: GroupRun, live: LiveMigration): boolean {
+  const { revision } = group.reservation;
+  if (live.checkedAtRevision === revision) return true;
   if (!canMoveLive(engine, group)) return false;
-  live.checked = revision;
+  live.checkedAtRevision = revision;
   return true;
 }
 
@@ -241,34 +250,34 @@ function canStillMove(engine: Engine, group: GroupRun, live: LiveMove): boolean 
  * Begins queued live migrations in their order. Those that are no longer possible are canceled, and so is a failback
  * whose window has closed (*Group Common Properties*).
  */
-export function continueLiveMoves(engine: Engine): void {
-  for (const group of engine.liveWaiting) {
+export function startQueuedMigrations(engine: Engine): void {
+  for (const group of engine.queuedMigrations) {
     const { live, owner } = group;
     const waits = live !== undefined && live.task === undefined && owner !== undefined;
-    if (waits && live.failback !== undefined && untilWindow(group, engine.now) > 0)
-      giveUpLiveMove(engine, group, live.cause, 'its failback window has closed');
+    if (waits && live.failbackDueAfter !== undefined && untilFailbackWindow(group, engine.now) > 0)
+      cancelLiveMigration(engine, group, live.cause, 'its failback window has closed');
     else if (waits && takesGroups(live.target) && canStillMove(engine, group, live)) {
-      if (!hasTurn(engine, owner, live.target)) continue;
+      if (!hasFreeMigrationSlot(engine, owner, live.target)) continue;
       const why = obstacleBetween(engine, group, owner, live.target);
-      if (why === undefined) copy(engine, group, owner, live);
-      else giveUpLiveMove(engine, group, live.cause, why);
-    } else if (waits) giveUpLiveMove(engine, group, live.target.lastEvent ?? live.cause);
-    engine.liveWaiting.delete(group);
+      if (why === undefined) startCopying(engine, group, owner, live);
+      else cancelLiveMigration(engine, group, live.cause, why);
+    } else if (waits) cancelLiveMigration(engine, group, live.target.lastEvent ?? live.cause);
+    engine.queuedMigrations.delete(group);
   }
 }
 
 /** Cancels live migrations whose network has failed: the virtual machines stay, and a drain tries again over a slower network. */
-export function cancelMovesOnLostNetwork(engine: Engine, cause: number): void {
-  for (const group of engine.liveCopying) {
+export function cancelMigrationsOnLostNetwork(engine: Engine, cause: number): void {
+  for (const group of engine.activeMigrations) {
     const { live, owner } = group;
     if (live?.task && owner && linkBetween(engine, owner, live.target).speed < live.link.speed)
-      giveUpLiveMove(engine, group, cause, 'its network has failed');
+      cancelLiveMigration(engine, group, cause, 'its network has failed');
   }
 }
 
 /** Ends a live migration, finished or canceled. A failback stays due until the group has arrived. */
-function endLiveMove(group: GroupRun): void {
-  group.failback ??= group.live?.failback;
+function endLiveMigration(group: GroupRun): void {
+  group.failbackDueAfter ??= group.live?.failbackDueAfter;
   setIncoming(group, undefined);
   if (group.live?.task) {
     cancel(group.live.task);
@@ -276,5 +285,5 @@ function endLiveMove(group: GroupRun): void {
     countMigration(group.live.target, -1);
   }
   group.live = undefined;
-  book(group);
+  updateReservation(group);
 }

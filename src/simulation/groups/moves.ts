@@ -9,28 +9,28 @@ import type { Placement } from '../placement/placement';
 import { placeOrPreempt, sayPreempted } from '../placement/preemption';
 import { drawbackOf, newRivalOn } from '../placement/preferences';
 import { inContact } from '../questions/networks';
-import { exclusionOf, hearsNobody, isUp } from '../questions/nodes';
+import { exclusionOf, hasLostAllContact, isUp } from '../questions/nodes';
 import { giveUp } from '../resources/resource';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { cancel, noteMembers } from '../state/planning';
+import { cancel, noteMembershipChange } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, NodeRun } from '../state/records';
-import { beginLiveMove, canMoveLive, hasTurn, whyNotLive } from './live-migration';
+import { beginLiveMigration, canMoveLive, hasFreeMigrationSlot, whyNotLive } from './live-migration';
 import { retryLater } from './restart-policy';
 import { beginMove, endMove, forgetAttempts } from './steps';
-import { goOffline, preemptGroups, queueGroup, stopWaiting } from './waiting';
+import { preemptGroups, queueGroup, stopWaiting, stopWithNode } from './waiting';
 
 export interface MoveOrder {
   /** Undefined for the best possible node. */
   readonly target: NodeRun | undefined;
   readonly mode: 'live' | 'quick' | undefined;
   /** The reason given in the event. */
-  readonly why?: string;
+  readonly text?: string;
   /** The group fails back by itself, without an order. */
   readonly isFailback?: boolean;
   /** Waits in the queue of live migrations even if an administrator's order would be refused. */
-  readonly waits?: boolean;
+  readonly mayQueue?: boolean;
 }
 
 const reasons: Readonly<Record<Rejection, string>> = {
@@ -105,12 +105,14 @@ function whyNot(engine: Engine, group: GroupRun, placement: Placement, target: N
  * Returns why the group cannot be moved now, whatever the target. A group whose owner was removed from the membership
  * can be taken over.
  */
-function obstacleAtHome(engine: Engine, group: GroupRun): string | undefined {
+function obstacleOnOwner(engine: Engine, group: GroupRun): string | undefined {
   const { owner, move, live, unmonitored } = group;
   if (!engine.running) return 'the cluster is not running';
   if (move || live) return 'it is already being moved';
   if (owner && isUp(owner))
-    return hearsNobody(engine, owner) ? `${owner.subject.name} cannot communicate with the other nodes` : undefined;
+    return hasLostAllContact(engine, owner)
+      ? `${owner.subject.name} cannot communicate with the other nodes`
+      : undefined;
   if (unmonitored) return `it is unmonitored on ${owner?.subject.name ?? 'its node'} until its resiliency period ends`;
   return owner?.member ? 'its owner node is down, but the cluster has not detected this yet' : undefined;
 }
@@ -127,7 +129,12 @@ function placeForMove(engine: Engine, group: GroupRun, { target }: MoveOrder, li
 }
 
 /** Returns why the virtual machines of the group cannot keep running while they move to the selected node. */
-function obstacleOnTheWay(engine: Engine, group: GroupRun, target: NodeRun, waits: boolean): Refusal | undefined {
+function obstacleToLiveMigration(
+  engine: Engine,
+  group: GroupRun,
+  target: NodeRun,
+  waits: boolean,
+): Refusal | undefined {
   const { owner } = group;
   if (!owner) return undefined;
   const obstacle = liveObstacle(engine, group, owner, target);
@@ -135,7 +142,8 @@ function obstacleOnTheWay(engine: Engine, group: GroupRun, target: NodeRun, wait
     const why = `live migration to ${target.subject.name} is not possible because ${obstacle.text}`;
     return { why, lacksFile: obstacle.resource };
   }
-  if (waits || engine.cluster.profile.queuesLiveMigrations || hasTurn(engine, owner, target)) return undefined;
+  if (waits || engine.cluster.profile.queuesLiveMigrations || hasFreeMigrationSlot(engine, owner, target))
+    return undefined;
   const names = `${owner.subject.name} and ${target.subject.name}`;
   return { why: `another live migration is in progress between ${names}` };
 }
@@ -155,7 +163,7 @@ function obstacleToFailback(engine: Engine, group: GroupRun, { isFailback, targe
 }
 
 function planMove(engine: Engine, group: GroupRun, order: MoveOrder): Plan | Refusal {
-  const why = obstacleAtHome(engine, group) ?? obstacleToFailback(engine, group, order);
+  const why = obstacleOnOwner(engine, group) ?? obstacleToFailback(engine, group, order);
   if (why !== undefined) return { why };
   const live = order.mode !== 'quick' && canMoveLive(engine, group);
   if (order.mode === 'live' && !live)
@@ -163,7 +171,7 @@ function planMove(engine: Engine, group: GroupRun, order: MoveOrder): Plan | Ref
   const placement = placeForMove(engine, group, order, live);
   const { target } = placement;
   if (!target) return { why: whyNot(engine, group, placement, order.target), placement };
-  const obstacle = live ? obstacleOnTheWay(engine, group, target, order.waits ?? false) : undefined;
+  const obstacle = live ? obstacleToLiveMigration(engine, group, target, order.mayQueue ?? false) : undefined;
   return obstacle ?? { target, live, placement };
 }
 
@@ -180,12 +188,12 @@ export function moveGroup(engine: Engine, group: GroupRun, order: MoveOrder, cau
     return;
   }
   const { target, live, placement } = plan;
-  const text = order.why ?? `Group ${group.subject.name} is moved to ${target.subject.name}`;
+  const text = order.text ?? `Group ${group.subject.name} is moved to ${target.subject.name}`;
   const sets = stopWaiting(group);
   const event = recordPlacement(engine, group, placement, { cause, text, sets });
-  cancel(group.again);
+  cancel(group.nextPlacement);
   group.tried = noNodes;
-  if (live) beginLiveMove(engine, group, target, event);
+  if (live) beginLiveMigration(engine, group, target, event);
   else beginMove(engine, group, target, event, order.target && 'order');
 }
 
@@ -193,10 +201,10 @@ export function moveGroup(engine: Engine, group: GroupRun, order: MoveOrder, cau
  * Redirects a group whose target has left the membership, was paused or is being stopped. While a failed target is
  * still a member, the group waits for it.
  */
-export function redirect(engine: Engine, group: GroupRun): void {
+export function redirectMove(engine: Engine, group: GroupRun): void {
   if (!group.move) return;
   const { target, reason } = group.move;
-  if (target.member && !target.paused && !target.leaving && !target.shutsDown) return;
+  if (target.member && !target.paused && !target.stopping && !target.shuttingDown) return;
   endMove(group);
   if (group.owner && !isUp(group.owner)) {
     leaveStranded(engine, group, target.lastEvent ?? group.cause ?? 0);
@@ -206,7 +214,7 @@ export function redirect(engine: Engine, group: GroupRun): void {
   const placement = placeOrPreempt(engine, group, { trigger: 'best possible' });
   const { preempted } = placement;
   const goes = placement.target ? `moves to ${placement.target.subject.name}${sayPreempted(preempted)}` : 'stays';
-  const why = target.leaving || target.shutsDown ? 'being stopped' : (exclusionOf(target) ?? 'down');
+  const why = target.stopping || target.shuttingDown ? 'being stopped' : (exclusionOf(target) ?? 'down');
   const text = `Group ${group.subject.name} ${goes}: ${target.subject.name} is ${why}`;
   const cause = target.lastEvent ?? group.cause ?? 0;
   const event = recordPlacement(engine, group, placement, { cause, text });
@@ -218,8 +226,9 @@ export function redirect(engine: Engine, group: GroupRun): void {
     group.stranded = false;
     forgetAttempts(group);
   } else if (next) beginMove(engine, group, next, event, reason);
-  else if (group.owner?.leaving) goOffline(engine, group, placement, event);
-  else if (group.owner && isUp(group.owner) && placement.short.includes(group.owner)) queueGroup(engine, group, event);
+  else if (group.owner?.stopping) stopWithNode(engine, group, placement, event);
+  else if (group.owner && isUp(group.owner) && placement.lackingMemory.includes(group.owner))
+    queueGroup(engine, group, event);
   else retryFailed(engine, group, event);
 }
 
@@ -235,6 +244,6 @@ function retryFailed(engine: Engine, { resources }: GroupRun, cause: number): vo
 /** Places a group whose node is gone together with all other such groups, by priority. */
 function leaveStranded(engine: Engine, group: GroupRun, cause: number): void {
   group.stranded = true;
-  engine.stranded.add(group);
-  noteMembers(engine, cause);
+  engine.strandedGroups.add(group);
+  noteMembershipChange(engine, cause);
 }

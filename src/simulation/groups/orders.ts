@@ -1,33 +1,32 @@
 /** Orders of administrators for groups, resources and virtual machines. */
-
-import { book } from '../placement/memory';
+import { updateReservation } from '../placement/memory';
 import { recordPlacement } from '../placement/placement';
+import { placeOrPreempt } from '../placement/preemption';
+import { allProvidersOf, dependentsThatStop, isActive, isToRunHere, saveTime, staysOffline } from '../questions/groups';
 import { isUp } from '../questions/nodes';
-import { isActive, isToRunHere, saveTime, staysOffline, unsupported, withProviders } from '../questions/groups';
 import { failResource, startOffline, stopDependents, terminate } from '../resources/resource';
 import { timings } from '../rules';
 import { record, recordRefusal } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { cancel, noteMembers, schedule } from '../state/planning';
+import { cancel, noteMembershipChange, schedule } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, ResourceRun } from '../state/records';
-import { placeOrPreempt } from '../placement/preemption';
 import { stopWaiting } from './waiting';
 
-function want(engine: Engine, resource: ResourceRun, wanted: boolean, cause: number): void {
+function setWanted(engine: Engine, resource: ResourceRun, wanted: boolean, cause: number): void {
   resource.wanted = wanted;
   resource.offlineWith = undefined;
   resource.awaitsStorage = false;
   cancel(resource.retry);
   resource.halted = false;
-  book(resource.group);
+  updateReservation(resource.group);
   resource.restarts.length = 0;
   resource.retries = 0;
   if (!wanted && resource.state === 'failed')
     terminate(engine, resource, cause, `${resource.subject.name} is taken offline`);
 }
 
-function giveUpWaiting(engine: Engine, group: GroupRun, cause: number): void {
+function cancelWaiting(engine: Engine, group: GroupRun, cause: number): void {
   const sets = stopWaiting(group);
   if (sets.length === 0) return;
   record(engine, {
@@ -39,7 +38,7 @@ function giveUpWaiting(engine: Engine, group: GroupRun, cause: number): void {
   });
 }
 
-function settle(engine: Engine, group: GroupRun, cause: number): void {
+function afterOrder(engine: Engine, group: GroupRun, cause: number): void {
   group.cause = cause;
   group.tried = noNodes;
   engine.outsideChanges += 1;
@@ -50,7 +49,7 @@ function settle(engine: Engine, group: GroupRun, cause: number): void {
  * Reports that a group still waits although it was ordered online, with every node considered, once everything of
  * this instant has happened.
  */
-function answerIfItWaitsOn(engine: Engine, group: GroupRun, cause: number): void {
+function reportIfStillWaiting(engine: Engine, group: GroupRun, cause: number): void {
   schedule(engine, 0, { class: 'action' }, () => {
     if (!group.queued) return;
     const placement = placeOrPreempt(engine, group, { trigger: 'start' });
@@ -68,23 +67,23 @@ function answerIfItWaitsOn(engine: Engine, group: GroupRun, cause: number): void
  */
 function placeForOrder(engine: Engine, group: GroupRun, cause: number): void {
   const { owner } = group;
-  if (group.queued) engine.retryWaiting = cause;
+  if (group.queued) engine.retryWaitingAfter = cause;
   else if (!owner || !(isUp(owner) || group.unmonitored || group.resources.some(isActive))) {
     if (!owner?.member) {
       group.startsWithCluster = true;
       // It no longer waits for its preferred owner.
-      group.waitsSince = engine.formed;
-      cancel(group.again);
-      group.stay = undefined;
+      group.ownerWaitStart = engine.formedAt;
+      cancel(group.nextPlacement);
+      group.lastStay = undefined;
     }
     group.stranded = true;
-    engine.stranded.add(group);
-    noteMembers(engine, cause);
+    engine.strandedGroups.add(group);
+    noteMembershipChange(engine, cause);
   }
 }
 
 /** Returns why an order to bring resources online or take them offline has no effect; undefined if it has one. */
-function whyNothing(
+function whyNoEffect(
   engine: Engine,
   { queued, move, owner }: GroupRun,
   resources: readonly ResourceRun[],
@@ -100,13 +99,13 @@ function whyNothing(
 }
 
 /** Reports an order that has no effect. Returns whether it has none. */
-function isRefused(
+function refuseIfNoEffect(
   engine: Engine,
   { subject, group }: Pick<ResourceRun, 'subject' | 'group'>,
   resources: readonly ResourceRun[],
   { online, cause }: { readonly online: boolean; readonly cause: number },
 ): boolean {
-  const why = whyNothing(engine, group, resources, online);
+  const why = whyNoEffect(engine, group, resources, online);
   if (why === undefined) return false;
   const kind = subject.kind === 'group' ? 'group' : 'resource';
   const node = group.owner?.subject.name;
@@ -116,17 +115,17 @@ function isRefused(
 
 /** Brings the group online or takes it offline, on order of an administrator. The order persists. */
 export function orderGroup(engine: Engine, group: GroupRun, online: boolean, cause: number): void {
-  if (isRefused(engine, { subject: group.subject, group }, group.resources, { online, cause })) return;
-  for (const resource of group.resources) want(engine, resource, online, cause);
-  if (!online) giveUpWaiting(engine, group, cause);
-  settle(engine, group, cause);
-  if (online && group.queued) answerIfItWaitsOn(engine, group, cause);
+  if (refuseIfNoEffect(engine, { subject: group.subject, group }, group.resources, { online, cause })) return;
+  for (const resource of group.resources) setWanted(engine, resource, online, cause);
+  if (!online) cancelWaiting(engine, group, cause);
+  afterOrder(engine, group, cause);
+  if (online && group.queued) reportIfStillWaiting(engine, group, cause);
   if (online) placeForOrder(engine, group, cause);
 }
 
 /** Returns the resources that come online with this one: its providers, and resources that went offline only because of one of them. */
 function broughtWith(resource: ResourceRun): readonly ResourceRun[] {
-  const needed = [resource, ...withProviders(resource)];
+  const needed = [resource, ...allProvidersOf(resource)];
   const taken = ({ offlineWith }: ResourceRun): boolean => offlineWith !== undefined && needed.includes(offlineWith);
   return [...needed, ...resource.group.resources.filter(taken)];
 }
@@ -136,19 +135,19 @@ function broughtWith(resource: ResourceRun): readonly ResourceRun[] {
  * The dependents come back with it, because nobody has ordered them offline.
  */
 export function orderResource(engine: Engine, resource: ResourceRun, online: boolean, cause: number): void {
-  if (isRefused(engine, resource, [resource], { online, cause })) return;
-  const also = online ? broughtWith(resource) : unsupported(resource, isActive);
+  if (refuseIfNoEffect(engine, resource, [resource], { online, cause })) return;
+  const also = online ? broughtWith(resource) : dependentsThatStop(resource, isActive);
   const taken = online ? [] : also.filter(({ wanted }) => wanted);
-  for (const one of new Set([resource, ...also])) want(engine, one, online, cause);
+  for (const one of new Set([resource, ...also])) setWanted(engine, one, online, cause);
   for (const one of taken) one.offlineWith = resource;
-  settle(engine, resource.group, cause);
-  if (online && resource.group.queued) answerIfItWaitsOn(engine, resource.group, cause);
+  afterOrder(engine, resource.group, cause);
+  if (online && resource.group.queued) reportIfStillWaiting(engine, resource.group, cause);
   // A waiting group may find a node now that it needs less memory.
   if (online || resource.group.queued) placeForOrder(engine, resource.group, cause);
 }
 
 /** Lets the health check of the resource fail: once, or at each attempt until it is repaired. */
-export function failByHand(engine: Engine, resource: ResourceRun, permanently: boolean, cause: number): void {
+export function injectResourceFault(engine: Engine, resource: ResourceRun, permanently: boolean, cause: number): void {
   if (permanently) resource.broken = true;
   engine.outsideChanges += 1;
   if (resource.state === 'online' || resource.state === 'online_pending') {
@@ -162,7 +161,7 @@ export function failByHand(engine: Engine, resource: ResourceRun, permanently: b
 }
 
 /** Repairs the resource. If it has failed, it comes online at its next retry or when it is ordered online. */
-export function repairByHand(engine: Engine, resource: ResourceRun, cause: number): void {
+export function repairResource(engine: Engine, resource: ResourceRun, cause: number): void {
   const isWell = !resource.broken && resource.state !== 'failed';
   resource.broken = false;
   engine.outsideChanges += 1;
@@ -176,7 +175,7 @@ export function repairByHand(engine: Engine, resource: ResourceRun, cause: numbe
   });
 }
 
-function noEffect(engine: Engine, resource: ResourceRun, cause: number, why: string): void {
+function refuseMachineOrder(engine: Engine, resource: ResourceRun, cause: number, why: string): void {
   const { subject, group } = resource;
   const node = group.owner?.subject.name;
   recordRefusal(engine, { kind: 'resource', subject, node, cause, text: `${subject.name} ${why}` });
@@ -188,7 +187,7 @@ function noEffect(engine: Engine, resource: ResourceRun, cause: number, why: str
  */
 export function crashMachine(engine: Engine, resource: ResourceRun, cause: number): void {
   const { subject, group, state, machine } = resource;
-  if (!isActive(resource)) noEffect(engine, resource, cause, 'is not running, so it cannot crash');
+  if (!isActive(resource)) refuseMachineOrder(engine, resource, cause, 'is not running, so it cannot crash');
   else if (state !== 'offline_pending' || isToRunHere(resource)) {
     failResource(engine, resource, cause, 'the virtual machine crashed');
   } else {
@@ -209,14 +208,14 @@ export function crashMachine(engine: Engine, resource: ResourceRun, cause: numbe
  */
 export function stopMachine(engine: Engine, resource: ResourceRun, cause: number): void {
   if (resource.state !== 'online') {
-    noEffect(engine, resource, cause, 'is not running, so it cannot be stopped');
+    refuseMachineOrder(engine, resource, cause, 'is not running, so it cannot be stopped');
     return;
   }
   const isPaused = resource.machine?.paused ?? false;
   const text = `${resource.subject.name} is ${isPaused ? 'turned off' : 'shut down'} outside the cluster`;
   const fails = resource.part.machine?.values.shutdown_action === 'failed';
   if (!fails) resource.wanted = false;
-  book(resource.group);
+  updateReservation(resource.group);
   startOffline(engine, resource, {
     cause,
     text,
@@ -236,15 +235,15 @@ export function stopMachine(engine: Engine, resource: ResourceRun, cause: number
 export function saveMachine(engine: Engine, resource: ResourceRun, cause: number): void {
   const { machine } = resource.part;
   if (resource.state !== 'online' || !machine) {
-    noEffect(engine, resource, cause, 'is not running, so it cannot be saved');
+    refuseMachineOrder(engine, resource, cause, 'is not running, so it cannot be saved');
     return;
   }
   if (resource.machine?.paused) {
-    noEffect(engine, resource, cause, 'is paused because its storage is unavailable, so it cannot be saved');
+    refuseMachineOrder(engine, resource, cause, 'is paused because its storage is unavailable, so it cannot be saved');
     return;
   }
   resource.wanted = false;
-  book(resource.group);
+  updateReservation(resource.group);
   const text = `${resource.subject.name} is saved`;
   startOffline(engine, resource, { cause, text, time: saveTime(machine), saves: true });
   stopDependents(engine, resource, 'is saved');

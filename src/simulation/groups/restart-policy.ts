@@ -1,26 +1,25 @@
 /** The restart policy of a failed resource: restarts on its node, then a failover of its group, then retries. */
-
 import { sayDuration } from '../../model/duration';
-import { claimedMb, freeMemoryMb } from '../placement/memory';
-import { canEver, isOpenTo, place, recordPlacement } from '../placement/placement';
-import { mayFit, mayPreempt, sayPreempted, preemptableOn } from '../placement/preemption';
-import { isOutOfReach } from '../questions/nodes';
+import { availableMb, claimedMb } from '../placement/memory';
+import { canOwnAndAccess, couldEverHost, place, recordPlacement } from '../placement/placement';
+import { groupsToPreempt, mayFit, mayPreempt, sayPreempted } from '../placement/preemption';
 import { isActive, isNever } from '../questions/groups';
+import { isOnExcludedNode } from '../questions/nodes';
 import { giveUp, reserveMemoryAgain, terminate, tryAgain } from '../resources/resource';
 import type { Engine, Failure } from '../state/engine';
 import { cancel } from '../state/planning';
 import type { Repetition, Task } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { failOver, isUsedUp, tryNode, withNode } from './failover';
+import { failOver, hasReachedFailoverThreshold, markTried, withNode } from './failover';
 import type { Failover } from './failover';
-import { giveUpLiveMove } from './live-migration';
+import { cancelLiveMigration } from './live-migration';
 import { preemptGroups, queueGroup } from './waiting';
 
 /** Describes restarts that never reach the threshold and never succeed: they would repeat indefinitely. */
-function endlessRestart(engine: Engine, { hadRun, subject }: ResourceRun): Repetition | undefined {
+function endlessRestart(engine: Engine, { wasOnline, subject }: ResourceRun): Repetition | undefined {
   const { outsideChanges } = engine;
-  if (hadRun) return undefined;
+  if (wasOnline) return undefined;
   return { text: `${subject.name} is restarted repeatedly`, settled: () => engine.outsideChanges === outsideChanges };
 }
 
@@ -68,7 +67,7 @@ export function resumeRetry(engine: Engine, resource: ResourceRun, { time_ms, ru
  * may become available at any time.
  */
 function countAttempt(engine: Engine, { group, lacksMemory }: ResourceRun): void {
-  if (group.attemptsSince !== engine.outsideChanges) {
+  if (group.failedOnAsOf !== engine.outsideChanges) {
     group.failedOn = noNodes;
     group.returnsToFailed = false;
     for (const one of group.resources) {
@@ -76,7 +75,7 @@ function countAttempt(engine: Engine, { group, lacksMemory }: ResourceRun): void
       one.failedSeries = 0;
     }
   }
-  group.attemptsSince = engine.outsideChanges;
+  group.failedOnAsOf = engine.outsideChanges;
   if (group.owner && !lacksMemory) group.failedOn = withNode(group.failedOn, group.owner);
 }
 
@@ -88,7 +87,7 @@ function hasUntriedNode(engine: Engine, { group, part }: ResourceRun): boolean {
     (node) =>
       node !== group.owner &&
       !group.failedOn.includes(node) &&
-      canEver(engine, group, node) &&
+      couldEverHost(engine, group, node) &&
       mayFit(engine, group, node),
   );
 }
@@ -153,10 +152,10 @@ export function retryLater(engine: Engine, resource: ResourceRun, cause: number)
 }
 
 /** Checks whether a failed group has to wait: it can no longer use the nodes on which it has failed, and another node only lacks memory. */
-function waitsElsewhere(engine: Engine, group: GroupRun, { placement, usedUp }: Failover): boolean {
-  if (!engine.cluster.profile.queuesGroups || usedUp || group.resources.some(isActive)) return false;
-  const isOpen = group.failedOn.some((node) => isOpenTo(engine, group, node));
-  return !isOpen && (placement.short.length > 0 || placement.conflict);
+function mustWaitForNode(engine: Engine, group: GroupRun, { placement, thresholdReached }: Failover): boolean {
+  if (!engine.cluster.profile.queuesGroups || thresholdReached || group.resources.some(isActive)) return false;
+  const isOpen = group.failedOn.some((node) => canOwnAndAccess(engine, group, node));
+  return !isOpen && (placement.lackingMemory.length > 0 || placement.conflict);
 }
 
 /**
@@ -167,12 +166,13 @@ function preemptOnOwner(engine: Engine, { group, part }: ResourceRun, cause: num
   const { owner } = group;
   if (!owner) return false;
   // Groups are being preempted already.
-  if (claimedMb(group) <= freeMemoryMb(group, owner)) return true;
-  const preempted = mayPreempt(engine, group) ? preemptableOn(group, owner, claimedMb(group)) : undefined;
+  if (claimedMb(group) <= availableMb(group, owner)) return true;
+  const preempted = mayPreempt(engine, group) ? groupsToPreempt(group, owner, claimedMb(group)) : undefined;
   if (!preempted) return false;
-  tryNode(group, owner);
+  markTried(group, owner);
   const placement = place(engine, group, { trigger: 'resource failure' });
-  const mayGo = part.resource.values.restart_action === 'restart_and_fail_over' && !isUsedUp(engine, group);
+  const mayGo =
+    part.resource.values.restart_action === 'restart_and_fail_over' && !hasReachedFailoverThreshold(engine, group);
   if (placement.target && mayGo) return false;
   const chosen = { ...placement.record, chosen: owner.position };
   const text = `Group ${group.subject.name} stays on ${owner.subject.name}${sayPreempted(preempted)}`;
@@ -185,7 +185,7 @@ function preemptOnOwner(engine: Engine, { group, part }: ResourceRun, cause: num
  * Handles a resource without restarts left: its group fails over if the resource requires it and another node can
  * take it. Otherwise the group waits, or the resource stays failed.
  */
-function leaveNode(engine: Engine, resource: ResourceRun, cause: number): void {
+function failOverOrRetry(engine: Engine, resource: ResourceRun, cause: number): void {
   const { group, part } = resource;
   if (part.resource.values.restart_action !== 'restart_and_fail_over') {
     retryLater(engine, resource, cause);
@@ -193,16 +193,16 @@ function leaveNode(engine: Engine, resource: ResourceRun, cause: number): void {
   }
   const failover = failOver(engine, group, 'resource failure', cause);
   const { target } = failover.placement;
-  if (failover.goes && target) excludeIgnoredNodes(engine, group, target);
-  if (failover.goes) return;
-  if (waitsElsewhere(engine, group, failover)) queueGroup(engine, group, failover.event, failover.placement.conflict);
+  if (failover.moves && target) excludeIgnoredNodes(engine, group, target);
+  if (failover.moves) return;
+  if (mustWaitForNode(engine, group, failover)) queueGroup(engine, group, failover.event, failover.placement.conflict);
   else retryLater(engine, resource, failover.event);
 }
 
 /** Handles a failure by the restart policy: restart in place, then failover, then wait. A live migration of the group is canceled. */
-function escalate(engine: Engine, { resource, cause }: Failure): void {
+function applyRestartPolicy(engine: Engine, { resource, cause }: Failure): void {
   const { group, part } = resource;
-  if (group.live) giveUpLiveMove(engine, group, cause);
+  if (group.live) cancelLiveMigration(engine, group, cause);
   if (!resource.wanted && resource.state === 'failed') {
     terminate(
       engine,
@@ -212,7 +212,7 @@ function escalate(engine: Engine, { resource, cause }: Failure): void {
     );
     return;
   }
-  if (resource.state !== 'failed' || group.move || group.stopping || isOutOfReach(group)) return;
+  if (resource.state !== 'failed' || group.move || group.stopsWithNode || isOnExcludedNode(group)) return;
   cancel(resource.retry);
   if (part.resource.values.restart_action === 'none') {
     giveUp(engine, resource, cause);
@@ -221,12 +221,12 @@ function escalate(engine: Engine, { resource, cause }: Failure): void {
   countAttempt(engine, resource);
   if (restartInPlace(engine, resource, cause)) return;
   if (!resource.lacksMemory || !engine.cluster.profile.queuesGroups) {
-    leaveNode(engine, resource, cause);
+    failOverOrRetry(engine, resource, cause);
     return;
   }
-  engine.lackMemory.add(group);
+  engine.groupsLackingMemory.add(group);
   if (preemptOnOwner(engine, resource, cause)) planRetry(engine, resource, cause);
-  else leaveNode(engine, resource, cause);
+  else failOverOrRetry(engine, resource, cause);
 }
 
 /** Handles the failures of resources by their restart policies. */
@@ -234,5 +234,5 @@ export function handleFailures(engine: Engine): void {
   const { failures } = engine;
   if (failures.length === 0) return;
   engine.failures = [];
-  for (const failure of failures) escalate(engine, failure);
+  for (const failure of failures) applyRestartPolicy(engine, failure);
 }

@@ -4,22 +4,22 @@ import { listOf, sayState } from '../../model/words';
 import { isInOrder } from '../../run/columns';
 import type { Wording } from '../../run/event-log';
 import { at, unsaid } from '../../run/state';
-import { book } from '../placement/memory';
-import { holdersOf } from '../placement/preemption';
+import { updateReservation } from '../placement/memory';
+import { groupsStillLeaving } from '../placement/preemption';
 import {
   derivedState,
+  hasActiveResources,
+  hasNoActiveDependents,
+  hasProvidersOnline,
   hasStartWaiting,
   isActive,
-  isHolding,
+  isDueToStart,
+  latestEventOf,
   latestFailure,
-  latestOf,
-  mayBegin,
-  mayLeave,
-  mayStart,
-  mayStop,
+  mayStopAlone,
   staysOffline,
 } from '../questions/groups';
-import { haveLostContact, isInDoubt, isOutOfReach, isUp } from '../questions/nodes';
+import { hasLostSomeContact, haveLostContact, isOnExcludedNode, isUp } from '../questions/nodes';
 import { endStorageWait } from '../resources/health';
 import { reserveMemoryAgain, startOffline, startOnline, terminate } from '../resources/resource';
 import { ruleDetails, timings } from '../rules';
@@ -28,20 +28,20 @@ import type { Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, Move, MoveReason, NodeRun, ResourceRun } from '../state/records';
-import { moveDisk } from '../storage/disks';
+import { recordDiskOwner } from '../storage/disks';
 
 /** Starts the next virtual machines on nodes where others have finished starting, in the order of placement. */
 export function startNextMachines(engine: Engine): void {
-  for (let node = engine.startsFreed.shift(); node; node = engine.startsFreed.shift()) {
-    const event = node.startFreed;
-    node.startFreed = undefined;
-    let free = (engine.cluster.profile.startsAtOnce ?? Infinity) - node.starting;
+  for (let node = engine.nodesReadyForStarts.shift(); node; node = engine.nodesReadyForStarts.shift()) {
+    const event = node.startFinished;
+    node.startFinished = undefined;
+    let free = (engine.cluster.profile.startsAtOnce ?? Infinity) - node.machinesStarting;
     while (free > 0) {
       const group = node.waitingStarts.takeFirst();
       if (!group) break;
       if (!hasStartWaiting(group, node)) continue;
       free -= 1;
-      group.turn = event ?? latestOf(group, group.cause ?? 0);
+      group.mayStartAfter = event ?? latestEventOf(group, group.cause ?? 0);
       engine.affectedGroups.add(group);
     }
   }
@@ -52,24 +52,24 @@ export function startNextMachines(engine: Engine): void {
  * Hyper-V Virtual Machine Failover Policies*); from 2012 on, the order of placement decides among those that could
  * start at this instant.
  */
-function mayStartNow(engine: Engine, resource: ResourceRun, node: NodeRun): boolean {
+function requestStart(engine: Engine, resource: ResourceRun, node: NodeRun): boolean {
   const { startsAtOnce, priorities } = engine.cluster.profile;
   if (!resource.part.machine || startsAtOnce === undefined) return true;
-  const free = startsAtOnce - node.starting;
+  const free = startsAtOnce - node.machinesStarting;
   if (free <= 0) return false;
-  if (!priorities || resource.group.turn !== undefined || node.toStart <= free) return true;
-  if (!node.turnsPlanned) {
-    node.turnsPlanned = true;
+  if (!priorities || resource.group.mayStartAfter !== undefined || node.machinesToStart <= free) return true;
+  if (!node.startsPlanned) {
+    node.startsPlanned = true;
     schedule(engine, 0, { class: 'timer' }, () => {
-      node.turnsPlanned = false;
-      engine.startsFreed.push(node);
+      node.startsPlanned = false;
+      engine.nodesReadyForStarts.push(node);
     });
   }
   return false;
 }
 
 /** Returns the groups that must be online before this one starts, and are not. */
-function missingBefore(engine: Engine, { part }: GroupRun): readonly GroupRun[] {
+function missingPredecessors(engine: Engine, { part }: GroupRun): readonly GroupRun[] {
   return part.startsAfter
     .map((key) => engine.groups.get(key))
     .filter((group) => group !== undefined)
@@ -81,10 +81,11 @@ function missingBefore(engine: Engine, { part }: GroupRun): readonly GroupRun[] 
  * wait is over, it does not (rule `start-order-timeout`).
  */
 function waitForGroups(engine: Engine, group: GroupRun): boolean {
-  if (group.part.startsAfter.length === 0 || isHolding(group)) return false;
-  if (group.orderWait) return engine.waitingForGroups.has(group);
-  const missing = missingBefore(engine, group);
-  if (missing.length === 0 || !group.resources.some((one) => mayBegin(one) && mayStart(one))) return false;
+  if (group.part.startsAfter.length === 0 || hasActiveResources(group)) return false;
+  if (group.startOrderTimeout) return engine.groupsAwaitingOthers.has(group);
+  const missing = missingPredecessors(engine, group);
+  if (missing.length === 0 || !group.resources.some((one) => isDueToStart(one) && hasProvidersOnline(one)))
+    return false;
   const names = listOf(missing.map(({ subject }) => subject.name));
   const event = record(engine, {
     kind: 'group',
@@ -95,31 +96,36 @@ function waitForGroups(engine: Engine, group: GroupRun): boolean {
     details: ruleDetails['start-order-timeout'],
   });
   group.cause = event;
-  engine.waitingForGroups.add(group);
-  group.orderWait = schedule(engine, timings.groupOrderWait, { class: 'timer', group: group.part.order }, () => {
-    engine.waitingForGroups.delete(group);
-    engine.affectedGroups.add(group);
-    if (!group.resources.some(mayBegin)) return;
-    const still = listOf(missingBefore(engine, group).map(({ subject }) => subject.name));
-    group.cause = record(engine, {
-      kind: 'group',
-      subject: group.subject,
-      node: group.owner?.subject.name,
-      cause: event,
-      text: `Group ${group.subject.name} starts without ${still}: it has waited for ${sayDuration(timings.groupOrderWait)}`,
-      details: ruleDetails['start-order-timeout'],
-    });
-  });
+  engine.groupsAwaitingOthers.add(group);
+  group.startOrderTimeout = schedule(
+    engine,
+    timings.groupOrderWait,
+    { class: 'timer', group: group.part.order },
+    () => {
+      engine.groupsAwaitingOthers.delete(group);
+      engine.affectedGroups.add(group);
+      if (!group.resources.some(isDueToStart)) return;
+      const still = listOf(missingPredecessors(engine, group).map(({ subject }) => subject.name));
+      group.cause = record(engine, {
+        kind: 'group',
+        subject: group.subject,
+        node: group.owner?.subject.name,
+        cause: event,
+        text: `Group ${group.subject.name} starts without ${still}: it has waited for ${sayDuration(timings.groupOrderWait)}`,
+        details: ruleDetails['start-order-timeout'],
+      });
+    },
+  );
   return true;
 }
 
 /** Starts groups that waited for others, once these are online. */
 export function startDependentGroups(engine: Engine): void {
-  for (const group of engine.waitingForGroups) {
-    if (missingBefore(engine, group).length > 0) continue;
-    cancel(group.orderWait);
-    group.orderWait = undefined;
-    engine.waitingForGroups.delete(group);
+  for (const group of engine.groupsAwaitingOthers) {
+    if (missingPredecessors(engine, group).length > 0) continue;
+    cancel(group.startOrderTimeout);
+    group.startOrderTimeout = undefined;
+    engine.groupsAwaitingOthers.delete(group);
     const events = group.part.startsAfter.map((key) => engine.groups.get(key)?.cause ?? 0);
     group.cause = Math.max(group.cause ?? 0, ...events);
     engine.affectedGroups.add(group);
@@ -130,24 +136,25 @@ const cannotRunHere: Wording = ({ subject, node = '' }) =>
   `${subject.name} stays offline: ${node} cannot own it or a resource it depends on`;
 
 /** Takes resources offline, dependents first: all of them, or those that should not be online. */
-function stop(engine: Engine, { resources }: GroupRun, everything: boolean): void {
+function stopResources(engine: Engine, { resources }: GroupRun, everything: boolean): void {
   for (let order = resources.length - 1; order >= 0; order -= 1) {
     const resource = resources[order];
     if (!resource || (resource.wanted && !everything)) continue;
     const running = resource.state === 'online' || resource.state === 'online_pending';
-    if (running && (everything ? mayStop(resource) : mayLeave(resource))) startOffline(engine, resource);
+    if (running && (everything ? hasNoActiveDependents(resource) : mayStopAlone(resource)))
+      startOffline(engine, resource);
   }
 }
 
 /** Checks whether a group still holds memory on the node that was promised to another. */
-function isLeaving(group: GroupRun, node: NodeRun): boolean {
-  if (group.owner !== node || !isHolding(group)) return false;
+function stillUsesMemory(group: GroupRun, node: NodeRun): boolean {
+  if (group.owner !== node || !hasActiveResources(group)) return false;
   return group.queued || group.move !== undefined || !group.resources.some(({ wanted }) => wanted);
 }
 
 /** Checks whether the groups preempted by a move have left its target. */
 function haveLeft({ preempts, target }: Move): boolean {
-  for (const other of preempts) if (isLeaving(other, target)) return false;
+  for (const other of preempts) if (stillUsesMemory(other, target)) return false;
   return true;
 }
 
@@ -155,45 +162,45 @@ function haveLeft({ preempts, target }: Move): boolean {
  * Takes the next steps of a group that moves: everything goes offline, dependents first, then the target takes over.
  * Returns whether it has.
  */
-export function carryMoveOut(engine: Engine, group: GroupRun): boolean {
+export function advanceMove(engine: Engine, group: GroupRun): boolean {
   const { move } = group;
   if (!move) return false;
-  stop(engine, group, true);
-  if (isHolding(group)) return false;
+  stopResources(engine, group, true);
+  if (hasActiveResources(group)) return false;
   const { target } = move;
   const { owner } = group;
-  const isUnsure = owner && isUp(owner) ? haveLostContact(engine, owner, target) : isInDoubt(engine, target);
+  const isUnsure = owner && isUp(owner) ? haveLostContact(engine, owner, target) : hasLostSomeContact(engine, target);
   if (!isUp(target) || isUnsure || !haveLeft(move)) return false;
   completeMove(engine, group, move);
   return true;
 }
 
 /** Takes the next steps of a group at rest: resources go offline, dependents first, or come online, providers first. */
-export function advance(engine: Engine, group: GroupRun): void {
-  if (group.move || isOutOfReach(group)) return;
-  stop(engine, group, group.stopping || group.queued);
+export function advanceResources(engine: Engine, group: GroupRun): void {
+  if (group.move || isOnExcludedNode(group)) return;
+  stopResources(engine, group, group.stopsWithNode || group.queued);
   notifyPreemptingGroups(engine, group);
-  if (!group.owner || !isUp(group.owner) || group.queued || group.stranded || group.stopping || group.live) return;
+  if (!group.owner || !isUp(group.owner) || group.queued || group.stranded || group.stopsWithNode || group.live) return;
   if (waitForGroups(engine, group)) return;
   for (const resource of group.resources) {
     // It failed on the node that the group has left.
     if (resource.state === 'failed' && staysOffline(resource))
       terminate(engine, resource, group.cause ?? 0, cannotRunHere);
     endStorageWait(engine, resource, group.cause ?? 0);
-    if (!mayBegin(resource) || !mayStart(resource)) continue;
-    if (mayStartNow(engine, resource, group.owner)) startOnline(engine, resource, group.turn);
+    if (!isDueToStart(resource) || !hasProvidersOnline(resource)) continue;
+    if (requestStart(engine, resource, group.owner)) startOnline(engine, resource, group.mayStartAfter);
     else group.owner.waitingStarts.add(group);
   }
-  group.turn = undefined;
+  group.mayStartAfter = undefined;
 }
 
 /** Gives the group, which is offline, to the target of its move. A group that waited for memory on its own node has it now. */
 function completeMove(engine: Engine, group: GroupRun, { target, cause, preempts, reason }: Move): void {
   notifyPreemptingGroups(engine, group);
-  let last = latestOf(group, cause);
-  for (const other of preempts) last = latestOf(other, last);
+  let last = latestEventOf(group, cause);
+  for (const other of preempts) last = latestEventOf(other, last);
   endMove(group);
-  group.stopping = false;
+  group.stopsWithNode = false;
   if (target !== group.owner) {
     if (reason === 'failure') group.failovers = group.failovers.concat(engine.now);
     setOwner(engine, group, target, last);
@@ -206,11 +213,11 @@ function completeMove(engine: Engine, group: GroupRun, { target, cause, preempts
 
 /** Notifies the groups that preempt this one, once it holds no more memory. */
 function notifyPreemptingGroups(engine: Engine, group: GroupRun): void {
-  const { preempting, affectedGroups } = engine;
-  if (preempting.size === 0 || isHolding(group)) return;
-  for (const other of preempting) {
+  const { preemptingGroups, affectedGroups } = engine;
+  if (preemptingGroups.size === 0 || hasActiveResources(group)) return;
+  for (const other of preemptingGroups) {
     const { move } = other;
-    if (!move || move.preempts.length === 0) preempting.delete(other);
+    if (!move || move.preempts.length === 0) preemptingGroups.delete(other);
     else if (move.target === group.owner && move.preempts.includes(group)) affectedGroups.add(other);
   }
 }
@@ -223,14 +230,15 @@ export function beginMove(
   cause: number,
   reason: MoveReason = 'placement',
 ): void {
-  const preempts = holdersOf(engine, group, target);
+  const preempts = groupsStillLeaving(engine, group, target);
   setIncoming(group, target);
   group.move = { target, cause, preempts, reason };
-  if (preempts.length > 0) engine.preempting.add(group);
-  const { committedMb } = group.booked;
-  book(group);
+  if (preempts.length > 0) engine.preemptingGroups.add(group);
+  const { committedMb } = group.reservation;
+  updateReservation(group);
   // If nothing of it runs any more, other groups may find enough memory.
-  if (group.booked.committedMb < committedMb && group.owner && isUp(group.owner)) engine.retryWaiting ??= cause;
+  if (group.reservation.committedMb < committedMb && group.owner && isUp(group.owner))
+    engine.retryWaitingAfter ??= cause;
   group.cause = cause;
   engine.affectedGroups.add(group);
 }
@@ -239,7 +247,7 @@ export function beginMove(
 export function endMove(group: GroupRun): void {
   setIncoming(group, undefined);
   group.move = undefined;
-  book(group);
+  updateReservation(group);
 }
 
 /** Counts a live migration of the node that starts (1) or ends (-1). */
@@ -274,7 +282,7 @@ export function setOwner(engine: Engine, group: GroupRun, owner: NodeRun, cause:
   previous?.groups.delete(group);
   owner.groups.add(group);
   group.owner = owner;
-  book(group);
+  updateReservation(group);
   group.stranded = false;
   forgetAttempts(group);
   const { recorder, now } = engine;
@@ -287,12 +295,12 @@ export function setOwner(engine: Engine, group: GroupRun, owner: NodeRun, cause:
   }
   for (const resource of group.resources) {
     const disk = resource.part.disk?.subjectNumber;
-    if (disk !== undefined) moveDisk(engine, disk, owner, id);
-    if (resource.part.neededBy.length > 0) engine.neededChanged.push(resource);
+    if (disk !== undefined) recordDiskOwner(engine, disk, owner, id);
+    if (resource.part.neededBy.length > 0) engine.changedProviders.push(resource);
   }
   group.cause = id;
   engine.affectedGroups.add(group);
-  if (previous) engine.retryWaiting = id;
+  if (previous) engine.retryWaitingAfter = id;
   return id;
 }
 
@@ -300,10 +308,10 @@ const groupIs: Wording = ({ subject, to, node }) =>
   `Group ${subject.name} is ${sayState(to ?? '')}${node === undefined ? '' : ` on ${node}`}`;
 
 /** Reports the new state of a group, if it has changed. */
-function announceState(engine: Engine, group: GroupRun): void {
+function reportState(engine: Engine, group: GroupRun): void {
   const to = derivedState(group.resources, group.owner?.node);
   if (to === group.state) return;
-  const cause = to === 'failed' ? latestFailure(group) : latestOf(group, group.cause ?? 0);
+  const cause = to === 'failed' ? latestFailure(group) : latestEventOf(group, group.cause ?? 0);
   group.state = to;
   const { recorder, now } = engine;
   const { subjectNumber } = group.part;
@@ -317,7 +325,7 @@ function byFile({ part: left }: GroupRun, { part: right }: GroupRun): number {
   return left.order - right.order;
 }
 
-function isWhole({ resources }: GroupRun): boolean {
+function isFullyOnline({ resources }: GroupRun): boolean {
   for (const { wanted, state } of resources) if (wanted && state !== 'online') return false;
   return true;
 }
@@ -326,14 +334,14 @@ function isWhole({ resources }: GroupRun): boolean {
  * Reports the new states of groups after all their steps, so that intermediate states of this instant are left out. Returns the groups
  * that were affected.
  */
-export function announceStates(engine: Engine): readonly GroupRun[] {
-  const all = engine.affectedGroups.takeTouched();
+export function reportGroupStates(engine: Engine): readonly GroupRun[] {
+  const all = engine.affectedGroups.takeUnreported();
   const touched = isInOrder(all, byFile) ? all : all.toSorted(byFile);
   for (const group of touched) {
-    announceState(engine, group);
-    if (!isWhole(group)) continue;
+    reportState(engine, group);
+    if (!isFullyOnline(group)) continue;
     group.tried = noNodes;
-    group.orderWait = undefined;
+    group.startOrderTimeout = undefined;
   }
   return touched;
 }

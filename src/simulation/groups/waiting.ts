@@ -1,16 +1,23 @@
 /** Groups that wait until a node can take them. */
-
 import { listOf } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import type { Status } from '../../run/trace';
-import { book, claimedMb, freeMb, freeMemoryMb, neededMb, uncommittedMb, waitsForMemory } from '../placement/memory';
-import { canEver, place, recordPlacement } from '../placement/placement';
+import {
+  availableMb,
+  claimedMb,
+  freeMb,
+  neededMb,
+  uncommittedMb,
+  updateReservation,
+  waitsForMemory,
+} from '../placement/memory';
+import { couldEverHost, place, recordPlacement } from '../placement/placement';
 import type { Placement } from '../placement/placement';
-import { holdersOf, isPromised, placeOrPreempt } from '../placement/preemption';
-import { bestOf, drawbackOf, hasConflict, newRivalOn } from '../placement/preferences';
-import { givenUpOf, inPlacementOrder, isActive, latestOf, startsByItself } from '../questions/groups';
+import { groupsStillLeaving, isPromised, placeOrPreempt } from '../placement/preemption';
+import { bestNodeOf, drawbackOf, newRivalOn, violatesAntiAffinity } from '../placement/preferences';
+import { givenUpResources, inPlacementOrder, isActive, latestEventOf, startsByItself } from '../questions/groups';
 import { isUp } from '../questions/nodes';
-import { partedShares } from '../questions/storage';
+import { restrictedShares } from '../questions/storage';
 import { terminate, tryAgain } from '../resources/resource';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
@@ -25,13 +32,13 @@ function statusSettings(group: GroupRun, status: Status | null): readonly Settin
     property: 'status',
     value,
   });
-  const resources = group.conflict ? group.resources.filter(({ wanted }) => wanted) : [];
+  const resources = group.hasAffinityConflict ? group.resources.filter(({ wanted }) => wanted) : [];
   return [setting(group, status), ...resources.map((resource) => setting(resource, status))];
 }
 
 /** Returns the settings for a waiting group: the `status` of the group and, because of anti-affinity, of its resources. */
 export function waitingSettings(group: GroupRun): readonly Setting[] {
-  return statusSettings(group, group.conflict ? 'anti_affinity_conflict' : 'queued');
+  return statusSettings(group, group.hasAffinityConflict ? 'anti_affinity_conflict' : 'queued');
 }
 
 function waitText({ subject }: GroupRun, conflict: boolean): string {
@@ -44,13 +51,13 @@ function waitText({ subject }: GroupRun, conflict: boolean): string {
  * Resources that still run go offline.
  */
 export function queueGroup(engine: Engine, group: GroupRun, cause: number, conflict = false, text?: string): void {
-  if (group.queued && group.conflict === conflict) return;
+  if (group.queued && group.hasAffinityConflict === conflict) return;
   const before = group.queued ? statusSettings(group, null) : [];
   group.queued = true;
-  engine.queued.add(group);
-  group.conflict = conflict;
+  engine.queuedGroups.add(group);
+  group.hasAffinityConflict = conflict;
   group.cause = cause;
-  book(group);
+  updateReservation(group);
   engine.affectedGroups.add(group);
   const event = record(engine, {
     kind: 'group',
@@ -68,13 +75,13 @@ export function queueGroup(engine: Engine, group: GroupRun, cause: number, confl
 }
 
 /** Takes a group offline with its node if no other node can take it; from 2012 on it waits for a node. */
-export function goOffline(engine: Engine, group: GroupRun, { conflict }: Placement, cause: number): void {
+export function stopWithNode(engine: Engine, group: GroupRun, { conflict }: Placement, cause: number): void {
   group.cause = cause;
   if (engine.cluster.profile.queuesGroups && group.resources.some(isActive)) {
     queueGroup(engine, group, cause, conflict);
     return;
   }
-  group.stopping = true;
+  group.stopsWithNode = true;
   engine.affectedGroups.add(group);
 }
 
@@ -83,16 +90,16 @@ export function stopWaiting(group: GroupRun): readonly Setting[] {
   if (!group.queued) return [];
   const settings = statusSettings(group, null);
   group.queued = false;
-  group.conflict = false;
-  book(group);
+  group.hasAffinityConflict = false;
+  updateReservation(group);
   return settings;
 }
 
 /** Leaves a group offline until it is ordered online, if it does not start automatically. */
-export function awaitOrder(engine: Engine, group: GroupRun): void {
+export function applyNoAutoStart(engine: Engine, group: GroupRun): void {
   if (startsByItself(engine, group)) return;
   for (const resource of group.resources) resource.wanted = false;
-  book(group);
+  updateReservation(group);
 }
 
 /**
@@ -111,7 +118,7 @@ export function preemptGroups(engine: Engine, preempted: readonly GroupRun[], to
 /** Starts virtual machines that found no memory beside others of their group, as soon as there is enough. */
 function startWithFreeMemory(engine: Engine, group: GroupRun, cause: number): void {
   const { owner, machines } = group;
-  if (!owner || group.move || group.live || group.stopping) return;
+  if (!owner || group.move || group.live || group.stopsWithNode) return;
   for (const machine of machines) {
     const { memoryMb } = machine.part;
     const unbookedMb = machine.halted === 'given_up' ? memoryMb : 0;
@@ -122,10 +129,10 @@ function startWithFreeMemory(engine: Engine, group: GroupRun, cause: number): vo
 }
 
 /** Lets the group come online on its owner; failed resources are started from scratch. */
-export function comesBack(engine: Engine, group: GroupRun, cause: number): void {
-  cancel(group.again);
+export function restartOnOwner(engine: Engine, group: GroupRun, cause: number): void {
+  cancel(group.nextPlacement);
   group.stranded = false;
-  group.stay = undefined;
+  group.lastStay = undefined;
   forgetAttempts(group);
   group.tried = noNodes;
   group.cause = cause;
@@ -133,9 +140,10 @@ export function comesBack(engine: Engine, group: GroupRun, cause: number): void 
 }
 
 /** Brings a group online that no longer has to wait: on its owner, or on the node that can take it. */
-function startWaiting(engine: Engine, group: GroupRun, target: NodeRun, event: number): void {
+function startOn(engine: Engine, group: GroupRun, target: NodeRun, event: number): void {
   group.stranded = false;
-  if (target === group.owner && holdersOf(engine, group, target).length === 0) comesBack(engine, group, event);
+  if (target === group.owner && groupsStillLeaving(engine, group, target).length === 0)
+    restartOnOwner(engine, group, event);
   else beginMove(engine, group, target, event);
 }
 
@@ -150,7 +158,7 @@ function placeText({ subject, owner, queued }: GroupRun, target: NodeRun, preemp
  * Looks for a node for a group that cannot run where it is; if there is none, the group waits. Memory on the node
  * `barred` is still in use by resources that go offline: a group for which that is the best node waits, too.
  */
-function findPlace(engine: Engine, group: GroupRun, cause: number, barred?: NodeRun): void {
+function placeOrQueue(engine: Engine, group: GroupRun, cause: number, barred?: NodeRun): void {
   group.tried = noNodes;
   const placement = placeOrPreempt(engine, group, { trigger: 'start' });
   const { target, preempted } = placement;
@@ -163,12 +171,12 @@ function findPlace(engine: Engine, group: GroupRun, cause: number, barred?: Node
   const sets = stopWaiting(group);
   const event = recordPlacement(engine, group, placement, { cause, text, sets });
   preemptGroups(engine, preempted, group, event);
-  startWaiting(engine, group, target, event);
+  startOn(engine, group, target, event);
 }
 
 /** Checks whether one of these resources of a group is about to start, and none of them runs yet. */
 function wantToStart(group: GroupRun, resources: readonly ResourceRun[]): boolean {
-  const gone = givenUpOf(group);
+  const gone = givenUpResources(group);
   let wanted = false;
   for (const resource of resources) {
     if (isActive(resource)) return false;
@@ -177,23 +185,23 @@ function wantToStart(group: GroupRun, resources: readonly ResourceRun[]): boolea
   return wanted;
 }
 
-function isBarred(engine: Engine, group: GroupRun, owner: NodeRun): boolean {
+function cannotStartOn(engine: Engine, group: GroupRun, owner: NodeRun): boolean {
   // The cheapest check comes first: this is called in every step of every group.
   const lacksRoom = claimedMb(group) > freeMb(owner) || isPromised(engine, group, owner);
   if (lacksRoom && wantToStart(group, group.machines)) return true;
-  const { mayOwn, classes } = group.part;
+  const { mayOwn, antiAffinityClasses } = group.part;
   if (mayOwn[owner.position] !== 1) return wantToStart(group, group.resources);
-  return classes.length > 0 && wantToStart(group, group.resources) && hasConflict(engine, group);
+  return antiAffinityClasses.length > 0 && wantToStart(group, group.resources) && violatesAntiAffinity(engine, group);
 }
 
 /**
  * Moves a group that cannot start on its owner, for lack of memory, because of its anti-affinity class or because the
  * node is not a possible owner: from 2012 on it moves or waits; before, its start fails (*Cluster affinity*).
  */
-export function leaveBarredNode(engine: Engine, group: GroupRun): void {
-  const { owner, queued, move, live, stopping } = group;
-  if (!engine.cluster.profile.queuesGroups || !owner || !isUp(owner) || queued || move || live || stopping) return;
-  if (isBarred(engine, group, owner)) findPlace(engine, group, group.cause ?? latestOf(group, 0), owner);
+export function leaveUnsuitableOwner(engine: Engine, group: GroupRun): void {
+  const { owner, queued, move, live, stopsWithNode } = group;
+  if (!engine.cluster.profile.queuesGroups || !owner || !isUp(owner) || queued || move || live || stopsWithNode) return;
+  if (cannotStartOn(engine, group, owner)) placeOrQueue(engine, group, group.cause ?? latestEventOf(group, 0), owner);
 }
 
 /** Checks whether a waiting group can be placed: nothing of it is still going offline, and its node is not a failed member. */
@@ -202,15 +210,20 @@ function mayBePlaced({ resources, owner }: GroupRun): boolean {
 }
 
 /** Checks whether a waiting group needs only memory and possible owners. */
-function asksForMemoryAlone(engine: Engine, group: GroupRun): boolean {
-  const { part, conflict } = group;
-  return !conflict && part.classes.length === 0 && part.disks.length === 0 && partedShares(engine, group).length === 0;
+function needsOnlyMemory(engine: Engine, group: GroupRun): boolean {
+  const { part, hasAffinityConflict } = group;
+  return (
+    !hasAffinityConflict &&
+    part.antiAffinityClasses.length === 0 &&
+    part.disks.length === 0 &&
+    restrictedShares(engine, group).length === 0
+  );
 }
 
 /** Checks whether a waiting group needs at least as much as `other`, for which there was no node just now: hundreds of groups may wait. */
-function asksAsMuch(engine: Engine, group: GroupRun, other: GroupRun): boolean {
+function needsAtLeastAsMuch(engine: Engine, group: GroupRun, other: GroupRun): boolean {
   return (
-    asksForMemoryAlone(engine, group) &&
+    needsOnlyMemory(engine, group) &&
     group.part.owners === other.part.owners &&
     group.part.priority <= other.part.priority &&
     neededMb(group) >= neededMb(other)
@@ -218,33 +231,34 @@ function asksAsMuch(engine: Engine, group: GroupRun, other: GroupRun): boolean {
 }
 
 /** Groups that run, and look for a better node in the same order as those that wait. */
-interface Leaving {
+interface RunningGroups {
   readonly groups: ReadonlySet<GroupRun>;
   readonly leave: (group: GroupRun) => void;
 }
 
-const nobody: Leaving = { groups: new Set(), leave: () => undefined };
+const noRunningGroups: RunningGroups = { groups: new Set(), leave: () => undefined };
 
 /**
  * Looks for nodes for waiting groups, and starts virtual machines that wait for memory beside others of their group,
  * in the order of placement. Without `cause`, the cause is the last event of each group.
  */
-export function placeWaitingGroups(engine: Engine, cause?: number, leaving = nobody): void {
-  const { queued, lackMemory } = engine;
-  if (queued.size + lackMemory.size + leaving.groups.size === 0) return;
-  for (const group of queued) if (!group.queued) queued.delete(group);
-  for (const group of lackMemory) if (group.queued || !group.machines.some(waitsForMemory)) lackMemory.delete(group);
-  const waiting = new Set([...[...queued].filter(mayBePlaced), ...lackMemory, ...leaving.groups]);
+export function placeWaitingGroups(engine: Engine, cause?: number, leaving = noRunningGroups): void {
+  const { queuedGroups, groupsLackingMemory } = engine;
+  if (queuedGroups.size + groupsLackingMemory.size + leaving.groups.size === 0) return;
+  for (const group of queuedGroups) if (!group.queued) queuedGroups.delete(group);
+  for (const group of groupsLackingMemory)
+    if (group.queued || !group.machines.some(waitsForMemory)) groupsLackingMemory.delete(group);
+  const waiting = new Set([...[...queuedGroups].filter(mayBePlaced), ...groupsLackingMemory, ...leaving.groups]);
   let turnedDown: GroupRun[] = [];
   for (const group of inPlacementOrder(engine, waiting)) {
     const why = cause ?? group.cause ?? 0;
     if (leaving.groups.has(group)) leaving.leave(group);
-    if (lackMemory.has(group)) startWithFreeMemory(engine, group, why);
-    if (leaving.groups.has(group) || lackMemory.has(group)) continue;
-    if (turnedDown.some((other) => asksAsMuch(engine, group, other))) continue;
-    findPlace(engine, group, why);
+    if (groupsLackingMemory.has(group)) startWithFreeMemory(engine, group, why);
+    if (leaving.groups.has(group) || groupsLackingMemory.has(group)) continue;
+    if (turnedDown.some((other) => needsAtLeastAsMuch(engine, group, other))) continue;
+    placeOrQueue(engine, group, why);
     if (!group.queued) turnedDown = [];
-    else if (asksForMemoryAlone(engine, group)) turnedDown.push(group);
+    else if (needsOnlyMemory(engine, group)) turnedDown.push(group);
   }
 }
 
@@ -257,11 +271,11 @@ function waitsForOthers({ move }: GroupRun): boolean {
 
 /** Checks whether the group could start on the node at once. */
 function couldStartOn(engine: Engine, group: GroupRun, node: NodeRun): boolean {
-  const isFree = neededMb(group) <= Math.min(freeMb(node), freeMemoryMb(group, node));
+  const isFree = neededMb(group) <= Math.min(freeMb(node), availableMb(group, node));
   return (
     isFree &&
     !group.tried.includes(node) &&
-    canEver(engine, group, node) &&
+    couldEverHost(engine, group, node) &&
     !newRivalOn(engine, group, node) &&
     !drawbackOf(engine, group, node)
   );
@@ -269,18 +283,18 @@ function couldStartOn(engine: Engine, group: GroupRun, node: NodeRun): boolean {
 
 /** Moves groups that wait for others to be preempted to another node, if they could start there at once. */
 export function moveToFreeMemory(engine: Engine, cause: number): void {
-  if (engine.preempting.size === 0) return;
-  for (const group of inPlacementOrder(engine, engine.preempting)) {
+  if (engine.preemptingGroups.size === 0) return;
+  for (const group of inPlacementOrder(engine, engine.preemptingGroups)) {
     const { move, owner } = group;
     if (!move || !waitsForOthers(group)) continue;
     const free = engine.nodeList.filter((node) => node !== move.target && couldStartOn(engine, group, node));
-    const target = bestOf(engine, group, free);
+    const target = bestNodeOf(engine, group, free);
     if (!target) continue;
     const placement = place(engine, group, { trigger: 'start', named: target });
     const text = `Group ${group.subject.name} stops waiting for memory on ${move.target.subject.name}: ${target.subject.name} has enough`;
     const event = recordPlacement(engine, group, placement, { cause, text });
     endMove(group);
-    if (target === owner) comesBack(engine, group, event);
+    if (target === owner) restartOnOwner(engine, group, event);
     else beginMove(engine, group, target, event, move.reason);
   }
 }

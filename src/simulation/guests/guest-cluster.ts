@@ -1,5 +1,4 @@
 /** Guest clusters: their nodes follow their virtual machines. */
-
 import type { GuestCluster } from '../../model/elements';
 import { shouldRun } from '../../model/owners';
 import { quorumSetup } from '../../model/quorum';
@@ -7,18 +6,18 @@ import type { ClusterState } from '../../run/state';
 import type { GuestClusterState, Subject } from '../../run/trace';
 import { followQuorumDisk } from '../cluster/membership';
 import { goDown, setNodeState } from '../cluster/node-changes';
-import { failNode, fallSilent, repairNode, stopNode, wouldBreakQuorum } from '../cluster/start-and-stop';
 import { reviewPausedCluster, reviewWitnessAfterPause } from '../cluster/quorum';
+import { failNode, fallSilent, repairNode, stopNode, wouldBreakQuorum } from '../cluster/start-and-stop';
 import { resumeRetry } from '../groups/restart-policy';
 import { startsByItself } from '../questions/groups';
 import { hasPendingMembershipChange, isClusterPaused, isUp } from '../questions/nodes';
 import { isDiskWorking } from '../questions/storage';
-import { atNextPoll, checkResource } from '../resources/health';
+import { atNextHealthCheck, checkResource } from '../resources/health';
 import { failResource, resumeResource } from '../resources/resource';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
-import type { Engine, GuestMember, GuestRun, Held } from '../state/engine';
-import { noteContact, noteVotes, schedule } from '../state/planning';
+import type { Engine, GuestMember, GuestRun, PausedWork } from '../state/engine';
+import { noteContactChange, noteVoteChange, schedule } from '../state/planning';
 import type { MachineCondition, NodeRun, ResourceRun } from '../state/records';
 
 type Follow = (guest: GuestRun, member: GuestMember, cause: number) => void;
@@ -31,24 +30,24 @@ function conditionOf(host: Engine, { machine }: GuestMember): MachineCondition {
 }
 
 /** Stops the node without notice: the others detect it by missed heartbeats. `how` ends a sentence. */
-function goneAs(how: string): Follow {
+function goesDownAs(how: string): Follow {
   return ({ engine }, member, cause) => {
     const { node } = member;
-    member.held = undefined;
-    if (isUp(node) || (node.powered && node.apart)) {
+    member.pausedWork = undefined;
+    if (isUp(node) || (node.powered && node.excludedAs)) {
       failNode(engine, node, cause, how);
     } else if (node.frozen) {
       node.frozen = false;
-      noteVotes(engine, cause);
+      noteVoteChange(engine, cause);
     }
     node.powered = false;
   };
 }
 
-const goneDown = goneAs('is down: its virtual machine is not running');
+const goesDown = goesDownAs('is down: its virtual machine is not running');
 
 /** Returns what the node will resume: everything planned on it is canceled while it is paused. */
-function heldOn({ groups }: NodeRun): Held {
+function pausedWorkOn({ groups }: NodeRun): PausedWork {
   const resources = [...groups].flatMap((group) => group.resources);
   return {
     online: resources.filter(({ state }) => state === 'online'),
@@ -61,13 +60,13 @@ function heldOn({ groups }: NodeRun): Held {
 }
 
 /** Pauses the node with its virtual machine. Its groups stay on it until the others have missed enough heartbeats. */
-const freeze: Follow = ({ engine }, member, cause) => {
+const pauseMember: Follow = ({ engine }, member, cause) => {
   const { node } = member;
   if (!isUp(node)) {
     node.powered = false;
     return;
   }
-  member.held = heldOn(node);
+  member.pausedWork = pausedWorkOn(node);
   node.powered = false;
   node.service = 'stopped';
   node.frozen = true;
@@ -105,13 +104,13 @@ function checkAfterPause(engine: Engine, resource: ResourceRun, cause: number): 
   const loss = isLost ? lastOfDisk(engine, disk.subject?.name) : null;
   checkResource(engine, resource, loss ?? cause);
   if (!resource.broken) return;
-  atNextPoll(engine, resource, () => {
+  atNextHealthCheck(engine, resource, () => {
     if (resource.broken) failResource(engine, resource, cause, 'its health check fails');
   });
 }
 
 /** Resumes what `terminateGroup` held on a guest node that was paused. */
-function thaw(engine: Engine, node: NodeRun, { online, wanted, retries }: Held, cause: number): void {
+function resumeMember(engine: Engine, node: NodeRun, { online, wanted, retries }: PausedWork, cause: number): void {
   const isFirst = isClusterPaused(engine);
   const since = node.lastEvent ?? 0;
   node.frozen = false;
@@ -124,7 +123,7 @@ function thaw(engine: Engine, node: NodeRun, { online, wanted, retries }: Held, 
     restartDetection(engine);
     checkWitnessAfterPause(engine, since, event);
   }
-  noteContact(engine, event);
+  noteContactChange(engine, event);
   for (const group of node.groups) {
     group.stranded = false;
     group.cause = event;
@@ -151,43 +150,43 @@ function recordRejoin(engine: Engine, node: NodeRun, cause: number): number {
 }
 
 /** Starts the cluster service of a guest that is available, or resumes it if the node was only paused. */
-const serve: Follow = ({ engine }, member, cause) => {
-  const { node, held } = member;
+const startMember: Follow = ({ engine }, member, cause) => {
+  const { node, pausedWork } = member;
   if (node.powered) return;
-  if (held && node.member && engine.running) thaw(engine, node, held, cause);
-  else repairNode(engine, node, held ? recordRejoin(engine, node, cause) : cause);
+  if (pausedWork && node.member && engine.running) resumeMember(engine, node, pausedWork, cause);
+  else repairNode(engine, node, pausedWork ? recordRejoin(engine, node, cause) : cause);
   node.frozen = false;
-  member.held = undefined;
+  member.pausedWork = undefined;
 };
 
 /** Shuts down the guest in order: its node hands over its vote and its groups, if the cluster keeps quorum without it. */
-const leave: Follow = ({ engine }, { node }, cause) => {
-  if (!isUp(node) || node.leaving || hasPendingMembershipChange(engine) || wouldBreakQuorum(engine, node)) return;
+const stopMember: Follow = ({ engine }, { node }, cause) => {
+  if (!isUp(node) || node.stopping || hasPendingMembershipChange(engine) || wouldBreakQuorum(engine, node)) return;
   stopNode(engine, node, cause);
 };
 
 const follow: Readonly<Record<MachineCondition, Follow>> = {
-  serving: serve,
-  starting: goneDown,
-  frozen: freeze,
-  leaving: leave,
-  shut_down: goneAs('has shut down'),
-  off: goneDown,
+  serving: startMember,
+  starting: goesDown,
+  frozen: pauseMember,
+  leaving: stopMember,
+  shut_down: goesDownAs('has shut down'),
+  off: goesDown,
 };
 
 /** Checks whether the node matches the condition of its guest already. */
-function isSettled({ node, held }: GuestMember, condition: MachineCondition): boolean {
+function matchesCondition({ node, pausedWork }: GuestMember, condition: MachineCondition): boolean {
   switch (condition) {
     case 'serving':
       return node.powered;
     case 'frozen':
       return !node.powered;
     case 'leaving':
-      return node.leaving || !isUp(node);
+      return node.stopping || !isUp(node);
     case 'starting':
     case 'shut_down':
     case 'off':
-      return !node.powered && held === undefined;
+      return !node.powered && pausedWork === undefined;
   }
 }
 
@@ -196,10 +195,10 @@ function isSettled({ node, held }: GuestMember, condition: MachineCondition): bo
  * take no more groups, above all not those of each other.
  */
 export function followVirtualMachines(host: Engine, guest: GuestRun): void {
-  for (const member of guest.members) member.node.shutsDown = conditionOf(host, member) === 'leaving';
+  for (const member of guest.members) member.node.shuttingDown = conditionOf(host, member) === 'leaving';
   for (const member of guest.members) {
     const condition = conditionOf(host, member);
-    if (isSettled(member, condition)) continue;
+    if (matchesCondition(member, condition)) continue;
     const resource = host.resources.get(member.machine.machine.key);
     const cause = Math.max(member.machine.lastEvent ?? 0, resource?.lastEvent ?? 0);
     follow[condition](guest, member, cause);
@@ -217,7 +216,7 @@ function missingGroups({ groups }: GuestCluster, state: ClusterState): readonly 
 }
 
 /** Returns the state of a guest cluster: stopped without quorum, running with quorum, serving if all its groups are online, too. */
-export function guestWord(guest: GuestCluster, state: ClusterState): GuestClusterState {
+export function guestClusterState(guest: GuestCluster, state: ClusterState): GuestClusterState {
   if (state.get('guest_cluster', guest.name, 'state') === 'stopped') return 'stopped';
   return missingGroups(guest, state).length === 0 ? 'serving' : 'running';
 }
@@ -227,15 +226,15 @@ function isAbout({ kind, name, cluster }: Subject, guest: string): boolean {
 }
 
 /** Reports whether a guest cluster is available, if that has changed. */
-export function announceService(host: Engine, { guest, subject, members }: GuestRun): void {
+export function reportAvailability(host: Engine, { guest, subject, members }: GuestRun): void {
   const { state, log } = host.recorder;
   const from = state.get('guest_cluster', guest.name, 'state');
-  const to = guestWord(guest, state);
+  const to = guestClusterState(guest, state);
   if (from === to) return;
   const missing = missingGroups(guest, state);
   const isOnline = missing.every((name) => state.get('group', name, 'state') === 'online');
   // Clients may have just lost or regained the virtual machines of its nodes.
-  const isReachNew = host.reachChanged > 0 && log.timeOf(host.reachChanged) === host.now;
+  const isReachNew = host.clientAccessChanged > 0 && log.timeOf(host.clientAccessChanged) === host.now;
   const groups = members.map(({ machine }) => host.resources.get(machine.machine.key)?.group.subject.name);
   const isOfMember = ({ kind, name, cluster }: Subject): boolean =>
     cluster === undefined && kind === 'group' && groups.includes(name);

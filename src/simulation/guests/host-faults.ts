@@ -5,26 +5,33 @@ import { carriesClients, isConnected } from '../../model/networks';
 import { networksBySwitch } from '../../model/switches';
 import { listOf } from '../../model/words';
 import { subjectOf } from '../../run/trace';
-import { areParted, hasNetwork, hasNetworkFaults, inContact, isAlone, reachesShare } from '../questions/networks';
+import {
+  arePartitioned,
+  hasNetwork,
+  hasNetworkFaults,
+  hasNoClusterNetwork,
+  inContact,
+  reachesWitnessShare,
+} from '../questions/networks';
 import { hostOf, takesGroups } from '../questions/nodes';
 import { diskOf, hasPath, pathKey } from '../questions/storage';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
-import type { Engine, GuestRun, Split } from '../state/engine';
+import type { Engine, GuestRun, Partition } from '../state/engine';
 import type { NodeRun } from '../state/records';
 
 const rule: RuleId = 'guests-share-networks';
 
 /** Members on the same host with the same networks: they lose contact with others together. */
-interface Place {
+interface MemberLocation {
   readonly host: NodeRun;
   /** The networks of their virtual switches; empty if they are not declared. */
   readonly networks: readonly Network[];
   readonly members: ReadonlySet<string>;
 }
 
-function placesOf(host: Engine, { members }: GuestRun): readonly Place[] {
-  const places = new Map<string, Place & { readonly members: Set<string> }>();
+function locationsOf(host: Engine, { members }: GuestRun): readonly MemberLocation[] {
+  const places = new Map<string, MemberLocation & { readonly members: Set<string> }>();
   for (const { machine, node } of members) {
     const on = hostOf(host, machine);
     if (!on) continue;
@@ -39,45 +46,47 @@ function placesOf(host: Engine, { members }: GuestRun): readonly Place[] {
 }
 
 /** Checks whether one of these networks works at the place. */
-function hasAny(host: Engine, place: Place, networks: readonly Network[]): boolean {
+function hasAnyNetwork(host: Engine, place: MemberLocation, networks: readonly Network[]): boolean {
   return networks.some((network) => hasNetwork(host, place.host, network));
 }
 
 /** Checks whether members have lost their networks, or those of their host if their own are not declared. */
-function hasNone(host: Engine, place: Place): boolean {
-  return place.networks.length === 0 ? isAlone(host, place.host) : !hasAny(host, place, place.networks);
+function hasNoNetwork(host: Engine, place: MemberLocation): boolean {
+  return place.networks.length === 0
+    ? hasNoClusterNetwork(host, place.host)
+    : !hasAnyNetwork(host, place, place.networks);
 }
 
 /** Checks whether members can reach clients and file shares: over a network for clients, or any if they have none of these. */
-function reachClients(host: Engine, place: Place): boolean {
-  if (place.networks.length === 0) return reachesShare(host, place.host);
+function reachClients(host: Engine, place: MemberLocation): boolean {
+  if (place.networks.length === 0) return reachesWitnessShare(host, place.host);
   const ofClients = place.networks.filter(carriesClients);
-  return hasAny(host, place, ofClients.length > 0 ? ofClients : place.networks);
+  return hasAnyNetwork(host, place, ofClients.length > 0 ? ofClients : place.networks);
 }
 
 /** Checks whether members on different hosts can communicate: over a shared network, or over routers if they share none by design. */
-function areInContact(host: Engine, left: Place, right: Place): boolean {
+function areInContact(host: Engine, left: MemberLocation, right: MemberLocation): boolean {
   if (left.networks.length === 0 || right.networks.length === 0) return inContact(host, left.host, right.host);
   const shared = left.networks.filter((network) => right.networks.includes(network));
-  if (shared.length === 0) return !hasNone(host, left) && !hasNone(host, right);
-  return shared.some((network) => hasAny(host, left, [network]) && hasAny(host, right, [network]));
+  if (shared.length === 0) return !hasNoNetwork(host, left) && !hasNoNetwork(host, right);
+  return shared.some((network) => hasAnyNetwork(host, left, [network]) && hasAnyNetwork(host, right, [network]));
 }
 
 /** Returns the keys of the members whose place passes the test. */
-function membersAt(places: readonly Place[], which: (place: Place) => boolean): ReadonlySet<string> {
+function membersAt(places: readonly MemberLocation[], which: (place: MemberLocation) => boolean): ReadonlySet<string> {
   return new Set(places.filter(which).flatMap(({ members }) => [...members]));
 }
 
-function same(left: ReadonlySet<string>, right: ReadonlySet<string>): boolean {
+function isSameSet(left: ReadonlySet<string>, right: ReadonlySet<string>): boolean {
   return left.size === right.size && [...left].every((key) => right.has(key));
 }
 
-function sameSplits(left: readonly Split[], right: readonly Split[]): boolean {
+function areSamePartitions(left: readonly Partition[], right: readonly Partition[]): boolean {
   return (
     left.length === right.length &&
     left.every((one, index) => {
       const other = right[index];
-      return other !== undefined && same(one.left, other.left) && same(one.right, other.right);
+      return other !== undefined && isSameSet(one.left, other.left) && isSameSet(one.right, other.right);
     })
   );
 }
@@ -87,8 +96,8 @@ function namesOf({ members }: GuestRun, keys: ReadonlySet<string>): string {
 }
 
 /** Says which members cannot communicate with any other; members for the same reason are in one sentence. */
-function tellAlone(guest: GuestRun, lost: readonly Place[]): readonly string[] {
-  const reasonOf = ({ networks }: Place): string =>
+function sayDisconnected(guest: GuestRun, lost: readonly MemberLocation[]): readonly string[] {
+  const reasonOf = ({ networks }: MemberLocation): string =>
     networks.length === 0 ? 'is isolated' : `has lost network ${listOf(networks.map(({ name }) => name))}`;
   return [...new Set(lost.map(reasonOf))].map((reason) => {
     const names = namesOf(
@@ -99,7 +108,12 @@ function tellAlone(guest: GuestRun, lost: readonly Place[]): readonly string[] {
   });
 }
 
-function tell(guest: GuestRun, lost: readonly Place[], parted: readonly Split[], wereParted: boolean): string {
+function sayNetworkChange(
+  guest: GuestRun,
+  lost: readonly MemberLocation[],
+  parted: readonly Partition[],
+  wereParted: boolean,
+): string {
   const alone = membersAt(lost, () => true);
   const apart = parted.map(
     ({ left, right }) =>
@@ -107,7 +121,7 @@ function tell(guest: GuestRun, lost: readonly Place[], parted: readonly Split[],
   );
   const clientless = new Set([...guest.engine.faults.withoutClients].filter((key) => !alone.has(key)));
   const cutOff = `${namesOf(guest, clientless)} cannot reach clients and file shares: the host has no working client network`;
-  const all = [...tellAlone(guest, lost), ...apart, ...(clientless.size > 0 ? [cutOff] : [])];
+  const all = [...sayDisconnected(guest, lost), ...apart, ...(clientless.size > 0 ? [cutOff] : [])];
   if (all.length > 0) return all.join('; ');
   return wereParted
     ? 'The hosts of all members can communicate again'
@@ -115,10 +129,10 @@ function tell(guest: GuestRun, lost: readonly Place[], parted: readonly Split[],
 }
 
 /** Returns the members at each two places that cannot communicate without a partition: networks or connections have failed. */
-function partedByNetworks(host: Engine, places: readonly Place[]): readonly Split[] {
+function separatedByNetworks(host: Engine, places: readonly MemberLocation[]): readonly Partition[] {
   const pairs = places.flatMap((left, index) => places.slice(index + 1).map((right) => [left, right] as const));
   return pairs
-    .filter(([left, right]) => left.host !== right.host && !areParted(host, left.host, right.host))
+    .filter(([left, right]) => left.host !== right.host && !arePartitioned(host, left.host, right.host))
     .filter(([left, right]) => !areInContact(host, left, right))
     .map(([left, right]) => ({ left: left.members, right: right.members }));
 }
@@ -129,36 +143,36 @@ function partedByNetworks(host: Engine, places: readonly Place[]): readonly Spli
  */
 export function followHostNetworks(host: Engine, guest: GuestRun): void {
   const { faults } = guest.engine;
-  if (!hasNetworkFaults(host) && faults.withoutClients.size + faults.splits.length === 0) return;
-  const places = placesOf(host, guest);
-  const lost = places.filter((place) => hasNone(host, place));
+  if (!hasNetworkFaults(host) && faults.withoutClients.size + faults.partitions.length === 0) return;
+  const places = locationsOf(host, guest);
+  const lost = places.filter((place) => hasNoNetwork(host, place));
   const alone = membersAt(lost, () => true);
-  const parted = host.faults.splits
+  const parted = host.faults.partitions
     .map(({ left, right }) => ({
       left: membersAt(places, (place) => left.has(place.host.node.key)),
       right: membersAt(places, (place) => right.has(place.host.node.key)),
     }))
     .filter(({ left, right }) => left.size > 0 && right.size > 0);
-  const byNetworks = partedByNetworks(host, places);
+  const byNetworks = separatedByNetworks(host, places);
   const splits = [...parted, ...byNetworks];
   const clientless = membersAt(places, (place) => !reachClients(host, place));
-  if (same(clientless, faults.withoutClients) && sameSplits(splits, faults.splits)) return;
-  const wereParted = faults.splits.length > 0;
+  if (isSameSet(clientless, faults.withoutClients) && areSamePartitions(splits, faults.partitions)) return;
+  const wereParted = faults.partitions.length > 0;
   const back = guest.members.filter(
     ({ node: { node } }) => faults.withoutClients.has(node.key) && !clientless.has(node.key),
   );
   faults.withoutClients.clear();
   for (const key of clientless) faults.withoutClients.add(key);
-  faults.splits = splits;
-  const hearsOthers = ({ left, right }: Split): boolean => ![...left, ...right].some((key) => alone.has(key));
+  faults.partitions = splits;
+  const hearsOthers = ({ left, right }: Partition): boolean => ![...left, ...right].some((key) => alone.has(key));
   const event = record(guest.engine, {
     kind: 'network',
     subject: subjectOf('cluster', guest.guest.name),
     cause: lastMoveAfter(host, guest, host.networksChanged),
-    text: tell(guest, lost, splits.filter(hearsOthers), wereParted),
+    text: sayNetworkChange(guest, lost, splits.filter(hearsOthers), wereParted),
     details: { rule },
   });
-  guest.engine.consequences.networks(guest.engine, event, true);
+  guest.engine.consequences.networkChanged(guest.engine, event, true);
   for (const { node } of back)
     if (takesGroups(node)) guest.engine.consequences.nodeAvailable(guest.engine, node, event);
 }
@@ -198,7 +212,7 @@ export function lostPaths(model: Cluster, reaches: (member: string, disk: Disk) 
 }
 
 /** Checks whether some hosts have no path to the storage of a guest cluster by design. */
-export function isReachedUnevenly(host: Cluster, model: Cluster): boolean {
+export function doSomeHostsLackPaths(host: Cluster, model: Cluster): boolean {
   return disksThroughHost(model).some(
     ({ values }) => host.storages.get(values.storage?.key)?.values.nodes !== undefined,
   );
@@ -242,9 +256,9 @@ function causeOf(host: Engine, guest: GuestRun, changed: readonly ChangedPath[])
 
 /** Applies the paths of the hosts to the storage that members access through them. */
 export function followHostPaths(host: Engine, guest: GuestRun): void {
-  const { engine, members, unevenly } = guest;
+  const { engine, members, someHostsLackPaths } = guest;
   const { paths } = engine.faults;
-  if (!unevenly && host.faults.paths.size + paths.size === 0) return;
+  if (!someHostsLackPaths && host.faults.paths.size + paths.size === 0) return;
   const lost = lostPaths(engine.cluster, (key, disk) => {
     const member = members.find(({ node }) => node.node.key === key);
     const on = member && hostOf(host, member.machine);
@@ -261,7 +275,7 @@ export function followHostPaths(host: Engine, guest: GuestRun): void {
     cause: causeOf(host, guest, changed),
     text: changed.map(sayPath).join('; '),
   });
-  engine.consequences.storage(engine, event, back.length === 0);
+  engine.consequences.storageChanged(engine, event, back.length === 0);
   for (const { node, storage } of back) engine.consequences.pathAvailable(engine, node.node.key, storage.key, event);
 }
 

@@ -1,12 +1,11 @@
 /** Network Load Balancing (NLB) clusters in virtual machines. */
-
 import type { NlbCluster, VirtualMachine } from '../../model/elements';
 import { networksBySwitch } from '../../model/switches';
 import { sayState } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import type { NlbState } from '../../run/trace';
-import { hasNetworkFaults, isAlone } from '../questions/networks';
+import { hasNetworkFaults, hasNoClusterNetwork } from '../questions/networks';
 import { hostOf } from '../questions/nodes';
 import { timings } from '../rules';
 import { record, recordRefusal } from '../state/engine';
@@ -17,11 +16,11 @@ import type { MachineRun } from '../state/records';
 type ServesAtStart = (machine: VirtualMachine) => boolean;
 
 /** Checks whether the guest runs and has its network, or its host has any: other hosts and clients can reach it. */
-function isHeard(engine: Engine, machine: MachineRun): boolean {
-  if (machine.condition !== 'serving' || engine.cutOff.has(machine)) return false;
+function isReachable(engine: Engine, machine: MachineRun): boolean {
+  if (machine.condition !== 'serving' || engine.cutOffMachines.has(machine)) return false;
   if (networksBySwitch(engine.cluster, machine.machine).length > 0) return true;
   const host = hasNetworkFaults(engine) ? hostOf(engine, machine) : undefined;
-  return host === undefined || !isAlone(engine, host);
+  return host === undefined || !hasNoClusterNetwork(engine, host);
 }
 
 /** Returns the last event about the guest, its applications or the networks of the hosts. */
@@ -50,7 +49,7 @@ export function nlbRun(engine: Engine, nlb: NlbCluster, position: number, serves
 
 /** Checks whether the host answers requests: it belongs to the NLB cluster, and its guest and its applications run. */
 function answers(engine: Engine, { state, machine }: NlbHost): boolean {
-  if ((state !== 'serving' && state !== 'draining') || !isHeard(engine, machine)) return false;
+  if ((state !== 'serving' && state !== 'draining') || !isReachable(engine, machine)) return false;
   return machine.workloads.every(
     ({ subject }) => engine.recorder.state.get('workload', subject.name, 'state') === 'serving',
   );
@@ -69,7 +68,13 @@ export function nlbSettings(engine: Engine, { nlb, subject, hosts }: NlbRun): re
   ];
 }
 
-function tell(engine: Engine, run: NlbRun, { machine }: NlbHost, cause: number | null, text: string): number {
+function recordHostEvent(
+  engine: Engine,
+  run: NlbRun,
+  { machine }: NlbHost,
+  cause: number | null,
+  text: string,
+): number {
   const { subject } = run;
   run.lastEvent = record(engine, { kind: 'membership', subject, node: machine.subject.name, cause, text });
   return run.lastEvent;
@@ -108,25 +113,25 @@ function finishConvergence(engine: Engine, run: NlbRun, cause: number): void {
 function converge(engine: Engine, run: NlbRun, cause: number): void {
   cancel(run.converging);
   run.converging = schedule(engine, timings.nlbConvergence, { class: 'timer' }, () => {
-    engine.nlbClusters.touch(run.position);
+    engine.nlbClusters.markAffected(run.position);
     finishConvergence(engine, run, cause);
   });
 }
 
-function fallSilent(host: NlbHost, before: NlbHost['before']): void {
+function markSilent(host: NlbHost, before: NlbHost['before']): void {
   host.before = before;
   host.state = 'silent';
   host.detection = undefined;
 }
 
 /** Lets the others converge without a silent host once they have missed enough of its messages. */
-function awaitMessages(engine: Engine, run: NlbRun, host: NlbHost): void {
+function planDetection(engine: Engine, run: NlbRun, host: NlbHost): void {
   const cause = lastEventOf(engine, host.machine);
   const text = `NLB cluster ${run.nlb.name} converges: ${host.machine.subject.name} missed ${timings.nlbTolerance} heartbeats`;
   host.detection = schedule(engine, timings.nlbPeriod * timings.nlbTolerance, { class: 'membership' }, () => {
-    engine.nlbClusters.touch(run.position);
+    engine.nlbClusters.markAffected(run.position);
     host.state = 'out';
-    converge(engine, run, tell(engine, run, host, cause, text));
+    converge(engine, run, recordHostEvent(engine, run, host, cause, text));
   });
 }
 
@@ -139,11 +144,11 @@ function listens({ state, machine }: NlbHost): boolean {
  * Detects silent hosts while another host listens. If none does, a paused host resumes where it was, as in a guest
  * cluster, and any other leaves without an event: no host is left to converge.
  */
-function missSilentHosts(engine: Engine, run: NlbRun): void {
+function detectSilentHosts(engine: Engine, run: NlbRun): void {
   const silent = run.hosts.filter(({ state }) => state === 'silent');
   if (silent.length === 0) return;
   if (run.hosts.some(listens)) {
-    for (const host of silent) if (!host.detection) awaitMessages(engine, run, host);
+    for (const host of silent) if (!host.detection) planDetection(engine, run, host);
     return;
   }
   for (const host of silent) {
@@ -154,13 +159,13 @@ function missSilentHosts(engine: Engine, run: NlbRun): void {
   if (run.hosts.every(({ state }) => state === 'out' || state === 'drained')) cancel(run.converging);
 }
 
-function comeBack(engine: Engine, run: NlbRun, host: NlbHost): void {
+function rejoin(engine: Engine, run: NlbRun, host: NlbHost): void {
   const { machine } = host;
   host.state = 'joining';
   converge(
     engine,
     run,
-    tell(
+    recordHostEvent(
       engine,
       run,
       host,
@@ -172,12 +177,12 @@ function comeBack(engine: Engine, run: NlbRun, host: NlbHost): void {
 
 /** Applies the condition of a host's guest to the NLB cluster. */
 function followHost(engine: Engine, run: NlbRun, host: NlbHost): void {
-  const up = isHeard(engine, host.machine);
+  const up = isReachable(engine, host.machine);
   switch (host.state) {
     case 'serving':
     case 'joining':
     case 'draining':
-      if (!up) fallSilent(host, host.state);
+      if (!up) markSilent(host, host.state);
       return;
     case 'silent':
       if (!up) return;
@@ -189,11 +194,11 @@ function followHost(engine: Engine, run: NlbRun, host: NlbHost): void {
       if (host.machine.condition !== 'serving' && host.machine.condition !== 'frozen') host.state = 'out';
       return;
     case 'out':
-      if (up) comeBack(engine, run, host);
+      if (up) rejoin(engine, run, host);
   }
 }
 
-function announceNlbCluster(engine: Engine, run: NlbRun): void {
+function reportAvailability(engine: Engine, run: NlbRun): void {
   const { state } = engine.recorder;
   const { subject, nlb, hosts } = run;
   const settings = nlbSettings(engine, run);
@@ -220,8 +225,8 @@ function announceNlbCluster(engine: Engine, run: NlbRun): void {
 /** Follows an NLB cluster after each task: silent hosts are detected, returning hosts join, and a new state is reported. */
 export function followNlbCluster(engine: Engine, run: NlbRun): void {
   for (const host of run.hosts) followHost(engine, run, host);
-  missSilentHosts(engine, run);
-  announceNlbCluster(engine, run);
+  detectSilentHosts(engine, run);
+  reportAvailability(engine, run);
 }
 
 function refuseDrain(engine: Engine, machine: MachineRun, cause: number, why: string): void {
@@ -231,7 +236,7 @@ function refuseDrain(engine: Engine, machine: MachineRun, cause: number, why: st
 }
 
 /** Drains a host (drainstop): it takes no new requests, and leaves once the others have converged without it. */
-export function drainHost(engine: Engine, machine: MachineRun, cause: number): void {
+export function drainNlbHost(engine: Engine, machine: MachineRun, cause: number): void {
   const nlbClusters = engine.nlbClusters
     .all()
     .flatMap((run) => run.hosts.filter((host) => host.machine === machine).map((host) => ({ run, host })));
@@ -242,9 +247,9 @@ export function drainHost(engine: Engine, machine: MachineRun, cause: number): v
       refuseDrain(engine, machine, cause, `receives no requests of NLB cluster ${run.nlb.name}`);
       continue;
     }
-    engine.nlbClusters.touch(run.position);
+    engine.nlbClusters.markAffected(run.position);
     host.state = 'draining';
     const text = `${name} receives no new requests of NLB cluster ${run.nlb.name} and completes its current ones; the NLB cluster converges`;
-    converge(engine, run, tell(engine, run, host, cause, text));
+    converge(engine, run, recordHostEvent(engine, run, host, cause, text));
   }
 }

@@ -1,13 +1,12 @@
 /** Virtual machines outside any group. They stay on their host, and the cluster does not monitor them. */
-
 import { machineMb } from '../../model/memory';
 import { networksBySwitch, ofClients } from '../../model/switches';
 import { freeMb, uncommittedMb } from '../placement/memory';
 import { memoryObstacle } from '../placement/obstacles';
-import { firstLost, hasNetworkFaults } from '../questions/networks';
-import { isUp } from '../questions/nodes';
 import { saveTime } from '../questions/groups';
-import { lostDisk } from '../questions/storage';
+import { firstLostNetwork, hasNetworkFaults } from '../questions/networks';
+import { isUp } from '../questions/nodes';
+import { lostLocalDisk } from '../questions/storage';
 import { timings } from '../rules';
 import { record, recordRefusal } from '../state/engine';
 import type { Engine } from '../state/engine';
@@ -24,10 +23,10 @@ export function followLocalStorage(engine: Engine, local: LocalMachine, cause: n
   const { run, host, active, starting, stopping } = local;
   if (local.lacksDisk && host.powered) startLocalMachine(engine, local, cause);
   if (!active || starting || stopping) return;
-  const lost = lostDisk(engine, local);
+  const lost = lostLocalDisk(engine, local);
   const reason = { cause, why: lost ?? 'its storage is available again' };
   setPaused(engine, run, host, lost !== undefined, reason, (paused, why) => {
-    halt(engine, local, paused, why);
+    turnOff(engine, local, paused, why);
     local.lacksDisk = true;
   });
 }
@@ -46,8 +45,10 @@ export function followLocalDisks(engine: Engine): void {
 /** Checks whether clients can reach a virtual machine outside any group: it stays where it is if its host loses one of its networks. */
 function followLocalNetwork(engine: Engine, { run, host, active, starting }: LocalMachine, cause: number): void {
   const runs = active && !starting && hasNetworkFaults(engine);
-  const network = runs ? firstLost(engine, ofClients(networksBySwitch(engine.cluster, run.machine)), host) : undefined;
-  if (engine.cutOff.has(run) === (network !== undefined)) return;
+  const network = runs
+    ? firstLostNetwork(engine, ofClients(networksBySwitch(engine.cluster, run.machine)), host)
+    : undefined;
+  if (engine.cutOffMachines.has(run) === (network !== undefined)) return;
   const sets = setCutOff(engine, run, network !== undefined);
   if (sets.length === 0) return;
   const { name } = run.subject;
@@ -55,7 +56,14 @@ function followLocalNetwork(engine: Engine, { run, host, active, starting }: Loc
     ? `Clients cannot reach ${name}: its host ${host.subject.name} has lost network ${network.name}`
     : `Clients can reach ${name} again: ${host.subject.name} has the network`;
   const { subject } = run;
-  engine.reachChanged = record(engine, { kind: 'workload', subject, node: host.subject.name, cause, text, sets });
+  engine.clientAccessChanged = record(engine, {
+    kind: 'workload',
+    subject,
+    node: host.subject.name,
+    cause,
+    text,
+    sets,
+  });
 }
 
 /** Checks the networks of all virtual machines outside any group, after a network has changed. */
@@ -81,18 +89,18 @@ function stopGuest(engine: Engine, { run, host }: LocalMachine, cause: number, t
 }
 
 /** Turns the virtual machine off at once. */
-function halt(engine: Engine, local: LocalMachine, cause: number, text: string): void {
+function turnOff(engine: Engine, local: LocalMachine, cause: number, text: string): void {
   cancel(local.starting);
   local.starting = undefined;
   cancel(local.stopping);
   local.stopping = undefined;
   if (!local.active) return;
   local.active = false;
-  engine.retryWaiting = stopGuest(engine, local, cause, text, 'dies');
+  engine.retryWaitingAfter = stopGuest(engine, local, cause, text, 'dies');
 }
 
 /** Shuts the virtual machine down, or saves its state. Until that is done it uses memory of its host. */
-function windDown(engine: Engine, local: LocalMachine, cause: number, text: string, saves: boolean): void {
+function shutDownOrSave(engine: Engine, local: LocalMachine, cause: number, text: string, saves: boolean): void {
   const { run, host } = local;
   const begun = stopGuest(engine, local, cause, text, saves ? 'freezes' : 'shuts_down');
   local.stopping = schedule(engine, saves ? saveTime(run.machine) : timings.shutDown, { class: 'resource' }, () => {
@@ -108,7 +116,7 @@ function windDown(engine: Engine, local: LocalMachine, cause: number, text: stri
       text: `${run.subject.name} is off and releases its memory on ${host.subject.name}`,
     });
     run.lastEvent = id;
-    engine.retryWaiting = id;
+    engine.retryWaitingAfter = id;
     // It may have been started again meanwhile.
     startLocalMachine(engine, local, id);
   });
@@ -118,19 +126,19 @@ function windDown(engine: Engine, local: LocalMachine, cause: number, text: stri
 export function saveWithHost(engine: Engine, local: LocalMachine, cause: number): void {
   if (!local.active || local.stopping) return;
   if (local.starting || local.run.paused) stopLocalMachine(engine, local, cause);
-  else windDown(engine, local, cause, `is saved: its host ${local.host.subject.name} shuts down`, true);
+  else shutDownOrSave(engine, local, cause, `is saved: its host ${local.host.subject.name} shuts down`, true);
 }
 
 /** Stops a virtual machine whose host has lost power. */
 export function stopLocalMachine(engine: Engine, local: LocalMachine, cause: number): void {
-  halt(engine, local, cause, `stops: its host ${local.host.subject.name} is down`);
+  turnOff(engine, local, cause, `stops: its host ${local.host.subject.name} is down`);
 }
 
 /**
  * Checks whether the host has enough memory for the virtual machine beside those that run there and, if it is a
  * member, those that will. Reports if it has not.
  */
-function findsRoom(engine: Engine, { run, host }: LocalMachine, cause: number | null): boolean {
+function checkMemory(engine: Engine, { run, host }: LocalMachine, cause: number | null): boolean {
   const free = isUp(host) ? Math.min(freeMb(host), uncommittedMb(host)) : freeMb(host);
   const obstacle = memoryObstacle(host, machineMb(run.machine), Math.max(free, 0));
   if (!obstacle) return true;
@@ -149,14 +157,14 @@ function findsRoom(engine: Engine, { run, host }: LocalMachine, cause: number | 
 /** Reports the virtual machines that should run at the start and are off for lack of memory. */
 export function reportMissingMemory(engine: Engine): void {
   for (const local of engine.localMachines)
-    if (local.wanted && !local.active && local.host.powered) findsRoom(engine, local, null);
+    if (local.wanted && !local.active && local.host.powered) checkMemory(engine, local, null);
 }
 
 /** Starts or restores a virtual machine outside any group on its host, if that has enough memory. */
 export function startLocalMachine(engine: Engine, local: LocalMachine, cause: number | null): void {
-  if (local.active || !local.wanted || local.host.shutsDown) return;
-  local.lacksDisk = lostDisk(engine, local) !== undefined;
-  if (local.lacksDisk || !findsRoom(engine, local, cause)) return;
+  if (local.active || !local.wanted || local.host.shuttingDown) return;
+  local.lacksDisk = lostLocalDisk(engine, local) !== undefined;
+  if (local.lacksDisk || !checkMemory(engine, local, cause)) return;
   local.active = true;
   const { run, saved } = local;
   local.saved = false;
@@ -195,12 +203,12 @@ function whyRefused({ active, starting, stopping, run }: LocalMachine, verb: str
 }
 
 /** Carries out an order for a virtual machine outside any group; nothing monitors it. */
-export function commandLocalMachine(engine: Engine, local: LocalMachine, verb: string, cause: number): void {
+export function orderLocalMachine(engine: Engine, local: LocalMachine, verb: string, cause: number): void {
   if (verb === 'start') {
     local.wanted = true;
     if (!local.host.powered) return;
     startLocalMachine(engine, local, cause);
-    const lost = local.lacksDisk ? lostDisk(engine, local) : undefined;
+    const lost = local.lacksDisk ? lostLocalDisk(engine, local) : undefined;
     if (lost) refuseOrder(engine, local, cause, `cannot start: ${lost}`);
     return;
   }
@@ -214,6 +222,6 @@ export function commandLocalMachine(engine: Engine, local: LocalMachine, verb: s
   const isOrderly = verb !== 'crash' && !local.starting && !local.run.paused;
   const saves = verb === 'save';
   const text = `is ${saves ? 'saved' : 'shut down'}; it is not clustered, so it is not restarted`;
-  if (isOrderly) windDown(engine, local, cause, text, saves);
-  else halt(engine, local, cause, 'stops; it is not clustered, so it is not restarted');
+  if (isOrderly) shutDownOrSave(engine, local, cause, text, saves);
+  else turnOff(engine, local, cause, 'stops; it is not clustered, so it is not restarted');
 }

@@ -17,13 +17,18 @@ function stateSetting(run: { readonly subject: MachineRun['subject'] }, value: W
   return { subject: run.subject, property: 'state', value };
 }
 
-interface Told {
+interface WorkloadNote {
   readonly cause: number;
   readonly text: string | Wording;
   readonly details?: Readonly<Record<string, DetailValue>>;
 }
 
-function workloadEvent(engine: Engine, run: WorkloadRun, to: WorkloadState, { cause, text, details }: Told): number {
+function setWorkloadState(
+  engine: Engine,
+  run: WorkloadRun,
+  to: WorkloadState,
+  { cause, text, details }: WorkloadNote,
+): number {
   const { recorder, now } = engine;
   const { subjectNumber } = run;
   const before = recorder.wordAt(subjectNumber, at.state);
@@ -44,41 +49,41 @@ const serving: Wording = ({ subject, to }) => `${subject.name} ${reachText(to)}`
 const hasBooted: Wording = ({ subject, to }) => `${subject.name} has booted and ${reachText(to)}`;
 
 /** Returns the state of what runs in a virtual machine: clients can reach it, or its host has lost the network. */
-function runningState({ cutOff }: Engine, run: MachineRun | undefined): WorkloadState {
-  return run && cutOff.has(run) ? 'cut_off' : 'serving';
+function runningState({ cutOffMachines }: Engine, run: MachineRun | undefined): WorkloadState {
+  return run && cutOffMachines.has(run) ? 'cut_off' : 'serving';
 }
 
 /** Sets whether clients can reach a virtual machine over its networks; returns the settings for the event that says so. */
 export function setCutOff(engine: Engine, run: MachineRun, cutOff: boolean): readonly Setting[] {
   const before = runningState(engine, run);
-  if (cutOff) engine.cutOff.add(run);
-  else engine.cutOff.delete(run);
+  if (cutOff) engine.cutOffMachines.add(run);
+  else engine.cutOffMachines.delete(run);
   const after = runningState(engine, run);
-  return [run, ...run.workloads].filter((one) => isAt(engine, one, before)).map((one) => stateSetting(one, after));
+  return [run, ...run.workloads].filter((one) => hasState(engine, one, before)).map((one) => stateSetting(one, after));
 }
 
-function isAt(engine: Engine, run: Pick<WorkloadRun, 'subjectNumber'>, state: WorkloadState): boolean {
+function hasState(engine: Engine, run: Pick<WorkloadRun, 'subjectNumber'>, state: WorkloadState): boolean {
   return engine.recorder.valueOf(run.subjectNumber, at.state) === state;
 }
 
 /** Makes the workload available again. */
 export function workloadServes(engine: Engine, run: WorkloadRun, cause: number): void {
   cancel(run.starting);
-  const machine = engine.cutOff.size > 0 ? engine.machines.get(run.machine.toLowerCase()) : undefined;
+  const machine = engine.cutOffMachines.size > 0 ? engine.machines.get(run.machineName.toLowerCase()) : undefined;
   const to = runningState(engine, machine);
-  if (!isAt(engine, run, to)) workloadEvent(engine, run, to, { cause, text: serving });
+  if (!hasState(engine, run, to)) setWorkloadState(engine, run, to, { cause, text: serving });
 }
 
 /** Lets the workload fail; the event says who notices. Returns the event. */
-export function workloadFails(engine: Engine, run: WorkloadRun, told: Told): number {
+export function workloadFails(engine: Engine, run: WorkloadRun, told: WorkloadNote): number {
   cancel(run.starting);
   run.failed = true;
-  return workloadEvent(engine, run, 'failed', told);
+  return setWorkloadState(engine, run, 'failed', told);
 }
 
 /** Checks whether the application runs or is about to: only then can it fail. */
 export function isWorking(engine: Engine, run: WorkloadRun): boolean {
-  return isAt(engine, run, 'serving') || isAt(engine, run, 'cut_off') || isAt(engine, run, 'starting');
+  return hasState(engine, run, 'serving') || hasState(engine, run, 'cut_off') || hasState(engine, run, 'starting');
 }
 
 /** Returns the setting for the event in which a virtual machine becomes unavailable. */
@@ -92,38 +97,38 @@ export type MachineStop = 'dies' | 'shuts_down' | 'freezes';
 const conditionAfter = { dies: 'off', shuts_down: 'leaving', freezes: 'frozen' } as const;
 
 /** Returns the time in ms until a planned end: at least 1, or 0 if nothing is planned. */
-function leftOf({ now }: Engine, task: Task | undefined): number {
+function timeLeft({ now }: Engine, task: Task | undefined): number {
   return task && !task.cancelled ? Math.max(task.time_ms - now, 1) : 0;
 }
 
 /** Stops the workloads of a virtual machine after the event `cause`, in which it stopped. */
 export function machineStops(engine: Engine, run: MachineRun, cause: number, how: MachineStop = 'dies'): void {
   const isKept = how === 'freezes';
-  if (isKept) run.bootLeft = leftOf(engine, run.booting);
+  if (isKept) run.bootLeft = timeLeft(engine, run.booting);
   cancel(run.booting);
   cancel(run.pauseEnd);
   run.condition = conditionAfter[how];
   run.lastEvent = cause;
   for (const workload of run.workloads) {
-    if (isKept) workload.startLeft = leftOf(engine, workload.starting);
+    if (isKept) workload.startLeft = timeLeft(engine, workload.starting);
     cancel(workload.starting);
-    cancel(workload.notice);
-    if (isAt(engine, workload, 'stopped')) continue;
-    workloadEvent(engine, workload, 'stopped', {
+    cancel(workload.healthCheck);
+    if (hasState(engine, workload, 'stopped')) continue;
+    setWorkloadState(engine, workload, 'stopped', {
       cause,
-      text: `${workload.subject.name} stops with ${workload.machine}`,
+      text: `${workload.subject.name} stops with ${workload.machineName}`,
     });
   }
 }
 
 /** Returns the time in ms that the guest needs after its virtual machine runs: a restored one resumes, even during its boot. */
-function bootOf({ bootTime, bootLeft }: MachineRun, restored: boolean): number {
+function bootTimeOf({ bootTime, bootLeft }: MachineRun, restored: boolean): number {
   return restored ? bootLeft : bootTime;
 }
 
 /** Returns the state that users see once the virtual machine runs. */
 export function startedState(engine: Engine, run: MachineRun, restored: boolean): WorkloadState {
-  return bootOf(run, restored) === 0 ? runningState(engine, run) : 'starting';
+  return bootTimeOf(run, restored) === 0 ? runningState(engine, run) : 'starting';
 }
 
 /** Returns the setting for the event in which the virtual machine begins to run. */
@@ -134,7 +139,7 @@ export function startedSettings(engine: Engine, run: MachineRun, restored: boole
 function startWorkload(engine: Engine, run: WorkloadRun, restored: boolean, cause: number): void {
   if (restored && run.failed) {
     const text = `${run.subject.name} is still failed`;
-    engine.failedWorkloads.push({ run, cause: workloadEvent(engine, run, 'failed', { cause, text }) });
+    engine.failedWorkloads.push({ run, cause: setWorkloadState(engine, run, 'failed', { cause, text }) });
     return;
   }
   run.failed = false;
@@ -143,14 +148,14 @@ function startWorkload(engine: Engine, run: WorkloadRun, restored: boolean, caus
     workloadServes(engine, run, cause);
     return;
   }
-  const text = `${run.subject.name} starts in ${run.machine}`;
-  const started = workloadEvent(engine, run, 'starting', { cause, text });
+  const text = `${run.subject.name} starts in ${run.machineName}`;
+  const started = setWorkloadState(engine, run, 'starting', { cause, text });
   run.starting = schedule(engine, delay, { class: 'timer' }, () => {
     workloadServes(engine, run, started);
   });
 }
 
-function serves(engine: Engine, run: MachineRun, restored: boolean, cause: number): void {
+function finishBoot(engine: Engine, run: MachineRun, restored: boolean, cause: number): void {
   run.condition = 'serving';
   run.lastEvent = cause;
   for (const workload of run.workloads) startWorkload(engine, workload, restored, cause);
@@ -159,9 +164,9 @@ function serves(engine: Engine, run: MachineRun, restored: boolean, cause: numbe
 /** Starts the guest after the event `cause`, in which its virtual machine began to run: a restored guest resumes, another boots first. */
 export function machineStarts(engine: Engine, run: MachineRun, restored: boolean, cause: number): void {
   cancel(run.pauseEnd);
-  const boot = bootOf(run, restored);
+  const boot = bootTimeOf(run, restored);
   if (boot === 0) {
-    serves(engine, run, restored, cause);
+    finishBoot(engine, run, restored, cause);
     return;
   }
   run.condition = 'starting';
@@ -181,7 +186,7 @@ export function machineStarts(engine: Engine, run: MachineRun, restored: boolean
       hasBooted,
     );
     recorder.set(run.subjectNumber, at.state, after);
-    serves(engine, run, false, id);
+    finishBoot(engine, run, false, id);
   });
 }
 

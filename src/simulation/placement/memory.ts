@@ -1,21 +1,21 @@
 /** Memory on nodes: what groups use and have reserved, and what is free. */
 import { machineMb } from '../../model/memory';
-import { givenUpOf, isActive } from '../questions/groups';
-import type { Booking, GroupRun, NodeRun, ResourceRun } from '../state/records';
+import { givenUpResources, isActive } from '../questions/groups';
+import type { GroupRun, NodeRun, Reservation, ResourceRun } from '../state/records';
 
 /** Returns the memory in MB that a group needs on its node, for virtual machines that should be online. */
-export function neededMb({ booked }: GroupRun): number {
-  return booked.neededMb;
+export function neededMb({ reservation }: GroupRun): number {
+  return reservation.neededMb;
 }
 
-function workOutNeededMb({ machines }: GroupRun): number {
+function computeNeededMb({ machines }: GroupRun): number {
   let sum = 0;
   for (const machine of machines) if (machine.wanted || isActive(machine)) sum += machine.part.memoryMb;
   return sum;
 }
 
 /** Returns the part that is not needed for now: that of virtual machines among `gone`. */
-function workOutIdleMb({ machines }: GroupRun, gone: ReadonlySet<ResourceRun>): number {
+function computeIdleMb({ machines }: GroupRun, gone: ReadonlySet<ResourceRun>): number {
   if (gone.size === 0) return 0;
   let sum = 0;
   for (const machine of machines) if (machine.wanted && gone.has(machine)) sum += machine.part.memoryMb;
@@ -23,8 +23,8 @@ function workOutIdleMb({ machines }: GroupRun, gone: ReadonlySet<ResourceRun>): 
 }
 
 /** Returns the memory in MB that a group uses or will soon use on its node. */
-export function claimedMb({ booked }: GroupRun): number {
-  return booked.neededMb - booked.idleMb;
+export function claimedMb({ reservation }: GroupRun): number {
+  return reservation.neededMb - reservation.idleMb;
 }
 
 /** Returns the memory in MB that its virtual machines use now. */
@@ -40,10 +40,10 @@ function countToStart({ machines }: GroupRun): number {
   return count;
 }
 
-function localMb({ locals }: NodeRun): number {
-  if (locals.length === 0) return 0;
+function localMb({ localMachines }: NodeRun): number {
+  if (localMachines.length === 0) return 0;
   let sum = 0;
-  for (const { active, run } of locals) if (active) sum += machineMb(run.machine);
+  for (const { active, run } of localMachines) if (active) sum += machineMb(run.machine);
   return sum;
 }
 
@@ -58,20 +58,23 @@ export function uncommittedMb(node: NodeRun): number {
 }
 
 /** Returns the memory in MB that groups of lower priority have reserved on the node: the most that preemption can free. */
-export function lowerMb({ byPriority }: NodeRun, priority: number): number {
+export function lowerPriorityMb({ byPriority }: NodeRun, priority: number): number {
   let sum = 0;
   for (const [one, committedMb] of byPriority) if (one < priority) sum += committedMb;
   return sum;
 }
 
 /** Returns the memory in MB reserved for the group on a node. */
-export function bookedMb({ booked }: GroupRun, node: NodeRun): number {
-  return (booked.owner === node ? booked.committedMb : 0) + (booked.target === node ? booked.awaitedMb : 0);
+export function reservedMb({ reservation }: GroupRun, node: NodeRun): number {
+  return (
+    (reservation.owner === node ? reservation.committedMb : 0) +
+    (reservation.target === node ? reservation.targetCommittedMb : 0)
+  );
 }
 
 /** Returns the memory in MB that is free for the group on a node, beside the reservations of others. */
-export function freeMemoryMb(group: GroupRun, node: NodeRun): number {
-  return uncommittedMb(node) + bookedMb(group, node);
+export function availableMb(group: GroupRun, node: NodeRun): number {
+  return uncommittedMb(node) + reservedMb(group, node);
 }
 
 /** Checks whether a virtual machine waits for memory beside others of its group. */
@@ -86,7 +89,7 @@ function add(node: NodeRun | undefined, committedMb: number, usedMb: number): vo
 }
 
 /** Subtracts amounts. Adding negative ones would be shorter, but -0 is not a small integer, and sums with it are slow. */
-function takeBack(node: NodeRun | undefined, committedMb: number, usedMb: number): void {
+function subtract(node: NodeRun | undefined, committedMb: number, usedMb: number): void {
   if (!node) return;
   node.committedMb -= committedMb;
   node.usedMb -= usedMb;
@@ -102,14 +105,14 @@ function addToPriority(node: NodeRun | undefined, priority: number, committedMb:
  * Updates the memory that a group has reserved on its owner and on the target of its move. Called after every change
  * of owner, target or state, so that the free memory of a node is known without visiting its groups.
  */
-export function book(group: GroupRun): void {
-  const { owner, move, live, booked } = group;
+export function updateReservation(group: GroupRun): void {
+  const { owner, move, live, reservation } = group;
   const way = move?.target ?? live?.target;
   const target = way === owner ? undefined : way;
-  const needed = workOutNeededMb(group);
-  const gone = givenUpOf(group);
-  group.gaveUp = gone.size > 0;
-  const idle = workOutIdleMb(group, gone);
+  const needed = computeNeededMb(group);
+  const gone = givenUpResources(group);
+  group.hasGivenUpResources = gone.size > 0;
+  const idle = computeIdleMb(group, gone);
   const awaited = group.queued ? 0 : needed;
   const used = usedMb(group);
   // A group that has gone offline during a move needs no more memory on its owner.
@@ -117,65 +120,65 @@ export function book(group: GroupRun): void {
   const copied = live ? used : 0;
   // Memory that is reserved and not used yet belongs to virtual machines that are about to start.
   const toStart = committed > used ? countToStart(group) : 0;
-  if (booked.owner !== owner || booked.toStart !== toStart) {
-    if (booked.owner) booked.owner.toStart -= booked.toStart;
-    if (owner) owner.toStart += toStart;
-    booked.toStart = toStart;
+  if (reservation.owner !== owner || reservation.machinesToStart !== toStart) {
+    if (reservation.owner) reservation.owner.machinesToStart -= reservation.machinesToStart;
+    if (owner) owner.machinesToStart += toStart;
+    reservation.machinesToStart = toStart;
   }
-  if (booked.owner) booked.owner.revision += 1;
-  if (booked.owner !== owner || booked.committedMb !== committed) {
-    addToPriority(booked.owner, group.part.priority, -booked.committedMb);
+  if (reservation.owner) reservation.owner.revision += 1;
+  if (reservation.owner !== owner || reservation.committedMb !== committed) {
+    addToPriority(reservation.owner, group.part.priority, -reservation.committedMb);
     addToPriority(owner, group.part.priority, committed);
     if (owner) owner.revision += 1;
   }
-  if ((booked.target ?? target) && (booked.target !== target || booked.awaitedMb !== awaited)) {
-    addToPriority(booked.target, group.part.priority, -booked.awaitedMb);
+  if ((reservation.target ?? target) && (reservation.target !== target || reservation.targetCommittedMb !== awaited)) {
+    addToPriority(reservation.target, group.part.priority, -reservation.targetCommittedMb);
     addToPriority(target, group.part.priority, awaited);
-    if (booked.target) booked.target.revision += 1;
+    if (reservation.target) reservation.target.revision += 1;
     if (target) target.revision += 1;
   }
-  takeBack(booked.owner, booked.committedMb, booked.usedMb);
-  takeBack(booked.target, booked.awaitedMb, booked.copiedMb);
+  subtract(reservation.owner, reservation.committedMb, reservation.usedMb);
+  subtract(reservation.target, reservation.targetCommittedMb, reservation.targetUsedMb);
   add(owner, committed, used);
   add(target, awaited, copied);
-  booked.owner = owner;
-  booked.target = target;
-  booked.neededMb = needed;
-  booked.idleMb = idle;
-  booked.committedMb = committed;
-  booked.awaitedMb = awaited;
-  booked.usedMb = used;
-  booked.copiedMb = copied;
-  booked.revision += 1;
+  reservation.owner = owner;
+  reservation.target = target;
+  reservation.neededMb = needed;
+  reservation.idleMb = idle;
+  reservation.committedMb = committed;
+  reservation.targetCommittedMb = awaited;
+  reservation.usedMb = used;
+  reservation.targetUsedMb = copied;
+  reservation.revision += 1;
 }
 
 /** Handles a new state of a resource that uses no memory: results computed for the group and its node are outdated. */
-export function outdateBooking({ booked }: GroupRun): void {
-  booked.revision += 1;
-  if (booked.owner) booked.owner.revision += 1;
+export function increaseRevisions({ reservation }: GroupRun): void {
+  reservation.revision += 1;
+  if (reservation.owner) reservation.owner.revision += 1;
 }
 
 /** Returns the reservations of a new group. */
-export function noBooking(): Booking {
+export function noReservation(): Reservation {
   return {
     owner: undefined,
     target: undefined,
     neededMb: 0,
     idleMb: 0,
     committedMb: 0,
-    awaitedMb: 0,
+    targetCommittedMb: 0,
     usedMb: 0,
-    copiedMb: 0,
-    toStart: 0,
+    targetUsedMb: 0,
+    machinesToStart: 0,
     revision: 0,
   };
 }
 
 /** Sets the reservations of a new group on its owner; the node has counted them already. */
-export function startBooking(group: GroupRun): void {
-  const { booked } = group;
-  booked.owner = group.owner;
-  booked.neededMb = workOutNeededMb(group);
-  booked.committedMb = booked.neededMb;
-  booked.usedMb = usedMb(group);
+export function initializeReservation(group: GroupRun): void {
+  const { reservation } = group;
+  reservation.owner = group.owner;
+  reservation.neededMb = computeNeededMb(group);
+  reservation.committedMb = reservation.neededMb;
+  reservation.usedMb = usedMb(group);
 }

@@ -1,8 +1,8 @@
 /** What prevents a resource from coming online on a node, or a virtual machine from moving there live. */
 import { processorDifference } from '../../model/processors';
 import type { DetailValue } from '../../run/trace';
-import { clientLoss, inContact } from '../questions/networks';
 import { missingFile } from '../questions/files';
+import { clientLoss, inContact } from '../questions/networks';
 import { canUse, hasPath } from '../questions/storage';
 import { ruleDetails } from '../rules';
 import type { Engine } from '../state/engine';
@@ -39,7 +39,7 @@ function diskObstacle(engine: Engine, resource: ResourceRun, node: NodeRun): Obs
 }
 
 /** Checks whether a node of a guest cluster has lost clients, but not the other nodes: they would remove it from the membership. */
-function isOnlyClientless(engine: Engine, node: NodeRun): boolean {
+function hasLostOnlyClients(engine: Engine, node: NodeRun): boolean {
   if (!engine.faults.withoutClients.has(node.node.key)) return false;
   return engine.nodeList.some((other) => other !== node && inContact(engine, node, other));
 }
@@ -47,7 +47,7 @@ function isOnlyClientless(engine: Engine, node: NodeRun): boolean {
 /** Returns why an IP address cannot be online on the node: its network has failed there, or the node is not connected to it. */
 export function addressObstacle(engine: Engine, { part }: ResourceRun, node: NodeRun): Obstacle | undefined {
   const { network, resource } = part;
-  if (resource.kind === 'ip_address' && isOnlyClientless(engine, node))
+  if (resource.kind === 'ip_address' && hasLostOnlyClients(engine, node))
     return { reason: 'network', text: `${node.subject.name} has no working client network` };
   if (!network) return undefined;
   const loss = clientLoss(engine, node, network);

@@ -1,24 +1,29 @@
 /** Selects the node for a group, and notes why each other node was not selected. */
-
 import type { Wording } from '../../run/event-log';
 import type { PlacementRecord, Trigger } from '../../run/placements';
 import type { Setting } from '../../run/recorder';
 import { at, unsaid } from '../../run/state';
 import type { Rejection } from '../../run/trace';
 import { exclusionOf, haveLostContact, isUp, takesGroups } from '../questions/nodes';
-import { hasPath, partedShares } from '../questions/storage';
+import { hasPath, restrictedShares } from '../questions/storage';
 import { ruleDetails } from '../rules';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
-import { bookedMb, neededMb, uncommittedMb } from './memory';
+import { neededMb, reservedMb, uncommittedMb } from './memory';
 import { restoresOn } from './obstacles';
-import { avoidedNodes, choiceOf, isEnforced, nodesByRules, nodesOfRivals } from './preferences';
+import {
+  avoidedNodes,
+  chooseByPolicy,
+  isAntiAffinityEnforced,
+  nodesByAffinityRules,
+  nodesOfRivals,
+} from './preferences';
 
 /** Begins a decision: notes which nodes have changed since the last one, and which take groups. Returns its number. */
 function beginDecision(engine: Engine): number {
-  const { history, nodeList } = engine;
-  const decision = history.begin();
+  const { placementHistory, nodeList } = engine;
+  const decision = placementHistory.begin();
   let isOther = false;
   for (const node of nodeList) {
     const exclusion = exclusionOf(node);
@@ -27,9 +32,9 @@ function beginDecision(engine: Engine): number {
     if (node.lastExclusion !== exclusion) isOther = true;
     node.lastExclusion = exclusion;
     node.lastUncommittedMb = freeMb;
-    history.add(node.position, exclusion, freeMb);
+    placementHistory.add(node.position, exclusion, freeMb);
   }
-  if (isOther) engine.takers = nodeList.filter(({ lastExclusion }) => lastExclusion === undefined);
+  if (isOther) engine.availableNodes = nodeList.filter(({ lastExclusion }) => lastExclusion === undefined);
   return decision;
 }
 
@@ -39,12 +44,12 @@ export interface Placement {
   readonly target: NodeRun | undefined;
   readonly rule: RuleId | undefined;
   /** Nodes that could take the group if they had enough memory. */
-  readonly short: readonly NodeRun[];
+  readonly lackingMemory: readonly NodeRun[];
   /** Whether a node is only excluded by a group of the same anti-affinity class. */
   readonly conflict: boolean;
 }
 
-export interface Question {
+export interface PlacementRequest {
   readonly trigger: Trigger;
   /** Nodes that are not considered; by default those tried in this chain of attempts. */
   readonly tried?: readonly NodeRun[];
@@ -60,7 +65,12 @@ function reachesDisks(engine: Engine, { part }: GroupRun, node: NodeRun): boolea
 }
 
 /** Returns why a node cannot take this group in particular; undefined if it can. */
-function barOf(engine: Engine, group: GroupRun, node: NodeRun, tried: readonly NodeRun[]): Rejection | undefined {
+function rejectionFor(
+  engine: Engine,
+  group: GroupRun,
+  node: NodeRun,
+  tried: readonly NodeRun[],
+): Rejection | undefined {
   const { owner } = group;
   // The node does not answer, even before the membership is decided.
   if (owner && isUp(owner) && haveLostContact(engine, owner, node)) return 'isolated';
@@ -69,7 +79,7 @@ function barOf(engine: Engine, group: GroupRun, node: NodeRun, tried: readonly N
 }
 
 /** A value for a node, by its position. */
-interface Of<T> {
+interface ForNode<T> {
   readonly node: number;
   readonly value: T;
 }
@@ -77,16 +87,16 @@ interface Of<T> {
 /** The nodes that take groups, sorted by what excludes them. Empty lists are one shared array. */
 interface Review {
   readonly free: readonly NodeRun[];
-  readonly short: readonly NodeRun[];
+  readonly lackingMemory: readonly NodeRun[];
   /** Free, except for a group of the same anti-affinity class. */
-  readonly apart: readonly NodeRun[];
-  readonly barred: readonly Of<Rejection>[];
-  readonly booked: readonly Of<number>[];
+  readonly withRival: readonly NodeRun[];
+  readonly rejected: readonly ForNode<Rejection>[];
+  readonly reserved: readonly ForNode<number>[];
 }
 
 const none: readonly never[] = [];
 
-function noPathAt(node: number): Of<Rejection> {
+function noPathAt(node: number): ForNode<Rejection> {
   return { node, value: 'no_path' };
 }
 
@@ -104,8 +114,8 @@ function withEntry<T>(row: T[] | undefined, entry: T): T[] {
  */
 function review(engine: Engine, group: GroupRun, rivals: ReadonlySet<NodeRun>, tried: readonly NodeRun[]): Review {
   const { mayOwn, mayTake } = group.part;
-  const { takers } = engine;
-  const { owner, target } = group.booked;
+  const { availableNodes } = engine;
+  const { owner, target } = group.reservation;
   const isWhole = engine.faults.paths.size === 0 && engine.lostContacts.size === 0;
   const isUsual = isWhole && rivals.size === 0;
   const looksAtMemory = engine.cluster.profile.placement === 'ranked';
@@ -113,10 +123,10 @@ function review(engine: Engine, group: GroupRun, rivals: ReadonlySet<NodeRun>, t
   let free: NodeRun[] | undefined;
   let short: NodeRun[] | undefined;
   let apart: NodeRun[] | undefined;
-  let barred: Of<Rejection>[] | undefined;
-  let booked: Of<number>[] | undefined;
-  for (let index = 0; index < takers.length; index += 1) {
-    const node = takers[index];
+  let barred: ForNode<Rejection>[] | undefined;
+  let booked: ForNode<number>[] | undefined;
+  for (let index = 0; index < availableNodes.length; index += 1) {
+    const node = availableNodes[index];
     if (!node) continue;
     const { position, lastUncommittedMb } = node;
     const hasRoom = !looksAtMemory || needed <= lastUncommittedMb;
@@ -125,11 +135,11 @@ function review(engine: Engine, group: GroupRun, rivals: ReadonlySet<NodeRun>, t
       continue;
     }
     if (mayOwn[position] !== 1) {
-      free ??= takers.slice(0, index);
+      free ??= availableNodes.slice(0, index);
       continue;
     }
-    const bar = barOf(engine, group, node, tried);
-    const own = looksAtMemory && bar === undefined ? bookedMb(group, node) : 0;
+    const bar = rejectionFor(engine, group, node, tried);
+    const own = looksAtMemory && bar === undefined ? reservedMb(group, node) : 0;
     const lacksRoom = looksAtMemory && needed > lastUncommittedMb + own;
     const isRival = rivals.size > 0 && rivals.has(node);
     if (own > 0) booked = withEntry(booked, { node: position, value: own });
@@ -137,17 +147,17 @@ function review(engine: Engine, group: GroupRun, rivals: ReadonlySet<NodeRun>, t
       free?.push(node);
       continue;
     }
-    free ??= takers.slice(0, index);
+    free ??= availableNodes.slice(0, index);
     if (bar !== undefined) barred = withEntry(barred, { node: position, value: bar });
     else if (!lacksRoom) apart = withEntry(apart, node);
-    else if (!isRival || !isEnforced(engine)) short = withEntry(short, node);
+    else if (!isRival || !isAntiAffinityEnforced(engine)) short = withEntry(short, node);
   }
   return {
-    free: free ?? takers,
-    short: short ?? none,
-    apart: apart ?? none,
-    barred: barred ?? none,
-    booked: booked ?? none,
+    free: free ?? availableNodes,
+    lackingMemory: short ?? none,
+    withRival: apart ?? none,
+    rejected: barred ?? none,
+    reserved: booked ?? none,
   };
 }
 
@@ -159,17 +169,17 @@ function suitable(nodes: readonly NodeRun[], suits: (node: NodeRun) => boolean):
 
 /** Removes nodes that cannot access the file shares of the group's virtual machines. */
 function reachingShares(engine: Engine, group: GroupRun, seen: Review): Review {
-  const shares = partedShares(engine, group);
+  const shares = restrictedShares(engine, group);
   if (shares.length === 0) return seen;
   const isReached = (node: NodeRun): boolean => shares.every((share) => hasPath(engine, node, share));
-  const cutOff = [...seen.free, ...seen.short, ...seen.apart].filter((node) => !isReached(node));
+  const cutOff = [...seen.free, ...seen.lackingMemory, ...seen.withRival].filter((node) => !isReached(node));
   if (cutOff.length === 0) return seen;
   return {
     free: seen.free.filter(isReached),
-    short: seen.short.filter(isReached),
-    apart: seen.apart.filter(isReached),
-    barred: [...seen.barred, ...cutOff.map(({ position }) => noPathAt(position))],
-    booked: seen.booked,
+    lackingMemory: seen.lackingMemory.filter(isReached),
+    withRival: seen.withRival.filter(isReached),
+    rejected: [...seen.rejected, ...cutOff.map(({ position }) => noPathAt(position))],
+    reserved: seen.reserved,
   };
 }
 
@@ -183,67 +193,67 @@ const noRivals: ReadonlySet<NodeRun> = new Set();
 export function place(
   engine: Engine,
   group: GroupRun,
-  { trigger, named, suits, tried = group.tried }: Question,
+  { trigger, named, suits, tried = group.tried }: PlacementRequest,
 ): Placement {
   const { part } = group;
   const decision = beginDecision(engine);
-  const enforced = isEnforced(engine);
-  const looksApart = part.classes.length > 0 && (enforced || !named);
+  const enforced = isAntiAffinityEnforced(engine);
+  const looksApart = part.antiAffinityClasses.length > 0 && (enforced || !named);
   const rivals = looksApart ? nodesOfRivals(engine, group) : noRivals;
   const seen = review(engine, group, rivals, tried);
-  const { free, short, apart, barred, booked } = named ? seen : reachingShares(engine, group, seen);
+  const { free, lackingMemory, withRival, rejected, reserved } = named ? seen : reachingShares(engine, group, seen);
   const gaveIn = !enforced && free.length === 0;
-  const open = gaveIn ? apart : free;
+  const open = gaveIn ? withRival : free;
   const isRanked = engine.cluster.profile.placement === 'ranked';
   const restores = isRanked ? restoresOn(group) : undefined;
   const able = restores ? suitable(open, restores) : open;
   const suited = suits && isRanked ? suitable(able, suits) : able;
   const avoided = avoidedNodes(engine, group, suited);
   const sound = avoided.size === 0 ? suited : suited.filter((node) => !avoided.has(node));
-  const best = part.affinityRules.length === 0 || named ? sound : nodesByRules(engine, group, sound);
+  const best = part.affinityRules.length === 0 || named ? sound : nodesByAffinityRules(engine, group, sound);
   const drawbacks =
     named || avoided.size === 0
       ? none
       : [...avoided].map(([node, { rejection }]) => ({ node: node.position, value: rejection }));
   const choice = named
     ? { target: open.find((node) => node === named), rule: undefined }
-    : choiceOf(engine, group, trigger, best);
+    : chooseByPolicy(engine, group, trigger, best);
   const record: PlacementRecord = {
-    history: engine.history,
+    history: engine.placementHistory,
     decision,
     trigger,
     chosen: choice.target?.position ?? -1,
     owners: part.owners,
-    barred: drawbacks.length === 0 ? barred : [...barred, ...drawbacks],
-    apart: gaveIn || apart.length === 0 ? none : apart.map(({ position }) => position),
+    barred: drawbacks.length === 0 ? rejected : [...rejected, ...drawbacks],
+    apart: gaveIn || withRival.length === 0 ? none : withRival.map(({ position }) => position),
     neededMb: isRanked ? neededMb(group) : undefined,
-    booked,
+    booked: reserved,
     others: 'ranked_lower',
   };
   const byRules = best.length < sound.length ? 'affinity-rules' : choice.rule;
   const canContinue = suited.length < able.length || able.length < open.length;
   const byHosts = avoided.values().next().value?.rule ?? byRules;
   const rule = canContinue && !named ? 'live-first' : byHosts;
-  return { record, target: choice.target, rule, short, conflict: enforced && apart.length > 0 };
+  return { record, target: choice.target, rule, lackingMemory, conflict: enforced && withRival.length > 0 };
 }
 
 /** Checks whether the node is a possible owner of the group and can access its disks and the file shares of its virtual machines. */
-export function isOpenTo(engine: Engine, group: GroupRun, node: NodeRun): boolean {
+export function canOwnAndAccess(engine: Engine, group: GroupRun, node: NodeRun): boolean {
   if (group.part.mayOwn[node.position] !== 1 || !reachesDisks(engine, group, node)) return false;
-  return partedShares(engine, group).every((share) => hasPath(engine, node, share));
+  return restrictedShares(engine, group).every((share) => hasPath(engine, node, share));
 }
 
 /** Checks whether a node could take the group, regardless of memory and earlier attempts. */
-export function canEver(engine: Engine, group: GroupRun, node: NodeRun): boolean {
-  if (!takesGroups(node) || !isOpenTo(engine, group, node)) return false;
-  return !isEnforced(engine) || !nodesOfRivals(engine, group).has(node);
+export function couldEverHost(engine: Engine, group: GroupRun, node: NodeRun): boolean {
+  if (!takesGroups(node) || !canOwnAndAccess(engine, group, node)) return false;
+  return !isAntiAffinityEnforced(engine) || !nodesOfRivals(engine, group).has(node);
 }
 
 /** Returns a decision that is not carried out, because the group has reached its failover threshold. */
 export function beyondThreshold(engine: Engine, group: GroupRun, trigger: Trigger): Placement {
   const tried = place(engine, group, { trigger });
   const record: PlacementRecord = { ...tried.record, chosen: -1, others: 'threshold' };
-  return { record, target: undefined, rule: undefined, short: [], conflict: false };
+  return { record, target: undefined, rule: undefined, lackingMemory: [], conflict: false };
 }
 
 /** Records a decision with every node that was considered. */

@@ -1,19 +1,27 @@
 /** Which groups of lower priority can give up their memory for another group. */
-
+import { hasActiveResources } from '../questions/groups';
 import { isUp } from '../questions/nodes';
-import { isHolding } from '../questions/groups';
 import { lacksStorage } from '../questions/storage';
 import { preemptionBounds } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { bookedMb, freeMb, freeMemoryMb, lowerMb, neededMb, uncommittedMb, usedMb, waitsForMemory } from './memory';
+import {
+  availableMb,
+  freeMb,
+  lowerPriorityMb,
+  neededMb,
+  reservedMb,
+  uncommittedMb,
+  usedMb,
+  waitsForMemory,
+} from './memory';
 import { place } from './placement';
-import type { Placement, Question } from './placement';
-import { avoidedNodes, bestOf } from './preferences';
+import type { Placement, PlacementRequest } from './placement';
+import { avoidedNodes, bestNodeOf } from './preferences';
 
-const nobody: readonly GroupRun[] = [];
+const noGroups: readonly GroupRun[] = [];
 
-interface Offer {
+interface Preemption {
   readonly node: NodeRun;
   readonly preempted: readonly GroupRun[];
   readonly highest: number;
@@ -26,29 +34,29 @@ interface PlacementWithPreempted extends Placement {
 }
 
 /** Checks whether the group can be preempted on the node: it is there, or it comes from a node that is gone and has not begun to start. */
-function canGiveUp(group: GroupRun, node: NodeRun): boolean {
+function canBePreempted(group: GroupRun, node: NodeRun): boolean {
   const { queued, move, live, owner } = group;
-  if (queued || live || bookedMb(group, node) === 0) return false;
+  if (queued || live || reservedMb(group, node) === 0) return false;
   return !move || (move.target === node && !(owner && isUp(owner)));
 }
 
 /** Sorts by lowest priority, then by most memory. */
-function inOrderOfOffer(node: NodeRun): (left: GroupRun, right: GroupRun) => number {
+function inOrderOfPreemption(node: NodeRun): (left: GroupRun, right: GroupRun) => number {
   return (left, right) =>
     left.part.priority - right.part.priority ||
-    bookedMb(right, node) - bookedMb(left, node) ||
+    reservedMb(right, node) - reservedMb(left, node) ||
     left.part.order - right.part.order;
 }
 
 /** Returns the groups of a node that can be preempted; sorted again only after a change. */
-function offeredOn(node: NodeRun): readonly GroupRun[] {
-  if (node.offer?.revision !== node.revision) {
+function preemptableGroups(node: NodeRun): readonly GroupRun[] {
+  if (node.preemptable?.revision !== node.revision) {
     const groups = [...node.groups, ...node.incoming]
-      .filter((group) => canGiveUp(group, node))
-      .sort(inOrderOfOffer(node));
-    node.offer = { revision: node.revision, groups };
+      .filter((group) => canBePreempted(group, node))
+      .sort(inOrderOfPreemption(node));
+    node.preemptable = { revision: node.revision, groups };
   }
-  return node.offer.groups;
+  return node.preemptable.groups;
 }
 
 /** Checks whether the group can preempt others; not while it lacks more than memory. */
@@ -61,37 +69,37 @@ export function mayPreempt(engine: Engine, group: GroupRun): boolean {
  * Returns the groups to preempt for an amount of memory in MB, lowest priority first, then the largest; undefined if
  * that is not enough. Groups that need not leave are left out (rule `preempt-lowest-first`).
  */
-export function preemptableOn(group: GroupRun, node: NodeRun, needed: number): readonly GroupRun[] | undefined {
+export function groupsToPreempt(group: GroupRun, node: NodeRun, needed: number): readonly GroupRun[] | undefined {
   const bound = Math.min(group.part.priority, preemptionBounds.neverFrom);
-  let missing = needed - freeMemoryMb(group, node);
+  let missing = needed - availableMb(group, node);
   // Most nodes are excluded without visiting their groups.
-  if (missing > lowerMb(node, bound)) return undefined;
+  if (missing > lowerPriorityMb(node, bound)) return undefined;
   const taken: GroupRun[] = [];
-  for (const one of offeredOn(node)) {
+  for (const one of preemptableGroups(node)) {
     if (missing <= 0 || one.part.priority >= bound) break;
     taken.push(one);
-    missing -= bookedMb(one, node);
+    missing -= reservedMb(one, node);
   }
   if (missing > 0) return undefined;
   return taken.reverse().filter((one) => {
-    const spare = missing + bookedMb(one, node) <= 0;
-    if (spare) missing += bookedMb(one, node);
+    const spare = missing + reservedMb(one, node) <= 0;
+    if (spare) missing += reservedMb(one, node);
     return !spare;
   });
 }
 
 /** Returns the cost of a preemption: the highest priority, number and memory of the groups. */
-function offerOf(node: NodeRun, preempted: readonly GroupRun[]): Offer {
+function preemptionOn(node: NodeRun, preempted: readonly GroupRun[]): Preemption {
   let highest = -Infinity;
   let lostMb = 0;
   for (const one of preempted) {
     highest = Math.max(highest, one.part.priority);
-    lostMb += bookedMb(one, node);
+    lostMb += reservedMb(one, node);
   }
   return { node, preempted, highest, lostMb };
 }
 
-function byCost(left: Offer, right: Offer): number {
+function byCost(left: Preemption, right: Preemption): number {
   return left.highest - right.highest || left.preempted.length - right.preempted.length || left.lostMb - right.lostMb;
 }
 
@@ -100,19 +108,19 @@ export function mayFit(engine: Engine, group: GroupRun, node: NodeRun): boolean 
   const needed = neededMb(group);
   if (engine.cluster.profile.placement !== 'ranked') return needed <= freeMb(node);
   return (
-    needed <= freeMemoryMb(group, node) ||
-    (mayPreempt(engine, group) && preemptableOn(group, node, needed) !== undefined)
+    needed <= availableMb(group, node) ||
+    (mayPreempt(engine, group) && groupsToPreempt(group, node, needed) !== undefined)
   );
 }
 
-function cheapest(engine: Engine, group: GroupRun, offers: readonly Offer[]): Offer | undefined {
-  let equals: Offer[] = [];
+function cheapest(engine: Engine, group: GroupRun, offers: readonly Preemption[]): Preemption | undefined {
+  let equals: Preemption[] = [];
   for (const offer of offers) {
     const difference = equals[0] ? byCost(offer, equals[0]) : 0;
     if (difference < 0) equals = [];
     if (difference <= 0) equals.push(offer);
   }
-  const best = bestOf(
+  const best = bestNodeOf(
     engine,
     group,
     equals.map(({ node }) => node),
@@ -125,25 +133,25 @@ function cheapest(engine: Engine, group: GroupRun, offers: readonly Offer[]): Of
  * failover reads this.
  */
 function withPreempted(
-  { short, conflict }: Placement,
+  { lackingMemory, conflict }: Placement,
   { record, target, rule }: Pick<Placement, 'record' | 'target' | 'rule'>,
   preempted: readonly GroupRun[],
 ): PlacementWithPreempted {
-  return { record, target, rule, short, conflict, preempted };
+  return { record, target, rule, lackingMemory, conflict, preempted };
 }
 
 /**
  * Selects the node for a group; if none has enough memory, one where groups of lower priority can be preempted. An
  * administrator's move never preempts others.
  */
-export function placeOrPreempt(engine: Engine, group: GroupRun, question: Question): PlacementWithPreempted {
+export function placeOrPreempt(engine: Engine, group: GroupRun, question: PlacementRequest): PlacementWithPreempted {
   const placement = place(engine, group, question);
   if (placement.target || question.named || !mayPreempt(engine, group))
-    return withPreempted(placement, placement, nobody);
-  const offers: Offer[] = [];
-  for (const node of placement.short) {
-    const preempted = preemptableOn(group, node, neededMb(group));
-    if (preempted) offers.push(offerOf(node, preempted));
+    return withPreempted(placement, placement, noGroups);
+  const offers: Preemption[] = [];
+  for (const node of placement.lackingMemory) {
+    const preempted = groupsToPreempt(group, node, neededMb(group));
+    if (preempted) offers.push(preemptionOn(node, preempted));
   }
   const avoided = avoidedNodes(
     engine,
@@ -155,7 +163,7 @@ export function placeOrPreempt(engine: Engine, group: GroupRun, question: Questi
     group,
     offers.filter(({ node }) => !avoided.has(node)),
   );
-  if (!offer) return withPreempted(placement, placement, nobody);
+  if (!offer) return withPreempted(placement, placement, noGroups);
   const { node, preempted } = offer;
   const record = { ...placement.record, chosen: node.position };
   return withPreempted(placement, { record, target: node, rule: 'preempt-lowest-first' }, preempted);
@@ -167,34 +175,41 @@ export function sayPreempted(preempted: readonly GroupRun[]): string {
 }
 
 /** Checks whether memory on the node is promised to a group of higher priority that waits for preempted ones. */
-export function isPromised({ preempting, lackMemory }: Engine, { part }: GroupRun, node: NodeRun): boolean {
-  if (preempting.size + lackMemory.size === 0 || uncommittedMb(node) >= 0) return false;
+export function isPromised(
+  { preemptingGroups, groupsLackingMemory }: Engine,
+  { part }: GroupRun,
+  node: NodeRun,
+): boolean {
+  if (preemptingGroups.size + groupsLackingMemory.size === 0 || uncommittedMb(node) >= 0) return false;
   const comesFirst = (other: GroupRun): boolean => other.part.priority > part.priority;
   const comes = (other: GroupRun): boolean => other.move?.target === node && comesFirst(other);
   const stays = (other: GroupRun): boolean =>
-    other.owner === node && comesFirst(other) && other.machines.some(isBooked);
-  return [...preempting].some(comes) || [...lackMemory].some(stays);
+    other.owner === node && comesFirst(other) && other.machines.some(keepsReservation);
+  return [...preemptingGroups].some(comes) || [...groupsLackingMemory].some(stays);
 }
 
 /** Checks whether memory is reserved for a virtual machine that waits beside others. */
-function isBooked(machine: ResourceRun): boolean {
+function keepsReservation(machine: ResourceRun): boolean {
   return waitsForMemory(machine) && machine.halted === 'restarts';
 }
 
 /** Returns the groups that were preempted on a node and still hold memory that this group needs there. */
-export function holdersOf(engine: Engine, group: GroupRun, node: NodeRun): readonly GroupRun[] {
-  if (engine.queued.size === 0) return nobody;
-  const holders = [...engine.queued].filter((other) => other.queued && other.owner === node && isHolding(other));
+export function groupsStillLeaving(engine: Engine, group: GroupRun, node: NodeRun): readonly GroupRun[] {
+  if (engine.queuedGroups.size === 0) return noGroups;
+  const holders = [...engine.queuedGroups].filter(
+    (other) => other.queued && other.owner === node && hasActiveResources(other),
+  );
   const heldMb = holders.reduce((sum, other) => sum + usedMb(other), 0);
   // Memory promised to others that wait for the same groups is not missing now.
-  const roomMb = uncommittedMb(node) + bookedMb(group, node) + awaitedOn(engine, group, node);
-  return neededMb(group) > 0 && neededMb(group) + heldMb > roomMb ? holders : nobody;
+  const roomMb = uncommittedMb(node) + reservedMb(group, node) + promisedToOthersMb(engine, group, node);
+  return neededMb(group) > 0 && neededMb(group) + heldMb > roomMb ? holders : noGroups;
 }
 
 /** Returns the memory in MB reserved on the node for other groups that wait for preempted ones. */
-function awaitedOn({ preempting }: Engine, group: GroupRun, node: NodeRun): number {
+function promisedToOthersMb({ preemptingGroups }: Engine, group: GroupRun, node: NodeRun): number {
   let sum = 0;
-  for (const other of preempting)
-    if (other !== group && other.move?.target === node && other.move.preempts.length > 0) sum += bookedMb(other, node);
+  for (const other of preemptingGroups)
+    if (other !== group && other.move?.target === node && other.move.preempts.length > 0)
+      sum += reservedMb(other, node);
   return sum;
 }

@@ -1,17 +1,16 @@
 /** Which of the possible nodes is the best for a group: preferred owners, sites, free memory and affinity. */
-
 import type { ClusterNode } from '../../model/elements';
 import type { PlacementPolicy } from '../../model/profile';
 import { faultDomainOf, siteOf } from '../../model/sites';
 import type { Trigger } from '../../run/placements';
 import type { Rejection } from '../../run/trace';
-import { destinationOf, givenUpOf } from '../questions/groups';
-import { lostNetwork } from '../questions/networks';
+import { destinationOf, givenUpResources } from '../questions/groups';
+import { lostProtectedNetwork } from '../questions/networks';
 import { isUp } from '../questions/nodes';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
-import { freeMemoryMb } from './memory';
+import { availableMb } from './memory';
 
 interface Choice {
   readonly target: NodeRun | undefined;
@@ -54,14 +53,14 @@ const nextInList: Policy = (engine, group, trigger, nodes) => {
 };
 
 /** Returns how many groups a node owns or will own, without the group that is being placed. */
-function groupsOf(node: NodeRun, { owner }: GroupRun): number {
+function groupCount(node: NodeRun, { owner }: GroupRun): number {
   return node.groups.size + node.incoming.size - (owner === node ? 1 : 0);
 }
 
 const fewestGroups: Policy = (engine, group, trigger, nodes) => {
   if (hasPreferred(group) || trigger === 'resource failure') return nextInList(engine, group, trigger, nodes);
-  const least = Math.min(...nodes.map((node) => groupsOf(node, group)));
-  const equals = nodes.filter((node) => groupsOf(node, group) === least);
+  const least = Math.min(...nodes.map((node) => groupCount(node, group)));
+  const equals = nodes.filter((node) => groupCount(node, group) === least);
   const rule = equals.length > 1 ? 'fewest-groups-tie' : undefined;
   return { target: firstIn(afterOwner(engine, group), equals), rule };
 };
@@ -77,8 +76,8 @@ const preferredFirst: Criterion = ({ part: { preferred } }, { position }) => {
 /** The criteria from 2012 on, most important first. */
 const ranking: readonly Criterion[] = [
   preferredFirst,
-  (group, node) => -freeMemoryMb(group, node),
-  (group, node) => groupsOf(node, group),
+  (group, node) => -availableMb(group, node),
+  (group, node) => groupCount(node, group),
   (_, { node }) => node.id,
 ];
 
@@ -142,20 +141,20 @@ const policies: Readonly<Record<PlacementPolicy, Policy>> = {
 };
 
 /** Returns the node that the policy of the version selects; undefined if no node can take the group. */
-export function choiceOf(engine: Engine, group: GroupRun, trigger: Trigger, nodes: readonly NodeRun[]): Choice {
+export function chooseByPolicy(engine: Engine, group: GroupRun, trigger: Trigger, nodes: readonly NodeRun[]): Choice {
   if (nodes.length === 0) return { target: undefined, rule: undefined };
   return policies[engine.cluster.profile.placement](engine, group, trigger, nodes);
 }
 
 /** Returns the best of some nodes by the ranking of 2012 and later. */
-export function bestOf(engine: Engine, group: GroupRun, nodes: readonly NodeRun[]): NodeRun | undefined {
+export function bestNodeOf(engine: Engine, group: GroupRun, nodes: readonly NodeRun[]): NodeRun | undefined {
   return best(group, nodes, [...siteCriteria(engine, group), ...ranking]);
 }
 
 /** Checks whether a group counts for anti-affinity: it runs on its node or will. For a group with virtual machines only these count. */
-function counts(group: GroupRun): boolean {
+function countsForAffinity(group: GroupRun): boolean {
   if (group.queued) return false;
-  const gone = givenUpOf(group);
+  const gone = givenUpResources(group);
   const { machines, resources } = group;
   return (machines.length > 0 ? machines : resources).some(
     (one) => one.state === 'online' || (one.wanted && !gone.has(one)),
@@ -165,10 +164,10 @@ function counts(group: GroupRun): boolean {
 /** Returns the nodes that own a group of the same anti-affinity class, or will (*Group Common Properties*). */
 export function nodesOfRivals(engine: Engine, group: GroupRun): ReadonlySet<NodeRun> {
   const nodes = new Set<NodeRun>();
-  for (const rivals of group.part.classes) {
+  for (const rivals of group.part.antiAffinityClasses) {
     for (const key of rivals) {
       const rival = key === group.part.group.key ? undefined : engine.groups.get(key);
-      if (!rival || !counts(rival)) continue;
+      if (!rival || !countsForAffinity(rival)) continue;
       if (rival.owner) nodes.add(rival.owner);
       const target = rival.move?.target ?? rival.live?.target;
       if (target) nodes.add(target);
@@ -179,10 +178,10 @@ export function nodesOfRivals(engine: Engine, group: GroupRun): ReadonlySet<Node
 
 /** Returns a group of the same anti-affinity class that will be on the node after all current moves. */
 function rivalOn(engine: Engine, { part }: GroupRun, node: NodeRun): GroupRun | undefined {
-  for (const keys of part.classes) {
+  for (const keys of part.antiAffinityClasses) {
     for (const key of keys) {
       const rival = key === part.group.key ? undefined : engine.groups.get(key);
-      if (rival && counts(rival) && destinationOf(rival) === node) return rival;
+      if (rival && countsForAffinity(rival) && destinationOf(rival) === node) return rival;
     }
   }
   return undefined;
@@ -195,15 +194,18 @@ export function newRivalOn(engine: Engine, group: GroupRun, node: NodeRun): Grou
 }
 
 /** Checks whether anti-affinity is enforced: groups of one class stay offline rather than share a node (*Cluster affinity*). */
-export function isEnforced({ cluster }: Engine): boolean {
+export function isAntiAffinityEnforced({ cluster }: Engine): boolean {
   return cluster.settings?.values.cluster_enforced_anti_affinity ?? false;
 }
 
 /** Checks whether enforced anti-affinity keeps the group from starting on its owner. */
-export function hasConflict(engine: Engine, group: GroupRun): boolean {
+export function violatesAntiAffinity(engine: Engine, group: GroupRun): boolean {
   const { owner, part } = group;
   return (
-    owner !== undefined && part.classes.length > 0 && isEnforced(engine) && nodesOfRivals(engine, group).has(owner)
+    owner !== undefined &&
+    part.antiAffinityClasses.length > 0 &&
+    isAntiAffinityEnforced(engine) &&
+    nodesOfRivals(engine, group).has(owner)
   );
 }
 
@@ -221,7 +223,7 @@ function misplacedFor(engine: Engine, group: GroupRun, { node }: NodeRun): numbe
     const placeOf = (one: ClusterNode): string | undefined => (isAboutNodes ? one.key : faultDomainOf(cluster, one));
     for (const { key } of refs) {
       const other = key === group.part.group.key ? undefined : groups.get(key);
-      const home = other && counts(other) ? destinationOf(other) : undefined;
+      const home = other && countsForAffinity(other) ? destinationOf(other) : undefined;
       if (!home || !isUp(home)) continue;
       if ((placeOf(home.node) === placeOf(node)) === kind.startsWith('different')) misplaced += 1;
     }
@@ -230,14 +232,14 @@ function misplacedFor(engine: Engine, group: GroupRun, { node }: NodeRun): numbe
 }
 
 /** Returns the nodes on which the affinity rules of the group hold, or else those that come closest (rule `affinity-rules`). */
-export function nodesByRules(engine: Engine, group: GroupRun, nodes: readonly NodeRun[]): readonly NodeRun[] {
+export function nodesByAffinityRules(engine: Engine, group: GroupRun, nodes: readonly NodeRun[]): readonly NodeRun[] {
   const misplaced = nodes.map((node) => misplacedFor(engine, group, node));
   const least = Math.min(...misplaced);
   return nodes.filter((_, index) => misplaced[index] === least);
 }
 
 /** Checks whether a move from its owner to the node would break an affinity rule of the group. */
-export function wouldBreakRule(engine: Engine, group: GroupRun, node: NodeRun): boolean {
+export function wouldBreakAffinityRule(engine: Engine, group: GroupRun, node: NodeRun): boolean {
   if (group.part.affinityRules.length === 0 || !group.owner) return false;
   return misplacedFor(engine, group, node) > misplacedFor(engine, group, group.owner);
 }
@@ -251,7 +253,7 @@ interface Drawback {
 
 /** Returns why a group avoids a node that could take it; undefined if it does not. New reasons belong here. */
 export function drawbackOf(engine: Engine, { machines }: GroupRun, node: NodeRun): Drawback | undefined {
-  const lost = lostNetwork(engine, machines, node);
+  const lost = lostProtectedNetwork(engine, machines, node);
   if (!lost) return undefined;
   const text = `${node.subject.name} has lost network ${lost.name}`;
   return { rejection: 'no_network', rule: 'leaves-lost-network', text };

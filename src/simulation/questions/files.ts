@@ -5,7 +5,7 @@ import type { NodeRun, ResourceRun } from '../state/records';
 import type { DiskPart, FilePlace } from '../structure/dependencies';
 import type { ResourcePart } from '../structure/groups';
 import { isOnline, isOrComesOnline } from './groups';
-import { canUse, isDiskWorking, isServed } from './storage';
+import { canUse, isAccessible, isDiskWorking } from './storage';
 
 type Test = (resource: ResourceRun) => boolean;
 
@@ -13,18 +13,18 @@ type Test = (resource: ResourceRun) => boolean;
  * Returns the node that has the local files of a group: its declared owner, else its first one. Files that are not
  * clustered stay there when the group moves.
  */
-function homeOf(engine: Engine, { group }: ResourcePart): NodeRun | undefined {
+function nodeWithLocalFiles(engine: Engine, { group }: ResourcePart): NodeRun | undefined {
   const declared = engine.nodeList[group.owner];
   if (declared) return declared;
-  const { first, owner } = engine.groups.of(group);
-  return engine.nodeList[first] ?? owner;
+  const { firstOwner, owner } = engine.groups.of(group);
+  return engine.nodeList[firstOwner] ?? owner;
 }
 
 /**
  * Checks whether a resource is available on the node to another one that needs it without depending on it; `test`
  * selects the states that count.
  */
-function isThereFor(engine: Engine, part: ResourcePart, provider: ResourcePart, node: NodeRun, test: Test): boolean {
+function isAvailableTo(engine: Engine, part: ResourcePart, provider: ResourcePart, node: NodeRun, test: Test): boolean {
   const group = engine.groups.of(provider.group);
   const resource = group.resources[provider.order];
   return (provider.group === part.group || group.owner === node) && resource !== undefined && test(resource);
@@ -32,13 +32,13 @@ function isThereFor(engine: Engine, part: ResourcePart, provider: ResourcePart, 
 
 /** Checks whether the node can use the disk now, whether it is a Cluster Shared Volume, in a group or not clustered. */
 function hasDisk(engine: Engine, disk: DiskPart, part: ResourcePart, node: NodeRun): boolean {
-  if (disk.isVolume) return isServed(engine, disk);
+  if (disk.isVolume) return isAccessible(engine, disk);
   if (!canUse(engine, node, disk)) return false;
   if (disk.isShare || !part.undeclaredNeeds(engine).disks.includes(disk)) return true;
   const resource = engine.structure.diskResource(disk.key);
-  if (resource) return isThereFor(engine, part, resource, node, isOrComesOnline);
+  if (resource) return isAvailableTo(engine, part, resource, node, isOrComesOnline);
   const loose = engine.ungroupedDisks.find(({ key }) => key === disk.key);
-  return (loose ? loose.owner : homeOf(engine, part)) === node;
+  return (loose ? loose.owner : nodeWithLocalFiles(engine, part)) === node;
 }
 
 function nameOf({ subject, key }: DiskPart): string {
@@ -50,12 +50,12 @@ function missingAt(engine: Engine, place: FilePlace, part: ResourcePart, node: N
   if (place.kind === 'drive') {
     const { nodes, drive, path } = place;
     if (!nodes.includes(node.node.key)) return `${name} does not have drive ${drive}, which contains ${path}`;
-    const home = homeOf(engine, part);
+    const home = nodeWithLocalFiles(engine, part);
     const isThere = home === node || !home || !nodes.includes(home.node.key);
     return isThere ? undefined : `${path} is not on ${name}: it is on drive ${drive} of ${home.subject.name}`;
   }
   if (place.kind === 'undeclared') {
-    const home = homeOf(engine, part);
+    const home = nodeWithLocalFiles(engine, part);
     return home === node || !home
       ? undefined
       : `${name} cannot find ${place.path}, which exists only on ${home.subject.name}`;
@@ -84,7 +84,7 @@ function missingAt(engine: Engine, place: FilePlace, part: ResourcePart, node: N
 /** Returns why a virtual machine cannot access its configuration, if it does not depend on it. */
 function missingConfiguration(engine: Engine, part: ResourcePart, node: NodeRun): string | undefined {
   const { configuration } = part.undeclaredNeeds(engine);
-  if (!configuration || isThereFor(engine, part, configuration, node, isOrComesOnline)) return undefined;
+  if (!configuration || isAvailableTo(engine, part, configuration, node, isOrComesOnline)) return undefined;
   return `its configuration ${configuration.subject.name} is not online on ${node.subject.name}`;
 }
 
@@ -111,7 +111,7 @@ export function lostNeed(engine: Engine, { part, state, group: { owner } }: Reso
   for (const disk of part.undeclaredNeeds(engine).disks) {
     if (!canUse(engine, owner, disk)) return `its disk ${nameOf(disk)} is unavailable`;
     const resource = engine.structure.diskResource(disk.key);
-    if (resource && !isThereFor(engine, part, resource, owner, starts ? isOrComesOnline : isOnline))
+    if (resource && !isAvailableTo(engine, part, resource, owner, starts ? isOrComesOnline : isOnline))
       return `its disk ${nameOf(disk)} is not online on ${owner.subject.name}`;
   }
   return starts ? missingConfiguration(engine, part, owner) : undefined;
@@ -122,5 +122,5 @@ export function awaitsNeed(engine: Engine, { part, group: { owner } }: ResourceR
   if (!part.machine || !owner) return false;
   const { disks, configuration } = part.undeclaredNeeds(engine);
   const needs = [...disks.map(({ key }) => engine.structure.diskResource(key)), configuration];
-  return needs.some((need) => need !== undefined && !isThereFor(engine, part, need, owner, isOnline));
+  return needs.some((need) => need !== undefined && !isAvailableTo(engine, part, need, owner, isOnline));
 }

@@ -1,5 +1,4 @@
 /** The state of groups and resources: what can start or stop, in which order, and how long it takes. */
-
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { bytesPerMb } from '../../model/memory';
@@ -8,10 +7,10 @@ import type { GroupState } from '../../run/trace';
 import { priorities, timings } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, MachineRun, NodeRun, ResourceRun } from '../state/records';
-import { holds, isAny } from '../structure/dependencies';
+import { isAny, isSatisfied } from '../structure/dependencies';
 
 /** Returns the time in ms until the failback window of the group opens; 0 if it is open or not set (*Group Common Properties*). */
-export function untilWindow(group: GroupRun, now: number): number {
+export function untilFailbackWindow(group: GroupRun, now: number): number {
   const { failback_window_start: start, failback_window_end: end } = group.part.group.values;
   if (start === undefined || end === undefined || start === end) return 0;
   const time = now % timings.day;
@@ -24,7 +23,7 @@ export function untilWindow(group: GroupRun, now: number): number {
 /** Negative if the left group is placed before the right one; 0 only for the same group. */
 export type PlacementOrder = (left: GroupRun, right: GroupRun) => number;
 
-function inFile({ part: left }: GroupRun, { part: right }: GroupRun): number {
+function inFileOrder({ part: left }: GroupRun, { part: right }: GroupRun): number {
   return left.order - right.order;
 }
 
@@ -34,7 +33,7 @@ function byPriority({ part: left }: GroupRun, { part: right }: GroupRun): number
 
 /** Returns the order in which groups are placed: from 2012 on by priority, then memory, then the file; before by the file alone. */
 export function placementOrder({ profile }: Cluster): PlacementOrder {
-  return profile.priorities ? byPriority : inFile;
+  return profile.priorities ? byPriority : inFileOrder;
 }
 
 /** Returns groups in the order of placement. */
@@ -76,7 +75,7 @@ export function destinationOf({ live, move, owner }: GroupRun): NodeRun | undefi
 }
 
 /** Returns the latest event about a resource of the group, or `event` if that is later. */
-export function latestOf({ resources }: GroupRun, event: number): number {
+export function latestEventOf({ resources }: GroupRun, event: number): number {
   let last = event;
   for (const { lastEvent } of resources) if (lastEvent !== null && lastEvent > last) last = lastEvent;
   return last;
@@ -94,14 +93,19 @@ export function startsByItself({ cluster }: Engine, { part }: GroupRun): boolean
   return !cluster.profile.priorities || part.priority !== priorities.no_auto_start;
 }
 
-export function isHolding({ resources }: GroupRun): boolean {
+export function hasActiveResources({ resources }: GroupRun): boolean {
   for (const resource of resources) if (isActive(resource)) return true;
   return false;
 }
 
 /** Checks whether the group has a virtual machine that waits to start on the node. */
 export function hasStartWaiting({ owner, queued, move, machines }: GroupRun, node: NodeRun): boolean {
-  return owner === node && !queued && !move && machines.some((machine) => mayBegin(machine) && mayStart(machine));
+  return (
+    owner === node &&
+    !queued &&
+    !move &&
+    machines.some((machine) => isDueToStart(machine) && hasProvidersOnline(machine))
+  );
 }
 
 /** Checks whether the resource is online or pending: it uses memory and paths of its node. */
@@ -110,8 +114,8 @@ export function isActive({ state }: Pick<ResourceRun, 'state'>): boolean {
 }
 
 /** Checks whether the resource should stay online on its node: if it ends there, that is a failure. */
-export function isToRunHere({ wanted, group: { move, queued, stopping } }: ResourceRun): boolean {
-  return wanted && !move && !queued && !stopping;
+export function isToRunHere({ wanted, group: { move, queued, stopsWithNode } }: ResourceRun): boolean {
+  return wanted && !move && !queued && !stopsWithNode;
 }
 
 /** Checks whether a virtual machine is being restored: until that is done its saved state is still on disk. */
@@ -145,8 +149,8 @@ function isPending({ state }: ResourceRun): boolean {
 }
 
 /** Checks whether the resource can start: its dependency expression is true, and none of its providers is pending. */
-export function mayStart({ group: { resources }, part }: ResourceRun): boolean {
-  const isSupported = !part.needs || holds(part.needs, resources, isOnline);
+export function hasProvidersOnline({ group: { resources }, part }: ResourceRun): boolean {
+  const isSupported = !part.needs || isSatisfied(part.needs, resources, isOnline);
   return isSupported && !isAny(resources, part.providers, isPending);
 }
 
@@ -156,7 +160,7 @@ export function staysOffline({ part, group }: ResourceRun): boolean {
 }
 
 /** Checks whether the resource should be online and can be tried now. */
-export function mayBegin(resource: ResourceRun): boolean {
+export function isDueToStart(resource: ResourceRun): boolean {
   const { wanted, state, halted, awaitsStorage } = resource;
   return (
     wanted && !awaitsStorage && (state === 'offline' || (state === 'failed' && !halted)) && !staysOffline(resource)
@@ -168,39 +172,39 @@ export function mayBegin(resource: ResourceRun): boolean {
  * only for resources that others need without depending on them.
  */
 export function isOrComesOnline(resource: ResourceRun): boolean {
-  const { resources, move, queued, stopping } = resource.group;
+  const { resources, move, queued, stopsWithNode } = resource.group;
   const found = new Set(resources.filter(({ state }) => state === 'online' || state === 'online_pending'));
   const isFound = (one: ResourceRun): boolean => found.has(one);
   const comes = (one: ResourceRun): boolean =>
-    !isFound(one) && mayBegin(one) && (!one.part.needs || holds(one.part.needs, resources, isFound));
-  if (move || queued || stopping) return isFound(resource);
+    !isFound(one) && isDueToStart(one) && (!one.part.needs || isSatisfied(one.part.needs, resources, isFound));
+  if (move || queued || stopsWithNode) return isFound(resource);
   for (let next = resources.find(comes); next && !isFound(resource); next = resources.find(comes)) found.add(next);
   return isFound(resource);
 }
 
 /** Checks whether no active resource depends on it, so that it can go offline. */
-export function mayStop({ group: { resources }, part }: ResourceRun): boolean {
+export function hasNoActiveDependents({ group: { resources }, part }: ResourceRun): boolean {
   return !isAny(resources, part.dependents, isActive);
 }
 
 /** Checks whether it can go offline while others of its group stay online: no resource that stays depends on it alone. */
-export function mayLeave({ group: { resources }, part }: ResourceRun): boolean {
+export function mayStopAlone({ group: { resources }, part }: ResourceRun): boolean {
   const isLeft = (one: ResourceRun): boolean => isActive(one) && one.part !== part;
   return part.dependents.every((order) => {
     const dependent = resources[order];
     if (!dependent || !isActive(dependent)) return true;
-    return dependent.wanted && (!dependent.part.needs || holds(dependent.part.needs, resources, isLeft));
+    return dependent.wanted && (!dependent.part.needs || isSatisfied(dependent.part.needs, resources, isLeft));
   });
 }
 
-const nothing: readonly ResourceRun[] = [];
+const noResources: readonly ResourceRun[] = [];
 
 /**
  * Returns the active resources that cannot continue without `fallen`: those whose dependency expression is false,
  * then those that depend on them; dependents first. `counts` selects which of the others are available.
  */
-export function unsupported(fallen: ResourceRun, counts: Test): readonly ResourceRun[] {
-  if (fallen.part.dependents.length === 0) return nothing;
+export function dependentsThatStop(fallen: ResourceRun, counts: Test): readonly ResourceRun[] {
+  if (fallen.part.dependents.length === 0) return noResources;
   const gone = new Set([fallen.part.resource.key]);
   const isLeft = (one: ResourceRun): boolean => counts(one) && !gone.has(one.part.resource.key);
   const found: ResourceRun[] = [];
@@ -209,7 +213,7 @@ export function unsupported(fallen: ResourceRun, counts: Test): readonly Resourc
     for (const dependent of dependentsOf(next)) {
       const { needs, resource } = dependent.part;
       if (!isActive(dependent) || !needs || gone.has(resource.key)) continue;
-      if (holds(needs, dependent.group.resources, isLeft)) continue;
+      if (isSatisfied(needs, dependent.group.resources, isLeft)) continue;
       gone.add(resource.key);
       found.push(dependent);
       queue.push(dependent);
@@ -218,18 +222,18 @@ export function unsupported(fallen: ResourceRun, counts: Test): readonly Resourc
   return found.reverse();
 }
 
-const nobody: ReadonlySet<ResourceRun> = new Set();
+const noResourceSet: ReadonlySet<ResourceRun> = new Set();
 
 /** Returns the resources of a group that have failed for now or for good, and those that cannot come online without them. */
-export function givenUpOf({ resources, gaveUp }: GroupRun): ReadonlySet<ResourceRun> {
-  if (!gaveUp) return nobody;
+export function givenUpResources({ resources, hasGivenUpResources }: GroupRun): ReadonlySet<ResourceRun> {
+  if (!hasGivenUpResources) return noResourceSet;
   const gone = new Set(resources.filter(({ state, halted }) => state === 'failed' && halted === 'given_up'));
   const isLeft = (one: ResourceRun): boolean => !gone.has(one);
   const queue = [...gone];
   for (let next = queue.shift(); next; next = queue.shift()) {
     for (const dependent of dependentsOf(next)) {
       const { needs } = dependent.part;
-      if (isActive(dependent) || gone.has(dependent) || !needs || holds(needs, resources, isLeft)) continue;
+      if (isActive(dependent) || gone.has(dependent) || !needs || isSatisfied(needs, resources, isLeft)) continue;
       gone.add(dependent);
       queue.push(dependent);
     }
@@ -238,7 +242,7 @@ export function givenUpOf({ resources, gaveUp }: GroupRun): ReadonlySet<Resource
 }
 
 /** Returns all resources that this one depends on, directly or not. */
-export function withProviders(resource: ResourceRun): readonly ResourceRun[] {
+export function allProvidersOf(resource: ResourceRun): readonly ResourceRun[] {
   const found = new Set<ResourceRun>();
   const queue = [resource];
   for (let next = queue.shift(); next; next = queue.shift()) {
@@ -278,7 +282,7 @@ export function saveTime(machine: VirtualMachine): number {
 }
 
 /** Returns the time in ms that a live migration of the virtual machine takes at a speed in Mbit/s. */
-export function liveTime(machine: VirtualMachine, speed: number): number {
+export function liveMigrationTime(machine: VirtualMachine, speed: number): number {
   const mb = (machine.values.memory ?? 0) / bytesPerMb;
   return Math.round((mb / (timings.liveRate * speed)) * 1_000_000 * (1 + timings.liveDirty));
 }

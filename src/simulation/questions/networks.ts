@@ -32,7 +32,7 @@ export function linkBetween(engine: Engine, left: NodeRun, right: NodeRun): Link
 }
 
 /** Checks whether a node is disconnected from every cluster network. */
-export function isAlone(engine: Engine, node: NodeRun): boolean {
+export function hasNoClusterNetwork(engine: Engine, node: NodeRun): boolean {
   if (engine.faults.withoutNetworks.has(node.node.key)) return true;
   const own = heartbeatNetworks(engine.cluster, node.node);
   return own.length > 0 && !own.some((network) => works(engine, node, network));
@@ -41,7 +41,7 @@ export function isAlone(engine: Engine, node: NodeRun): boolean {
 /** Checks whether there is any network fault at all. */
 export function hasNetworkFaults({ faults }: Engine): boolean {
   return (
-    faults.networks.size > 0 || faults.links.size > 0 || faults.withoutNetworks.size > 0 || faults.splits.length > 0
+    faults.networks.size > 0 || faults.links.size > 0 || faults.withoutNetworks.size > 0 || faults.partitions.length > 0
   );
 }
 
@@ -54,7 +54,7 @@ export function inContact(engine: Engine, left: NodeRun, right: NodeRun): boolea
   if (left === right || !hasNetworkFaults(engine)) return true;
   const { faults, cluster } = engine;
   if (faults.withoutNetworks.has(left.node.key) || faults.withoutNetworks.has(right.node.key)) return false;
-  if (areParted(engine, left, right)) return false;
+  if (arePartitioned(engine, left, right)) return false;
   const own = heartbeatNetworks(cluster, left.node);
   const other = heartbeatNetworks(cluster, right.node);
   if (own.length === 0 || other.length === 0) return true;
@@ -64,12 +64,12 @@ export function inContact(engine: Engine, left: NodeRun, right: NodeRun): boolea
 }
 
 /** Checks whether a partition separates two nodes. */
-export function areParted({ faults }: Engine, left: NodeRun, right: NodeRun): boolean {
-  return faults.splits.some((split) => isCut(split.left, split.right, left.node.key, right.node.key));
+export function arePartitioned({ faults }: Engine, left: NodeRun, right: NodeRun): boolean {
+  return faults.partitions.some((split) => separates(split.left, split.right, left.node.key, right.node.key));
 }
 
 /** Checks whether two nodes are on different sides of a partition. */
-function isCut(left: ReadonlySet<string>, right: ReadonlySet<string>, a: string, b: string): boolean {
+function separates(left: ReadonlySet<string>, right: ReadonlySet<string>, a: string, b: string): boolean {
   return (left.has(a) && right.has(b)) || (left.has(b) && right.has(a));
 }
 
@@ -77,7 +77,7 @@ function isCut(left: ReadonlySet<string>, right: ReadonlySet<string>, a: string,
  * Checks whether a node can access a witness that is not a disk: over a network for clients, or any network if it has
  * none of these. An isolated node has lost all cluster networks.
  */
-export function reachesShare(engine: Engine, node: NodeRun): boolean {
+export function reachesWitnessShare(engine: Engine, node: NodeRun): boolean {
   const { cluster, faults } = engine;
   if (faults.withoutClients.has(node.node.key)) return false;
   const { heartbeats, witness } = attachments(cluster, node.node);
@@ -88,9 +88,9 @@ export function reachesShare(engine: Engine, node: NodeRun): boolean {
 
 /** Checks whether a partition separates the node alone from the others on a network (rule `partition-cuts-off`). */
 function isCutOffFrom(engine: Engine, node: NodeRun, network: Network): boolean {
-  if (engine.faults.splits.length === 0) return false;
+  if (engine.faults.partitions.length === 0) return false;
   const others = engine.nodeList.filter((other) => other !== node && isConnected(other.node, network));
-  return others.length > 1 && others.every((other) => areParted(engine, node, other));
+  return others.length > 1 && others.every((other) => arePartitioned(engine, node, other));
 }
 
 /** Why clients cannot reach a node over a network: it has lost the network, or the assumption that says so. */
@@ -132,7 +132,7 @@ export function clientLoss(engine: Engine, node: NodeRun, network: Network): Net
  * the network that the node is connected to: switches in different sites may have the same name. Nodes that never had the network are
  * excluded by design (structure/groups.ts).
  */
-export function firstLost(
+export function firstLostNetwork(
   engine: Engine,
   networks: readonly (readonly Network[])[],
   node: NodeRun,
@@ -147,10 +147,15 @@ export function firstLost(
 }
 
 /** Returns the first network whose loss makes virtual machines leave the node; undefined if there is none, or if the version does not monitor them. */
-export function lostNetwork(engine: Engine, machines: readonly ResourceRun[], node: NodeRun): Network | undefined {
+export function lostProtectedNetwork(
+  engine: Engine,
+  machines: readonly ResourceRun[],
+  node: NodeRun,
+): Network | undefined {
   if (!hasNetworkFaults(engine) || !isAtLeast(engine.cluster.version, firstWithProtectedNetworks)) return undefined;
   for (const { part } of machines) {
-    const lost = part.machine?.values.protected_network && firstLost(engine, part.networks(engine.cluster), node);
+    const lost =
+      part.machine?.values.protected_network && firstLostNetwork(engine, part.networks(engine.cluster), node);
     if (lost) return lost;
   }
   return undefined;

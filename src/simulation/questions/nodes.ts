@@ -9,14 +9,14 @@ export function isUp(node: NodeRun): boolean {
 }
 
 /** Checks whether the node has power again and its cluster service has yet to start. */
-export function isBooting({ boot }: NodeRun): boolean {
-  return boot !== undefined && !boot.cancelled;
+export function isBooting({ bootEnd }: NodeRun): boolean {
+  return bootEnd !== undefined && !bootEnd.cancelled;
 }
 
 /** Returns why a node takes no groups at all now; undefined if it does. */
 export function exclusionOf(node: NodeRun): Rejection | undefined {
-  if (node.apart) return node.apart;
-  if (!isUp(node) || !node.member || node.leaving || node.shutsDown) return 'down';
+  if (node.excludedAs) return node.excludedAs;
+  if (!isUp(node) || !node.member || node.stopping || node.shuttingDown) return 'down';
   return node.paused ? 'paused' : undefined;
 }
 
@@ -26,8 +26,8 @@ export function takesGroups(node: NodeRun): boolean {
 }
 
 /** Checks whether the group is on an isolated or quarantined node: the cluster cannot start or stop anything there. */
-export function isOutOfReach({ owner }: GroupRun): boolean {
-  return owner?.apart !== undefined;
+export function isOnExcludedNode({ owner }: GroupRun): boolean {
+  return owner?.excludedAs !== undefined;
 }
 
 /** Returns the members that run. */
@@ -62,14 +62,14 @@ export function haveLostContact({ lostContacts }: Engine, left: NodeRun, right: 
 }
 
 /** Checks whether a running member cannot communicate with any other, and has not been removed yet. */
-export function hearsNobody(engine: Engine, node: NodeRun): boolean {
+export function hasLostAllContact(engine: Engine, node: NodeRun): boolean {
   if (engine.lostContacts.size === 0) return false;
   const others = membersUp(engine).filter((other) => other !== node);
   return others.length > 1 && others.every((other) => haveLostContact(engine, node, other));
 }
 
 /** Checks whether a running member cannot communicate with another, and it is not decided yet which of them stays. */
-export function isInDoubt(engine: Engine, node: NodeRun): boolean {
+export function hasLostSomeContact(engine: Engine, node: NodeRun): boolean {
   if (engine.lostContacts.size === 0) return false;
   return [...engine.lostContacts.values()].some(({ nodes }) => nodes.includes(node));
 }

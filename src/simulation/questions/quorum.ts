@@ -5,28 +5,28 @@ import { at } from '../../run/state';
 import type { StateValue } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
-import { inContact, reachesShare } from './networks';
+import { inContact, reachesWitnessShare } from './networks';
 import { isUp } from './nodes';
 import { canUse, diskOf } from './storage';
 
 /** Nodes that can all communicate with each other. */
-export type View = readonly NodeRun[];
+export type Side = readonly NodeRun[];
 
 /** Nodes divided into views; `pruned` is true if a node could have been in more than one. */
-interface Parting {
-  readonly views: readonly View[];
+interface Division {
+  readonly sides: readonly Side[];
   readonly pruned: boolean;
 }
 
-type Together = (left: NodeRun, right: NodeRun) => boolean;
+type CanCommunicate = (left: NodeRun, right: NodeRun) => boolean;
 
 /** Counts for each node how many of the others it cannot reach. */
-function countUnreachable(nodes: View, together: Together): Map<NodeRun, number> {
+function countUnreachable(nodes: Side, together: CanCommunicate): Map<NodeRun, number> {
   return new Map(nodes.map((node) => [node, nodes.filter((other) => other !== node && !together(node, other)).length]));
 }
 
 /** Removes a node from these counts. */
-function forget(strangers: Map<NodeRun, number>, leaver: NodeRun, together: Together): void {
+function removeFromCounts(strangers: Map<NodeRun, number>, leaver: NodeRun, together: CanCommunicate): void {
   strangers.delete(leaver);
   for (const [node, count] of strangers) if (!together(node, leaver)) strangers.set(node, count - 1);
 }
@@ -46,18 +46,18 @@ function leastConnected(
 }
 
 /** Removes nodes one by one, those that reach the fewest others first, until the remaining nodes can all communicate. */
-function pruneToView(nodes: View, together: Together, hears: Together): View {
+function pruneToSide(nodes: Side, together: CanCommunicate, hears: CanCommunicate): Side {
   const strangers = countUnreachable(nodes, together);
   const unheard = hears === together ? strangers : countUnreachable(nodes, hears);
   for (let leaver = leastConnected(strangers, unheard); leaver; leaver = leastConnected(strangers, unheard)) {
-    forget(strangers, leaver, together);
-    if (unheard !== strangers) forget(unheard, leaver, hears);
+    removeFromCounts(strangers, leaver, together);
+    if (unheard !== strangers) removeFromCounts(unheard, leaver, hears);
   }
   return [...strangers.keys()];
 }
 
 /** Adds all nodes that can communicate with the whole view: a node that could be on either side stays with the winner. */
-export function withAllConnected(view: View, nodes: View, together: Together): View {
+export function withAllConnected(view: Side, nodes: Side, together: CanCommunicate): Side {
   const whole = [...view];
   for (const node of nodes) if (!whole.includes(node) && whole.every((one) => together(one, node))) whole.push(node);
   return whole;
@@ -68,18 +68,18 @@ export function withAllConnected(view: View, nodes: View, together: Together): V
  * `hears` selects which nodes answer now, if these are fewer than the members: some may have failed since. Time: at
  * worst cubic in the number of nodes, and only after a loss of contact.
  */
-export function partition(nodes: View, together: Together, hears = together): Parting {
-  const views: View[] = [];
+export function divideIntoSides(nodes: Side, together: CanCommunicate, hears = together): Division {
+  const views: Side[] = [];
   let rest = nodes;
   while (rest.length > 0) {
-    const view = new Set(pruneToView(rest, together, hears));
+    const view = new Set(pruneToSide(rest, together, hears));
     views.push([...view]);
     rest = rest.filter((node) => !view.has(node));
   }
   const pruned = views.some((view, index) =>
     views.slice(index + 1).some((other) => other.some((node) => view.some((one) => together(one, node)))),
   );
-  return { views, pruned };
+  return { sides: views, pruned };
 }
 
 /** How many votes there are, are present and are needed. */
@@ -94,7 +94,7 @@ export interface Tally {
  * part of a loss that is not detected yet.
  */
 export function hasWitnessVote(engine: Engine, nodes: readonly NodeRun[]): boolean {
-  const counts = engine.witnessLostWith !== undefined && nodes.some(isUp);
+  const counts = engine.witnessLostAt !== undefined && nodes.some(isUp);
   return counts || reachesWitness(engine, nodes);
 }
 
@@ -115,10 +115,10 @@ export function reachesWitness(engine: Engine, nodes: readonly NodeRun[]): boole
   const { witness, disk, dynamic } = quorumSetup(engine.cluster);
   if (witness === undefined || engine.faults.witness || engine.faults.witnessServer) return false;
   if (disk !== undefined) return nodes.some((node) => node.powered && canUse(engine, node, diskOf(engine, disk)));
-  if (dynamic && !engine.running && !nodes.some(({ isCurrent }) => isCurrent)) return false;
+  if (dynamic && !engine.running && !nodes.some(({ hasLatestConfiguration }) => hasLatestConfiguration)) return false;
   const host = hostOfShare(engine, witness);
   const reaches = (node: NodeRun): boolean =>
-    node === host || (reachesShare(engine, node) && (!host || inContact(engine, node, host)));
+    node === host || (reachesWitnessShare(engine, node) && (!host || inContact(engine, node, host)));
   return nodes.some((node) => node.powered && reaches(node));
 }
 
@@ -128,7 +128,9 @@ export function reachesWitness(engine: Engine, nodes: readonly NodeRun[]): boole
  */
 export function mayBeMember(engine: Engine, node: NodeRun): boolean {
   const { model, disk } = quorumSetup(engine.cluster);
-  return model !== 'disk_only' || disk === undefined || engine.forced || canUse(engine, node, diskOf(engine, disk));
+  return (
+    model !== 'disk_only' || disk === undefined || engine.forcedQuorum || canUse(engine, node, diskOf(engine, disk))
+  );
 }
 
 function votesIn(value: StateValue): number {
@@ -156,15 +158,15 @@ export function voters(engine: Engine): readonly NodeRun[] {
   return engine.nodeList.filter(({ member }) => member);
 }
 
-export interface Count {
+export interface VoteCount {
   readonly counted: Votes;
   /** Votes of the nodes, without the witness. */
-  readonly held: number;
+  readonly nodeVotes: number;
   readonly tally: Tally;
 }
 
 /** Counts the votes among these nodes as they are now; `askers` need access to the witness. */
-export function countAmong(engine: Engine, nodes: readonly NodeRun[], setup: QuorumSetup, askers = nodes): Count {
+export function countAmong(engine: Engine, nodes: readonly NodeRun[], setup: QuorumSetup, askers = nodes): VoteCount {
   const keys = nodes.map(({ node }) => node.key);
   const witnessWell = hasWitnessVote(engine, askers);
   // Of the nodes that have left, the last one still has its vote.
@@ -174,19 +176,19 @@ export function countAmong(engine: Engine, nodes: readonly NodeRun[], setup: Quo
   const votes = [...counted.nodes.values()].reduce((sum, one) => sum + one, counted.witness);
   const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
   const present = held + (witnessWell ? counted.witness : 0);
-  return { counted, held, tally: { votes, present, needed: neededOf(votes) } };
+  return { counted, nodeVotes: held, tally: { votes, present, needed: neededOf(votes) } };
 }
 
-export function hasMajority({ tally }: Count): boolean {
+export function hasMajority({ tally }: VoteCount): boolean {
   return tally.present >= tally.needed;
 }
 
 /** Checks whether the cluster would keep quorum with these nodes alone if the others left in order. */
 export function wouldHaveQuorum(engine: Engine, nodes: readonly NodeRun[]): boolean {
-  return engine.forced || hasMajority(countAmong(engine, nodes, quorumSetup(engine.cluster)));
+  return engine.forcedQuorum || hasMajority(countAmong(engine, nodes, quorumSetup(engine.cluster)));
 }
 
-function witnessHolder(engine: Engine): NodeRun | undefined {
+function witnessOwner(engine: Engine): NodeRun | undefined {
   const { disk } = quorumSetup(engine.cluster);
   return disk === undefined ? engine.coreOwner : engine.ungroupedDisks.find(({ key }) => key === disk)?.owner;
 }
@@ -197,10 +199,10 @@ function witnessHolder(engine: Engine): NodeRun | undefined {
  */
 function witnessSide(
   engine: Engine,
-  views: readonly View[],
-): { readonly side: View | undefined; readonly race: boolean } {
+  views: readonly Side[],
+): { readonly side: Side | undefined; readonly race: boolean } {
   const takers = views.filter((view) => hasWitnessVote(engine, view));
-  const holder = witnessHolder(engine);
+  const holder = witnessOwner(engine);
   const own = takers.find((view) => view.some((node) => node === holder));
   if (takers.length < 2) return { side: takers[0], race: false };
   const all = nodeVotes(engine, engine.nodeList);
@@ -211,17 +213,17 @@ function witnessSide(
 }
 
 /** The result of a partition. */
-export interface Outcome {
+export interface Arbitration {
   /** The side that has quorum, if there is one. */
-  readonly winner: View | undefined;
+  readonly winner: Side | undefined;
   /** The votes of each side; the witness counts for the side that gets it. */
-  readonly tallies: ReadonlyMap<View, Tally>;
+  readonly tallies: ReadonlyMap<Side, Tally>;
   /** Whether more than one side could access the witness. */
   readonly race: boolean;
 }
 
 /** Counts the votes of each side: the one with a majority of the last count continues. */
-export function arbitrate(engine: Engine, views: readonly View[]): Outcome {
+export function arbitrate(engine: Engine, views: readonly Side[]): Arbitration {
   const { side, race } = witnessSide(engine, views);
   const tallies = new Map(views.map((view) => [view, tallyOf(engine, view, view === side)]));
   const winner = views.find((view) => {

@@ -35,8 +35,8 @@ export function fileSharesOf(engine: Engine, group: GroupRun): readonly DiskPart
 }
 
 /** Returns the file shares that some node may not reach; none if all nodes reach all shares, to save time. */
-export function partedShares(engine: Engine, group: GroupRun): readonly DiskPart[] {
-  return engine.structure.partsShares || engine.faults.paths.size > 0 ? fileSharesOf(engine, group) : none;
+export function restrictedShares(engine: Engine, group: GroupRun): readonly DiskPart[] {
+  return engine.structure.hasRestrictedShares || engine.faults.paths.size > 0 ? fileSharesOf(engine, group) : none;
 }
 
 /** Returns the state of a storage; a pool of Storage Spaces Direct also needs its quorum. */
@@ -78,7 +78,7 @@ export function canUse(engine: Engine, node: NodeRun, disk: DiskPart): boolean {
 }
 
 /** Checks whether any running node can use the disk, which is enough for a Cluster Shared Volume. */
-export function isServed(engine: Engine, disk: DiskPart): boolean {
+export function isAccessible(engine: Engine, disk: DiskPart): boolean {
   return engine.nodeList.some((node) => isUp(node) && canUse(engine, node, disk));
 }
 
@@ -86,10 +86,10 @@ export function isServed(engine: Engine, disk: DiskPart): boolean {
  * Returns the key of an unavailable disk with files of the virtual machine: a Cluster Shared Volume that no node can
  * access, or a file share that its node cannot.
  */
-export function lostVolume(engine: Engine, { part, group: { owner } }: ResourceRun): string | undefined {
+export function lostSharedDisk(engine: Engine, { part, group: { owner } }: ResourceRun): string | undefined {
   const isLost = (key: string): boolean => {
     const disk = diskOf(engine, key);
-    return owner && disk.isShare ? !canUse(engine, owner, disk) : !isServed(engine, disk);
+    return owner && disk.isShare ? !canUse(engine, owner, disk) : !isAccessible(engine, disk);
   };
   return part.sharedDisks(engine.cluster).find(isLost);
 }
@@ -103,27 +103,27 @@ export function isOnBlockStorage({ cluster }: Engine, { part }: ResourceRun): bo
 }
 
 /** Checks whether a running node can access a disk that is in no group; if all members are paused, one of these counts. */
-function isReached(engine: Engine, disk: DiskPart): boolean {
-  if (isServed(engine, disk)) return true;
+function isAccessibleOrPaused(engine: Engine, disk: DiskPart): boolean {
+  if (isAccessible(engine, disk)) return true;
   return isClusterPaused(engine) && engine.nodeList.some((node) => node.frozen && canUse(engine, node, disk));
 }
 
 /** Returns the current state of a disk that is in no group. */
 export function ungroupedDiskState(engine: Engine, key: string): 'online' | 'offline' | 'failed' {
   if (!engine.running) return 'offline';
-  return isReached(engine, diskOf(engine, key)) ? 'online' : 'failed';
+  return isAccessibleOrPaused(engine, diskOf(engine, key)) ? 'online' : 'failed';
 }
 
 /** Checks whether a disk in no group has become unavailable or available with the nodes that can access it. */
 export function haveUngroupedDisksChanged(engine: Engine): boolean {
-  return engine.ungroupedDisks.some(({ key, part }) => isServed(engine, part) === engine.unavailableDisks.has(key));
+  return engine.ungroupedDisks.some(({ key, part }) => isAccessible(engine, part) === engine.unavailableDisks.has(key));
 }
 
 /** Checks whether a disk is available: one in a group has to work, and one in no group has to be accessible from a running node. */
-export function doesAnswer(engine: Engine, key: string): boolean {
+export function isDiskAvailable(engine: Engine, key: string): boolean {
   const disk = diskOf(engine, key);
   const isUngrouped = engine.running && engine.ungroupedDisks.some((one) => one.key === key);
-  return isUngrouped ? isReached(engine, disk) : isDiskWorking(engine, disk);
+  return isUngrouped ? isAccessibleOrPaused(engine, disk) : isDiskWorking(engine, disk);
 }
 
 /** Checks whether a working disk is online on the node: a Cluster Shared Volume on every member, a disk in a group on the owner. */
@@ -139,11 +139,11 @@ function isOnlineOn(engine: Engine, node: NodeRun, { key, isVolume }: DiskPart):
  * Returns which disk of a virtual machine outside any group is unavailable to its host, as the end of a sentence;
  * undefined if there is none.
  */
-export function lostDisk(engine: Engine, { run, host }: LocalMachine): string | undefined {
+export function lostLocalDisk(engine: Engine, { run, host }: LocalMachine): string | undefined {
   for (const { key } of disksOfMachine(engine.cluster, run.machine)) {
     const disk = diskOf(engine, key);
     const name = disk.subject?.name ?? key;
-    if (!(disk.isVolume ? isServed(engine, disk) || !isUp(host) : canUse(engine, host, disk)))
+    if (!(disk.isVolume ? isAccessible(engine, disk) || !isUp(host) : canUse(engine, host, disk)))
       return `its disk ${name} is unavailable`;
     if (!disk.isShare && !isOnlineOn(engine, host, disk))
       return `its disk ${name} is not online on ${host.subject.name}`;

@@ -1,5 +1,4 @@
 /** What resources notice: lost disks, networks and failed applications at their next health check; virtual machines the loss of their storage at once. */
-
 import { isAtLeast } from '../../language/schema/version';
 import { at } from '../../run/state';
 import type { DetailValue } from '../../run/trace';
@@ -7,9 +6,9 @@ import { followLocalStorage } from '../machines/unclustered';
 import { isWorking, pauseMachine, workloadFails, workloadServes } from '../machines/virtual-machine';
 import { addressObstacle } from '../placement/obstacles';
 import type { Obstacle } from '../placement/obstacles';
-import { isActive, isNever } from '../questions/groups';
 import { lostNeed } from '../questions/files';
-import { canUse, isDiskWorking, isOnBlockStorage, lostVolume } from '../questions/storage';
+import { isActive, isNever } from '../questions/groups';
+import { canUse, isDiskWorking, isOnBlockStorage, lostSharedDisk } from '../questions/storage';
 import { firstWithApplicationMonitoring, firstWithStorageResiliency, timings } from '../rules';
 import { recordRefusal } from '../state/engine';
 import type { Engine } from '../state/engine';
@@ -27,7 +26,7 @@ function nextOf(step: number, since: number, now: number): number {
  * Returns the time in ms of the next health check of an online resource, basic or thorough: both detect a failure.
  * Checks count from when the resource came online (rule `polls-from-online`).
  */
-function nextPoll({ now }: Engine, { part, onlineSince }: ResourceRun): number {
+function nextHealthCheck({ now }: Engine, { part, onlineSince }: ResourceRun): number {
   const { looks_alive_poll_interval: quick, is_alive_poll_interval: thorough } = part.resource.values;
   return Math.min(
     nextOf(isNever(quick) ? timings.looksAlivePoll : quick, onlineSince, now),
@@ -39,10 +38,10 @@ function nextPoll({ now }: Engine, { part, onlineSince }: ResourceRun): number {
  * Calls `notice` at the next health check of an online resource, unless the resource changes its state first.
  * Replaces what was planned before.
  */
-export function atNextPoll(engine: Engine, resource: ResourceRun, notice: () => void): void {
-  cancel(resource.poll);
-  resource.poll = engine.queue.add(nextPoll(engine, resource), rankOf(resource), () => {
-    resource.poll = undefined;
+export function atNextHealthCheck(engine: Engine, resource: ResourceRun, notice: () => void): void {
+  cancel(resource.healthCheck);
+  resource.healthCheck = engine.queue.add(nextHealthCheck(engine, resource), rankOf(resource), () => {
+    resource.healthCheck = undefined;
     notice();
   });
 }
@@ -54,7 +53,7 @@ function sayVolumes(engine: Engine, { part }: ResourceRun): string {
 
 /** Returns what a running or starting virtual machine needs and has lost, as the end of a sentence; undefined if there is nothing. */
 function lossOf(engine: Engine, resource: ResourceRun): string | undefined {
-  if (lostVolume(engine, resource) === undefined) return lostNeed(engine, resource);
+  if (lostSharedDisk(engine, resource) === undefined) return lostNeed(engine, resource);
   return `its ${sayVolumes(engine, resource)} is unavailable`;
 }
 
@@ -119,8 +118,8 @@ export function followMachineStorage(engine: Engine, resource: ResourceRun, caus
     else if (!resource.transition) comeOnline(engine, resource, changed);
   } else if (isAtLeast(engine.cluster.version, firstWithStorageResiliency)) {
     pauseWithoutStorage(engine, resource, loss, changed);
-  } else if (loss !== undefined && !isPolledNow(engine, resource)) {
-    atNextPoll(engine, resource, () => {
+  } else if (loss !== undefined && !isCheckedNow(engine, resource)) {
+    atNextHealthCheck(engine, resource, () => {
       const left = lossOf(engine, resource);
       if (left !== undefined) fail(left, { rule: 'polls-from-online' });
     });
@@ -128,16 +127,16 @@ export function followMachineStorage(engine: Engine, resource: ResourceRun, caus
 }
 
 /** Checks whether a health check is due at this instant and will detect the loss. */
-function isPolledNow({ now }: Engine, { poll }: ResourceRun): boolean {
-  return poll !== undefined && !poll.cancelled && poll.time_ms === now;
+function isCheckedNow({ now }: Engine, { healthCheck }: ResourceRun): boolean {
+  return healthCheck !== undefined && !healthCheck.cancelled && healthCheck.time_ms === now;
 }
 
 /** Notifies virtual machines and configurations of changed resources that they need without depending on them. */
 export function followNeededResources(engine: Engine): void {
-  const { neededChanged } = engine;
-  if (neededChanged.length === 0) return;
-  engine.neededChanged = [];
-  for (const { part, lastEvent } of neededChanged) {
+  const { changedProviders } = engine;
+  if (changedProviders.length === 0) return;
+  engine.changedProviders = [];
+  for (const { part, lastEvent } of changedProviders) {
     for (const user of part.neededBy) {
       const resource = engine.groups.of(user.group).resources[user.order];
       if (resource?.state === 'offline_pending' && part.disk)
@@ -155,7 +154,7 @@ const polled = { rule: 'polls-from-online' } as const;
  */
 function loseDisk(engine: Engine, resource: ResourceRun, disk: DiskPart, cause: number): void {
   // Going offline does not need the disk.
-  if (resource.state === 'offline_pending' || (resource.poll && !resource.poll.cancelled)) return;
+  if (resource.state === 'offline_pending' || (resource.healthCheck && !resource.healthCheck.cancelled)) return;
   const fail = (details: Readonly<Record<string, DetailValue>>): void => {
     const { owner } = resource.group;
     if (!owner || !isActive(resource) || canUse(engine, owner, disk)) return;
@@ -167,7 +166,7 @@ function loseDisk(engine: Engine, resource: ResourceRun, disk: DiskPart, cause: 
     fail({});
     return;
   }
-  atNextPoll(engine, resource, () => {
+  atNextHealthCheck(engine, resource, () => {
     fail(polled);
   });
 }
@@ -181,7 +180,7 @@ export function checkAddresses(engine: Engine, cause: number): void {
       return owner && resource.state === 'online' ? addressObstacle(engine, resource, owner) : undefined;
     };
     if (!resource || !lost()) continue;
-    atNextPoll(engine, resource, () => {
+    atNextHealthCheck(engine, resource, () => {
       const obstacle = lost();
       if (obstacle)
         failResource(engine, resource, cause, obstacle.text, {
@@ -206,7 +205,7 @@ export function checkResource(
   const { disk } = resource.part;
   const { owner } = resource.group;
   if (disk !== undefined && owner && isActive(resource)) {
-    if (canUse(engine, owner, disk)) cancel(resource.poll);
+    if (canUse(engine, owner, disk)) cancel(resource.healthCheck);
     else loseDisk(engine, resource, disk, events.get(disk.key) ?? cause);
   }
   followMachineStorage(engine, resource, cause, events);
@@ -222,9 +221,9 @@ export function checkDiskUsers(engine: Engine, cause: number, events: ReadonlyMa
  * Who notices a failed application: no one, an administrator by an alert, the cluster, or the cluster once it
  * monitors the virtual machine again.
  */
-type Notice = 'unnoticed' | 'alert' | 'embedded_failure' | 'unmonitored';
+type Detection = 'unnoticed' | 'alert' | 'embedded_failure' | 'unmonitored';
 
-function noticeOf(engine: Engine, { workload }: WorkloadRun, resource: ResourceRun | undefined): Notice {
+function detectionOf(engine: Engine, { workload }: WorkloadRun, resource: ResourceRun | undefined): Detection {
   if (!workload.values.monitored) return 'unnoticed';
   const acts = isAtLeast(engine.cluster.version, firstWithApplicationMonitoring);
   if (!acts || resource?.state !== 'online') return 'alert';
@@ -237,36 +236,36 @@ function resourceOf({ cluster, resources }: Engine, { workload }: WorkloadRun): 
 }
 
 /** Returns which guest cluster and NLB clusters of the virtual machine do not notice either. */
-function othersUnaware(engine: Engine, { machine }: WorkloadRun): string {
+function othersUnaware(engine: Engine, { machineName }: WorkloadRun): string {
   const guests = engine.guests
     .all()
-    .filter(({ members }) => members.some((member) => member.machine.subject.name === machine))
+    .filter(({ members }) => members.some((member) => member.machine.subject.name === machineName))
     .map(
       ({ guest }) => `; it is not a resource of guest cluster ${guest.name}, which does not detect the failure either`,
     );
   const nlbClusters = engine.nlbClusters
     .all()
-    .filter(({ hosts }) => hosts.some((host) => host.machine.subject.name === machine && host.state === 'serving'))
+    .filter(({ hosts }) => hosts.some((host) => host.machine.subject.name === machineName && host.state === 'serving'))
     .map(({ nlb }) => `; NLB cluster ${nlb.name} keeps sending it requests`);
   return [...guests, ...nlbClusters].join('');
 }
 
-function failureText(engine: Engine, run: WorkloadRun, notice: Notice): string {
-  const fails = `${run.subject.name} fails in ${run.machine}`;
+function failureText(engine: Engine, run: WorkloadRun, notice: Detection): string {
+  const fails = `${run.subject.name} fails in ${run.machineName}`;
   switch (notice) {
     case 'unnoticed':
       return `${fails}, which keeps running: the application is not monitored, so the host cluster does not detect the failure${othersUnaware(engine, run)}`;
     case 'alert':
       return `${fails}; an alert is raised, but the cluster takes no action`;
     case 'embedded_failure':
-      return `${fails}; the cluster monitors it and treats this as a failure of ${run.machine}`;
+      return `${fails}; the cluster monitors it and treats this as a failure of ${run.machineName}`;
     case 'unmonitored':
-      return `${fails}, which keeps running: the failure is not detected until ${run.machine} is monitored again`;
+      return `${fails}, which keeps running: the failure is not detected until ${run.machineName} is monitored again`;
   }
 }
 
-function detailsOf(run: WorkloadRun, notice: Notice): Readonly<Record<string, DetailValue>> {
-  const alert = `${run.subject.name} has failed in ${run.machine}`;
+function detailsOf(run: WorkloadRun, notice: Detection): Readonly<Record<string, DetailValue>> {
+  const alert = `${run.subject.name} has failed in ${run.machineName}`;
   const noticed = notice === 'alert' || notice === 'embedded_failure';
   return { noticed, ...(notice === 'alert' ? { alert } : {}) };
 }
@@ -281,7 +280,7 @@ export function failWorkload(engine: Engine, run: WorkloadRun, cause: number): v
     recordRefusal(engine, { kind: 'workload', subject: run.subject, cause, text });
     return;
   }
-  const notice = noticeOf(engine, run, resourceOf(engine, run));
+  const notice = detectionOf(engine, run, resourceOf(engine, run));
   const text = failureText(engine, run, notice);
   const event = workloadFails(engine, run, { cause, text, details: detailsOf(run, notice) });
   engine.failedWorkloads.push({ run, cause: event });
@@ -297,11 +296,11 @@ export function watchFailedWorkloads(engine: Engine): void {
   engine.failedWorkloads = [];
   for (const { run, cause } of failedWorkloads) {
     const resource = resourceOf(engine, run);
-    if (!resource || !isSeen(engine, run, resource)) continue;
-    cancel(run.notice);
-    run.notice = engine.queue.add(nextPoll(engine, resource), rankOf(resource), () => {
+    if (!resource || !isDetectable(engine, run, resource)) continue;
+    cancel(run.healthCheck);
+    run.healthCheck = engine.queue.add(nextHealthCheck(engine, resource), rankOf(resource), () => {
       // The application may have been repaired, or the virtual machine may be isolated.
-      if (!isSeen(engine, run, resource)) return;
+      if (!isDetectable(engine, run, resource)) return;
       const rule = 'polls-from-online' as const;
       failResource(engine, resource, cause, `its application ${run.subject.name} has failed`, { rule });
     });
@@ -309,14 +308,14 @@ export function watchFailedWorkloads(engine: Engine): void {
 }
 
 /** Checks whether the application has failed in a running virtual machine and the cluster can detect that. */
-function isSeen(engine: Engine, run: WorkloadRun, resource: ResourceRun): boolean {
+function isDetectable(engine: Engine, run: WorkloadRun, resource: ResourceRun): boolean {
   const hasFailed = engine.recorder.valueOf(run.subjectNumber, at.state) === 'failed';
-  return hasFailed && noticeOf(engine, run, resource) === 'embedded_failure';
+  return hasFailed && detectionOf(engine, run, resource) === 'embedded_failure';
 }
 
 /** Repairs the application; it is available again if its virtual machine is. */
 export function repairWorkload(engine: Engine, run: WorkloadRun, cause: number): void {
   run.failed = false;
-  cancel(run.notice);
-  if (engine.machines.get(run.machine.toLowerCase())?.condition === 'serving') workloadServes(engine, run, cause);
+  cancel(run.healthCheck);
+  if (engine.machines.get(run.machineName.toLowerCase())?.condition === 'serving') workloadServes(engine, run, cause);
 }

@@ -1,16 +1,17 @@
 /** A resource comes online, goes offline or fails. */
-
 import { sayDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import { at, noValue, unsaid } from '../../run/state';
 import type { DetailValue, ResourceState, WorkloadState } from '../../run/trace';
 import { machineStarts, machineStops, startedState } from '../machines/virtual-machine';
 import type { MachineStop } from '../machines/virtual-machine';
-import { book, outdateBooking } from '../placement/memory';
+import { increaseRevisions, updateReservation } from '../placement/memory';
 import { obstacleOf } from '../placement/obstacles';
+import { awaitsNeed } from '../questions/files';
 import {
   causeOfStart,
   causeOfStop,
+  dependentsThatStop,
   isActive,
   isBeingRestored,
   isOnline,
@@ -18,10 +19,8 @@ import {
   machineOf,
   offlineTime,
   onlineTime,
-  unsupported,
 } from '../questions/groups';
 import type { OfflineAction } from '../questions/groups';
-import { awaitsNeed } from '../questions/files';
 import { isDiskWorking } from '../questions/storage';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
@@ -40,7 +39,7 @@ interface Transition {
 type Details = Readonly<Record<string, DetailValue>>;
 
 /** Sets the state of a disk to that of its resource, or to failed. */
-function setDisk(engine: Engine, resource: ResourceRun, to: number): void {
+function setDiskState(engine: Engine, resource: ResourceRun, to: number): void {
   const { disk } = resource.part;
   if (disk?.subjectNumber === undefined) return;
   const { recorder } = engine;
@@ -48,7 +47,7 @@ function setDisk(engine: Engine, resource: ResourceRun, to: number): void {
 }
 
 /** Records a new state of a resource; `seen` is the new state of its virtual machine for users, if that changes. */
-function change(
+function setState(
   engine: Engine,
   resource: ResourceRun,
   { to, cause, text, details }: Transition,
@@ -58,13 +57,13 @@ function change(
   const { group, state: from } = resource;
   const { recorder, now } = engine;
   cancel(resource.transition);
-  cancel(resource.poll);
+  cancel(resource.healthCheck);
   // Finished and canceled tasks are released: there are hundreds of thousands.
   resource.transition = undefined;
-  resource.poll = undefined;
+  resource.healthCheck = undefined;
   resource.state = to;
-  if (resource.part.machine) book(group);
-  else outdateBooking(group);
+  if (resource.part.machine) updateReservation(group);
+  else increaseRevisions(group);
   const { subjectNumber } = resource.part;
   const node = group.owner?.word ?? unsaid;
   const after = recorder.wordOf(to);
@@ -81,15 +80,15 @@ function change(
   if (details) recorder.addDetails(details, undefined);
   recorder.set(subjectNumber, at.state, after);
   recorder.set(subjectNumber, at.on, isActive(resource) && node !== unsaid ? node : noValue);
-  setDisk(engine, resource, after);
+  setDiskState(engine, resource, after);
   if (machine && seen) recorder.set(machine.subjectNumber, at.state, recorder.wordOf(seen));
   resource.lastEvent = id;
   engine.affectedGroups.add(group);
-  if (resource.part.neededBy.length > 0) engine.neededChanged.push(resource);
+  if (resource.part.neededBy.length > 0) engine.changedProviders.push(resource);
   countStarts(engine, resource, from, id);
   // A waiting group is reviewed when its last resource is offline, whatever that is.
-  if (!isActive(resource) && (resource.part.machine || group.part.classes.length > 0 || group.queued))
-    engine.retryWaiting = id;
+  if (!isActive(resource) && (resource.part.machine || group.part.antiAffinityClasses.length > 0 || group.queued))
+    engine.retryWaitingAfter = id;
   return id;
 }
 
@@ -100,27 +99,32 @@ function change(
 function countStarts(engine: Engine, { part, group, state }: ResourceRun, from: ResourceState, event: number): void {
   const { owner } = group;
   if (!part.machine || !owner || (from === 'online_pending') === (state === 'online_pending')) return;
-  owner.starting += state === 'online_pending' ? 1 : -1;
+  owner.machinesStarting += state === 'online_pending' ? 1 : -1;
   if (state === 'online_pending' || owner.waitingStarts.size === 0) return;
-  if (owner.startFreed === undefined) engine.startsFreed.push(owner);
-  owner.startFreed = event;
+  if (owner.startFinished === undefined) engine.nodesReadyForStarts.push(owner);
+  owner.startFinished = event;
 }
 
 /** Records a new state of a resource; its virtual machine, if it is one, is no longer available. */
-function changeAndStop(engine: Engine, resource: ResourceRun, transition: Transition, how?: MachineStop): number {
+function setStateAndStopGuest(
+  engine: Engine,
+  resource: ResourceRun,
+  transition: Transition,
+  how?: MachineStop,
+): number {
   const machine = machineOf(engine, resource);
-  if (!machine) return change(engine, resource, transition);
-  const id = change(engine, resource, transition, machine, 'stopped');
+  if (!machine) return setState(engine, resource, transition);
+  const id = setState(engine, resource, transition, machine, 'stopped');
   machine.paused = false;
   machineStops(engine, machine, id, how);
   return id;
 }
 
 /** Used instead of the name of the node if there is none. */
-const nowhere = 'no node';
+const noNodeName = 'no node';
 
-function hostOf({ group }: ResourceRun): string {
-  return group.owner?.subject.name ?? nowhere;
+function ownerName({ group }: ResourceRun): string {
+  return group.owner?.subject.name ?? noNodeName;
 }
 
 /**
@@ -136,28 +140,28 @@ export function comeOnline(engine: Engine, resource: ResourceRun, cause: number)
   resource.retries = 0;
   resource.onlineSince = engine.now;
   const seen = machine && startedState(engine, machine, restored);
-  const id = change(engine, resource, { to: 'online', cause, text: isNowOnline }, machine, seen);
+  const id = setState(engine, resource, { to: 'online', cause, text: isNowOnline }, machine, seen);
   if (machine) machineStarts(engine, machine, restored, id);
 }
 
-const isNowOnline: Wording = ({ subject, node = nowhere }) => `${subject.name} is online on ${node}`;
+const isNowOnline: Wording = ({ subject, node = noNodeName }) => `${subject.name} is online on ${node}`;
 
-const isOffline: Wording = ({ subject, node = nowhere }) => `${subject.name} is offline on ${node}`;
+const isOffline: Wording = ({ subject, node = noNodeName }) => `${subject.name} is offline on ${node}`;
 
-const comesOnline: Wording = ({ subject, node = nowhere }) => `${subject.name} comes online on ${node}`;
+const comesOnline: Wording = ({ subject, node = noNodeName }) => `${subject.name} comes online on ${node}`;
 
-const isRestored: Wording = ({ subject, node = nowhere }) => `${subject.name} is restored on ${node}`;
+const isRestored: Wording = ({ subject, node = noNodeName }) => `${subject.name} is restored on ${node}`;
 
-const starts: Wording = ({ subject, node = nowhere }) => `${subject.name} starts on ${node}`;
+const starts: Wording = ({ subject, node = noNodeName }) => `${subject.name} starts on ${node}`;
 
 function startText(resource: ResourceRun): string | Wording {
   const { subject, part, saved, state, restarts, retries } = resource;
   if (state === 'failed' && restarts.length > 0) {
     const { restart_threshold } = part.resource.values;
-    return `${subject.name} is restarted on ${hostOf(resource)}, restart ${restarts.length} of ${restart_threshold}`;
+    return `${subject.name} is restarted on ${ownerName(resource)}, restart ${restarts.length} of ${restart_threshold}`;
   }
   if (state === 'failed' && retries > 0)
-    return `${subject.name} is restarted on ${hostOf(resource)} after its retry period, attempt ${retries}`;
+    return `${subject.name} is restarted on ${ownerName(resource)} after its retry period, attempt ${retries}`;
   if (!part.machine) return comesOnline;
   return saved ? isRestored : starts;
 }
@@ -165,7 +169,7 @@ function startText(resource: ResourceRun): string | Wording {
 function startRule(engine: Engine, { part, group, state, restarts, retries }: ResourceRun): RuleId | undefined {
   if (state === 'failed' && restarts.length === 0 && retries > 0) return 'retry-series';
   const published = !engine.cluster.profile.priorities;
-  return part.machine && group.turn !== undefined && !published ? 'starts-per-node' : undefined;
+  return part.machine && group.mayStartAfter !== undefined && !published ? 'starts-per-node' : undefined;
 }
 
 /** Lets the resource fail: its dependents are terminated, dependents first, and its restart policy applies. */
@@ -178,12 +182,12 @@ export function failResource(
 ): void {
   cancel(resource.retry);
   resource.halted = 'restarts';
-  resource.hadRun = resource.state === 'online';
+  resource.wasOnline = resource.state === 'online';
   resource.saved = false;
-  changeAndStop(engine, resource, {
+  setStateAndStopGuest(engine, resource, {
     to: 'failed',
     cause,
-    text: `${resource.subject.name} fails on ${hostOf(resource)}: ${why}`,
+    text: `${resource.subject.name} fails on ${ownerName(resource)}: ${why}`,
     details,
   });
   stopDependents(engine, resource, 'has failed');
@@ -193,7 +197,7 @@ export function failResource(
 /** Terminates the dependents of a resource that has stopped without waiting for them, dependents first. `why` ends a sentence. */
 export function stopDependents(engine: Engine, resource: ResourceRun, why: string): void {
   const cause = resource.lastEvent ?? 0;
-  for (const dependent of unsupported(resource, isOnline))
+  for (const dependent of dependentsThatStop(resource, isOnline))
     terminate(engine, dependent, cause, `${dependent.subject.name} stops: ${resource.subject.name} ${why}`);
 }
 
@@ -208,7 +212,7 @@ export function startOnline(engine: Engine, resource: ResourceRun, reason?: numb
   resource.lacksMemory = obstacle?.reason === 'memory';
   const rule = startRule(engine, resource);
   const text = startText(resource);
-  const id = change(engine, resource, { to: 'online_pending', cause, text, details: rule && { rule } });
+  const id = setState(engine, resource, { to: 'online_pending', cause, text, details: rule && { rule } });
   if (obstacle) {
     const { saved } = resource;
     failResource(engine, resource, id, obstacle.text, { reason: obstacle.reason, ...obstacle.details });
@@ -236,7 +240,7 @@ function offlineActionOf({ part, state, machine }: ResourceRun): OfflineAction |
 function stopText(resource: ResourceRun): string {
   const { subject } = resource;
   if (isBeingRestored(resource))
-    return `${subject.name} was still being restored on ${hostOf(resource)} and stays saved`;
+    return `${subject.name} was still being restored on ${ownerName(resource)} and stays saved`;
   const action = offlineActionOf(resource);
   const verb = {
     save: 'is saved',
@@ -244,7 +248,7 @@ function stopText(resource: ResourceRun): string {
     shut_down: 'is shut down',
     shut_down_forced: 'is shut down',
   };
-  return `${subject.name} ${action ? verb[action] : 'goes offline'} on ${hostOf(resource)}`;
+  return `${subject.name} ${action ? verb[action] : 'goes offline'} on ${ownerName(resource)}`;
 }
 
 /** Returns how the guest of a virtual machine stops when its resource goes offline in order. */
@@ -267,9 +271,9 @@ export function startOffline(engine: Engine, resource: ResourceRun, options: Sto
   const transition: Transition = { to: 'offline_pending', cause, text };
   // Nothing runs yet in a virtual machine that is being restored: it resumes later from its saved state.
   const id = staysSaved
-    ? change(engine, resource, transition)
-    : changeAndStop(engine, resource, transition, howItStops(resource, saves, options));
-  const end = options.end ?? ((last) => change(engine, resource, offlineAfter(last)));
+    ? setState(engine, resource, transition)
+    : setStateAndStopGuest(engine, resource, transition, howItStops(resource, saves, options));
+  const end = options.end ?? ((last) => setState(engine, resource, offlineAfter(last)));
   const offlineAfter = (last: number): Transition => ({
     to: 'offline',
     cause: last,
@@ -290,7 +294,7 @@ export function startOffline(engine: Engine, resource: ResourceRun, options: Sto
  */
 function giveUpStopping(engine: Engine, resource: ResourceRun, cause: number, limit: number): void {
   const why = `it is still pending after ${sayDuration(limit)}`;
-  keepFailed(engine, resource, cause, `${resource.subject.name} is terminated on ${hostOf(resource)}: ${why}`);
+  keepFailed(engine, resource, cause, `${resource.subject.name} is terminated on ${ownerName(resource)}: ${why}`);
   if (isToRunHere(resource) && resource.lastEvent !== null)
     engine.failures.push({ resource, cause: resource.lastEvent });
 }
@@ -309,7 +313,7 @@ interface StopOptions {
 /** Ends an active resource at once, because its node or a provider is gone. A failed resource is set offline, and keeps its saved state. */
 export function terminate(engine: Engine, resource: ResourceRun, cause: number, text: string | Wording): void {
   if (isActive(resource)) resource.saved = false;
-  changeAndStop(engine, resource, { to: 'offline', cause, text });
+  setStateAndStopGuest(engine, resource, { to: 'offline', cause, text });
 }
 
 /** Turns off a virtual machine that was paused without its storage for too long: it starts again when that is available. */
@@ -321,14 +325,14 @@ export function turnOffWithoutStorage(engine: Engine, resource: ResourceRun, cau
 
 /** Resumes a resource that was paused with its node. */
 export function resumeResource(engine: Engine, resource: ResourceRun, cause: number): void {
-  const text = `${resource.subject.name} resumes on ${hostOf(resource)}`;
-  change(engine, resource, { to: 'online', cause, text });
+  const text = `${resource.subject.name} resumes on ${ownerName(resource)}`;
+  setState(engine, resource, { to: 'online', cause, text });
 }
 
 /** Leaves a resource failed that cannot be tried on any node. */
 export function keepFailed(engine: Engine, resource: ResourceRun, cause: number, text: string): void {
   cancel(resource.retry);
-  changeAndStop(engine, resource, { to: 'failed', cause, text });
+  setStateAndStopGuest(engine, resource, { to: 'failed', cause, text });
   giveUp(engine, resource, cause);
 }
 
@@ -339,14 +343,14 @@ export function keepFailed(engine: Engine, resource: ResourceRun, cause: number,
 export function giveUp(engine: Engine, resource: ResourceRun, cause: number): void {
   const { group } = resource;
   resource.halted = 'given_up';
-  group.gaveUp = true;
-  book(group);
-  if (group.machines.length > 0 || group.part.classes.length > 0) engine.retryWaiting = cause;
+  group.hasGivenUpResources = true;
+  updateReservation(group);
+  if (group.machines.length > 0 || group.part.antiAffinityClasses.length > 0) engine.retryWaitingAfter = cause;
 }
 
 /** Reserves memory for the group again after a failed resource is retried. */
 export function reserveMemoryAgain(group: GroupRun): void {
-  if (group.gaveUp) book(group);
+  if (group.hasGivenUpResources) updateReservation(group);
 }
 
 /** Retries a failed resource in the next step of its group. */

@@ -7,11 +7,11 @@ import type { OnEvent, Recorder } from '../../run/recorder';
 import type { Present } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { ResourceState, Subject } from '../../run/trace';
-import { noBooking, startBooking } from '../placement/memory';
+import { initializeReservation, noReservation } from '../placement/memory';
 import { derivedState, placementOrder } from '../questions/groups';
 import type { PlacementOrder } from '../questions/groups';
 import { isUp } from '../questions/nodes';
-import { GroupRow, OnDemand, OwnedGroups, WaitingStarts } from '../state/collections';
+import { GroupList, OnDemand, OwnedGroups, WaitingStarts } from '../state/collections';
 import { Engine } from '../state/engine';
 import type { Faults, UngroupedDisk } from '../state/engine';
 import { createQueue } from '../state/planning';
@@ -21,7 +21,7 @@ import type { GroupRun, Load, LocalMachine, MachineRun, NodeRun, ResourceRun, Wo
 import type { GroupPart, ResourcePart } from '../structure/groups';
 import { structureOf } from '../structure/structure';
 import type { MachinePart, Structure, WorkloadPart } from '../structure/structure';
-import type { Beginning, GroupStart, Shared } from './start';
+import type { GroupStart, InitialContents, SharedByClusters } from './start';
 
 const noTimes: readonly number[] = [];
 
@@ -47,14 +47,14 @@ function nodeRun(
     powered: state !== 'down',
     service: state === 'down' ? 'stopped' : 'running',
     member: state !== 'down',
-    isCurrent: true,
-    leaving: false,
-    shutsDown: false,
-    isOff: false,
+    hasLatestConfiguration: true,
+    stopping: false,
+    shuttingDown: false,
+    isShutDown: false,
     paused: state === 'paused',
-    apart: undefined,
+    excludedAs: undefined,
     capacityMb: nodeMb(node),
-    locals: noMachines,
+    localMachines: noMachines,
     committedMb: load?.committedMb ?? 0,
     usedMb: load?.usedMb ?? 0,
     lastUncommittedMb: 0,
@@ -67,22 +67,22 @@ function nodeRun(
     silentSince: undefined,
     frozen: false,
     departures: noTimes,
-    lost: noGroups,
-    isolation: undefined,
-    quarantine: undefined,
+    groupsAtPowerLoss: noGroups,
+    isolationEnd: undefined,
+    quarantineEnd: undefined,
     drain: undefined,
-    drained: noGroups,
+    drainedGroups: noGroups,
     migrations: 0,
     migrationsRevision: 0,
-    boot: undefined,
+    bootEnd: undefined,
     groups,
-    incoming: new GroupRow(),
+    incoming: new GroupList(),
     revision: 0,
-    offer: undefined,
-    starting: 0,
-    toStart: 0,
-    startFreed: undefined,
-    turnsPlanned: false,
+    preemptable: undefined,
+    machinesStarting: 0,
+    machinesToStart: 0,
+    startFinished: undefined,
+    startsPlanned: false,
     waitingStarts: new WaitingStarts(order),
   };
 }
@@ -97,42 +97,42 @@ function groupRun(part: GroupPart, start: GroupStart, owner: NodeRun | undefined
     resources: none,
     owner,
     isAffected: false,
-    touched: false,
+    isUnreported: false,
     move: undefined,
     state: 'offline',
     queued: false,
     stranded: start.stranded,
     cause: null,
     live: undefined,
-    stopping: false,
+    stopsWithNode: false,
     machines: none,
-    gaveUp: false,
-    booked: noBooking(),
+    hasGivenUpResources: false,
+    reservation: noReservation(),
     tried: noNodes,
-    failback: undefined,
+    failbackDueAfter: undefined,
     failbackPlanned: undefined,
     subject: part.subject,
-    alone: none,
-    turn: undefined,
-    first: owner?.position ?? -1,
-    leftFirst: false,
+    asList: none,
+    mayStartAfter: undefined,
+    firstOwner: owner?.position ?? -1,
+    hasLeftFirstOwner: false,
     failovers: none,
-    conflict: false,
-    again: undefined,
-    waitsSince: undefined,
+    hasAffinityConflict: false,
+    nextPlacement: undefined,
+    ownerWaitStart: undefined,
     startsWithCluster: false,
     failedOn: noNodes,
     returnsToFailed: false,
-    attemptsSince: 0,
-    stay: undefined,
+    failedOnAsOf: 0,
+    lastStay: undefined,
     unmonitored: undefined,
-    orderWait: undefined,
+    startOrderTimeout: undefined,
   };
-  group.alone = [group];
+  group.asList = [group];
   group.resources = part.parts.map((one) => resourceRun(one, group, start.states[one.order] ?? 'offline'));
   group.machines = part.machines.map(({ order }) => group.resources[order]).filter((one) => one !== undefined);
   group.state = derivedState(group.resources, owner?.node);
-  startBooking(group);
+  initializeReservation(group);
   return group;
 }
 
@@ -146,7 +146,7 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
     halted: false,
     lacksMemory: false,
     transition: undefined,
-    poll: undefined,
+    healthCheck: undefined,
     retry: undefined,
     machine: undefined,
     lastEvent: null,
@@ -154,7 +154,7 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
     restarts: [],
     retries: 0,
     onlineSince: 0,
-    hadRun: false,
+    wasOnline: false,
     seriesFailedOn: noNodes,
     failedSeries: 0,
     broken: false,
@@ -169,13 +169,13 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
 function workloadRun(cluster: Cluster, { workload, machine, subject, subjectNumber }: WorkloadPart): WorkloadRun {
   return {
     workload,
-    machine: cluster.virtualMachines.get(machine)?.name ?? machine,
+    machineName: cluster.virtualMachines.get(machine)?.name ?? machine,
     subject,
     subjectNumber,
     failed: false,
     starting: undefined,
     startLeft: 0,
-    notice: undefined,
+    healthCheck: undefined,
     lastEvent: null,
   };
 }
@@ -202,7 +202,7 @@ function machineRun(
 }
 
 /** Returns a function that checks whether a host has enough memory for one more virtual machine, called in the order of the file. */
-function roomAtStart(): (host: NodeRun, machine: VirtualMachine) => boolean {
+function memoryCheckAtStart(): (host: NodeRun, machine: VirtualMachine) => boolean {
   const free = new Map<NodeRun, number>();
   return (host, machine) => {
     const left = (free.get(host) ?? host.capacityMb) - machineMb(machine);
@@ -217,7 +217,7 @@ function localMachines(
   machines: OnDemand<MachinePart, MachineRun>,
   nodes: ReadonlyMap<string, NodeRun>,
 ): readonly LocalMachine[] {
-  const findsRoom = roomAtStart();
+  const findsRoom = memoryCheckAtStart();
   return outside.flatMap((machine): LocalMachine[] => {
     const { key, values } = machine;
     const run = machines.get(key);
@@ -241,11 +241,11 @@ function localMachines(
 }
 
 /** Creates what the clusters of a run share; `followerOf` returns what is called with the events of a subject. */
-export function sharedFrom(
+export function createShared(
   present: Present,
   consequences: Consequences,
   followerOf?: (subject: Subject) => OnEvent,
-): Shared {
+): SharedByClusters {
   return {
     queue: createQueue(),
     recorder: createRecorder(present, followerOf),
@@ -267,7 +267,7 @@ function ungroupedDisksOf({ ungroupedDisks, disks }: Structure): readonly Ungrou
 }
 
 /** Returns the faults of a cluster: only those that all clusters of a run share. */
-function noFaults({ disks, storages, pools, volumes }: Shared['faults']): Faults {
+function noFaults({ disks, storages, pools, volumes }: SharedByClusters['faults']): Faults {
   return {
     disks,
     storages,
@@ -278,7 +278,7 @@ function noFaults({ disks, storages, pools, volumes }: Shared['faults']): Faults
     links: new Set(),
     withoutNetworks: new Set(),
     withoutClients: new Set(),
-    splits: [],
+    partitions: [],
     witness: false,
     witnessServer: false,
   };
@@ -303,7 +303,7 @@ function resourcesOf(structure: Structure, groups: Engine['groups']): Engine['re
 }
 
 /** Creates the run of a cluster. Groups, resources and virtual machines are created on demand, as `beginning` describes them. */
-export function buildEngine(cluster: Cluster, shared: Shared, beginning: Beginning): Engine {
+export function buildEngine(cluster: Cluster, shared: SharedByClusters, beginning: InitialContents): Engine {
   const { queue, recorder, clock, consequences } = shared;
   const structure = structureOf(cluster);
   const nodes = new Map<string, NodeRun>();
@@ -320,7 +320,7 @@ export function buildEngine(cluster: Cluster, shared: Shared, beginning: Beginni
   const workloads = new OnDemand(structure.workloads, (workload) => workloadRun(cluster, workload));
   const machines = new OnDemand(structure.machines, (one) => machineRun(one, workloads, beginning.serves(one)));
   const outside = localMachines(structure.localMachines, machines, nodes);
-  for (const local of outside) local.host.locals = [...local.host.locals, local];
+  for (const local of outside) local.host.localMachines = [...local.host.localMachines, local];
   return new Engine({
     cluster,
     queue,

@@ -1,5 +1,4 @@
 /** The visible state of a cluster before the first event. */
-
 import type { ClusterNode } from '../../model/elements';
 import { quorumSetup } from '../../model/quorum';
 import type { Setting } from '../../run/recorder';
@@ -13,11 +12,11 @@ import { storageState, ungroupedDiskState } from '../questions/storage';
 import type { Engine } from '../state/engine';
 import type { GroupPart, ResourcePart } from '../structure/groups';
 import type { Structure } from '../structure/structure';
-import type { Count, Start } from './start';
+import type { Start, StartVotes } from './start';
 
 type Setter = (subject: Subject, property: StateProperty, value: StateValue) => void;
 
-function setFabric(engine: Engine, set: Setter): void {
+function setInfrastructure(engine: Engine, set: Setter): void {
   const { cluster } = engine;
   set(subjectOf('cluster', cluster.name), 'state', engine.running ? 'running' : 'stopped');
   for (const { node, subject, member } of engine.nodeList) {
@@ -28,19 +27,19 @@ function setFabric(engine: Engine, set: Setter): void {
   for (const { name, key } of cluster.storages.all) set(subjectOf('storage', name), 'state', storageState(engine, key));
 }
 
-function setVotes(engine: Engine, { counted, tally, witnessWell }: Count, set: Setter): void {
+function setVotes(engine: Engine, { counted, tally, hasWitness }: StartVotes, set: Setter): void {
   const settings: readonly Setting[] = [...votesSettings(engine, counted), ...tallySettings(engine, tally)];
   for (const { subject, property, value } of settings) set(subject, property, value);
   const { witness } = quorumSetup(engine.cluster);
-  if (witness !== undefined) set(subjectOf('witness', witness), 'state', witnessWell ? 'online' : 'failed');
+  if (witness !== undefined) set(subjectOf('witness', witness), 'state', hasWitness ? 'online' : 'failed');
 }
 
 /** Writes the state of the cluster itself before the first event: nodes, networks, storages, votes and disks in no group. */
-export function writeInitialState(engine: Engine, count: Count, state: MutableClusterState): void {
+export function writeInitialState(engine: Engine, count: StartVotes, state: MutableClusterState): void {
   const set: Setter = (subject, property, value) => {
     state.set(subject, property, value);
   };
-  setFabric(engine, set);
+  setInfrastructure(engine, set);
   for (const { key, subject, owner } of engine.ungroupedDisks) {
     set(subject, 'state', ungroupedDiskState(engine, key));
     set(subject, 'owner', owner?.subject.name ?? null);

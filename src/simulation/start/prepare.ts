@@ -7,16 +7,16 @@ import type { MutableClusterState } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { ResourceState } from '../../run/trace';
 import { consequences } from '../consequences';
-import { book, uncommittedMb } from '../placement/memory';
+import { uncommittedMb, updateReservation } from '../placement/memory';
 import { obstacleOf } from '../placement/obstacles';
 import type { Obstacle } from '../placement/obstacles';
 import { place } from '../placement/placement';
 import { nodeListOf } from '../placement/preferences';
 import { missingFile } from '../questions/files';
-import { mayStart, staysOffline } from '../questions/groups';
+import { hasProvidersOnline, staysOffline } from '../questions/groups';
 import { isUp } from '../questions/nodes';
 import { hasWitnessVote, mayBeMember, voters } from '../questions/quorum';
-import { canUse, isDiskWorking, isServed } from '../questions/storage';
+import { canUse, isAccessible, isDiskWorking } from '../questions/storage';
 import type { Engine } from '../state/engine';
 import type { GroupRun, Load, NodeRun, ResourceRun } from '../state/records';
 import { assignUngroupedDisks } from '../storage/disks';
@@ -24,16 +24,16 @@ import { poolLossesAtStart } from '../storage/pools';
 import type { GroupPart, ResourcePart } from '../structure/groups';
 import { structureInSlices, structureOf } from '../structure/structure';
 import type { Structure } from '../structure/structure';
-import { buildEngine, sharedFrom } from './create-engine';
+import { buildEngine, createShared } from './create-engine';
 import { writeInitialState } from './initial-state';
-import type { Count, GroupStart, Start, Trouble } from './start';
+import type { GroupStart, Start, StartProblem, StartVotes } from './start';
 
 const allOffline: readonly ResourceState[] = [];
 
 const none: ReadonlySet<string> = new Set();
 
 /** Adds the memory that a group needs on its node when all groups run. */
-function addWish(load: Load, { startsWithMb, priority }: GroupPart): void {
+function reserveAtStart(load: Load, { startsWithMb, priority }: GroupPart): void {
   if (startsWithMb === 0) return;
   load.committedMb += startsWithMb;
   load.byPriority.set(priority, (load.byPriority.get(priority) ?? 0) + startsWithMb);
@@ -50,7 +50,7 @@ function loadsOf({ nodes, groups }: Structure): ReadonlyMap<string, Load> {
   const loads = nodes.map((): Load => ({ committedMb: 0, usedMb: 0, byPriority: new Map() }));
   for (const group of groups.values()) {
     const load = loads[group.owner];
-    if (load) addWish(load, group);
+    if (load) reserveAtStart(load, group);
   }
   return new Map(
     nodes.map(({ key }, position) => [key, loads[position] ?? { committedMb: 0, usedMb: 0, byPriority: new Map() }]),
@@ -58,9 +58,9 @@ function loadsOf({ nodes, groups }: Structure): ReadonlyMap<string, Load> {
 }
 
 /** Creates a run in which every group is on its declared owner and nothing is online yet. */
-function engineBefore(cluster: Cluster, owned: Start['owned'], state: MutableClusterState): Engine {
+function offlineEngine(cluster: Cluster, owned: Start['owned'], state: MutableClusterState): Engine {
   const structure = structureOf(cluster);
-  return buildEngine(cluster, sharedFrom(new Present(state, structure.subjectNumbers), consequences), {
+  return buildEngine(cluster, createShared(new Present(state, structure.subjectNumbers), consequences), {
     groupStart: ({ owner }) => ({ owner: structure.nodes[owner], states: allOffline, stranded: false }),
     owned,
     loads: loadsOf(structure),
@@ -72,7 +72,7 @@ function engineBefore(cluster: Cluster, owned: Start['owned'], state: MutableClu
 const groupsInSlice = 200;
 
 /** Places groups without a declared owner: on the first preferred owner that can take them, else by the placement policy. */
-function placeRest(engine: Engine): readonly GroupRun[] {
+function placeGroupsWithoutOwner(engine: Engine): readonly GroupRun[] {
   const rest: GroupRun[] = [];
   for (const part of engine.structure.groups.values()) {
     if (part.owner < 0) rest.push(engine.groups.of(part));
@@ -80,18 +80,18 @@ function placeRest(engine: Engine): readonly GroupRun[] {
   for (const group of rest) {
     const [first] = nodeListOf(engine, group);
     const { target, conflict, record } = place(engine, group, { trigger: 'start' });
-    group.conflict = conflict && !target;
+    group.hasAffinityConflict = conflict && !target;
     // With sites, the policy may select another node.
     const preferred = target && group.part.preferred.find((node) => rejectionOf(record, node) === undefined);
     group.owner = engine.nodeList[preferred ?? -1] ?? target ?? first;
     group.owner?.groups.add(group);
-    book(group);
+    updateReservation(group);
   }
   return rest;
 }
 
 interface StartedGroups {
-  readonly troubles: readonly Trouble[];
+  readonly problems: readonly StartProblem[];
   readonly checked: readonly GroupRun[];
 }
 
@@ -105,12 +105,12 @@ function* startGroups(engine: Engine): Generator<undefined, StartedGroups> {
     if (owner && isUnobstructed(engine, part, owner)) plain.push(part);
     else checked.push(engine.groups.of(part));
   }
-  const troubles = troublesOf(engine, checked);
+  const problems = startByPriority(engine, checked);
   for (const { owner, startsWithMb } of plain) {
     const node = engine.nodeList[owner];
     if (node) node.usedMb += startsWithMb;
   }
-  return { troubles, checked };
+  return { problems, checked };
 }
 
 function startOf({ owner, resources }: GroupRun): GroupStart {
@@ -136,7 +136,7 @@ function groupStarts(engine: Engine, checked: Iterable<GroupRun>): Pick<Start, '
 }
 
 /** Counts the votes at the start. If no node is up, all nodes count: the cluster last ran with all of them. */
-function countAtStart(engine: Engine, members: readonly NodeRun[]): Count {
+function countAtStart(engine: Engine, members: readonly NodeRun[]): StartVotes {
   const { cluster } = engine;
   const keys = members.map(({ node }) => node.key);
   const witnessWell = hasWitnessVote(engine, members);
@@ -145,14 +145,14 @@ function countAtStart(engine: Engine, members: readonly NodeRun[]): Count {
   const total = [...counted.nodes.values()].reduce((sum, votes) => sum + votes, counted.witness);
   const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
   const present = held + (witnessWell ? counted.witness : 0);
-  return { counted, tally: { votes: total, present, needed: neededOf(total) }, witnessWell };
+  return { counted, tally: { votes: total, present, needed: neededOf(total) }, hasWitness: witnessWell };
 }
 
 /**
  * Lets the cluster service of nodes wait that have power and cannot be members: without quorum, or without access to
  * a disk witness that has the only vote.
  */
-function letWait(engine: Engine, up: readonly NodeRun[], members: readonly NodeRun[]): Start['waiting'] {
+function markWaitingNodes(engine: Engine, up: readonly NodeRun[], members: readonly NodeRun[]): Start['waiting'] {
   const waiting = engine.running ? up.filter((node) => !members.includes(node)) : up;
   for (const node of waiting) {
     node.service = 'waiting';
@@ -162,7 +162,7 @@ function letWait(engine: Engine, up: readonly NodeRun[], members: readonly NodeR
 }
 
 /** Reports why the cluster does not run at the start, or which nodes with power are not members. */
-function absencesOf(engine: Engine, { tally }: Count, waiting: Start['waiting']): Start['absences'] {
+function membershipEvents(engine: Engine, { tally }: StartVotes, waiting: Start['waiting']): Start['initialEvents'] {
   if (waiting.size === 0) return [];
   const { cluster, nodeList } = engine;
   if (!engine.running) {
@@ -182,9 +182,9 @@ function absencesOf(engine: Engine, { tally }: Count, waiting: Start['waiting'])
 }
 
 /** Returns the keys of unavailable disks: those in no group that no node can access, and all in a pool without quorum. */
-function silentDisksOf(engine: Engine): readonly string[] {
+function unavailableDisksOf(engine: Engine): readonly string[] {
   const { ungroupedDisks, cluster, structure, faults } = engine;
-  const loose = ungroupedDisks.filter(({ part }) => !isServed(engine, part)).map(({ key }) => key);
+  const loose = ungroupedDisks.filter(({ part }) => !isAccessible(engine, part)).map(({ key }) => key);
   if (faults.pools.size + faults.volumes.size === 0) return loose;
   const lost = cluster.disks.all.filter(({ key }) => !isDiskWorking(engine, structure.disks.of(key)));
   return [...new Set([...loose, ...lost.map(({ key }) => key)])];
@@ -195,7 +195,7 @@ function silentDisksOf(engine: Engine): readonly string[] {
  * are not checked one by one: that is nearly all of a large design. A guest cluster passes the paths that its members
  * lack, and what the pools of its host cannot provide.
  */
-export function* workOutStart(
+export function* computeStart(
   cluster: Cluster,
   state: MutableClusterState,
   lostPaths: Start['lostPaths'] = none,
@@ -203,14 +203,14 @@ export function* workOutStart(
 ): Generator<undefined, Start> {
   const structure = yield* structureInSlices(cluster);
   const declared = ownedBy(structure, ({ owner }) => owner);
-  const engine = engineBefore(cluster, declared, state);
+  const engine = offlineEngine(cluster, declared, state);
   for (const path of lostPaths) engine.faults.paths.add(path);
   if (structure.groups.size >= groupsInSlice) yield;
   const up = voters(engine);
   const members = up.filter((node) => mayBeMember(engine, node));
   const count = countAtStart(engine, members);
   engine.running = members.length > 0 && count.tally.present >= count.tally.needed;
-  const waiting = letWait(engine, up, members);
+  const waiting = markWaitingNodes(engine, up, members);
   const losses = host || !engine.running ? [] : poolLossesAtStart(engine);
   const { lostPools, lostVolumes } = host ?? {
     lostPools: new Set(losses.flatMap(({ pool }) => pool ?? [])),
@@ -219,14 +219,14 @@ export function* workOutStart(
   for (const pool of lostPools) engine.faults.pools.add(pool);
   for (const disk of lostVolumes) engine.faults.volumes.add(disk);
   assignUngroupedDisks(engine);
-  const rest = placeRest(engine);
-  const { troubles, checked } = engine.running ? yield* startGroups(engine) : { troubles: [], checked: [] };
+  const rest = placeGroupsWithoutOwner(engine);
+  const { problems, checked } = engine.running ? yield* startGroups(engine) : { problems: [], checked: [] };
   writeInitialState(engine, count, state);
   const owners = new Map(rest.map(({ part, owner }) => [part, owner?.position ?? -1]));
   return {
     running: engine.running,
     waiting,
-    absences: [...absencesOf(engine, count, waiting), ...losses.map(({ event }) => event)],
+    initialEvents: [...membershipEvents(engine, count, waiting), ...losses.map(({ event }) => event)],
     ...groupStarts(engine, [...rest, ...checked]),
     owned: rest.length === 0 ? declared : ownedBy(structure, (part) => owners.get(part) ?? part.owner),
     loads: new Map(
@@ -236,18 +236,18 @@ export function* workOutStart(
       ]),
     ),
     localsUp: new Set(engine.localMachines.filter(({ active }) => active).map(({ run }) => run.machine.key)),
-    holders: engine.ungroupedDisks.map(({ owner }) => owner?.node),
-    unavailableDisks: engine.running ? silentDisksOf(engine) : [],
+    diskOwners: engine.ungroupedDisks.map(({ owner }) => owner?.node),
+    unavailableDisks: engine.running ? unavailableDisksOf(engine) : [],
     lostPaths,
     // Only the host cluster keeps its pools: they may have quorum again when the run of a guest cluster is created.
     lostPools: host ? none : lostPools,
     lostVolumes: host ? none : lostVolumes,
-    troubles,
+    problems,
   };
 }
 
 /** Checks whether the design allows the resource to be online on the node, and resources can start in the order of the file. */
-function isPlain(engine: Engine, part: ResourcePart, owner: NodeRun): boolean {
+function canStartDirectly(engine: Engine, part: ResourcePart, owner: NodeRun): boolean {
   if (!part.startsOnline) return part.dependents.length === 0;
   if (part.offlineOn.has(owner.node.key)) return false;
   for (const provider of part.providers) if (provider >= part.order) return false;
@@ -261,7 +261,7 @@ function isPlain(engine: Engine, part: ResourcePart, owner: NodeRun): boolean {
  */
 function isUnobstructed(engine: Engine, group: GroupPart, owner: NodeRun): boolean {
   if (!isUp(owner) || uncommittedMb(owner) < 0 || group.mayOwn[owner.position] !== 1) return false;
-  for (const part of group.parts) if (!isPlain(engine, part, owner)) return false;
+  for (const part of group.parts) if (!canStartDirectly(engine, part, owner)) return false;
   return true;
 }
 
@@ -271,7 +271,7 @@ interface Blocked {
 }
 
 /** Takes virtual machines offline that need a resource which cannot run, without depending on it. */
-function bringDown(engine: Engine, group: GroupRun, owner: NodeRun): readonly Blocked[] {
+function stopMachinesWithoutFiles(engine: Engine, group: GroupRun, owner: NodeRun): readonly Blocked[] {
   const blocked: Blocked[] = [];
   for (const resource of group.machines) {
     const text = resource.state === 'online' ? missingFile(engine, resource.part, owner) : undefined;
@@ -279,34 +279,34 @@ function bringDown(engine: Engine, group: GroupRun, owner: NodeRun): readonly Bl
     resource.state = 'offline';
     blocked.push({ resource, obstacle: { reason: 'file', text } });
   }
-  if (blocked.length > 0) book(group);
+  if (blocked.length > 0) updateReservation(group);
   return blocked;
 }
 
 /** Brings everything of the group online that can be; returns the others and their obstacles. */
-function bringUp(engine: Engine, group: GroupRun, owner: NodeRun): readonly Blocked[] {
+function startResources(engine: Engine, group: GroupRun, owner: NodeRun): readonly Blocked[] {
   const blocked: Blocked[] = [];
   const open = new Set(group.resources.filter((resource) => resource.wanted && !staysOffline(resource)));
-  for (let next = [...open].find(mayStart); next; next = [...open].find(mayStart)) {
+  for (let next = [...open].find(hasProvidersOnline); next; next = [...open].find(hasProvidersOnline)) {
     open.delete(next);
     const obstacle = obstacleOf(engine, next, owner);
     if (obstacle) blocked.push({ resource: next, obstacle });
     else next.state = 'online';
     // Resources that need it without depending on it cannot come online either.
     if (obstacle && !next.part.machine) next.wanted = false;
-    book(group);
+    updateReservation(group);
   }
-  return blocked.length === 0 ? blocked : [...blocked, ...bringDown(engine, group, owner)];
+  return blocked.length === 0 ? blocked : [...blocked, ...stopMachinesWithoutFiles(engine, group, owner)];
 }
 
 /** Obstacles that may not exist on another node: from 2012 on the group waits for one. */
-const elsewhere: ReadonlySet<Obstacle['reason']> = new Set<Obstacle['reason']>([
+const obstaclesOfOneNode: ReadonlySet<Obstacle['reason']> = new Set<Obstacle['reason']>([
   'memory',
   'no_path',
   'not_possible_owner',
 ]);
 
-function troubleOf(engine: Engine, group: GroupRun): Trouble | undefined {
+function startGroup(engine: Engine, group: GroupRun): StartProblem | undefined {
   const { owner, resources, part } = group;
   const where = owner?.subject.name ?? 'any node';
   const wanted = resources.filter((resource) => resource.wanted);
@@ -318,30 +318,30 @@ function troubleOf(engine: Engine, group: GroupRun): Trouble | undefined {
     const text = `${group.subject.name} cannot run on ${where}, which is down`;
     return { ...about, failed: waits ? [] : roots, text };
   }
-  if (group.conflict) {
+  if (group.hasAffinityConflict) {
     const text = `${group.subject.name} cannot start on ${where}, where a group of its anti-affinity class runs`;
     return { ...about, failed: [], conflict: true, text };
   }
-  const blocked = bringUp(engine, group, owner);
+  const blocked = startResources(engine, group, owner);
   const first = blocked[0];
   if (!first) return undefined;
   const text = `${first.resource.subject.name} cannot start on ${where}: ${first.obstacle.text}`;
-  if (waits && elsewhere.has(first.obstacle.reason)) {
+  if (waits && obstaclesOfOneNode.has(first.obstacle.reason)) {
     for (const resource of resources) resource.state = 'offline';
-    book(group);
+    updateReservation(group);
     return { ...about, failed: [], text };
   }
   return { ...about, failed: blocked.map(({ resource }) => resource.part.order), text };
 }
 
 /** Starts groups by priority from 2012 on, so that those of lower priority lack memory; reported in the order of the file. */
-function troublesOf(engine: Engine, groups: readonly GroupRun[]): readonly Trouble[] {
+function startByPriority(engine: Engine, groups: readonly GroupRun[]): readonly StartProblem[] {
   const { profile } = engine.cluster;
   const order = profile.priorities
     ? groups.toSorted((left, right) => right.part.priority - left.part.priority)
     : groups;
   return order
-    .map((group) => troubleOf(engine, group))
+    .map((group) => startGroup(engine, group))
     .filter((one) => one !== undefined)
     .toSorted((left, right) => left.group - right.group);
 }

@@ -1,5 +1,4 @@
 /** Starts a run: the host cluster, and the clusters in its virtual machines. */
-
 import type { Cluster } from '../../model/cluster';
 import type { GuestCluster, VirtualMachine } from '../../model/elements';
 import { guestModel } from '../../model/guest-model';
@@ -15,24 +14,24 @@ import { consequences } from '../consequences';
 import { placeStrandedGroups } from '../groups/failover';
 import { retryLater } from '../groups/restart-policy';
 import { placeWaitingGroups, waitingSettings } from '../groups/waiting';
-import { guestWord } from '../guests/guest-cluster';
-import { isReachedUnevenly, lostPaths } from '../guests/host-faults';
+import { guestClusterState } from '../guests/guest-cluster';
+import { doSomeHostsLackPaths, lostPaths } from '../guests/host-faults';
 import { nlbRun, nlbSettings } from '../guests/nlb-cluster';
 import { reportMissingMemory } from '../machines/unclustered';
-import { book } from '../placement/memory';
+import { updateReservation } from '../placement/memory';
 import { derivedState } from '../questions/groups';
-import { lostDisk } from '../questions/storage';
-import { createFollowers } from '../state/collections';
+import { lostLocalDisk } from '../questions/storage';
+import { createNestedClusters } from '../state/collections';
 import type { Engine, GuestRun } from '../state/engine';
 import { schedule } from '../state/planning';
 import type { TaskQueue } from '../state/planning';
 import type { GroupRun } from '../state/records';
-import { concernedByName, structureOf } from '../structure/structure';
-import { buildEngine, sharedFrom } from './create-engine';
-import type { Beginning, Shared, Start, Trouble } from './start';
-import type { Concerned } from '../structure/structure';
+import { structureOf, watchersByName } from '../structure/structure';
+import type { Watchers } from '../structure/structure';
+import { buildEngine, createShared } from './create-engine';
 import { propertiesAtStart, writeGroups } from './initial-state';
-import { workOutStart } from './prepare';
+import { computeStart } from './prepare';
+import type { InitialContents, SharedByClusters, Start, StartProblem } from './start';
 
 function applyStart(engine: Engine, start: Start): void {
   engine.running = start.running;
@@ -42,21 +41,21 @@ function applyStart(engine: Engine, start: Start): void {
     node.service = 'waiting';
     node.member = false;
   }
-  if (start.running) for (const node of engine.nodeList) node.isCurrent = node.member;
+  if (start.running) for (const node of engine.nodeList) node.hasLatestConfiguration = node.member;
   for (const part of start.stranded) {
     const group = engine.groups.of(part);
     group.startsWithCluster = true;
-    engine.stranded.add(group);
+    engine.strandedGroups.add(group);
   }
   for (const [index, disk] of engine.ungroupedDisks.entries())
-    disk.owner = engine.nodes.get(start.holders[index]?.key ?? '');
+    disk.owner = engine.nodes.get(start.diskOwners[index]?.key ?? '');
   for (const key of start.unavailableDisks) engine.unavailableDisks.add(key);
   for (const path of start.lostPaths) engine.faults.paths.add(path);
   for (const pool of start.lostPools) engine.faults.pools.add(pool);
   for (const disk of start.lostVolumes) engine.faults.volumes.add(disk);
 }
 
-function troubleEvent(group: GroupRun, { failed, text }: Trouble): EventDraft {
+function problemEvent(group: GroupRun, { failed, text }: StartProblem): EventDraft {
   const { subject, state: from } = group;
   const draft = { kind: 'group', subject, node: group.owner?.subject.name, cause: null, text } as const;
   if (failed.length === 0) return { ...draft, sets: waitingSettings(group) };
@@ -67,17 +66,17 @@ function troubleEvent(group: GroupRun, { failed, text }: Trouble): EventDraft {
 }
 
 /** Reports at 0 ms what should run and does not: from 2012 on it waits, in earlier versions it has failed. */
-function reportTrouble(engine: Engine, trouble: Trouble): void {
-  const group = engine.groups.get(trouble.key);
+function reportProblem(engine: Engine, problem: StartProblem): void {
+  const group = engine.groups.get(problem.key);
   if (!group) return;
-  group.queued = trouble.failed.length === 0;
-  if (group.queued) engine.queued.add(group);
-  group.conflict = trouble.conflict;
-  book(group);
-  const event = engine.recorder.record(0, troubleEvent(group, trouble));
+  group.queued = problem.failed.length === 0;
+  if (group.queued) engine.queuedGroups.add(group);
+  group.hasAffinityConflict = problem.conflict;
+  updateReservation(group);
+  const event = engine.recorder.record(0, problemEvent(group, problem));
   group.cause = event;
   for (const resource of group.resources) {
-    if (!trouble.failed.includes(resource.part.order)) continue;
+    if (!problem.failed.includes(resource.part.order)) continue;
     resource.state = 'failed';
     resource.halted = 'given_up';
     resource.lastEvent = event;
@@ -99,15 +98,15 @@ function placeAtOnce(engine: Engine): void {
 function startCluster(
   cluster: Cluster,
   start: Start,
-  shared: Shared,
-  serves: Beginning['serves'] = () => false,
+  shared: SharedByClusters,
+  serves: InitialContents['serves'] = () => false,
 ): Engine {
   const engine = buildEngine(cluster, shared, { ...start, serves });
   applyStart(engine, start);
-  for (const absence of start.absences) engine.recorder.record(0, { ...absence, cause: null });
+  for (const event of start.initialEvents) engine.recorder.record(0, { ...event, cause: null });
   reportMissingMemory(engine);
-  for (const trouble of start.troubles) reportTrouble(engine, trouble);
-  if (start.troubles.length > 0) placeAtOnce(engine);
+  for (const problem of start.problems) reportProblem(engine, problem);
+  if (start.problems.length > 0) placeAtOnce(engine);
   return engine;
 }
 
@@ -115,7 +114,7 @@ interface GuestStart {
   readonly guest: GuestCluster;
   readonly model: Cluster;
   readonly start: Start;
-  readonly unevenly: boolean;
+  readonly someHostsLackPaths: boolean;
 }
 
 /** The start of the whole run: the host cluster, the guest clusters in its virtual machines, and their state. */
@@ -123,14 +122,14 @@ interface WholeStart {
   readonly initial: MutableClusterState;
   readonly host: Start;
   readonly guests: readonly GuestStart[];
-  readonly concerned: ReadonlyMap<string, Concerned>;
+  readonly watchers: ReadonlyMap<string, Watchers>;
   /** Whether a virtual machine outside any group should run and its host cannot access its disks. */
   readonly lacksDisks: boolean;
   /** States of finished runs, reset to the start. */
-  readonly spare: Present[];
+  readonly reusableStates: Present[];
 }
 
-function workOutGuest(
+function computeGuestStart(
   host: Cluster,
   guest: GuestCluster,
   initial: MutableClusterState,
@@ -145,14 +144,14 @@ function workOutGuest(
     const node = typeof on === 'string' ? host.nodes.get(on.toLowerCase()) : undefined;
     return node === undefined || reaches(node, host.storages.get(disk.values.storage?.key));
   });
-  const start = finished(workOutStart(model, state, lost, lacking));
+  const start = finished(computeStart(model, state, lost, lacking));
   writeGroups(structureOf(model), start, state);
-  initial.set(subjectOf('guest_cluster', guest.name), 'state', guestWord(guest, initial));
-  return { guest, model, start, unevenly: isReachedUnevenly(host, model) };
+  initial.set(subjectOf('guest_cluster', guest.name), 'state', guestClusterState(guest, initial));
+  return { guest, model, start, someHostsLackPaths: doSomeHostsLackPaths(host, model) };
 }
 
 /** Returns the queue of the whole run for a guest cluster, which is reviewed after each of its tasks. */
-function touching(queue: TaskQueue, touch: () => void): TaskQueue {
+function queueOfGuest(queue: TaskQueue, touch: () => void): TaskQueue {
   return {
     ...queue,
     add: (time_ms, rank, run, repetition) => {
@@ -167,20 +166,20 @@ function touching(queue: TaskQueue, touch: () => void): TaskQueue {
 
 function startGuest(
   host: Engine,
-  { guest, model, start, unevenly }: GuestStart,
+  { guest, model, start, someHostsLackPaths }: GuestStart,
   position: number,
-  shared: Shared,
+  shared: SharedByClusters,
 ): GuestRun {
-  const queue = touching(shared.queue, () => {
-    host.guests.touch(position);
+  const queue = queueOfGuest(shared.queue, () => {
+    host.guests.markAffected(position);
   });
   const recorder = recordGuest(guest.name, structureOf(model).subjectNumbers, shared.recorder);
   const engine = startCluster(model, start, { ...shared, queue, recorder });
   const members = engine.nodeList.flatMap((node) => {
     const machine = host.machines.get(node.node.key);
-    return machine ? [{ node, machine, held: undefined }] : [];
+    return machine ? [{ node, machine, pausedWork: undefined }] : [];
   });
-  return { guest, subject: subjectOf('guest_cluster', guest.name), engine, members, unevenly };
+  return { guest, subject: subjectOf('guest_cluster', guest.name), engine, members, someHostsLackPaths };
 }
 
 /** A run at its start. */
@@ -193,19 +192,22 @@ export interface StartedRun {
 }
 
 /** Creates the whole run at 0 ms. */
-function createRun({ initial, host, guests, concerned, lacksDisks, spare }: WholeStart, cluster: Cluster): StartedRun {
+function createRun(
+  { initial, host, guests, watchers, lacksDisks, reusableStates }: WholeStart,
+  cluster: Cluster,
+): StartedRun {
   const serves = ({ name }: VirtualMachine): boolean => initial.get('virtual_machine', name, 'state') === 'serving';
   // Events at the start of the host cluster affect no guest yet.
   let engine: Engine | undefined = undefined;
-  const touch = ({ guests: inside, nlbClusters, locals, witness }: Concerned): void => {
+  const touch = ({ guests: inside, nlbClusters, locals, witness }: Watchers): void => {
     // It is called before the event is added.
     if (engine && locals) engine.localDisksMoved = engine.recorder.log.length + 1;
     if (engine && witness) engine.witnessServerChanged = true;
-    for (const position of inside) engine?.guests.touch(position);
-    for (const position of nlbClusters) engine?.nlbClusters.touch(position);
+    for (const position of inside) engine?.guests.markAffected(position);
+    for (const position of nlbClusters) engine?.nlbClusters.markAffected(position);
   };
   const followerOf = ({ name }: Subject): OnEvent => {
-    const found = concerned.get(name);
+    const found = watchers.get(name);
     return (
       found &&
       ((): void => {
@@ -213,8 +215,8 @@ function createRun({ initial, host, guests, concerned, lacksDisks, spare }: Whol
       })
     );
   };
-  const present = spare.pop() ?? new Present(initial, structureOf(cluster).subjectNumbers);
-  const shared = sharedFrom(present, consequences, concerned.size > 0 ? followerOf : undefined);
+  const present = reusableStates.pop() ?? new Present(initial, structureOf(cluster).subjectNumbers);
+  const shared = createShared(present, consequences, watchers.size > 0 ? followerOf : undefined);
   const run = startCluster(
     cluster,
     host,
@@ -222,15 +224,17 @@ function createRun({ initial, host, guests, concerned, lacksDisks, spare }: Whol
     ({ subjectNumber }) => present.valueOf(subjectNumber, at.state) === 'serving',
   );
   engine = run;
-  run.guests = createFollowers(guests, (guest, position) => startGuest(run, guest, position, shared));
-  run.nlbClusters = createFollowers(cluster.nlbClusters.all, (nlb, position) => nlbRun(run, nlb, position, serves));
+  run.guests = createNestedClusters(guests, (guest, position) => startGuest(run, guest, position, shared));
+  run.nlbClusters = createNestedClusters(cluster.nlbClusters.all, (nlb, position) =>
+    nlbRun(run, nlb, position, serves),
+  );
   // Guest clusters report their problems at the start.
   for (const [position, { start }] of guests.entries()) {
-    if (start.troubles.length + start.absences.length > 0) run.guests.touch(position);
+    if (start.problems.length + start.initialEvents.length > 0) run.guests.markAffected(position);
   }
-  run.guests.takeTouched();
+  run.guests.takeAffected();
   // The witness share may be on a virtual machine that does not run at the start.
-  if ([...concerned.values()].some(({ witness }) => witness)) {
+  if ([...watchers.values()].some(({ witness }) => witness)) {
     schedule(run, 0, { class: 'quorum' }, () => {
       run.witnessServerChanged = true;
     });
@@ -246,7 +250,7 @@ function createRun({ initial, host, guests, concerned, lacksDisks, spare }: Whol
   };
   const end = (): void => {
     present.takeBack(shared.recorder.log);
-    spare.push(present);
+    reusableStates.push(present);
   };
   return { engine: run, initial, setTime, end };
 }
@@ -254,23 +258,23 @@ function createRun({ initial, host, guests, concerned, lacksDisks, spare }: Whol
 /** Guest clusters whose start is computed in one slice of some milliseconds. */
 const guestsInSlice = 16;
 
-function* workOut(cluster: Cluster): Generator<undefined, WholeStart> {
+function* computeWholeStart(cluster: Cluster): Generator<undefined, WholeStart> {
   // Groups are not read before their start is computed.
   let properties: Source<Properties> | undefined = undefined;
   const initial = emptyState((kind, key) => properties?.(kind, key));
-  const host = yield* workOutStart(cluster, initial);
+  const host = yield* computeStart(cluster, initial);
   properties = propertiesAtStart(structureOf(cluster), host);
   const guests: GuestStart[] = [];
   for (const [count, guest] of cluster.guestClusters.all.entries()) {
-    guests.push(workOutGuest(cluster, guest, initial, host));
+    guests.push(computeGuestStart(cluster, guest, initial, host));
     if (count % guestsInSlice === guestsInSlice - 1) yield;
   }
-  const start = { initial, host, guests, concerned: concernedByName(cluster), lacksDisks: false, spare: [] };
+  const start = { initial, host, guests, watchers: watchersByName(cluster), lacksDisks: false, reusableStates: [] };
   const { engine } = createRun(start, cluster);
   for (const nlb of engine.nlbClusters.all()) {
     for (const { subject, property, value } of nlbSettings(engine, nlb)) initial.set(subject, property, value);
   }
-  const lacksDisks = engine.localMachines.some((local) => local.active && lostDisk(engine, local) !== undefined);
+  const lacksDisks = engine.localMachines.some((local) => local.active && lostLocalDisk(engine, local) !== undefined);
   return { ...start, lacksDisks };
 }
 
@@ -283,7 +287,7 @@ function* wholeStart(cluster: Cluster): Generator<undefined, WholeStart> {
   for (;;) {
     const found = known.get(cluster);
     if (found) return found;
-    const work = underWay.get(cluster) ?? workOut(cluster);
+    const work = underWay.get(cluster) ?? computeWholeStart(cluster);
     // Not kept while it runs: an error ends the computation for good.
     underWay.delete(cluster);
     const slice = work.next();

@@ -19,7 +19,7 @@ export interface GroupStart {
 }
 
 /** The start of everything in a cluster; read when something is first needed. */
-export interface Beginning {
+export interface InitialContents {
   groupStart(part: GroupPart): GroupStart;
   /** Returns the groups of each node, in the order of the file, by the key of the node. */
   readonly owned: ReadonlyMap<string, readonly GroupPart[]>;
@@ -30,7 +30,7 @@ export interface Beginning {
 }
 
 /** What all clusters of a run share: planned tasks, the trace, and the time. */
-export interface Shared {
+export interface SharedByClusters {
   readonly queue: TaskQueue;
   readonly recorder: Recorder;
   /** Failed disks, storages, pools and volumes, which are the same for all clusters. */
@@ -40,17 +40,17 @@ export interface Shared {
 }
 
 /** The start of a cluster, the same for every run over it. */
-export interface Start extends Omit<Beginning, 'serves'> {
+export interface Start extends Omit<InitialContents, 'serves'> {
   readonly running: boolean;
   /** Positions of the nodes that have power and are not members. */
   readonly waiting: ReadonlySet<number>;
   /** Why these nodes are not members, and which pools have no quorum: events at 0 ms. */
-  readonly absences: readonly Pick<EventDraft, 'kind' | 'subject' | 'text'>[];
+  readonly initialEvents: readonly Pick<EventDraft, 'kind' | 'subject' | 'text'>[];
   /** Groups whose owner is not up, in the order of the file. */
   readonly stranded: readonly GroupPart[];
   /** Keys of the virtual machines outside any group that run. */
   readonly localsUp: ReadonlySet<string>;
-  readonly holders: readonly (NodeRun['node'] | undefined)[];
+  readonly diskOwners: readonly (NodeRun['node'] | undefined)[];
   /** Keys of disks in no group that no node can access. */
   readonly unavailableDisks: readonly string[];
   /** Missing paths to storages, as keys of faults: those of guests whose hosts have none. */
@@ -60,18 +60,18 @@ export interface Start extends Omit<Beginning, 'serves'> {
   /** Keys of disks in these pools whose data is not all available. */
   readonly lostVolumes: ReadonlySet<string>;
   /** What should run and does not: reported by an event at 0 ms. */
-  readonly troubles: readonly Trouble[];
+  readonly problems: readonly StartProblem[];
 }
 
 /** The votes at the start of a run. */
-export interface Count {
+export interface StartVotes {
   readonly counted: Votes;
   readonly tally: Tally;
-  readonly witnessWell: boolean;
+  readonly hasWitness: boolean;
 }
 
 /** What should run at the start and does not, and the reason. */
-export interface Trouble {
+export interface StartProblem {
   /** Position and key of the group. */
   readonly group: number;
   readonly key: string;

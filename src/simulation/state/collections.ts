@@ -1,5 +1,4 @@
 /** Lists of groups and followers that a run changes often. */
-
 import { countWhile } from '../../run/columns';
 import type { PlacementOrder } from '../questions/groups';
 import type { GroupPart } from '../structure/groups';
@@ -54,7 +53,7 @@ export class OnDemand<P extends Part, T extends object> {
  * Groups in the order in which they were added. Hundreds are added and removed when a node fails, mostly in that
  * order: an array needs a fraction of the memory of a set.
  */
-export class GroupRow implements Iterable<GroupRun> {
+export class GroupList implements Iterable<GroupRun> {
   readonly #groups: GroupRun[] = [];
 
   get size(): number {
@@ -88,7 +87,7 @@ export class OwnedGroups implements Iterable<GroupRun> {
   readonly #first: readonly GroupPart[];
   readonly #groups: OnDemand<GroupPart, GroupRun>;
   #gone = 0;
-  readonly #added = new GroupRow();
+  readonly #added = new GroupList();
 
   /** Creates the groups of the node at a position, which begins with `first`. */
   constructor(position: number, first: readonly GroupPart[], groups: OnDemand<GroupPart, GroupRun>) {
@@ -110,7 +109,7 @@ export class OwnedGroups implements Iterable<GroupRun> {
       this.#added.delete(group);
       return;
     }
-    group.leftFirst = true;
+    group.hasLeftFirstOwner = true;
     this.#gone += 1;
   }
 
@@ -119,21 +118,21 @@ export class OwnedGroups implements Iterable<GroupRun> {
     const all: GroupRun[] = [];
     for (const part of this.#first) {
       const group = this.#groups.of(part);
-      if (!group.leftFirst) all.push(group);
+      if (!group.hasLeftFirstOwner) all.push(group);
     }
     for (const group of this.#added) all.push(group);
     return all[Symbol.iterator]();
   }
 
-  #isFirst({ first, leftFirst }: GroupRun): boolean {
-    return first === this.#position && !leftFirst;
+  #isFirst({ firstOwner, hasLeftFirstOwner }: GroupRun): boolean {
+    return firstOwner === this.#position && !hasLeftFirstOwner;
   }
 }
 
 const none: readonly never[] = [];
 
 /** Groups in the order in which they were added. Most tasks affect one group, which has an array of its own. */
-class Gathered {
+class GroupBatch {
   #groups: readonly GroupRun[] = none;
   /** The same array once it has more than one group. */
   #several: GroupRun[] | undefined;
@@ -144,7 +143,7 @@ class Gathered {
 
   add(group: GroupRun): void {
     if (this.#several) this.#several.push(group);
-    else if (this.#groups.length === 0) this.#groups = group.alone;
+    else if (this.#groups.length === 0) this.#groups = group.asList;
     else this.#groups = this.#several = [...this.#groups, group];
   }
 
@@ -162,8 +161,8 @@ class Gathered {
  * this is asked with every event. It is a class because each cluster of a run has one.
  */
 export class AffectedGroups {
-  readonly #groups = new Gathered();
-  readonly #touched = new Gathered();
+  readonly #groups = new GroupBatch();
+  readonly #touched = new GroupBatch();
 
   /** How many have not been taken yet. */
   get size(): number {
@@ -174,8 +173,8 @@ export class AffectedGroups {
     if (group.isAffected) return;
     group.isAffected = true;
     this.#groups.add(group);
-    if (group.touched) return;
-    group.touched = true;
+    if (group.isUnreported) return;
+    group.isUnreported = true;
     this.#touched.add(group);
   }
 
@@ -187,9 +186,9 @@ export class AffectedGroups {
   }
 
   /** Returns all groups affected since the last call of this method. */
-  takeTouched(): readonly GroupRun[] {
+  takeUnreported(): readonly GroupRun[] {
     const taken = this.#touched.take();
-    for (const group of taken) group.touched = false;
+    for (const group of taken) group.isUnreported = false;
     return taken;
   }
 }
@@ -235,21 +234,21 @@ export class WaitingStarts {
  * Guest clusters or NLB clusters by position in the file: each is created when it is first needed, and reviewed only
  * after a task that affected it.
  */
-export interface Followers<T> {
+export interface NestedClusters<T> {
   /** All of them, in the order of the file. */
   all(): readonly T[];
   /** Marks it for a review at the end of this task. */
-  touch(position: number): void;
-  touchAll(): void;
+  markAffected(position: number): void;
+  markAllAffected(): void;
   /** Returns those marked since the last call, in the order of the file. */
-  takeTouched(): readonly T[];
+  takeAffected(): readonly T[];
 }
 
 /** Creates the followers of `parts`, none of them marked. */
-export function createFollowers<P, T extends object>(
+export function createNestedClusters<P, T extends object>(
   parts: readonly P[],
   make: (part: P, position: number) => T,
-): Followers<T> {
+): NestedClusters<T> {
   const made: (T | undefined)[] = parts.map(() => undefined);
   const touched = new Set<number>();
   const at = (part: P, position: number): T => {
@@ -259,13 +258,13 @@ export function createFollowers<P, T extends object>(
   };
   return {
     all: () => parts.map(at),
-    touch: (position) => {
+    markAffected: (position) => {
       touched.add(position);
     },
-    touchAll: () => {
+    markAllAffected: () => {
       for (const position of parts.keys()) touched.add(position);
     },
-    takeTouched: () => {
+    takeAffected: () => {
       if (touched.size === 0) return none;
       const positions = [...touched].toSorted((left, right) => left - right);
       touched.clear();

@@ -1,5 +1,4 @@
 /** The state of a cluster during a run. */
-
 import type { Cluster } from '../../model/cluster';
 import type { GuestCluster, NlbCluster } from '../../model/elements';
 import { PlacementHistory } from '../../run/placements';
@@ -8,8 +7,8 @@ import type { Subject } from '../../run/trace';
 import type { DiskPart } from '../structure/dependencies';
 import type { GroupPart } from '../structure/groups';
 import type { MachinePart, Structure, WorkloadPart } from '../structure/structure';
-import { AffectedGroups, createFollowers } from './collections';
-import type { Followers, OnDemand } from './collections';
+import { AffectedGroups, createNestedClusters } from './collections';
+import type { NestedClusters, OnDemand } from './collections';
 import type { Consequences, Task, TaskQueue } from './planning';
 import type { GroupRun, LocalMachine, MachineRun, NodeRun, ResourceRun, WorkloadRun } from './records';
 
@@ -40,20 +39,20 @@ export interface Faults {
   /** Nodes of a guest cluster that cannot reach clients, nor a witness that is not a disk. */
   readonly withoutClients: Set<string>;
   /** Sets of nodes that cannot communicate. */
-  splits: Split[];
+  partitions: Partition[];
   witness: boolean;
   /** The witness share is on a virtual machine or clustered name that is unavailable. */
   witnessServer: boolean;
 }
 
 /** Keys of the nodes on two sides that cannot communicate. */
-export interface Split {
+export interface Partition {
   readonly left: ReadonlySet<string>;
   readonly right: ReadonlySet<string>;
 }
 
 /** Two running members that cannot communicate, since when (ms), and the event that separated them. */
-export interface LostContact {
+interface LostContact {
   readonly nodes: readonly [NodeRun, NodeRun];
   readonly since: number;
   readonly cause: number;
@@ -67,13 +66,13 @@ export interface Failure {
 }
 
 /** An application that has failed in a running virtual machine, and the event from which on this can be detected. */
-export interface FailedWorkload {
+interface FailedWorkload {
   readonly run: WorkloadRun;
   readonly cause: number;
 }
 
 /** The shutdown of a host, and what has been done so far. */
-export interface Shutdown {
+interface Shutdown {
   /** The event after which it continues: the order, or the end of the drain. */
   cause: number;
   /** It starts again afterwards. */
@@ -82,7 +81,7 @@ export interface Shutdown {
 }
 
 /** What a paused node resumes: resources that were or should be online, and planned retries. */
-export interface Held {
+export interface PausedWork {
   readonly online: readonly ResourceRun[];
   readonly wanted: readonly ResourceRun[];
   readonly retries: readonly { readonly resource: ResourceRun; readonly retry: Task }[];
@@ -93,7 +92,7 @@ export interface GuestMember {
   readonly node: NodeRun;
   readonly machine: MachineRun;
   /** What it resumes; undefined while it is not paused. */
-  held: Held | undefined;
+  pausedWork: PausedWork | undefined;
 }
 
 /**
@@ -106,7 +105,7 @@ export interface GuestRun {
   readonly engine: Engine;
   readonly members: readonly GuestMember[];
   /** Some hosts have no path to storage that its members access through them. */
-  readonly unevenly: boolean;
+  readonly someHostsLackPaths: boolean;
 }
 
 /**
@@ -137,12 +136,12 @@ export interface NlbRun {
   lastEvent: number;
 }
 
-function noRun(): never {
+function noNestedCluster(): never {
   throw new Error('A cluster without guests has no run of one.');
 }
 
 /** What a run of a cluster is created with. */
-type EngineParts = Pick<
+type EngineSetup = Pick<
   Engine,
   | 'cluster'
   | 'queue'
@@ -186,8 +185,8 @@ export class Engine {
   /** Last event of this task that may have moved disks of virtual machines outside any group; 0 at the start of the run. */
   localDisksMoved: number | undefined = undefined;
   /** Guest clusters and NLB clusters in the virtual machines of this cluster. */
-  guests: Followers<GuestRun> = createFollowers([], noRun);
-  nlbClusters: Followers<NlbRun> = createFollowers([], noRun);
+  guests: NestedClusters<GuestRun> = createNestedClusters([], noNestedCluster);
+  nlbClusters: NestedClusters<NlbRun> = createNestedClusters([], noNestedCluster);
   readonly faults: Faults;
   /** Pairs of members that cannot communicate, by `number number`. */
   readonly lostContacts = new Map<string, LostContact>();
@@ -204,57 +203,57 @@ export class Engine {
   /** Last event of this task that may have changed the quorum of a pool of Storage Spaces Direct. */
   poolsChanged: number | undefined = undefined;
   /** Time in ms that the repair of outdated copies in such pools still takes: `node disk`. */
-  readonly outdated = new Map<string, number>();
+  readonly outdatedCopies = new Map<string, number>();
   /** Repairs in such pools, by `node storage`: the copies, and the planned end. */
-  readonly repairs = new Map<string, { readonly copies: readonly string[]; readonly task: Task }>();
+  readonly poolRepairs = new Map<string, { readonly copies: readonly string[]; readonly task: Task }>();
   /** Owner of the core group, which holds a witness that is not a disk. */
   coreOwner: NodeRun | undefined;
   /** Groups with a queued live migration, in order. */
-  readonly liveWaiting = new Set<GroupRun>();
+  readonly queuedMigrations = new Set<GroupRun>();
   /** Groups whose live migration has started. */
-  readonly liveCopying = new Set<GroupRun>();
+  readonly activeMigrations = new Set<GroupRun>();
   /** Nodes whose stop is postponed until the membership is known, and the events that announced it. */
   postponedStops = new Map<NodeRun, number>();
   /** Nodes that are being drained. */
-  readonly draining = new Set<NodeRun>();
+  readonly drainingNodes = new Set<NodeRun>();
   /** Groups that a drain has moved away and that return, with their node and the event that resumed it. */
-  readonly returning = new Map<GroupRun, { readonly node: NodeRun; readonly cause: number }>();
+  readonly returningGroups = new Map<GroupRun, { readonly node: NodeRun; readonly cause: number }>();
   /** Hosts that are being shut down. */
   readonly shutdowns = new Map<NodeRun, Shutdown>();
   /** Quarantined nodes whose virtual machines are being moved away. */
-  readonly evacuated = new Set<NodeRun>();
+  readonly evacuatingNodes = new Set<NodeRun>();
   /** Nodes that are being stopped in order. */
-  readonly leaving = new Set<NodeRun>();
+  readonly stoppingNodes = new Set<NodeRun>();
   /** The state of nodes at each decision, from which the candidates of a placement are computed. */
-  readonly history: PlacementHistory;
+  readonly placementHistory: PlacementHistory;
   /** The nodes that take groups, as found by the last decision. Replaced when they change, never modified. */
-  takers: readonly NodeRun[];
+  availableNodes: readonly NodeRun[];
   running = true;
   /** When a witness was lost together with members that are not removed yet, ms: until then the witness counts as available. */
-  witnessLostWith: number | undefined = undefined;
+  witnessLostAt: number | undefined = undefined;
   /** The cluster was forced to start without a majority of votes, and has none yet. */
-  forced = false;
+  forcedQuorum = false;
   /** Keys of the disks reported as unavailable. */
   readonly unavailableDisks = new Set<string>();
   // The next four sets may still contain groups to which they no longer apply. Whoever goes through a set must test the group itself.
   /** Groups whose node is gone and that no other node has taken yet. */
-  readonly stranded = new Set<GroupRun>();
+  readonly strandedGroups = new Set<GroupRun>();
   /** Groups that wait for a node. */
-  readonly queued = new Set<GroupRun>();
+  readonly queuedGroups = new Set<GroupRun>();
   /** Groups that wait until preempted ones have left their node. */
-  readonly preempting = new Set<GroupRun>();
+  readonly preemptingGroups = new Set<GroupRun>();
   /** Groups with a virtual machine for which there is not enough memory beside the others of the group. */
-  readonly lackMemory = new Set<GroupRun>();
+  readonly groupsLackingMemory = new Set<GroupRun>();
   /** Virtual machines, clustered or not, whose node has lost a network of their clients. They remain here if they stop: they may start there again. */
-  readonly cutOff = new Set<MachineRun>();
+  readonly cutOffMachines = new Set<MachineRun>();
   /** Groups that stay on a node without a network that their clients do not need; cleared when a network changes. */
-  readonly staying = new Set<GroupRun>();
+  readonly groupsWithoutNetwork = new Set<GroupRun>();
   /** The last event in which clients lost or regained a virtual machine. */
-  reachChanged = 0;
+  clientAccessChanged = 0;
   /** Groups that could not fail back, and the preferred nodes; tried again after a change. */
   readonly blockedFailbacks = new Map<GroupRun, readonly NodeRun[]>();
   /** Groups that wait for others to be online first. */
-  readonly waitingForGroups = new Set<GroupRun>();
+  readonly groupsAwaitingOthers = new Set<GroupRun>();
   /** Groups affected by this task. */
   readonly affectedGroups = new AffectedGroups();
   /** Failures not handled by the restart policy yet. */
@@ -262,20 +261,20 @@ export class Engine {
   /** Failed applications that the next health check of their virtual machine may detect; not planned yet. */
   failedWorkloads: FailedWorkload[] = [];
   /** Changed resources that others need without depending on them. */
-  neededChanged: ResourceRun[] = [];
+  changedProviders: ResourceRun[] = [];
   /** Event after which groups that wait or could not fail back are tried again: memory, a node or storage may be available. */
-  retryWaiting: number | undefined = undefined;
+  retryWaitingAfter: number | undefined = undefined;
   /** Nodes on which a virtual machine has finished starting, so that another can begin. */
-  readonly startsFreed: NodeRun[] = [];
+  readonly nodesReadyForStarts: NodeRun[] = [];
   /** When the cluster formed again, ms; undefined if it has run from the start. */
-  formed: number | undefined = undefined;
+  formedAt: number | undefined = undefined;
   /** Whether a count of votes is planned for this instant. */
-  countPlanned = false;
+  voteCountPlanned = false;
   /** Increases with every event that is not a repetition: an action, or a node or disk that fails or returns. */
   outsideChanges = 0;
-  readonly #clock: EngineParts['clock'];
+  readonly #clock: EngineSetup['clock'];
 
-  constructor(parts: EngineParts) {
+  constructor(parts: EngineSetup) {
     this.cluster = parts.cluster;
     this.queue = parts.queue;
     this.recorder = parts.recorder;
@@ -291,8 +290,8 @@ export class Engine {
     this.ungroupedDisks = parts.ungroupedDisks;
     this.faults = parts.faults;
     this.coreOwner = parts.coreOwner;
-    this.history = new PlacementHistory(this.nodeList);
-    this.takers = this.nodeList;
+    this.placementHistory = new PlacementHistory(this.nodeList);
+    this.availableNodes = this.nodeList;
     this.#clock = parts.clock;
   }
 

@@ -1,5 +1,4 @@
 /** Planned tasks and their order, and changes that others react to later. */
-
 import type { Network } from '../../model/elements';
 import type { Engine } from './engine';
 import type { NodeRun, ResourceRun } from './records';
@@ -47,7 +46,7 @@ export interface TaskQueue {
  * A task with its sort keys as numbers. It is a class because V8 allocates object literals among long-lived objects
  * once many of them have survived a garbage collection, which slows down long runs.
  */
-class Ranked implements Task {
+class RankedTask implements Task {
   readonly class: number;
   readonly node: number;
   readonly group: number;
@@ -68,7 +67,7 @@ class Ranked implements Task {
   }
 }
 
-function before(left: Ranked, right: Ranked): boolean {
+function comesBefore(left: RankedTask, right: RankedTask): boolean {
   if (left.time_ms !== right.time_ms) return left.time_ms < right.time_ms;
   if (left.class !== right.class) return left.class < right.class;
   if (left.node !== right.node) return left.node < right.node;
@@ -78,13 +77,13 @@ function before(left: Ranked, right: Ranked): boolean {
 }
 
 /** Adds a task to the heap: parents that come after it move down. */
-function push(heap: Ranked[], task: Ranked): void {
+function push(heap: RankedTask[], task: RankedTask): void {
   let index = heap.length;
   heap.push(task);
   while (index > 0) {
     const parent = (index - 1) >> 1;
     const above = heap[parent];
-    if (!above || !before(task, above)) break;
+    if (!above || !comesBefore(task, above)) break;
     heap[index] = above;
     index = parent;
   }
@@ -92,42 +91,42 @@ function push(heap: Ranked[], task: Ranked): void {
 }
 
 /** Replaces the first task: children that come before the new one move up. */
-function replaceFirst(heap: Ranked[], task: Ranked): void {
+function replaceFirst(heap: RankedTask[], task: RankedTask): void {
   let index = 0;
   for (;;) {
     let child = 2 * index + 1;
     let least = heap[child];
     const right = heap[child + 1];
-    if (least && right && before(right, least)) {
+    if (least && right && comesBefore(right, least)) {
       least = right;
       child += 1;
     }
-    if (!least || !before(least, task)) break;
+    if (!least || !comesBefore(least, task)) break;
     heap[index] = least;
     index = child;
   }
   heap[index] = task;
 }
 
-function pop(heap: Ranked[]): Task | undefined {
+function pop(heap: RankedTask[]): Task | undefined {
   const first = heap[0];
   const last = heap.pop();
   if (last && heap.length > 0) replaceFirst(heap, last);
   return first;
 }
 
-function dropCancelled(heap: Ranked[]): void {
+function dropCancelled(heap: RankedTask[]): void {
   while (heap[0]?.cancelled) pop(heap);
 }
 
 /** Creates an empty queue of tasks, a binary heap ordered by time and rank. */
 export function createQueue(): TaskQueue {
-  const heap: Ranked[] = [];
+  const heap: RankedTask[] = [];
   let count = 0;
   return {
     add: (time_ms, rank, run, repetition) => {
       count += 1;
-      const task = new Ranked(time_ms, rank, count, run, repetition);
+      const task = new RankedTask(time_ms, rank, count, run, repetition);
       push(heap, task);
       return task;
     },
@@ -169,17 +168,17 @@ export function rankOf({ part }: ResourceRun): TaskRank {
  */
 export interface Consequences {
   /** Nodes can communicate again, or no longer. */
-  readonly contact: (engine: Engine, cause: number) => void;
+  readonly contactChanged: (engine: Engine, cause: number) => void;
   /** The votes that are present may have changed. */
-  readonly votes: (engine: Engine, cause: number) => void;
+  readonly votesChanged: (engine: Engine, cause: number) => void;
   /** Groups may have lost their node, or find one now. */
-  readonly members: (engine: Engine, cause: number) => void;
+  readonly membershipChanged: (engine: Engine, cause: number) => void;
   /** A network, a connection to one or a partition has changed; `heartbeats`: whether it carries them. */
-  readonly networks: (engine: Engine, cause: number, heartbeats: boolean) => void;
+  readonly networkChanged: (engine: Engine, cause: number, heartbeats: boolean) => void;
   /** A disk, a storage, a path or the witness has failed, or is back. */
-  readonly storage: (engine: Engine, cause: number, failed: boolean) => void;
+  readonly storageChanged: (engine: Engine, cause: number, failed: boolean) => void;
   /** The cluster has stopped. */
-  readonly stopped: (engine: Engine) => void;
+  readonly clusterStopped: (engine: Engine) => void;
   /** A node takes groups again without having left the membership. */
   readonly nodeAvailable: (engine: Engine, node: NodeRun, cause: number) => void;
   /** A node has joined the membership and takes groups. */
@@ -189,38 +188,38 @@ export interface Consequences {
   /** A node has a network again. */
   readonly networkAvailable: (engine: Engine, node: NodeRun, network: Network, cause: number) => void;
   /** The quarantine of a node is over. */
-  readonly quarantineOver: (engine: Engine, node: NodeRun, cause: number) => void;
+  readonly quarantineEnded: (engine: Engine, node: NodeRun, cause: number) => void;
 }
 
 /**
  * Notes that nodes may communicate again, or no longer. Reviewed after this task, at the same instant: simultaneous losses are one event.
  */
-export function noteContact(engine: Engine, cause: number): void {
+export function noteContactChange(engine: Engine, cause: number): void {
   const isPlanned = engine.contactChanged !== undefined;
   engine.contactChanged = cause;
   if (isPlanned) return;
   schedule(engine, 0, { class: 'membership' }, () => {
     const last = engine.contactChanged ?? cause;
     engine.contactChanged = undefined;
-    engine.consequences.contact(engine, last);
+    engine.consequences.contactChanged(engine, last);
   });
 }
 
 /** Notes that votes have to be counted again: once for each instant, after all that happens to the membership. */
-export function noteVotes(engine: Engine, cause: number): void {
-  if (engine.countPlanned) return;
-  engine.countPlanned = true;
+export function noteVoteChange(engine: Engine, cause: number): void {
+  if (engine.voteCountPlanned) return;
+  engine.voteCountPlanned = true;
   schedule(engine, 0, { class: 'quorum' }, () => {
-    engine.countPlanned = false;
-    engine.consequences.votes(engine, cause);
+    engine.voteCountPlanned = false;
+    engine.consequences.votesChanged(engine, cause);
   });
 }
 
 /** Notes that groups may have lost their node, or find one now. */
-export function noteMembers(engine: Engine, cause: number): void {
-  const { formed } = engine;
+export function noteMembershipChange(engine: Engine, cause: number): void {
+  const { formedAt } = engine;
   schedule(engine, 0, { class: 'resource' }, () => {
     // If the cluster has stopped and formed again meanwhile, groups are placed because of that.
-    if (engine.formed === formed) engine.consequences.members(engine, cause);
+    if (engine.formedAt === formedAt) engine.consequences.membershipChanged(engine, cause);
   });
 }

@@ -2,7 +2,7 @@
 import type { ClusterNode, Network, VirtualMachine, Workload } from '../../model/elements';
 import type { GroupState, Rejection, ResourceState, Subject } from '../../run/trace';
 import type { GroupPart, ResourcePart } from '../structure/groups';
-import type { GroupRow, OwnedGroups, WaitingStarts } from './collections';
+import type { GroupList, OwnedGroups, WaitingStarts } from './collections';
 import type { Task } from './planning';
 
 /**
@@ -24,13 +24,13 @@ export interface NodeRun extends Load {
   /** Whether it belongs to the cluster membership: a failed node does until it is removed. */
   member: boolean;
   /** Whether it has the latest configuration of the cluster: it is a member, or was one when the cluster stopped. */
-  isCurrent: boolean;
+  hasLatestConfiguration: boolean;
   /** It is being stopped in order and takes no groups. */
-  leaving: boolean;
+  stopping: boolean;
   /** The host, or the virtual machine of a guest node, shuts down: it takes no groups, whether or not the cluster keeps quorum without it. */
-  shutsDown: boolean;
+  shuttingDown: boolean;
   /** The host was shut down: it has not failed, and is started by order. */
-  isOff: boolean;
+  isShutDown: boolean;
   /** Last event that changed its state. */
   lastEvent: number | null;
   /** Since when it has failed without being removed, ms. */
@@ -38,47 +38,47 @@ export interface NodeRun extends Load {
   /** It is paused with its virtual machine, and resumes if that does soon enough. */
   frozen: boolean;
   /** Excluded from the cluster; its service waits to join. */
-  apart: 'isolated' | 'quarantined' | undefined;
+  excludedAs: 'isolated' | 'quarantined' | undefined;
   /** Times at which it left the cluster without being stopped, for the quarantine. */
   departures: readonly number[];
   /** Groups whose virtual machines ran when it lost power: the other nodes do not know their state. */
-  lost: readonly GroupRun[];
+  groupsAtPowerLoss: readonly GroupRun[];
   /** Planned end of its isolation. */
-  isolation: Task | undefined;
+  isolationEnd: Task | undefined;
   /** Planned end of its quarantine. */
-  quarantine: Task | undefined;
+  quarantineEnd: Task | undefined;
   /** The current drain, with the groups that cannot leave. */
   drain: Drain | undefined;
   /** Groups that were moved away by drains since the node was paused. */
-  drained: readonly GroupRun[];
+  drainedGroups: readonly GroupRun[];
   /** Number of live migrations from it and to it. */
   migrations: number;
   /** Increases whenever one of them starts or ends. */
   migrationsRevision: number;
   /** Planned end of its boot after a repair. */
-  boot: Task | undefined;
+  bootEnd: Task | undefined;
   readonly groups: OwnedGroups;
   /** Groups on their way to it. */
-  readonly incoming: GroupRow;
+  readonly incoming: GroupList;
   /** Memory for virtual machines in MB: all except the reserve of the parent partition. */
   readonly capacityMb: number;
   /** Virtual machines outside any group on this node. */
-  locals: readonly LocalMachine[];
+  localMachines: readonly LocalMachine[];
   /** Increases with every change of its groups; computed results are valid while it stays the same. */
   revision: number;
   /** Groups that can be preempted here, in order: see preemption.ts. */
-  offer: Offer | undefined;
+  preemptable: PreemptableGroups | undefined;
   /** The state at the last decision: unreserved memory in MB, and why the node took no group, if so. */
   lastUncommittedMb: number;
   lastExclusion: Rejection | undefined;
   /** Number of virtual machines that should start here and have not begun to. */
-  toStart: number;
+  machinesToStart: number;
   /** Number of virtual machines that are starting here. */
-  starting: number;
+  machinesStarting: number;
   /** The event in which one of them finished starting, until others have had their turn. */
-  startFreed: number | undefined;
+  startFinished: number | undefined;
   /** Whether the next starts are decided at the end of this instant. */
-  turnsPlanned: boolean;
+  startsPlanned: boolean;
   readonly waitingStarts: WaitingStarts;
 }
 
@@ -89,7 +89,7 @@ export interface Drain {
 }
 
 /** Groups of a node that can be preempted, as of a revision of the node. */
-interface Offer {
+interface PreemptableGroups {
   readonly revision: number;
   readonly groups: readonly GroupRun[];
 }
@@ -111,23 +111,23 @@ export interface GroupRun {
   readonly part: GroupPart;
   readonly subject: Subject;
   /** An array of only this group, which many functions need. */
-  alone: readonly GroupRun[];
+  asList: readonly GroupRun[];
   /** It was affected by this task and is in the list of affected groups. */
   isAffected: boolean;
   /** It was affected since the states of groups were last reported. */
-  touched: boolean;
+  isUnreported: boolean;
   resources: readonly ResourceRun[];
   /** Those of its resources that are virtual machines. */
   machines: readonly ResourceRun[];
   owner: NodeRun | undefined;
   /** Position of its first node, -1 if there is none; and whether it has left that. */
-  readonly first: number;
-  leftFirst: boolean;
+  readonly firstOwner: number;
+  hasLeftFirstOwner: boolean;
   state: GroupState;
   /** Last event that matters for its next steps. */
   cause: number | null;
   move: Move | undefined;
-  live: LiveMove | undefined;
+  live: LiveMigration | undefined;
   /** Times of automatic moves, for the failover threshold. */
   failovers: readonly number[];
   /** Nodes tried in this chain of attempts. */
@@ -135,19 +135,19 @@ export interface GroupRun {
   /** Waits for a node that can take it. */
   queued: boolean;
   /** Waits because of its anti-affinity class (*Cluster affinity*). */
-  conflict: boolean;
+  hasAffinityConflict: boolean;
   /** Some of its resources may have failed for now or for good. */
-  gaveUp: boolean;
+  hasGivenUpResources: boolean;
   /** Its current reservations. */
-  readonly booked: Booking;
+  readonly reservation: Reservation;
   /** Goes offline with its node, which is being stopped, because no other node can take it. */
-  stopping: boolean;
+  stopsWithNode: boolean;
   /** The event after which it can start a virtual machine (*Understanding Hyper-V Virtual Machine Failover Policies*). */
-  turn: number | undefined;
+  mayStartAfter: number | undefined;
   /** Planned search for a node. */
-  again: Task | undefined;
+  nextPlacement: Task | undefined;
   /** Time in ms at which the cluster formed, after which it waits for its preferred owner. */
-  waitsSince: number | undefined;
+  ownerWaitStart: number | undefined;
   /** Its node is gone and no other has taken it yet. */
   stranded: boolean;
   /** Its node was down when the run began or the cluster formed: a start on another node is not a failover. */
@@ -155,15 +155,15 @@ export interface GroupRun {
   /** Nodes on which it has failed since `attemptsSince`, and whether the placement policy has selected one of them again. */
   failedOn: readonly NodeRun[];
   returnsToFailed: boolean;
-  attemptsSince: number;
+  failedOnAsOf: number;
   /** The last report that it stays on its node. */
-  stay: Stay | undefined;
+  lastStay: Stay | undefined;
   /** It runs unmonitored on an isolated node: planned end of its resiliency period. */
   unmonitored: Task | undefined;
   /** Planned end of its wait for other groups that must be online first; it is set until the group is online. */
-  orderWait: Task | undefined;
+  startOrderTimeout: Task | undefined;
   /** The event after which a failback is due as soon as the group is at rest. */
-  failback: number | undefined;
+  failbackDueAfter: number | undefined;
   /** Planned opening of its failback window. */
   failbackPlanned: Task | undefined;
 }
@@ -176,7 +176,7 @@ interface Stay {
 }
 
 /** Memory in MB that a group has reserved on its owner and on the target of its move. */
-export interface Booking {
+export interface Reservation {
   owner: NodeRun | undefined;
   target: NodeRun | undefined;
   /** What it needs on its node, reserved or not. */
@@ -185,12 +185,12 @@ export interface Booking {
   idleMb: number;
   committedMb: number;
   /** Reserved on the target. */
-  awaitedMb: number;
+  targetCommittedMb: number;
   usedMb: number;
   /** Used on the target already, by a live migration. */
-  copiedMb: number;
+  targetUsedMb: number;
   /** Number of virtual machines that should start on the owner and have not begun to. */
-  toStart: number;
+  machinesToStart: number;
   /** Increases with every change of these values or of a state in the group. */
   revision: number;
 }
@@ -218,11 +218,11 @@ export interface Link {
 }
 
 /** A live migration. */
-export interface LiveMove extends Pick<Move, 'target' | 'cause'> {
+export interface LiveMigration extends Pick<Move, 'target' | 'cause'> {
   /** Revision of the group at which the migration was last found possible; -1 before. */
-  checked: number;
+  checkedAtRevision: number;
   /** The event after which it was due, if it is a failback. */
-  failback: number | undefined;
+  failbackDueAfter: number | undefined;
   /** Its planned end; undefined while it is queued. */
   task: Task | undefined;
   /** The event with which it started. */
@@ -232,9 +232,9 @@ export interface LiveMove extends Pick<Move, 'target' | 'cause'> {
   /** The number of live migrations that share its network on its source or target, itself included. */
   sharing: number;
   /** Revisions of the migrations of its source and target when these were last counted. */
-  counted: number;
+  sharingAsOf: number;
   /** The network that its node has lost, if that is the reason. */
-  readonly network: Network | undefined;
+  readonly lostNetwork: Network | undefined;
 }
 
 /** The state of a resource besides its state in the trace: its attempts, and what is planned for it. Times in ms. */
@@ -256,9 +256,9 @@ export interface ResourceRun {
   /** When it last came online, ms: health checks count from then. */
   onlineSince: number;
   /** It was online when it last failed. */
-  hadRun: boolean;
+  wasOnline: boolean;
   /** The health check that will detect its failure. */
-  poll: Task | undefined;
+  healthCheck: Task | undefined;
   /** Number of series of attempts after its retry period. */
   retries: number;
   /** There was not enough memory when it last tried to start. */
@@ -316,7 +316,7 @@ export interface MachineRun {
 /** An application in a virtual machine; `machine` is the name of that. */
 export interface WorkloadRun {
   readonly workload: Workload;
-  readonly machine: string;
+  readonly machineName: string;
   readonly subject: Subject;
   /** Its number among the subjects of the run. */
   readonly subjectNumber: number;
@@ -325,7 +325,7 @@ export interface WorkloadRun {
   /** The rest of its start when the state of its virtual machine was last kept, ms. */
   startLeft: number;
   /** The health check of its virtual machine that will detect the failure. */
-  notice: Task | undefined;
+  healthCheck: Task | undefined;
   lastEvent: number | null;
 }
 

@@ -7,7 +7,7 @@ import { at, unsaid } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { EventKind, Subject } from '../../run/trace';
 import { haveLostContact, isUp } from '../questions/nodes';
-import { canUse, diskOf, doesAnswer, isDiskWorking, ungroupedDiskState } from '../questions/storage';
+import { canUse, diskOf, isDiskAvailable, isDiskWorking, ungroupedDiskState } from '../questions/storage';
 import { firstWithSpreadVolumes, ruleDetails } from '../rules';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
@@ -15,17 +15,17 @@ import type { Engine, UngroupedDisk } from '../state/engine';
 import type { NodeRun } from '../state/records';
 
 /** How many Cluster Shared Volumes each node owns. */
-type Held = Map<NodeRun, number>;
+type VolumeCounts = Map<NodeRun, number>;
 
 /** Checks whether the owner of the disk is balanced over the nodes. */
-function isSpread({ cluster }: Engine, { part }: UngroupedDisk): boolean {
+function isBalanced({ cluster }: Engine, { part }: UngroupedDisk): boolean {
   return part.isVolume && isAtLeast(cluster.version, firstWithSpreadVolumes);
 }
 
-function heldNow(engine: Engine): Held {
-  const held: Held = new Map();
+function countVolumes(engine: Engine): VolumeCounts {
+  const held: VolumeCounts = new Map();
   for (const disk of engine.ungroupedDisks) {
-    if (disk.owner && isSpread(engine, disk)) held.set(disk.owner, (held.get(disk.owner) ?? 0) + 1);
+    if (disk.owner && isBalanced(engine, disk)) held.set(disk.owner, (held.get(disk.owner) ?? 0) + 1);
   }
   return held;
 }
@@ -35,7 +35,7 @@ function heldNow(engine: Engine): Held {
  * access the disk; for a Cluster Shared Volume that is balanced, the one that owns the fewest (rule
  * `volumes-spread`).
  */
-function nextHolder(engine: Engine, disk: UngroupedDisk, held: Held): NodeRun | undefined {
+function nextOwner(engine: Engine, disk: UngroupedDisk, held: VolumeCounts): NodeRun | undefined {
   if (disk.part.isShare) return undefined;
   const { owner } = disk;
   const nodes = engine.nodeList;
@@ -46,47 +46,53 @@ function nextHolder(engine: Engine, disk: UngroupedDisk, held: Held): NodeRun | 
   // A paused node is only used if there is no other.
   const ready = able.filter(({ paused }) => !paused);
   const holders = ready.length > 0 ? ready : able;
-  if (!isSpread(engine, disk)) return holders[0];
+  if (!isBalanced(engine, disk)) return holders[0];
   let best: NodeRun | undefined;
   for (const node of holders) if (!best || (held.get(node) ?? 0) < (held.get(best) ?? 0)) best = node;
   return best;
 }
 
-function give(engine: Engine, disk: UngroupedDisk, node: NodeRun, held: Held): void {
-  if (isSpread(engine, disk)) {
+function assignDisk(engine: Engine, disk: UngroupedDisk, node: NodeRun, held: VolumeCounts): void {
+  if (isBalanced(engine, disk)) {
     if (disk.owner) held.set(disk.owner, (held.get(disk.owner) ?? 0) - 1);
     held.set(node, (held.get(node) ?? 0) + 1);
   }
   disk.owner = node;
 }
 
-function move(engine: Engine, disk: UngroupedDisk, node: NodeRun, held: Held, cause: number): void {
-  const others = engine.ungroupedDisks.some((other) => other !== disk && isSpread(engine, other));
-  const rule = others && isSpread(engine, disk) ? 'volumes-spread' : undefined;
-  give(engine, disk, node, held);
-  moveDisk(engine, disk.subjectNumber, node, cause, rule);
+function moveUngroupedDisk(
+  engine: Engine,
+  disk: UngroupedDisk,
+  node: NodeRun,
+  held: VolumeCounts,
+  cause: number,
+): void {
+  const others = engine.ungroupedDisks.some((other) => other !== disk && isBalanced(engine, other));
+  const rule = others && isBalanced(engine, disk) ? 'volumes-spread' : undefined;
+  assignDisk(engine, disk, node, held);
+  recordDiskOwner(engine, disk.subjectNumber, node, cause, rule);
 }
 
 /** Gives every disk in no group an owner at the start of a run. */
 export function assignUngroupedDisks(engine: Engine): void {
-  const held: Held = new Map();
+  const held: VolumeCounts = new Map();
   for (const disk of engine.ungroupedDisks) {
-    const node = nextHolder(engine, disk, held);
-    if (node) give(engine, disk, node, held);
+    const node = nextOwner(engine, disk, held);
+    if (node) assignDisk(engine, disk, node, held);
   }
 }
 
 /** Balances Cluster Shared Volumes: they move from nodes that own more to nodes that own fewer. */
-function evenOut(engine: Engine, held: Held, cause: number): void {
+function balanceVolumes(engine: Engine, held: VolumeCounts, cause: number): void {
   const counts = engine.nodeList.filter((node) => isUp(node) && !node.paused).map((node) => held.get(node) ?? 0);
   if (Math.max(...counts) - Math.min(...counts) < 2) return;
-  const volumes = engine.ungroupedDisks.filter((disk) => isSpread(engine, disk) && disk.owner && isUp(disk.owner));
+  const volumes = engine.ungroupedDisks.filter((disk) => isBalanced(engine, disk) && disk.owner && isUp(disk.owner));
   for (let moved = true; moved;) {
     moved = false;
     for (const disk of volumes) {
-      const next = nextHolder(engine, disk, held);
+      const next = nextOwner(engine, disk, held);
       if (!next || !disk.owner || (held.get(disk.owner) ?? 0) - (held.get(next) ?? 0) < 2) continue;
-      move(engine, disk, next, held, cause);
+      moveUngroupedDisk(engine, disk, next, held, cause);
       moved = true;
     }
   }
@@ -99,14 +105,14 @@ function isMissed(engine: Engine, node: NodeRun): boolean {
 
 /** Moves disks in no group whose owner is gone or can no longer access them, then balances the Cluster Shared Volumes. */
 export function moveUngroupedDisks(engine: Engine, cause: number): void {
-  const held = heldNow(engine);
+  const held = countVolumes(engine);
   for (const disk of engine.ungroupedDisks) {
     const { owner } = disk;
     if (owner && (isUp(owner) ? canUse(engine, owner, disk.part) : isMissed(engine, owner))) continue;
-    const next = nextHolder(engine, disk, held);
-    if (next && next !== disk.owner) move(engine, disk, next, held, cause);
+    const next = nextOwner(engine, disk, held);
+    if (next && next !== disk.owner) moveUngroupedDisk(engine, disk, next, held, cause);
   }
-  evenOut(engine, held, cause);
+  balanceVolumes(engine, held, cause);
 }
 
 /** Records the states of disks in no group after the cluster has stopped or formed. */
@@ -128,7 +134,7 @@ export function setUngroupedDisksOnline(engine: Engine, online: boolean, cause: 
 }
 
 /** Gives a disk, by its number, to a node; `rule` is the assumption that selected the node, if there is one. */
-export function moveDisk(
+export function recordDiskOwner(
   { recorder, now }: Engine,
   disk: number,
   { word }: NodeRun,
@@ -180,7 +186,7 @@ export function recordDisks(engine: Engine, cause: number): ReadonlyMap<string, 
   const inside = guestDisks(engine.cluster);
   for (const disk of engine.cluster.disks.all) {
     if (inside.has(disk.key)) continue;
-    const answers = doesAnswer(engine, disk.key);
+    const answers = isDiskAvailable(engine, disk.key);
     if (answers !== engine.unavailableDisks.has(disk.key)) continue;
     if (answers) engine.unavailableDisks.delete(disk.key);
     else engine.unavailableDisks.add(disk.key);

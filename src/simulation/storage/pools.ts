@@ -21,14 +21,14 @@ interface PoolTally {
 }
 
 /** Checks whether the disks of a node are available to its pool: its cluster service runs, and it has its path. */
-function isThere(engine: Engine, { storage }: Pool, { key }: ClusterNode): boolean {
+function isServerAvailable(engine: Engine, { storage }: Pool, { key }: ClusterNode): boolean {
   const node = engine.nodes.get(key);
   return node !== undefined && isUp(node) && !engine.faults.paths.has(pathKey(key, storage.key));
 }
 
-function tallyOf(engine: Engine, pool: Pool): PoolTally {
+function poolTally(engine: Engine, pool: Pool): PoolTally {
   const witness = reachesWitness(engine, membersUp(engine));
-  const present = pool.servers.filter((server) => isThere(engine, pool, server)).length;
+  const present = pool.servers.filter((server) => isServerAvailable(engine, pool, server)).length;
   return { present, needed: neededInPool(pool, witness) };
 }
 
@@ -50,7 +50,7 @@ export function poolLossesAtStart(engine: Engine): readonly StartLoss[] {
   return engine.structure.pools.flatMap((pool): readonly StartLoss[] => {
     const { name, key } = pool.storage;
     const subject = subjectOf('storage', name);
-    const tally = tallyOf(engine, pool);
+    const tally = poolTally(engine, pool);
     if (tally.present < tally.needed) {
       const text = `Pool ${name} has no quorum: ${sayTally(pool, tally)}`;
       return [{ pool: key, volumes: [], event: { kind: 'storage', subject, text } }];
@@ -63,18 +63,18 @@ export function poolLossesAtStart(engine: Engine): readonly StartLoss[] {
 }
 
 /** Returns the text of an event about the quorum of a pool. If a pool has none yet when the cluster forms, groups wait for it. */
-function textOf(engine: Engine, pool: Pool, tally: PoolTally, isLost: boolean): string {
+function quorumText(engine: Engine, pool: Pool, tally: PoolTally, isLost: boolean): string {
   const { name } = pool.storage;
   const count = sayTally(pool, tally);
   if (!isLost) return `Pool ${name} has quorum again: ${count}`;
-  if (engine.formed !== engine.now) return `Pool ${name} has lost quorum: ${count}`;
+  if (engine.formedAt !== engine.now) return `Pool ${name} has lost quorum: ${count}`;
   return `Pool ${name} has no quorum yet, and groups with disks in it wait: ${count}`;
 }
 
 /** Records whether the pool has quorum. Returns the event if that has changed. */
 function reviewQuorum(engine: Engine, pool: Pool, cause: number): number | undefined {
   const { name, key } = pool.storage;
-  const tally = tallyOf(engine, pool);
+  const tally = poolTally(engine, pool);
   const isLost = tally.present < tally.needed;
   if (engine.faults.pools.has(key) === isLost) return undefined;
   const from = storageState(engine, key);
@@ -87,7 +87,7 @@ function reviewQuorum(engine: Engine, pool: Pool, cause: number): number | undef
     subject,
     ...(from === to ? {} : { from, to }),
     cause,
-    text: textOf(engine, pool, tally, isLost),
+    text: quorumText(engine, pool, tally, isLost),
     details: { nodes: pool.servers.length, ...tally, ...ruleDetails['pool-spares'] },
     sets: [{ subject, property: 'state', value: to }],
   });
@@ -103,15 +103,16 @@ function copyKey(server: ClusterNode, { disk }: Volume): string {
 /** Checks whether all data of a volume is available: on servers that are there and up to date. */
 function hasAllData(engine: Engine, pool: Pool, volume: Volume): boolean {
   const isMissing = (server: ClusterNode): boolean =>
-    !isThere(engine, pool, server) || engine.outdated.has(copyKey(server, volume));
+    !isServerAvailable(engine, pool, server) || engine.outdatedCopies.has(copyKey(server, volume));
   return survives(volume.resiliency, pool, isMissing);
 }
 
 function lossText(engine: Engine, pool: Pool, volumes: readonly Volume[]): string {
   const names = (servers: readonly ClusterNode[]): string => listOf(servers.map(({ name }) => name));
-  const missing = pool.servers.filter((server) => !isThere(engine, pool, server));
+  const missing = pool.servers.filter((server) => !isServerAvailable(engine, pool, server));
   const behind = pool.servers.filter(
-    (server) => !missing.includes(server) && volumes.some((volume) => engine.outdated.has(copyKey(server, volume))),
+    (server) =>
+      !missing.includes(server) && volumes.some((volume) => engine.outdatedCopies.has(copyKey(server, volume))),
   );
   const reasons = [
     ...(missing.length > 0 ? [`without ${names(missing)}`] : []),
@@ -125,7 +126,7 @@ function lossText(engine: Engine, pool: Pool, volumes: readonly Volume[]): strin
  * copies outdated (rule `repair-first`).
  */
 function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | undefined {
-  const { faults, outdated } = engine;
+  const { faults, outdatedCopies } = engine;
   const { name, values } = pool.storage;
   const lost: Volume[] = [];
   const back: Volume[] = [];
@@ -134,7 +135,7 @@ function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | unde
     if (faults.volumes.has(volume.disk.key) === isWell) (isWell ? back : lost).push(volume);
     if (!isWell || values.repair_time === 0) continue;
     for (const server of pool.servers)
-      if (!isThere(engine, pool, server)) outdated.set(copyKey(server, volume), values.repair_time);
+      if (!isServerAvailable(engine, pool, server)) outdatedCopies.set(copyKey(server, volume), values.repair_time);
   }
   for (const { disk } of lost) faults.volumes.add(disk.key);
   for (const { disk } of back) faults.volumes.delete(disk.key);
@@ -149,8 +150,8 @@ function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | unde
 
 /** Returns the end of a sentence that names the volumes whose newest data is on servers that are missing; empty if there are none. */
 function exceptionText(engine: Engine, pool: Pool, server: ClusterNode): string {
-  const left = pool.volumes.filter((volume) => engine.outdated.has(copyKey(server, volume)));
-  const missing = pool.servers.filter((one) => !isThere(engine, pool, one));
+  const left = pool.volumes.filter((volume) => engine.outdatedCopies.has(copyKey(server, volume)));
+  const missing = pool.servers.filter((one) => !isServerAvailable(engine, pool, one));
   if (left.length === 0 || missing.length === 0) return '';
   return `, except for ${listOf(left.map(({ disk }) => disk.name))}: this needs ${listOf(missing.map(({ name }) => name))}`;
 }
@@ -160,17 +161,17 @@ function repair(engine: Engine, pool: Pool, server: ClusterNode, copies: readonl
   const { storage } = pool;
   const subject = subjectOf('storage', storage.name);
   const key = pathKey(server.key, storage.key);
-  const time = Math.max(...copies.map((copy) => engine.outdated.get(copy) ?? 0));
+  const time = Math.max(...copies.map((copy) => engine.outdatedCopies.get(copy) ?? 0));
   const verb = time < storage.values.repair_time ? 'continues to repair' : 'repairs';
   const text = `Pool ${storage.name} ${verb} the data on ${server.name}, which takes ${sayDuration(time)}`;
   const begun = record(engine, { kind: 'storage', subject, node: server.name, cause, text });
   const end = (): void => {
-    engine.repairs.delete(key);
-    for (const copy of copies) engine.outdated.delete(copy);
+    engine.poolRepairs.delete(key);
+    for (const copy of copies) engine.outdatedCopies.delete(copy);
     const done = `The data on ${server.name} in pool ${storage.name} is up to date${exceptionText(engine, pool, server)}`;
     engine.poolsChanged = record(engine, { kind: 'storage', subject, node: server.name, cause: begun, text: done });
   };
-  engine.repairs.set(key, { copies, task: schedule(engine, time, { class: 'storage' }, end) });
+  engine.poolRepairs.set(key, { copies, task: schedule(engine, time, { class: 'storage' }, end) });
 }
 
 /**
@@ -178,20 +179,20 @@ function repair(engine: Engine, pool: Pool, server: ClusterNode, copies: readonl
  * interrupted repair continues later.
  */
 function reviewRepairs(engine: Engine, pool: Pool, cause: number): void {
-  const { outdated, repairs, faults } = engine;
+  const { outdatedCopies, poolRepairs, faults } = engine;
   for (const server of pool.servers) {
     const key = pathKey(server.key, pool.storage.key);
-    const isBack = isThere(engine, pool, server);
+    const isBack = isServerAvailable(engine, pool, server);
     const volumes = isBack && !faults.pools.has(pool.storage.key) ? pool.volumes : [];
     const copies = volumes
-      .filter((volume) => !faults.volumes.has(volume.disk.key) && outdated.has(copyKey(server, volume)))
+      .filter((volume) => !faults.volumes.has(volume.disk.key) && outdatedCopies.has(copyKey(server, volume)))
       .map((volume) => copyKey(server, volume));
-    const current = repairs.get(key);
+    const current = poolRepairs.get(key);
     if (current?.copies.join() === copies.join()) continue;
     if (current) {
       cancel(current.task);
-      repairs.delete(key);
-      if (isBack) for (const copy of current.copies) outdated.set(copy, current.task.time_ms - engine.now);
+      poolRepairs.delete(key);
+      if (isBack) for (const copy of current.copies) outdatedCopies.set(copy, current.task.time_ms - engine.now);
     }
     if (copies.length > 0) repair(engine, pool, server, copies, cause);
   }

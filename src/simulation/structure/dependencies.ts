@@ -163,18 +163,18 @@ export interface Needs {
   readonly dependents: readonly (readonly number[])[];
 }
 
-/**
- * Replaces names by positions. Names that are not in the group are left out, because Windows does not allow them;
- * undefined if nothing is left.
- */
-function within(dependency: Dependency | undefined, places: ReadonlyMap<string, readonly number[]>): Need | undefined {
+/** Replaces names by positions, without names that are not in the group; undefined if nothing is left. */
+function resolveNames(
+  dependency: Dependency | undefined,
+  places: ReadonlyMap<string, readonly number[]>,
+): Need | undefined {
   if (dependency === undefined) return undefined;
   if (dependency.kind === 'resource') {
     const orders = places.get(dependency.ref.key);
     return orders && { kind: 'resource', orders };
   }
   const operands = dependency.operands
-    .map((operand) => within(operand, places))
+    .map((operand) => resolveNames(operand, places))
     .filter((operand) => operand !== undefined);
   return operands.length === 0 ? undefined : { kind: dependency.kind, operands };
 }
@@ -204,7 +204,7 @@ function positionsOf(resources: readonly Resource[]): ReadonlyMap<string, readon
 
 const noOrders: readonly number[] = [];
 
-const nothing: Needs = { needs: [], providers: [], dependents: [] };
+const noNeeds: Needs = { needs: [], providers: [], dependents: [] };
 
 /** Returns the dependents of each resource from the providers of each. */
 function dependentsOf(providers: readonly (readonly number[])[]): readonly (readonly number[])[] {
@@ -214,7 +214,7 @@ function dependentsOf(providers: readonly (readonly number[])[]): readonly (read
 }
 
 /** Checks whether one resource depends on another, directly or not. */
-function leadsTo(needs: readonly (Need | undefined)[], from: number, to: number): boolean {
+function dependsOn(needs: readonly (Need | undefined)[], from: number, to: number): boolean {
   const found = new Set([from]);
   // The loop also visits what it adds.
   for (const order of found) {
@@ -225,26 +225,30 @@ function leadsTo(needs: readonly (Need | undefined)[], from: number, to: number)
 }
 
 /** Adds dependencies on the disks that others are mounted on, except for cycles: neither disk would ever start. */
-function addHosts(needs: (Need | undefined)[], hosts: readonly (readonly number[])[]): void {
+function addMountDependencies(needs: (Need | undefined)[], hosts: readonly (readonly number[])[]): void {
   for (const [order, own] of hosts.entries()) {
     for (const host of own) {
-      if (leadsTo(needs, host, order)) continue;
+      if (dependsOn(needs, host, order)) continue;
       const [need, mounted] = [needs[order], { kind: 'resource', orders: [host] } as const];
       needs[order] = need ? { kind: 'and', operands: [need, mounted] } : mounted;
     }
   }
 }
 
-function workOutNeeds(resources: readonly Resource[], hosts: ReturnType<HostsOf>): Needs {
+function computeNeeds(resources: readonly Resource[], hosts: ReturnType<MountHostsOf>): Needs {
   const places = positionsOf(resources);
-  const needs = resources.map(({ values }) => within(values.depends_on, places));
-  if (hosts) addHosts(needs, hosts);
+  const needs = resources.map(({ values }) => resolveNames(values.depends_on, places));
+  if (hosts) addMountDependencies(needs, hosts);
   const providers = needs.map((need) => (need ? ordersIn(need) : noOrders));
   return { needs, providers, dependents: dependentsOf(providers) };
 }
 
 /** Checks whether an expression has this meaning among these resources. */
-function comesTo(dependency: Dependency | undefined, need: Need | undefined, resources: readonly Resource[]): boolean {
+function isSameExpression(
+  dependency: Dependency | undefined,
+  need: Need | undefined,
+  resources: readonly Resource[],
+): boolean {
   if (!dependency || !need) return dependency === need;
   if (dependency.kind === 'resource') {
     const { key } = dependency.ref;
@@ -253,32 +257,32 @@ function comesTo(dependency: Dependency | undefined, need: Need | undefined, res
     );
   }
   if (need.kind !== dependency.kind || need.operands.length !== dependency.operands.length) return false;
-  return dependency.operands.every((operand, place) => comesTo(operand, need.operands[place], resources));
+  return dependency.operands.every((operand, place) => isSameExpression(operand, need.operands[place], resources));
 }
 
 /**
  * Returns a function for the dependencies of a group's resources. Most groups of a design are alike: the last result
  * is reused if it is also true for the next group.
  */
-export function needsFinder(hostsOf: HostsOf): (resources: readonly Resource[]) => Needs {
-  let last = nothing;
+export function needsFinder(hostsOf: MountHostsOf): (resources: readonly Resource[]) => Needs {
+  let last = noNeeds;
   return (resources) => {
     const hosts = hostsOf(resources);
-    if (hosts) return workOutNeeds(resources, hosts);
-    if (resources.every(({ values }) => values.depends_on === undefined)) return nothing;
+    if (hosts) return computeNeeds(resources, hosts);
+    if (resources.every(({ values }) => values.depends_on === undefined)) return noNeeds;
     const isAlike =
       last.needs.length === resources.length &&
-      resources.every(({ values }, order) => comesTo(values.depends_on, last.needs[order], resources));
-    if (!isAlike) last = workOutNeeds(resources, undefined);
+      resources.every(({ values }, order) => isSameExpression(values.depends_on, last.needs[order], resources));
+    if (!isAlike) last = computeNeeds(resources, undefined);
     return last;
   };
 }
 
 /** Returns for each resource the positions of the disks that it is mounted on; undefined if none of the group is mounted on another. */
-type HostsOf = (resources: readonly Resource[]) => readonly (readonly number[])[] | undefined;
+type MountHostsOf = (resources: readonly Resource[]) => readonly (readonly number[])[] | undefined;
 
 /** Returns the disks on which volumes of a disk are mounted, by its key. */
-function hostsByDisk(cluster: Cluster): ReadonlyMap<string, ReadonlySet<string>> {
+function mountHostsByDisk(cluster: Cluster): ReadonlyMap<string, ReadonlySet<string>> {
   const hosts = new Map<string, Set<string>>();
   // Designs in which every volume has a letter are skipped.
   for (const volume of cluster.paths.deepest === 0 ? [] : cluster.volumes) {
@@ -293,8 +297,8 @@ function hostsByDisk(cluster: Cluster): ReadonlyMap<string, ReadonlySet<string>>
  * Finds disks that are mounted in folders of others and come online after them: Windows has added that order
  * automatically since 2008 (*Configure volume mount points in a failover cluster*).
  */
-export function hostsFinder(cluster: Cluster): HostsOf {
-  const hosts = hostsByDisk(cluster);
+export function mountHostsFinder(cluster: Cluster): MountHostsOf {
+  const hosts = mountHostsByDisk(cluster);
   if (hosts.size === 0) return () => undefined;
   const diskOf = (resource: Resource): string => (isDiskResource(resource) ? resource.disk.key : '');
   return (resources) => {
@@ -307,15 +311,15 @@ export function hostsFinder(cluster: Cluster): HostsOf {
 }
 
 /** Checks whether the expression is true if `test` selects which resources count. */
-export function holds<T>(need: Need, resources: readonly T[], test: (resource: T) => boolean): boolean {
+export function isSatisfied<T>(need: Need, resources: readonly T[], test: (resource: T) => boolean): boolean {
   switch (need.kind) {
     case 'resource':
       return isAny(resources, need.orders, test);
     case 'and':
-      for (const operand of need.operands) if (!holds(operand, resources, test)) return false;
+      for (const operand of need.operands) if (!isSatisfied(operand, resources, test)) return false;
       return true;
     case 'or':
-      for (const operand of need.operands) if (holds(operand, resources, test)) return true;
+      for (const operand of need.operands) if (isSatisfied(operand, resources, test)) return true;
       return false;
   }
 }
@@ -341,22 +345,22 @@ export interface MissingDependencies {
 export const nothingMissing: MissingDependencies = { disks: [], configuration: undefined };
 
 /** Checks whether the expression needs the resource at this position, without an alternative. */
-function names(need: Need, order: number): boolean {
+function requires(need: Need, order: number): boolean {
   if (need.kind === 'resource') return need.orders.length === 1 && need.orders[0] === order;
-  return need.kind === 'and' && need.operands.some((operand) => names(operand, order));
+  return need.kind === 'and' && need.operands.some((operand) => requires(operand, order));
 }
 
 /** Checks whether a resource cannot be online without another one of its group. */
 function reliesOn({ needs: own, group: { parts }, order }: ResourcePart, provider: ResourcePart): boolean {
   if (!own) return false;
-  if (names(own, provider.order)) return true;
+  if (requires(own, provider.order)) return true;
   const gone = new Set([provider.order]);
   const isLeft = (one: ResourcePart): boolean => !gone.has(one.order);
   // The loop also visits what it adds.
   for (const next of gone) {
     for (const dependent of parts[next]?.dependents ?? []) {
       const needs = parts[dependent]?.needs;
-      if (needs && !holds(needs, parts, isLeft)) gone.add(dependent);
+      if (needs && !isSatisfied(needs, parts, isLeft)) gone.add(dependent);
     }
   }
   return gone.has(order);

@@ -15,7 +15,7 @@ import type { Subject } from '../../run/trace';
 import { priorities, timings } from '../rules';
 import type { Engine } from '../state/engine';
 import type { TaskRank } from '../state/planning';
-import { dependsOnAll, holds, missingDependencies, nothingMissing, onlyDiskOf, placesOf } from './dependencies';
+import { dependsOnAll, isSatisfied, missingDependencies, nothingMissing, onlyDiskOf, placesOf } from './dependencies';
 import type { DiskPart, DiskParts, FilePlace, MissingDependencies, Need, Needs } from './dependencies';
 import type { MachinePart } from './structure';
 
@@ -26,15 +26,19 @@ interface Owners {
   /** Keys of the nodes without a virtual switch or network that it needs. */
   readonly unplugged: ReadonlySet<string>;
   /** By the position of the node: 1 if it may own the group and has what its virtual machines need. */
-  readonly may: Uint8Array;
+  readonly byPosition: Uint8Array;
 }
 
 const none: readonly never[] = [];
 
-const nowhere: ReadonlySet<string> = new Set();
+const noNodeKeys: ReadonlySet<string> = new Set();
 
-function ownersAmong(nodes: readonly ClusterNode[], keys: ReadonlySet<string>, unplugged = nowhere): Owners {
-  return { keys, unplugged, may: Uint8Array.from(nodes, ({ key }) => (keys.has(key) && !unplugged.has(key) ? 1 : 0)) };
+function ownersAmong(nodes: readonly ClusterNode[], keys: ReadonlySet<string>, unplugged = noNodeKeys): Owners {
+  return {
+    keys,
+    unplugged,
+    byPosition: Uint8Array.from(nodes, ({ key }) => (keys.has(key) && !unplugged.has(key) ? 1 : 0)),
+  };
 }
 
 /** Returns a function that finds the nodes that may own a group. Groups with the same nodes share them. */
@@ -57,7 +61,7 @@ export function ownersFinder(cluster: Cluster, nodes: readonly ClusterNode[]): (
 }
 
 /** What all groups are created from. */
-export interface Sources {
+export interface DesignLookups {
   readonly cluster: Cluster;
   /** Each key once. */
   readonly nodes: readonly ClusterNode[];
@@ -75,7 +79,7 @@ export interface Sources {
   readonly ownersOf: (group: Group) => Owners;
 }
 
-function preferredOf({ positions }: Sources, { values }: Group): readonly number[] {
+function preferredOf({ positions }: DesignLookups, { values }: Group): readonly number[] {
   const positionsOf = values.preferred_owners?.map(({ key }) => positions.get(key));
   return fitted(positionsOf?.filter((one) => one !== undefined) ?? none);
 }
@@ -87,7 +91,7 @@ function disksOf(parts: readonly ResourcePart[]): readonly DiskPart[] {
 }
 
 /** Returns the nodes among the possible owners that reach all disks of the group. Reuses an existing array if possible. */
-function takersAmong(may: Uint8Array, disks: readonly DiskPart[]): Uint8Array {
+function ownersWithPaths(may: Uint8Array, disks: readonly DiskPart[]): Uint8Array {
   let takers = may;
   for (const { storage } of disks) {
     if (!storage || storage.reachedBy === takers) continue;
@@ -116,7 +120,7 @@ function offlineOn(parts: readonly ResourcePart[], node: ClusterNode): ReadonlyS
   for (const { dependents } of offline) {
     for (const order of dependents) {
       const dependent = parts[order];
-      if (dependent?.needs && !holds(dependent.needs, parts, canRun)) offline.add(dependent);
+      if (dependent?.needs && !isSatisfied(dependent.needs, parts, canRun)) offline.add(dependent);
     }
   }
   return offline;
@@ -126,17 +130,17 @@ function offlineOn(parts: readonly ResourcePart[], node: ClusterNode): ReadonlyS
  * Finds for each resource on which owners of the group it stays offline. Returns the nodes that cannot own the group because they
  * are not connected to the network of an IP address without an alternative.
  */
-function findOffline(
+function markOfflineResources(
   parts: readonly ResourcePart[],
   nodes: readonly ClusterNode[],
-  { may }: Owners,
+  { byPosition }: Owners,
 ): ReadonlySet<string> {
   const isEverywhere = ({ resource, network }: ResourcePart): boolean =>
     resource.values.possible_owners === undefined && network === undefined;
-  if (parts.every(isEverywhere)) return nowhere;
+  if (parts.every(isEverywhere)) return noNodeKeys;
   const unplugged = new Set<string>();
   for (const [position, node] of nodes.entries()) {
-    if (may[position] !== 1) continue;
+    if (byPosition[position] !== 1) continue;
     const offline = offlineOn(parts, node);
     // Nothing depends on the last resources of a group: without them, it does not do its work.
     if ([...offline].some(({ dependents }) => dependents.length === 0)) unplugged.add(node.key);
@@ -170,11 +174,11 @@ export class GroupPart {
   /** Keys of the groups that must be online before it starts. */
   readonly startsAfter: readonly string[];
   /** Keys of the groups of each of its anti-affinity classes, including itself (*Group Common Properties*). */
-  readonly classes: readonly (readonly string[])[];
+  readonly antiAffinityClasses: readonly (readonly string[])[];
   /** The affinity rules that name it. */
   readonly affinityRules: readonly AffinityRule[];
   readonly owners: Owners;
-  readonly mayOwn: Owners['may'];
+  readonly mayOwn: Owners['byPosition'];
   /** The disks that move with it. */
   readonly disks: readonly DiskPart[];
   /** By the position of the node: 1 if it may own the group and has a path to all these disks by design. */
@@ -185,7 +189,7 @@ export class GroupPart {
   readonly startsWithMb: number;
 
   constructor(
-    sources: Sources,
+    sources: DesignLookups,
     readonly group: Group,
     /** Position in the file, from 0. */
     readonly order: number,
@@ -198,7 +202,7 @@ export class GroupPart {
     this.runs = shouldRun(group);
     this.owner = sources.positions.get(group.values.owner?.key ?? '') ?? -1;
     this.parts = group.resources.map((resource, place) => new ResourcePart(this, resource, place, needs, sources));
-    const unplugged = findOffline(this.parts, sources.nodes, possible);
+    const unplugged = markOfflineResources(this.parts, sources.nodes, possible);
     const owners =
       unplugged.size === 0
         ? possible
@@ -209,13 +213,13 @@ export class GroupPart {
     const isSet = failover_threshold !== undefined && failover_threshold < timings.never;
     this.failoverThreshold = isSet ? failover_threshold : Math.max(0, sources.nodes.length - 1);
     this.preferred = preferredOf(sources, group);
-    this.classes = sources.classesOf(group);
+    this.antiAffinityClasses = sources.classesOf(group);
     this.affinityRules = sources.affinityRulesOf(group.key);
     this.startsAfter = fitted(group.values.starts_after?.map(({ key }) => key) ?? none);
     this.owners = owners;
-    this.mayOwn = owners.may;
+    this.mayOwn = owners.byPosition;
     this.disks = disksOf(this.parts);
-    this.mayTake = takersAmong(owners.may, this.disks);
+    this.mayTake = ownersWithPaths(owners.byPosition, this.disks);
     let memoryMb = 0;
     let startsWithMb = 0;
     for (const part of this.parts) {
@@ -246,7 +250,7 @@ export class ResourcePart {
   /** Virtual machines and configurations that need it without depending on it, in the order of the file. Filled by `undeclaredNeeds`. */
   neededBy: readonly ResourcePart[] = none;
   /** Keys of the nodes where the group runs without this resource: they are not among its possible owners, and `or` allows for that. */
-  offlineOn = nowhere;
+  offlineOn = noNodeKeys;
   /** Its number among the subjects of a run. */
   readonly subjectNumber: number;
   /** The rank of its tasks. */
@@ -276,7 +280,7 @@ export class ResourcePart {
     resource: Resource,
     order: number,
     { needs, providers, dependents }: Needs,
-    { cluster, disks, subjectNumbers, machines }: Sources,
+    { cluster, disks, subjectNumbers, machines }: DesignLookups,
   ) {
     this.group = group;
     this.resource = resource;

@@ -12,10 +12,10 @@ import type { Ref } from '../../model/values';
 import { SubjectNumbers } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { Subject } from '../../run/trace';
-import { diskParts, hostsFinder, needsFinder } from './dependencies';
+import { diskParts, mountHostsFinder, needsFinder } from './dependencies';
 import type { DiskParts } from './dependencies';
 import { GroupPart, ownersFinder } from './groups';
-import type { ResourcePart, Sources } from './groups';
+import type { DesignLookups, ResourcePart } from './groups';
 
 /** A clustered disk without a resource in any group. */
 interface UngroupedDiskPart {
@@ -42,7 +42,7 @@ export interface Structure {
   readonly ungroupedDisks: readonly UngroupedDiskPart[];
   readonly pools: readonly Pool[];
   /** Whether there may be a file share that some nodes cannot access. */
-  readonly partsShares: boolean;
+  readonly hasRestrictedShares: boolean;
   /** Keys of the groups with automatic failback, by each of their preferred owners, in the order of the file. */
   readonly failsBackTo: ReadonlyMap<string, readonly string[]>;
 }
@@ -50,7 +50,7 @@ export interface Structure {
 const none: readonly never[] = [];
 
 /** Returns a function for the keys of the groups in each anti-affinity class of a group. */
-function classesFinder(cluster: Cluster): Sources['classesOf'] {
+function classesFinder(cluster: Cluster): DesignLookups['classesOf'] {
   const namesOf = antiAffinityClassesOf(cluster);
   const classes = new Map<string, string[]>();
   for (const group of cluster.groups.all) {
@@ -66,7 +66,7 @@ function classesFinder(cluster: Cluster): Sources['classesOf'] {
   };
 }
 
-function sourcesOf(cluster: Cluster): Sources {
+function lookupsOf(cluster: Cluster): DesignLookups {
   const nodes = [...byKey(cluster.nodes.all, ({ key }) => key).values()];
   const subjectNumbers = new SubjectNumbers();
   return {
@@ -78,7 +78,7 @@ function sourcesOf(cluster: Cluster): Sources {
     disks: diskParts(cluster, nodes, subjectNumbers),
     classesOf: classesFinder(cluster),
     affinityRulesOf: affinityRulesOf(cluster),
-    needsOf: needsFinder(hostsFinder(cluster)),
+    needsOf: needsFinder(mountHostsFinder(cluster)),
     ownersOf: ownersFinder(cluster, nodes),
   };
 }
@@ -141,7 +141,7 @@ const groupsInSlice = 400;
 export function* structureInSlices(cluster: Cluster): Generator<undefined, Structure> {
   const found = known.get(cluster);
   if (found) return found;
-  const sources = sourcesOf(cluster);
+  const sources = lookupsOf(cluster);
   const groups = new Map<string, GroupPart>();
   for (const [order, group] of cluster.groups.all.entries()) {
     const part = new GroupPart(sources, group, order);
@@ -163,7 +163,7 @@ export function* structureInSlices(cluster: Cluster): Generator<undefined, Struc
     localMachines: localMachines(cluster),
     ungroupedDisks: ungroupedDisks(cluster, subjectNumbers),
     pools: poolsOf(cluster, sources.nodes),
-    partsShares: cluster.storages.all.some(({ values }) => values.kind === 'smb' && values.nodes !== undefined),
+    hasRestrictedShares: cluster.storages.all.some(({ values }) => values.kind === 'smb' && values.nodes !== undefined),
     failsBackTo: failsBackTo(groups.values()),
   };
   known.set(cluster, structure);
@@ -227,7 +227,7 @@ function workloadParts(cluster: Cluster, subjectNumbers: SubjectNumbers): Worklo
 }
 
 /** The guest clusters and NLB clusters that a subject affects, by position. */
-export interface Concerned {
+export interface Watchers {
   readonly guests: readonly number[];
   readonly nlbClusters: readonly number[];
   /** Whether it can affect the disks of virtual machines outside any group. */
@@ -236,7 +236,7 @@ export interface Concerned {
   readonly witness: boolean;
 }
 
-interface Positions {
+interface MutableWatchers {
   readonly guests: number[];
   readonly nlbClusters: number[];
   locals: boolean;
@@ -244,7 +244,7 @@ interface Positions {
 }
 
 /** Returns the names that affect the clustered disks of virtual machines outside any group: hosts, disks, their resources and groups. */
-function moversOfLocalDisks(cluster: Cluster): readonly string[] {
+function namesAffectingLocalDisks(cluster: Cluster): readonly string[] {
   const outside = cluster.virtualMachines.all.filter(({ group }) => group === '');
   return outside.flatMap((machine) =>
     disksOfMachine(cluster, machine).flatMap((disk) => {
@@ -260,9 +260,9 @@ function moversOfLocalDisks(cluster: Cluster): readonly string[] {
  * Returns the guest clusters and NLB clusters by the names that affect them: virtual machines that are members, their
  * groups and applications. If several subjects have the same name, each counts.
  */
-export function concernedByName(cluster: Cluster): ReadonlyMap<string, Concerned> {
-  const names = new Map<string, Positions>();
-  const positionsOf = (name: string): Positions => {
+export function watchersByName(cluster: Cluster): ReadonlyMap<string, Watchers> {
+  const names = new Map<string, MutableWatchers>();
+  const positionsOf = (name: string): MutableWatchers => {
     const found = names.get(name) ?? { guests: [], nlbClusters: [], locals: false, witness: false };
     names.set(name, found);
     return found;
@@ -292,6 +292,6 @@ export function concernedByName(cluster: Cluster): ReadonlyMap<string, Concerned
     const name = serverOf(quorum);
     if (name !== undefined) add(name, 'guests', position);
   }
-  for (const name of moversOfLocalDisks(cluster)) positionsOf(name).locals = true;
+  for (const name of namesAffectingLocalDisks(cluster)) positionsOf(name).locals = true;
   return names;
 }
