@@ -1,11 +1,27 @@
-/** What follows a change: who reacts, and in which order. */
+/**
+ * What follows a change: who reacts, and in which order. The table `consequences` is called by the change itself;
+ * `reactToTask`, below it, runs after every task and reads the marks that changes leave on the engine.
+ *
+ * After a failure of …
+ * - a disk, storage or path: `storageChanged` → its resource fails at the next health check → as for a resource
+ * - a resource: `handleFailures` restarts it, or its group fails over → `advanceGroups` stops, moves and starts the
+ *   group
+ * - a node: its resources stop (`failNode`) → `contactChanged` → `votesChanged` → `membershipChanged` → `advanceGroups`
+ * - a network: `networkChanged` → `contactChanged` if it carries heartbeats; `leaveLostNetwork` for virtual machines
+ * - the witness: `storageChanged` → `votesChanged`
+ *
+ * A new reaction is one more call: in a row of the table, in `advanceGroups` if it follows a new state of a resource or
+ * group, or in `retryWaitingGroups` if it waits for memory or a node. For a new row, add it to `Consequences`
+ * (state/planning.ts) and call it where the change is recorded.
+ */
 import { groupsToReconnect, leaveLostNetwork, reviewMachineNetworks } from './cluster/client-networks';
 import { continueDrains, continueReturns, groupsStuckInDrains, retryDrain } from './cluster/drain';
-import { followWitnessShare, recordNetworks } from './cluster/faults';
-import { continueEvacuations } from './cluster/isolation';
+import { recordNetworks } from './cluster/faults';
+import { monitorGroupsAgain } from './cluster/isolation';
 import { balanceAfterJoin } from './cluster/load-balancing';
 import { followQuorumDisk, joinCluster, reviewContact } from './cluster/membership';
-import { countVotesNow, reviewWitness } from './cluster/quorum';
+import { continueEvacuations, evacuate } from './cluster/quarantine';
+import { countVotesNow, followWitnessShare, reviewWitness } from './cluster/quorum';
 import { continueShutdowns, stopEmptyNodes, stopPostponedNodes, switchOffHosts } from './cluster/start-and-stop';
 import {
   failBackIfDue,
@@ -40,112 +56,109 @@ import { hasPendingMembershipChange } from './questions/nodes';
 import { haveUngroupedDisksChanged } from './questions/storage';
 import { checkAddresses, checkDiskUsers, followNeededResources, watchFailedWorkloads } from './resources/health';
 import type { Engine, GuestRun } from './state/engine';
-import { noteContactChange, noteMembershipChange, schedule } from './state/planning';
+import { noteContactChange, noteMembershipChange } from './state/planning';
 import type { Consequences } from './state/planning';
-import { moveUngroupedDisks, recordDisks } from './storage/disks';
+import { moveUngroupedDisks, planUngroupedDiskMoves, recordDisks } from './storage/disks';
 import { reviewPool } from './storage/pools';
 
-/**
- * What happens after …
- * - a node loses power: what runs there stops (`failNode`); the others miss its heartbeats (`contact`), count votes and place its groups (`members`)
- * - a disk, a storage or a path fails: `storage`
- * - a node loses a network: `networks`, then `leaveLostNetwork`
- * - a resource fails: `handleFailures`
- * - the witness fails: `storage`, then `votes`
- * - a node is drained: `drainNode`, then `continueDrains`
- * - memory becomes free: `retryWaitingGroups`
- *
- * A change calls only the subjects below its own. This table calls the others at the same instant, and `react`, below it, after each task. New
- * behavior begins in one of them. `advanceGroups` visits the groups in `engine.affectedGroups`.
- */
 export const consequences: Consequences = {
-  /**
-   * A node has failed, or nodes can communicate again or no longer: nodes that are back join, others are removed after enough missed heartbeats
-   * (`votes`, then `members`).
-   */
-  contactChanged: reviewContact,
-
-  /** Votes may have changed: they are counted, and the cluster stops without quorum. */
-  votesChanged: countVotesNow,
-
-  /** The cluster has stopped: the membership that postponed stops waited for is known. */
-  clusterStopped: stopPostponedNodes,
-
-  quarantineEnded: joinCluster,
-
-  /** A node was resumed or is no longer being stopped: groups that prefer it fail back. */
-  nodeAvailable: (engine, node, cause) => {
-    failBackTo(engine, node, cause);
+  /** A disk, a storage, a path or the witness has failed, or is available again. */
+  storageChanged(engine, cause, failed) {
+    engine.outsideChanges += 1;
+    if (!failed) engine.retryWaitingAfter = cause;
+    const events = recordDisks(engine, cause);
+    planUngroupedDiskMoves(engine, cause);
+    reviewWitness(engine, cause);
+    followQuorumDisk(engine, cause);
+    // Disk resources fail at their next health check. Virtual machines on a CSV or share are paused, or fail before 2016.
+    checkDiskUsers(engine, cause, events);
+    for (const guest of engine.guests.all()) consequences.storageChanged(guest.engine, cause, failed);
+    engine.guests.markAllAffected();
   },
 
-  /** The same for a node that has joined, to which the others may also move virtual machines. */
-  nodeJoined: (engine, node, cause) => {
-    failBackTo(engine, node, cause);
-    balanceAfterJoin(engine, cause);
-  },
-
+  /** A node has its path to a storage again. Follows `storageChanged`. */
   pathAvailable: failBackOverPath,
-  networkAvailable: failBackOverNetwork,
 
-  /**
-   * Groups may have lost their node, or find one now: the membership has changed, a node was resumed, or a pool is back. Votes are counted before (`votes`). Groups without a node fail over,
-   * wait or fail; from 2016 on, virtual machines of a failed node only after their resiliency period (`keepUnmonitored` in cluster/isolation.ts).
-   */
-  membershipChanged(engine, cause) {
-    if (!hasPendingMembershipChange(engine)) stopPostponedNodes(engine);
-    if (!engine.running) return;
-    moveUngroupedDisks(engine, cause);
-    // Without a node that can access it, a Cluster Shared Volume is unavailable. Other disks move with their groups.
-    if (haveUngroupedDisksChanged(engine)) {
-      engine.outsideChanges += 1;
-      checkDiskUsers(engine, cause, recordDisks(engine, cause));
-    }
-    placeStrandedGroups(engine, cause);
-    reviewMachineNetworks(engine, cause);
-    // Waiting groups may have found no node before the failed one was removed.
-    engine.retryWaitingAfter = cause;
-  },
-
-  /**
-   * A network, a connection or a partition has changed. IP addresses on it fail at their next health check, and their groups fail over. Virtual machines on it move live,
-   * or clients cannot reach them (`leaveLostNetwork`).
-   */
-  networkChanged(engine, cause, heartbeats) {
+  /** A network, the connection of a node to one, or a partition has changed. */
+  networkChanged(engine, cause, carriesHeartbeats) {
     engine.outsideChanges += 1;
     const event = recordNetworks(engine, cause);
     engine.networksChanged = event;
     engine.groupsWithoutNetwork.clear();
-    // Groups may fail back to a node that has its networks again.
     engine.retryWaitingAfter = event;
+    // IP addresses on a lost network fail at their next health check.
     checkAddresses(engine, event);
     cancelMigrationsOnLostNetwork(engine, event);
+    // Virtual machines on it move live, or clients cannot reach them.
     reviewMachineNetworks(engine, event);
     followLocalNetworks(engine, event);
     engine.guests.markAllAffected();
     engine.nlbClusters.markAllAffected();
     reviewWitness(engine, event);
-    if (heartbeats) noteContactChange(engine, event);
+    if (carriesHeartbeats) noteContactChange(engine, event);
   },
 
-  /**
-   * A disk, a storage, a path or the witness has failed, or is available again. Resources that use a lost disk fail at their next health check;
-   * `react` then restarts them or moves their groups. Virtual machines with files on a Cluster Shared Volume are paused, or fail before 2016.
-   */
-  storageChanged(engine, cause, failed) {
-    engine.outsideChanges += 1;
-    // Waiting groups may find a node now.
-    if (!failed) engine.retryWaitingAfter = cause;
-    const events = recordDisks(engine, cause);
-    // Only after all faults of this instant: a disk does not move to a node that the next fault takes it from.
-    schedule(engine, 0, { class: 'storage' }, () => {
-      if (engine.running) moveUngroupedDisks(engine, cause);
-    });
-    reviewWitness(engine, cause);
-    followQuorumDisk(engine, cause);
-    checkDiskUsers(engine, cause, events);
-    for (const guest of engine.guests.all()) consequences.storageChanged(guest.engine, cause, failed);
-    engine.guests.markAllAffected();
+  /** A node has a network again. Follows `networkChanged`. */
+  networkAvailable: failBackOverNetwork,
+
+  /** A node has failed, or nodes have lost or regained contact: they are removed after missed heartbeats, or join. */
+  contactChanged: reviewContact,
+
+  /** Votes may have changed: they are counted, and the cluster stops without quorum or forms with it. */
+  votesChanged: countVotesNow,
+
+  /** Groups may have lost their node, or find one now: a node has left, joined or was resumed, or a pool is back. */
+  membershipChanged(engine, cause) {
+    if (!hasPendingMembershipChange(engine)) stopPostponedNodes(engine);
+    if (!engine.running) return;
+    moveUngroupedDisks(engine, cause);
+    // A CSV is unavailable without a node that can access it.
+    if (haveUngroupedDisksChanged(engine)) {
+      engine.outsideChanges += 1;
+      checkDiskUsers(engine, cause, recordDisks(engine, cause));
+    }
+    // From 2016 on, virtual machines only fail over after their resiliency period (`keepUnmonitored`).
+    placeStrandedGroups(engine, cause);
+    reviewMachineNetworks(engine, cause);
+    engine.retryWaitingAfter = cause;
   },
+
+  /** The cluster has lost quorum and stopped. */
+  clusterStopped: stopPostponedNodes,
+
+  /**
+   * The state of a node was recorded, perhaps unchanged: up, down, paused, isolated or quarantined. Its groups have not
+   * followed yet: to act after them, use `schedule` with a delay of 0.
+   */
+  nodeStateChanged(engine, _node, cause) {
+    engine.poolsChanged = cause;
+  },
+
+  /** A node is a member again: it has joined the cluster, or formed it with others. */
+  memberAdded(engine, node, cause) {
+    engine.retryWaitingAfter = cause;
+    monitorGroupsAgain(engine, node, cause);
+    // Orders given while the node was isolated are carried out now.
+    for (const group of node.groups) engine.affectedGroups.add(group);
+  },
+
+  /** A node that is not paused has joined a running cluster. Follows `memberAdded`. */
+  nodeJoined(engine, node, cause) {
+    failBackTo(engine, node, cause);
+    balanceAfterJoin(engine, cause);
+  },
+
+  /** A member takes groups again: it was resumed, is no longer being stopped, or is a guest that reaches clients again. */
+  nodeAvailable: failBackTo,
+
+  /** A node would rejoin, and is quarantined instead. For every quarantine, see `nodeStateChanged`. */
+  quarantinedAtRejoin(engine, node, cause) {
+    monitorGroupsAgain(engine, node, cause);
+    evacuate(engine, node, cause);
+  },
+
+  /** The quarantine of a node with power is over. */
+  quarantineEnded: joinCluster,
 };
 
 /** A node, a path or the witness has changed: pools of Storage Spaces Direct may have lost or regained their quorum, or data. */

@@ -45,6 +45,11 @@ export const timings = {
   hour: 3_600_000,
 } as const;
 
+/** Checks whether a time in ms means never. */
+export function isNever(ms: number): boolean {
+  return ms >= timings.never;
+}
+
 /**
  * VM load balancing: the first release with it, the interval in ms, and the share of its memory that a host may use before virtual machines
  * leave it, by AutoBalancerLevel.

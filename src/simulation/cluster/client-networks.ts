@@ -10,12 +10,12 @@ import {
   runningMachines,
   whyNotLive,
 } from '../groups/live-migration';
-import { setCutOff } from '../machines/virtual-machine';
-import { liveObstacle } from '../placement/obstacles';
+import { machineOf, setCutOff } from '../machines/virtual-machine';
 import { place, recordPlacement } from '../placement/placement';
 import type { Placement } from '../placement/placement';
-import { isActive, latestEventOf, machineOf } from '../questions/groups';
+import { isActive, latestEventOf } from '../questions/groups';
 import { firstLostNetwork, hasNetwork, hasNetworkFaults, inContact, lostProtectedNetwork } from '../questions/networks';
+import { liveObstacle } from '../questions/obstacles';
 import { firstWithProtectedNetworks, ruleDetails } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';

@@ -1,9 +1,9 @@
 /** Nodes are drained, paused and resumed. */
 import { listOf } from '../../model/words';
-import { cancelLiveMigration } from '../groups/live-migration';
+import { cancelIncomingMoves, cancelQueuedMigrations } from '../groups/live-migration';
 import { mayMove, moveGroup } from '../groups/moves';
 import type { MoveOrder } from '../groups/moves';
-import { inPlacementOrder, isActive } from '../questions/groups';
+import { inPlacementOrder, isActive, isPending } from '../questions/groups';
 import { isUp, takesGroups } from '../questions/nodes';
 import { liveFromPriority } from '../rules';
 import type { RuleId } from '../rules';
@@ -14,14 +14,6 @@ import type { Drain, GroupRun, NodeRun } from '../state/records';
 import { endDrain, refuseOnNode, setNodeState } from './node-changes';
 
 const drainRule: RuleId = 'drain-order';
-
-/** Cancels moves to a node that takes no more groups: virtual machines that were about to arrive live stay where they are. */
-export function cancelIncomingMoves(engine: Engine, node: NodeRun, cause: number): void {
-  for (const group of [...node.incoming]) {
-    if (group.live) cancelLiveMigration(engine, group, cause);
-    else engine.affectedGroups.add(group);
-  }
-}
 
 /** Pauses the node and moves its groups to other nodes: running virtual machines live, unless their priority is low. */
 export function drainNode(engine: Engine, node: NodeRun, cause: number): void {
@@ -51,10 +43,6 @@ export function beginDrain(engine: Engine, node: NodeRun, cause: number, text: s
   cancelIncomingMoves(engine, node, event);
 }
 
-function isPending({ resources }: GroupRun): boolean {
-  return resources.some(({ state }) => state === 'online_pending' || state === 'offline_pending');
-}
-
 /** Virtual machines of low priority do not move live when a node is drained or resumed. */
 function modeOf({ part }: GroupRun): 'quick' | undefined {
   return part.priority < liveFromPriority ? 'quick' : undefined;
@@ -62,7 +50,7 @@ function modeOf({ part }: GroupRun): 'quick' | undefined {
 
 /** Checks whether the group can be moved now: it is not on its way, and nothing in it is pending. */
 function isAtRest(group: GroupRun): boolean {
-  return !group.move && !group.live && !group.queued && !isPending(group);
+  return !group.move && !group.live && !group.queued && !group.resources.some(isPending);
 }
 
 function drainOrder(group: GroupRun, { subject }: NodeRun): MoveOrder {
@@ -152,7 +140,7 @@ export function continueReturns(engine: Engine): void {
 function cancelDrain(engine: Engine, node: NodeRun, cause: number): void {
   if (!node.drain) return;
   endDrain(engine, node);
-  for (const group of node.groups) if (group.live && !group.live.task) cancelLiveMigration(engine, group, cause);
+  cancelQueuedMigrations(engine, node, cause);
 }
 
 /** Pauses the node: it takes no more groups, and keeps its own groups and its vote. */

@@ -1,19 +1,38 @@
 /** Faults and repairs of networks, storage, the witness, sites and racks. */
-import type { Network, VirtualMachine } from '../../model/elements';
+import type { Network } from '../../model/elements';
 import { heartbeatNetworks } from '../../model/heartbeats';
 import { carriesHeartbeats, isConnected } from '../../model/networks';
-import { quorumSetup, serverOfShare, siteOfWitness } from '../../model/quorum';
+import { quorumSetup, siteOfWitness } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
 import { subjectOf } from '../../run/trace';
 import { linkKey } from '../questions/networks';
 import { pathKey, storageState } from '../questions/storage';
-import { record, recordRefusal } from '../state/engine';
+import { recordRefusal, recordState } from '../state/engine';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
-import { recordState } from '../storage/disks';
 import { refuseOnNode } from './node-changes';
-import { reviewWitness } from './quorum';
 import { failNode, repairNode } from './start-and-stop';
+
+/** Adds a fault, or removes it. Returns false if nothing has changed; `refusal` is recorded then. */
+function changeFault(
+  engine: Engine,
+  faults: Set<string>,
+  key: string,
+  failed: boolean,
+  refusal: Parameters<typeof recordRefusal>[1],
+): boolean {
+  if (faults.has(key) === failed) {
+    recordRefusal(engine, refusal);
+    return false;
+  }
+  if (failed) faults.add(key);
+  else faults.delete(key);
+  return true;
+}
+
+function sayUnchanged(name: string, failed: boolean): string {
+  return `${name} ${failed ? 'has already failed' : 'has not failed'}`;
+}
 
 /** Checks whether some interfaces of a working network cannot reach the others. */
 function isPartitioned(engine: Engine, network: Network): boolean {
@@ -40,25 +59,10 @@ export function recordNetworks(engine: Engine, cause: number): number {
   for (const network of engine.cluster.networks.all) {
     const works: NetworkState = isPartitioned(engine, network) ? 'partitioned' : 'up';
     const to = engine.faults.networks.has(network.key) ? 'down' : works;
-    const subject = subjectOf('network', network.name);
-    const from = engine.recorder.state.get('network', network.name, 'state');
-    if (from === to) continue;
-    last = record(engine, {
-      kind: 'network',
-      subject,
-      ...(typeof from === 'string' ? { from } : {}),
-      to,
-      cause,
-      text: `Network ${network.name} ${sentences[to]}`,
-      sets: [{ subject, property: 'state', value: to }],
-    });
+    const text = `Network ${network.name} ${sentences[to]}`;
+    last = Math.max(last, recordState(engine, 'network', subjectOf('network', network.name), to, cause, text));
   }
   return last;
-}
-
-function refuseNetwork(engine: Engine, name: string, cause: number, why: string): void {
-  const subject = subjectOf('network', name);
-  recordRefusal(engine, { kind: 'network', subject, cause, text: `${name} ${why}` });
 }
 
 /** Lets the network fail, or repairs it. Nodes that share no other cluster network can no longer communicate. */
@@ -66,7 +70,8 @@ export function setNetworkFault(engine: Engine, key: string, failed: boolean, ca
   const { networks } = engine.faults;
   const network = engine.cluster.networks.get(key);
   if (!network || networks.has(key) === failed) {
-    refuseNetwork(engine, network?.name ?? key, cause, failed ? 'has already failed' : 'has not failed');
+    const subject = subjectOf('network', network?.name ?? key);
+    recordRefusal(engine, { kind: 'network', subject, cause, text: sayUnchanged(subject.name, failed) });
     return;
   }
   if (failed) networks.add(key);
@@ -146,27 +151,6 @@ export function healPartition(engine: Engine, cause: number): void {
   }
   engine.faults.partitions = [];
   engine.consequences.networkChanged(engine, cause, true);
-}
-
-/** Adds a fault, or removes it. Returns false if nothing has changed; `refusal` is recorded then. */
-function changeFault(
-  engine: Engine,
-  faults: Set<string>,
-  key: string,
-  failed: boolean,
-  refusal: Parameters<typeof recordRefusal>[1],
-): boolean {
-  if (faults.has(key) === failed) {
-    recordRefusal(engine, refusal);
-    return false;
-  }
-  if (failed) faults.add(key);
-  else faults.delete(key);
-  return true;
-}
-
-function sayUnchanged(name: string, failed: boolean): string {
-  return `${name} ${failed ? 'has already failed' : 'has not failed'}`;
 }
 
 /** Lets the disk fail, or repairs it. */
@@ -271,33 +255,4 @@ export function setDomainFault(engine: Engine, kind: DomainKind, key: string, fa
   for (const storage of affected) setStorageFault(engine, storage, failed, cause);
   if (affectsWitness) setWitnessFault(engine, failed, cause);
   if (!failed) for (const node of concerned) repairNode(engine, node, cause);
-}
-
-/**
- * Returns whether clients can access the shares of a virtual machine or clustered name of the host cluster, and the
- * last event about it.
- */
-function shareServerState(
-  host: Engine,
-  { key, kind }: Pick<VirtualMachine, 'key'> & { readonly kind: string },
-): [boolean, number | null] {
-  const machine = kind === 'virtual_machine' ? host.machines.get(key) : undefined;
-  if (machine) return [machine.condition === 'serving', machine.lastEvent];
-  const resource = host.resources.get(key);
-  return [resource?.state === 'online', resource?.lastEvent ?? null];
-}
-
-/**
- * Follows a witness share on a virtual machine of the host cluster: it is only available while that machine is
- * (*Configure and manage quorum*). `voter` is the cluster with the witness: the host cluster itself or a guest
- * cluster.
- */
-export function followWitnessShare(host: Engine, voter: Engine): void {
-  const { witness, disk } = quorumSetup(voter.cluster);
-  const server = witness === undefined || disk !== undefined ? undefined : serverOfShare(host.cluster, witness);
-  if (!server) return;
-  const [serves, event] = shareServerState(host, server);
-  if (voter.faults.witnessServer !== serves) return;
-  voter.faults.witnessServer = !serves;
-  reviewWitness(voter, event ?? 0);
 }

@@ -4,129 +4,19 @@ import { sayDuration } from '../../model/duration';
 import { countOf, listOf } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import { placeStrandedGroups, terminateGroup } from '../groups/failover';
-import { beginLiveMigration, canMoveLive, cancelLiveMigration } from '../groups/live-migration';
-import { pauseMachine } from '../machines/virtual-machine';
-import { hostObstacle } from '../placement/obstacles';
-import { place, recordPlacement } from '../placement/placement';
-import { lostNeed } from '../questions/files';
-import { inPlacementOrder, isActive, latestEventOf, machineOf } from '../questions/groups';
-import { inContact } from '../questions/networks';
-import { isBooting } from '../questions/nodes';
+import { cancelLiveMigration } from '../groups/live-migration';
+import { machineOf, pauseMachine } from '../machines/virtual-machine';
+import { inFileOrder } from '../questions/groups';
 import type { Tally } from '../questions/quorum';
-import { isOnBlockStorage, lostSharedDisk } from '../questions/storage';
+import { isOnBlockStorage, lostNeed, lostSharedDisk } from '../questions/storage';
 import { giveUp, reserveMemoryAgain, turnOffWithoutStorage } from '../resources/resource';
-import { quarantineShare } from '../rules';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { afterGroups, cancel, noteMembershipChange, schedule } from '../state/planning';
+import { afterGroups, cancel, schedule } from '../state/planning';
 import type { GroupRun, NodeRun } from '../state/records';
-import { endDrain, goDown, nodeComesUp, setNodeState, setStopping } from './node-changes';
-
-const blockStorageRule: RuleId = 'isolated-block-storage';
-
-function pauseOnBlockStorage(engine: Engine, group: GroupRun, cause: number): void {
-  const why = `${group.owner?.subject.name ?? 'its node'} is isolated and the virtual machine is not on a file share`;
-  for (const machine of group.machines) {
-    if (machine.state !== 'online' || !isOnBlockStorage(engine, machine)) continue;
-    pauseMachine(engine, machine, true, { cause, why, details: { rule: blockStorageRule } }, turnOffWithoutStorage);
-  }
-}
-
-/** Resumes the virtual machines of a group whose storage is available; others stay paused until it is. */
-function resumeMachines(engine: Engine, group: GroupRun, cause: number): void {
-  const why = `${group.owner?.subject.name ?? 'its node'} can access its storage again`;
-  for (const machine of group.machines) {
-    if (machine.state === 'online' && lostSharedDisk(engine, machine) === undefined && !lostNeed(engine, machine))
-      pauseMachine(engine, machine, false, { cause, why }, turnOffWithoutStorage);
-  }
-}
-
-/** Returns how long the node stays isolated, in ms: as long as any of its groups is kept. */
-function isolationTime(engine: Engine, kept: readonly GroupRun[]): number {
-  if (kept.length === 0) return resiliencyPeriod(engine);
-  return Math.max(...kept.map((group) => resiliencyPeriod(engine, group)));
-}
-
-function endOfIsolation(engine: Engine, node: NodeRun, cause: number): void {
-  if (isDueForQuarantine(engine, node)) quarantine(engine, node, cause);
-  else goDown(engine, node, cause, `${node.subject.name} was isolated for too long and stops its cluster service`);
-}
-
-function isolate(engine: Engine, node: NodeRun, tally: Tally, cause: number): number {
-  const kept = resilientGroups(engine, node);
-  const others = [...node.groups].filter((group) => !kept.includes(group));
-  node.excludedAs = 'isolated';
-  setStopping(engine, node, false);
-  endDrain(engine, node);
-  const text = `${node.subject.name} is isolated: its partition has ${tally.present} of ${tally.votes} votes`;
-  const id = setNodeState(engine, node, 'isolated', cause, text, { details: { ...tally } });
-  for (const group of [...node.incoming]) if (group.live) cancelLiveMigration(engine, group, id);
-  for (const group of kept) {
-    if (group.live) cancelLiveMigration(engine, group, id);
-    for (const resource of group.resources) cancel(resource.retry);
-  }
-  keepUnmonitored(engine, node, kept, id);
-  for (const group of kept) pauseOnBlockStorage(engine, group, group.cause ?? id);
-  for (const group of others.toSorted((left, right) => left.part.order - right.part.order))
-    terminateGroup(engine, group, id);
-  node.isolationEnd = schedule(engine, isolationTime(engine, kept), afterGroups(engine), () => {
-    endOfIsolation(engine, node, id);
-  });
-  return id;
-}
-
-/**
- * Handles a running node that has lost its membership because it cannot communicate with the remaining side. From
- * 2016 on it is isolated and its virtual machines keep running for a while; before, it stops its cluster service.
- * Returns the last event.
- */
-export function loseMembership(engine: Engine, node: NodeRun, tally: Tally, cause: number): number {
-  if (node.stopping) {
-    // It was being stopped, and still has groups.
-    node.service = 'stopped';
-    return goDown(engine, node, cause, `${node.subject.name} stops its cluster service`);
-  }
-  node.service = 'waiting';
-  if (resiliencyPeriod(engine) > 0 || resilientGroups(engine, node).length > 0)
-    return isolate(engine, node, tally, cause);
-  const text = `${node.subject.name} stops its cluster service: its partition has ${tally.present} of ${tally.votes} votes, ${tally.needed} are needed`;
-  return goDown(engine, node, cause, text, { details: { ...tally } });
-}
-
-/** Monitors the groups again that kept running unmonitored on the node, and restarts what has failed meanwhile. */
-function monitorGroupsAgain(engine: Engine, node: NodeRun, cause: number): void {
-  for (const group of node.groups) {
-    if (!group.unmonitored) continue;
-    cancel(group.unmonitored);
-    group.unmonitored = undefined;
-    const id = monitorAgain(engine, group, cause);
-    group.cause = id;
-    resumeMachines(engine, group, id);
-    for (const machine of group.machines) {
-      for (const run of machineOf(engine, machine)?.workloads ?? [])
-        if (run.failed) engine.failedWorkloads.push({ run, cause: id });
-    }
-    for (const resource of group.resources) {
-      if (resource.part.resource.values.restart_action !== 'none') resource.halted = false;
-      else if (resource.state === 'failed') giveUp(engine, resource, id);
-    }
-    reserveMemoryAgain(group);
-    engine.affectedGroups.add(group);
-  }
-}
-
-/** Lets the node join the membership: its cluster service runs, and its groups are monitored again. Returns the event. */
-export function addToMembership(engine: Engine, node: NodeRun, cause: number): number {
-  cancel(node.isolationEnd);
-  node.excludedAs = undefined;
-  forgetOldDepartures(engine, node);
-  const id = nodeComesUp(engine, node, cause);
-  monitorGroupsAgain(engine, node, id);
-  // Orders given while the node was isolated are carried out now.
-  for (const group of node.groups) engine.affectedGroups.add(group);
-  return id;
-}
+import { endDrain, goDown, setNodeState, setStopping } from './node-changes';
+import { isDueForQuarantine, quarantine } from './quarantine';
 
 const { resiliency_default_period, resiliency_level } = clusterBlocks.cluster.attributes;
 
@@ -150,7 +40,7 @@ function resiliencyPeriod({ cluster }: Engine, group?: GroupRun): number {
 export function resilientGroups(engine: Engine, node: NodeRun): readonly GroupRun[] {
   const isResilient = (group: GroupRun): boolean =>
     !group.move && group.machines.some(({ state }) => state === 'online') && resiliencyPeriod(engine, group) > 0;
-  return [...node.groups].filter(isResilient).toSorted((left, right) => left.part.order - right.part.order);
+  return [...node.groups].filter(isResilient).toSorted(inFileOrder);
 }
 
 function statusSettings(groups: readonly GroupRun[], value: 'unmonitored' | null): readonly Setting[] {
@@ -212,6 +102,76 @@ export function keepUnmonitored(engine: Engine, node: NodeRun, groups: readonly 
   }
 }
 
+const blockStorageRule: RuleId = 'isolated-block-storage';
+
+function pauseOnBlockStorage(engine: Engine, group: GroupRun, cause: number): void {
+  const why = `${group.owner?.subject.name ?? 'its node'} is isolated and the virtual machine is not on a file share`;
+  for (const machine of group.machines) {
+    if (machine.state !== 'online' || !isOnBlockStorage(engine, machine)) continue;
+    pauseMachine(engine, machine, true, { cause, why, details: { rule: blockStorageRule } }, turnOffWithoutStorage);
+  }
+}
+
+/** Resumes the virtual machines of a group whose storage is available; others stay paused until it is. */
+function resumeMachines(engine: Engine, group: GroupRun, cause: number): void {
+  const why = `${group.owner?.subject.name ?? 'its node'} can access its storage again`;
+  for (const machine of group.machines) {
+    if (machine.state === 'online' && lostSharedDisk(engine, machine) === undefined && !lostNeed(engine, machine))
+      pauseMachine(engine, machine, false, { cause, why }, turnOffWithoutStorage);
+  }
+}
+
+/** Returns how long the node stays isolated, in ms: as long as any of its groups is kept. */
+function isolationTime(engine: Engine, kept: readonly GroupRun[]): number {
+  if (kept.length === 0) return resiliencyPeriod(engine);
+  return Math.max(...kept.map((group) => resiliencyPeriod(engine, group)));
+}
+
+function endOfIsolation(engine: Engine, node: NodeRun, cause: number): void {
+  if (isDueForQuarantine(engine, node)) quarantine(engine, node, cause);
+  else goDown(engine, node, cause, `${node.subject.name} was isolated for too long and stops its cluster service`);
+}
+
+function isolate(engine: Engine, node: NodeRun, tally: Tally, cause: number): number {
+  const kept = resilientGroups(engine, node);
+  const others = [...node.groups].filter((group) => !kept.includes(group));
+  node.excludedAs = 'isolated';
+  setStopping(engine, node, false);
+  endDrain(engine, node);
+  const text = `${node.subject.name} is isolated: its partition has ${tally.present} of ${tally.votes} votes`;
+  const id = setNodeState(engine, node, 'isolated', cause, text, { details: { ...tally } });
+  for (const group of [...node.incoming]) if (group.live) cancelLiveMigration(engine, group, id);
+  for (const group of kept) {
+    if (group.live) cancelLiveMigration(engine, group, id);
+    for (const resource of group.resources) cancel(resource.retry);
+  }
+  keepUnmonitored(engine, node, kept, id);
+  for (const group of kept) pauseOnBlockStorage(engine, group, group.cause ?? id);
+  for (const group of others.toSorted(inFileOrder)) terminateGroup(engine, group, id);
+  node.isolationEnd = schedule(engine, isolationTime(engine, kept), afterGroups(engine), () => {
+    endOfIsolation(engine, node, id);
+  });
+  return id;
+}
+
+/**
+ * Handles a running node that has lost its membership because it cannot communicate with the remaining side. From
+ * 2016 on it is isolated and its virtual machines keep running for a while; before, it stops its cluster service.
+ * Returns the last event.
+ */
+export function loseMembership(engine: Engine, node: NodeRun, tally: Tally, cause: number): number {
+  if (node.stopping) {
+    // It was being stopped, and still has groups.
+    node.service = 'stopped';
+    return goDown(engine, node, cause, `${node.subject.name} stops its cluster service`);
+  }
+  node.service = 'waiting';
+  if (resiliencyPeriod(engine) > 0 || resilientGroups(engine, node).length > 0)
+    return isolate(engine, node, tally, cause);
+  const text = `${node.subject.name} stops its cluster service: its partition has ${tally.present} of ${tally.votes} votes, ${tally.needed} are needed`;
+  return goDown(engine, node, cause, text, { details: { ...tally } });
+}
+
 /** Monitors the group again. Returns the event, or `cause` if the group was not reported as unmonitored. */
 function monitorAgain(engine: Engine, group: GroupRun, cause: number): number {
   if (engine.recorder.state.get('group', group.subject.name, 'status') !== 'unmonitored') return cause;
@@ -225,120 +185,24 @@ function monitorAgain(engine: Engine, group: GroupRun, cause: number): number {
   });
 }
 
-const { quarantine_threshold, quarantine_duration } = clusterBlocks.cluster.attributes;
-
-const quarantineRule: RuleId = 'quarantine-after-isolation';
-
-function quarantineThreshold({ cluster }: Engine): number {
-  return cluster.settings?.values.quarantine_threshold ?? quarantine_threshold.default;
-}
-
-function quarantineDuration({ cluster }: Engine): number {
-  return cluster.settings?.values.quarantine_duration ?? quarantine_duration.default;
-}
-
-/** Remembers that the node is a member again: only a further departure quarantines it. */
-function forgetOldDepartures(engine: Engine, node: NodeRun): void {
-  const spare = node.departures.length - (quarantineThreshold(engine) - 1);
-  if (spare > 0) node.departures = node.departures.slice(spare);
-}
-
-/** Checks whether another node may be quarantined: a quarter of the nodes at once, or one of two or three. */
-function isBelowQuarantineLimit({ nodeList }: Engine): boolean {
-  const quarantined = nodeList.filter((node) => node.quarantineEnd !== undefined).length;
-  return quarantined < Math.max(1, Math.floor(nodeList.length / quarantineShare));
-}
-
-/**
- * Checks whether the node has left the cluster too often within an hour to join it again, and not longer ago than a
- * quarantine lasts (rule `quarantine-after-isolation`).
- */
-export function isDueForQuarantine(engine: Engine, node: NodeRun): boolean {
-  const last = node.departures.at(-1);
-  const isRecent = last !== undefined && last + quarantineDuration(engine) > engine.now;
-  return isRecent && node.departures.length >= quarantineThreshold(engine) && isBelowQuarantineLimit(engine);
-}
-
-/** Quarantines the node: it cannot join until its time is over. Returns the event. */
-export function quarantine(engine: Engine, node: NodeRun, cause: number): number {
-  const duration = quarantineDuration(engine);
-  const { name } = node.subject;
-  const count = node.departures.length;
-  cancel(node.isolationEnd);
-  node.departures = [];
-  node.excludedAs = 'quarantined';
-  const text = `${name} is quarantined for ${sayDuration(duration)}: it left the cluster ${count === 1 ? 'once' : `${count} times`} within an hour without being stopped`;
-  const id = setNodeState(engine, node, 'quarantined', cause, text, {
-    details: { isolations: count, rule: quarantineRule },
-  });
-  node.quarantineEnd = schedule(engine, duration, { class: 'timer' }, () => {
-    const over = setNodeState(engine, node, 'down', id, `The quarantine of ${name} ends`);
-    clearQuarantine(node);
-    if (node.powered && !isBooting(node)) engine.consequences.quarantineEnded(engine, node, over);
-  });
-  return id;
-}
-
-/** Ends the quarantine of a node: its time is over, or an administrator has started the node. */
-export function clearQuarantine(node: NodeRun): void {
-  cancel(node.quarantineEnd);
-  node.quarantineEnd = undefined;
-  node.excludedAs = undefined;
-}
-
-/** Checks whether the node cannot join yet; one that went down meanwhile is quarantined again. */
-export function keepInQuarantine(engine: Engine, node: NodeRun, cause: number): boolean {
-  if (!node.quarantineEnd) return false;
-  if (node.excludedAs === 'quarantined') return true;
-  node.excludedAs = 'quarantined';
-  node.service = 'waiting';
-  setNodeState(engine, node, 'quarantined', cause, `${node.subject.name} is available again but still quarantined`);
-  return true;
-}
-
-/**
- * Moves a group away from a quarantined node: live if possible, otherwise it fails over. If no node can take it, its
- * virtual machines keep running.
- */
-function moveOffQuarantined(engine: Engine, group: GroupRun, node: NodeRun, cause: number): void {
-  const suits = (other: NodeRun): boolean =>
-    inContact(engine, node, other) && hostObstacle(engine, group, node, other) === undefined;
-  const placement = canMoveLive(engine, group) ? place(engine, group, { trigger: 'best possible', suits }) : undefined;
-  const target = placement?.target;
-  if (placement && target && suits(target)) {
-    const text = `Group ${group.subject.name} moves to another node: ${node.subject.name} is quarantined`;
-    beginLiveMigration(engine, group, target, recordPlacement(engine, group, placement, { cause, text }));
-    return;
-  }
-  const runs = group.machines.some(({ state }) => state === 'online');
-  if (runs && engine.running && !place(engine, group, { trigger: 'best possible' }).target) return;
-  terminateGroup(engine, group, cause);
-  noteMembershipChange(engine, cause);
-}
-
-/** Moves away the virtual machines that kept running unmonitored on a node that is quarantined now. */
-export function evacuate(engine: Engine, node: NodeRun, cause: number): void {
-  monitorGroupsAgain(engine, node, cause);
-  for (const group of inPlacementOrder(engine, node.groups))
-    moveOffQuarantined(engine, group, node, group.cause ?? cause);
-  engine.evacuatingNodes.add(node);
-  noteMembershipChange(engine, cause);
-}
-
-/** Checks whether the group still has to leave a quarantined node: it runs there, or it has failed there and should run. */
-function isToLeave({ resources, stranded, queued, move }: GroupRun): boolean {
-  const hasFailed =
-    !stranded && !queued && !move && resources.some(({ wanted, state }) => wanted && state === 'failed');
-  return hasFailed || resources.some(isActive);
-}
-
-/** Moves groups away from quarantined nodes in another way if their live migration was canceled. */
-export function continueEvacuations(engine: Engine): void {
-  for (const node of engine.evacuatingNodes) {
-    const left = [...node.groups].filter(isToLeave);
-    if (node.excludedAs !== 'quarantined' || left.length === 0) engine.evacuatingNodes.delete(node);
-    else
-      for (const group of left)
-        if (!group.live) moveOffQuarantined(engine, group, node, latestEventOf(group, group.cause ?? 0));
+/** Monitors the groups again that kept running unmonitored on the node, and restarts what has failed meanwhile. */
+export function monitorGroupsAgain(engine: Engine, node: NodeRun, cause: number): void {
+  for (const group of node.groups) {
+    if (!group.unmonitored) continue;
+    cancel(group.unmonitored);
+    group.unmonitored = undefined;
+    const id = monitorAgain(engine, group, cause);
+    group.cause = id;
+    resumeMachines(engine, group, id);
+    for (const machine of group.machines) {
+      for (const run of machineOf(engine, machine)?.workloads ?? [])
+        if (run.failed) engine.failedWorkloads.push({ run, cause: id });
+    }
+    for (const resource of group.resources) {
+      if (resource.part.resource.values.restart_action !== 'none') resource.halted = false;
+      else if (resource.state === 'failed') giveUp(engine, resource, id);
+    }
+    reserveMemoryAgain(group);
+    engine.affectedGroups.add(group);
   }
 }

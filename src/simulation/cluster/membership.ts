@@ -6,28 +6,36 @@ import { quorumSetup } from '../../model/quorum';
 import { listOf } from '../../model/words';
 import type { DetailValue } from '../../run/trace';
 import { hasNetworkFaults, inContact } from '../questions/networks';
-import { haveLostContact, isClusterPaused, isUp, membersUp, pairKey } from '../questions/nodes';
-import { arbitrate, divideIntoSides, mayBeMember, withAllConnected } from '../questions/quorum';
+import {
+  haveLostContact,
+  isClusterPaused,
+  isFailedMember,
+  isUp,
+  membersUp,
+  pairKey,
+  waitsToJoin,
+} from '../questions/nodes';
+import { arbitrate, divideIntoSides, mayBeMember, voters, withAllConnected } from '../questions/quorum';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
+import { keepUnmonitored, loseMembership } from './isolation';
 import {
   addToMembership,
-  evacuate,
-  isDueForQuarantine,
-  keepInQuarantine,
-  keepUnmonitored,
-  loseMembership,
-  quarantine,
-} from './isolation';
-import { dropMember, endLostContact, goDown, removeMember, terminateRunningGroups } from './node-changes';
+  dropMember,
+  endLostContact,
+  goDown,
+  removeMember,
+  terminateRunningGroups,
+} from './node-changes';
+import { isDueForQuarantine, keepInQuarantine, quarantine } from './quarantine';
 import { formCluster, reportWaiting, stopCluster } from './quorum';
 
 /** Checks whether the others count the node as a member that does not answer; a node that is back and waits to join answers. */
 function isMissing(node: NodeRun): boolean {
-  return node.member && !isUp(node) && !(node.powered && node.service === 'waiting');
+  return isFailedMember(node) && !(node.powered && node.service === 'waiting');
 }
 
 /**
@@ -75,7 +83,7 @@ export function joinCluster(engine: Engine, node: NodeRun, cause: number): void 
     noteMembershipChange(engine, left);
   }
   if (isDueForQuarantine(engine, node)) {
-    evacuate(engine, node, quarantine(engine, node, cause));
+    engine.consequences.quarantinedAtRejoin(engine, node, quarantine(engine, node, cause));
     return;
   }
   const event = addToMembership(engine, node, cause);
@@ -119,7 +127,7 @@ function declareDown(
 function removeFailedMembers(engine: Engine, since: number, heartbeat: Heartbeat): number | undefined {
   let last: number | undefined;
   for (const node of engine.nodeList) {
-    if (!node.member || isUp(node) || node.silentSince !== since) continue;
+    if (!isFailedMember(node) || node.silentSince !== since) continue;
     last = declareDown(engine, node, heartbeat, node.lastEvent, { rule: 'beats-from-the-fault' });
   }
   return last;
@@ -147,7 +155,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
     engine.lostContacts.get(pairKey(left, right))?.detected !== true;
   const hears = (left: NodeRun, right: NodeRun): boolean =>
     isUp(left) && isUp(right) && !haveLostContact(engine, left, right);
-  const members = engine.nodeList.filter(({ member }) => member);
+  const members = voters(engine);
   const { sides, pruned } = divideIntoSides(members, together, hears);
   if (sides.length < 2) return undefined;
   const { winner: majority, tallies, race } = arbitrate(engine, sides);
@@ -221,7 +229,7 @@ function updateContacts(engine: Engine, members: readonly NodeRun[], cause: numb
 
 /** Returns the members that failed at this instant. */
 function justFailedMembers(engine: Engine): readonly NodeRun[] {
-  return engine.nodeList.filter((node) => node.member && !isUp(node) && node.silentSince === engine.now);
+  return engine.nodeList.filter((node) => isFailedMember(node) && node.silentSince === engine.now);
 }
 
 /** Returns the heartbeat that is missed first after the losses of this instant. */
@@ -241,8 +249,7 @@ function firstMissed(
 /** Lets nodes join again whose cluster service waits and that can communicate with all members. */
 function joinWaitingNodes(engine: Engine, cause: number): void {
   for (const node of engine.nodeList) {
-    const waits = node.powered && node.service === 'waiting' && node.excludedAs !== 'quarantined';
-    if (waits && reachesCluster(engine, node)) joinCluster(engine, node, cause);
+    if (waitsToJoin(node) && reachesCluster(engine, node)) joinCluster(engine, node, cause);
   }
 }
 

@@ -2,14 +2,14 @@
 import type { Setting } from '../../run/recorder';
 import type { DetailValue, NodeState } from '../../run/trace';
 import { terminateGroup } from '../groups/failover';
-import { cancelLiveMigration } from '../groups/live-migration';
+import { cancelIncomingMoves } from '../groups/live-migration';
 import { stopLocalMachine } from '../machines/unclustered';
 import { isActive } from '../questions/groups';
-import { membersUp, pairKey } from '../questions/nodes';
+import { membersUp, pairKey, quarantineThreshold } from '../questions/nodes';
 import { timings } from '../rules';
 import { record, recordRefusal } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { cancel } from '../state/planning';
+import { cancel, noteContactChange } from '../state/planning';
 import type { GroupRun, NodeRun } from '../state/records';
 
 function recordedState(engine: Engine, node: NodeRun): string {
@@ -48,7 +48,7 @@ export function setNodeState(
     ],
   });
   node.lastEvent = id;
-  engine.poolsChanged = id;
+  engine.consequences.nodeStateChanged(engine, node, id, to);
   return id;
 }
 
@@ -77,6 +77,12 @@ function countDeparture(engine: Engine, node: NodeRun): void {
   if (!engine.cluster.profile.computeResiliency) return;
   const since = engine.now - timings.hour;
   node.departures = [...node.departures.filter((time) => time >= since), engine.now];
+}
+
+/** Remembers that the node is a member again: only a further departure quarantines it. */
+function forgetOldDepartures(engine: Engine, node: NodeRun): void {
+  const spare = node.departures.length - (quarantineThreshold(engine) - 1);
+  if (spare > 0) node.departures = node.departures.slice(spare);
 }
 
 /** Removes the node from the membership and records it; votes and groups follow later. Returns the event. */
@@ -129,10 +135,7 @@ export function goDown(engine: Engine, node: NodeRun, cause: number, text: strin
   const groups = [...node.groups];
   const id = setNodeState(engine, node, 'down', cause, text, note);
   for (const group of groups) if (!hasLeft(group)) terminateGroup(engine, group, id);
-  for (const group of [...node.incoming]) {
-    if (!group.live) engine.affectedGroups.add(group);
-    else cancelLiveMigration(engine, group, id);
-  }
+  cancelIncomingMoves(engine, node, id);
   if (!node.powered) {
     for (const local of engine.localMachines) if (local.host === node) stopLocalMachine(engine, local, id);
   }
@@ -140,7 +143,10 @@ export function goDown(engine: Engine, node: NodeRun, cause: number, text: strin
 }
 
 /** Makes the node a running member again. Returns the event. */
-export function nodeComesUp(engine: Engine, node: NodeRun, cause: number): number {
+export function addToMembership(engine: Engine, node: NodeRun, cause: number): number {
+  cancel(node.isolationEnd);
+  node.excludedAs = undefined;
+  forgetOldDepartures(engine, node);
   node.service = 'running';
   node.member = true;
   node.hasLatestConfiguration = true;
@@ -152,7 +158,7 @@ export function nodeComesUp(engine: Engine, node: NodeRun, cause: number): numbe
     cause,
     `${node.subject.name} rejoins the cluster`,
   );
-  engine.retryWaitingAfter = id;
+  engine.consequences.memberAdded(engine, node, id);
   return id;
 }
 
@@ -174,11 +180,12 @@ function unheardSince(engine: Engine, node: NodeRun, died: number): number {
   return Math.max(...contacts.map((contact) => (!contact || contact.detected ? died : contact.since)));
 }
 
-/** Remembers since when a failed member is missed, and those that only it could still reach. */
-export function startSilence(engine: Engine, dead: NodeRun): void {
-  dead.silentSince = engine.now;
+/** Stops the heartbeats of a member, and notes since when it is missed, with nodes that only it could still reach. */
+export function stopHeartbeats(engine: Engine, failed: NodeRun, cause: number): void {
+  failed.silentSince = engine.now;
   for (const node of engine.nodeList)
     if (node.silentSince !== undefined) node.silentSince = unheardSince(engine, node, node.silentSince);
+  noteContactChange(engine, cause);
 }
 
 /** Forgets all lost contacts with a node that has left the membership. */

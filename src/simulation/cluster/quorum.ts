@@ -1,13 +1,13 @@
 /** Quorum: votes are counted, and the cluster stops without a majority and forms again with one. */
+import type { VirtualMachine } from '../../model/elements';
 import { detectionTime, heartbeatBetween } from '../../model/heartbeats';
-import { quorumSetup } from '../../model/quorum';
-import type { Votes } from '../../model/quorum';
+import { quorumSetup, serverOfShare } from '../../model/quorum';
 import { listOf } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import { stopWaiting } from '../groups/waiting';
 import { inContact } from '../questions/networks';
-import { isClusterPaused, isUp, membersUp } from '../questions/nodes';
+import { isClusterPaused, isUp, membersUp, nodesAfter, waitsToJoin } from '../questions/nodes';
 import {
   arbitrate,
   countAmong,
@@ -17,18 +17,19 @@ import {
   mayBeMember,
   reachesWitness,
   tallyOf,
+  tallySettings,
   voters,
+  votesSettings,
 } from '../questions/quorum';
 import type { Arbitration, Side, Tally, VoteCount } from '../questions/quorum';
 import type { RuleId } from '../rules';
-import { record } from '../state/engine';
+import { record, recordState } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import { setUngroupedDisksOnline } from '../storage/disks';
 import { reviewPool } from '../storage/pools';
-import { addToMembership } from './isolation';
-import { dropMember, goDown, removeMember, terminateRunningGroups } from './node-changes';
+import { addToMembership, dropMember, goDown, removeMember, terminateRunningGroups } from './node-changes';
 
 function changesAnything(engine: Engine, settings: readonly Setting[]): boolean {
   return settings.some(
@@ -86,9 +87,7 @@ export function recount(engine: Engine, cause: number, before: Tally): void {
 function moveCoreGroup(engine: Engine): void {
   const { coreOwner } = engine;
   if (coreOwner && isUp(coreOwner) && coreOwner.member) return;
-  const nodes = engine.nodeList;
-  const position = coreOwner ? nodes.indexOf(coreOwner) : -1;
-  const ring = [...nodes.slice(position + 1), ...nodes.slice(0, position + 1)];
+  const ring = nodesAfter(engine.nodeList, coreOwner);
   engine.coreOwner = ring.find((node) => isUp(node) && node.member) ?? coreOwner;
 }
 
@@ -131,7 +130,7 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
     goDown(engine, node, event, `${node.subject.name} stops its cluster service: the cluster has no quorum`);
   }
   setUngroupedDisksOnline(engine, false, event);
-  engine.consequences.clusterStopped(engine);
+  engine.consequences.clusterStopped(engine, event);
   // Nodes that have returned meanwhile may have a majority with some of those that stopped.
   formCluster(engine, event);
 }
@@ -198,41 +197,6 @@ export function countVotesNow(engine: Engine, cause: number): void {
   else recount(engine, because, tally);
 }
 
-/** Checks whether members have failed or lost contact at this instant. */
-function hasJustLost({ nodeList, lostContacts, now }: Engine): boolean {
-  return (
-    nodeList.some(({ member, silentSince }) => member && silentSince === now) ||
-    [...lostContacts.values()].some(({ since }) => since === now)
-  );
-}
-
-/**
- * Counts votes after the witness has failed or returned. If members are lost at the same instant, votes are counted
- * together with theirs: that is one loss.
- */
-function countWithWitness(engine: Engine, cause: number): void {
-  const isLost = !reachesWitness(engine, membersUp(engine));
-  schedule(engine, 0, { class: 'quorum' }, () => {
-    if (engine.running && isLost && hasJustLost(engine)) engine.witnessLostAt = engine.now;
-    else noteVoteChange(engine, cause);
-  });
-}
-
-/** Checks whether the witness is available. If it returns, nodes of a stopped cluster may have a majority again. */
-export function reviewWitness(engine: Engine, cause: number): void {
-  const event = recordWitness(engine, cause);
-  if (event !== undefined || !engine.running) countWithWitness(engine, event ?? cause);
-  else reviewPausedCluster(engine, cause);
-}
-
-/** Checks the witness after all members were paused: only now its state is noticed, and a loss that no node could count. */
-export function reviewWitnessAfterPause(engine: Engine, cause: number): void {
-  const isUncounted = engine.witnessLostAt !== undefined;
-  engine.witnessLostAt = undefined;
-  const event = recordWitness(engine, cause);
-  if (event !== undefined || isUncounted) countWithWitness(engine, event ?? cause);
-}
-
 interface FormingSide {
   readonly nodes: Side;
   readonly tally: Tally;
@@ -241,11 +205,7 @@ interface FormingSide {
 /** Returns the nodes that wait to form the cluster, grouped by which can communicate, with the votes of each side. */
 function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonly views: readonly Side[] } {
   const waiting = engine.nodeList.filter(
-    (node) =>
-      node.powered &&
-      node.service === 'waiting' &&
-      node.excludedAs !== 'quarantined' &&
-      (forced !== undefined || mayBeMember(engine, node)),
+    (node) => waitsToJoin(node) && (forced !== undefined || mayBeMember(engine, node)),
   );
   const { sides } = divideIntoSides(waiting, (left, right) => inContact(engine, left, right));
   return { views: sides, ...arbitrate(engine, sides) };
@@ -326,49 +286,79 @@ export function formCluster(engine: Engine, cause: number, forced?: NodeRun): vo
   noteMembershipChange(engine, event);
 }
 
+/** Checks whether members have failed or lost contact at this instant. */
+function hasJustLost({ nodeList, lostContacts, now }: Engine): boolean {
+  return (
+    nodeList.some(({ member, silentSince }) => member && silentSince === now) ||
+    [...lostContacts.values()].some(({ since }) => since === now)
+  );
+}
+
 /** Records whether voting nodes can access the witness, if that has changed; returns the event. */
 function recordWitness(engine: Engine, cause: number): number | undefined {
   const { witness } = quorumSetup(engine.cluster);
   if (witness === undefined || !engine.running || isClusterPaused(engine)) return undefined;
   const to = reachesWitness(engine, membersUp(engine)) ? 'online' : 'failed';
-  const subject = subjectOf('witness', witness);
-  const from = engine.recorder.state.get('witness', witness, 'state');
-  if (from === to) return undefined;
+  if (engine.recorder.state.get('witness', witness, 'state') === to) return undefined;
   if (to === 'online') engine.witnessLostAt = undefined;
-  const event = record(engine, {
-    kind: 'quorum',
-    subject,
-    ...(typeof from === 'string' ? { from } : {}),
-    to,
-    cause,
-    text: to === 'online' ? `The witness ${witness} is available again` : `The witness ${witness} is unavailable`,
-    sets: [{ subject, property: 'state', value: to }],
-  });
+  const text = `The witness ${witness} is ${to === 'online' ? 'available again' : 'unavailable'}`;
+  const event = recordState(engine, 'quorum', subjectOf('witness', witness), to, cause, text);
   engine.poolsChanged = event;
   return event;
 }
 
-/** Returns the settings that record a count of votes. */
-export function votesSettings(engine: Engine, votes: Votes): readonly Setting[] {
-  const { witness } = quorumSetup(engine.cluster);
-  return [
-    ...engine.nodeList.map(({ node, subject }) => ({
-      subject,
-      property: 'votes' as const,
-      value: votes.nodes.get(node.key) ?? 0,
-    })),
-    ...(witness === undefined
-      ? []
-      : [{ subject: subjectOf('witness', witness), property: 'votes' as const, value: votes.witness }]),
-  ];
+/**
+ * Counts votes after the witness has failed or returned. If members are lost at the same instant, votes are counted
+ * together with theirs: that is one loss.
+ */
+function countWithWitness(engine: Engine, cause: number): void {
+  const isLost = !reachesWitness(engine, membersUp(engine));
+  schedule(engine, 0, { class: 'quorum' }, () => {
+    if (engine.running && isLost && hasJustLost(engine)) engine.witnessLostAt = engine.now;
+    else noteVoteChange(engine, cause);
+  });
 }
 
-/** Returns the settings that record how many votes there are, are present and are needed. */
-export function tallySettings(engine: Engine, { votes, present, needed }: Tally): readonly Setting[] {
-  const subject = subjectOf('cluster', engine.cluster.name);
-  return [
-    { subject, property: 'votes', value: votes },
-    { subject, property: 'present', value: present },
-    { subject, property: 'needed', value: needed },
-  ];
+/** Checks whether the witness is available. If it returns, nodes of a stopped cluster may have a majority again. */
+export function reviewWitness(engine: Engine, cause: number): void {
+  const event = recordWitness(engine, cause);
+  if (event !== undefined || !engine.running) countWithWitness(engine, event ?? cause);
+  else reviewPausedCluster(engine, cause);
+}
+
+/** Checks the witness after all members were paused: only now its state is noticed, and a loss that no node could count. */
+export function reviewWitnessAfterPause(engine: Engine, cause: number): void {
+  const isUncounted = engine.witnessLostAt !== undefined;
+  engine.witnessLostAt = undefined;
+  const event = recordWitness(engine, cause);
+  if (event !== undefined || isUncounted) countWithWitness(engine, event ?? cause);
+}
+
+/**
+ * Returns whether clients can access the shares of a virtual machine or clustered name of the host cluster, and the
+ * last event about it.
+ */
+function shareServerState(
+  host: Engine,
+  { key, kind }: Pick<VirtualMachine, 'key'> & { readonly kind: string },
+): [boolean, number | null] {
+  const machine = kind === 'virtual_machine' ? host.machines.get(key) : undefined;
+  if (machine) return [machine.condition === 'serving', machine.lastEvent];
+  const resource = host.resources.get(key);
+  return [resource?.state === 'online', resource?.lastEvent ?? null];
+}
+
+/**
+ * Follows a witness share on a virtual machine of the host cluster: it is only available while that machine is
+ * (*Configure and manage quorum*). `voter` is the cluster with the witness: the host cluster itself or a guest
+ * cluster.
+ */
+export function followWitnessShare(host: Engine, voter: Engine): void {
+  const { witness, disk } = quorumSetup(voter.cluster);
+  const server = witness === undefined || disk !== undefined ? undefined : serverOfShare(host.cluster, witness);
+  if (!server) return;
+  const [serves, event] = shareServerState(host, server);
+  if (voter.faults.witnessServer !== serves) return;
+  voter.faults.witnessServer = !serves;
+  reviewWitness(voter, event ?? 0);
 }

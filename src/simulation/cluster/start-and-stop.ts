@@ -1,32 +1,22 @@
 /** Hosts and their cluster services: power loss, start, stop and shutdown. */
 import { quorumSetup } from '../../model/quorum';
-import { cancelLiveMigration } from '../groups/live-migration';
-import { beginMove } from '../groups/steps';
-import { preemptGroups, stopWithNode } from '../groups/waiting';
+import { cancelIncomingMoves } from '../groups/live-migration';
+import { moveGroupsOffStoppingNode } from '../groups/moves';
 import { saveWithHost, startLocalMachine } from '../machines/unclustered';
-import { suitsProcessors } from '../placement/obstacles';
-import { recordPlacement } from '../placement/placement';
-import { placeOrPreempt, sayPreempted } from '../placement/preemption';
-import { inPlacementOrder, isActive } from '../questions/groups';
+import { isActive } from '../questions/groups';
 import { hasPendingMembershipChange, isBooting, isUp, membersUp, takesGroups } from '../questions/nodes';
-import { tallyOf, voters, wouldHaveQuorum } from '../questions/quorum';
+import { tallyOf, voters, wouldBreakQuorum, wouldHaveQuorum } from '../questions/quorum';
 import { ruleDetails } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, noteContactChange, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
-import { noNodes } from '../state/records';
 import type { NodeRun } from '../state/records';
-import { beginDrain, cancelIncomingMoves, continueDrains } from './drain';
-import { clearQuarantine, isDueForQuarantine, quarantine, resilientGroups } from './isolation';
+import { beginDrain, continueDrains } from './drain';
+import { resilientGroups } from './isolation';
 import { joinCluster } from './membership';
-import { dropMember, goDown, refuseOnNode, setNodeState, setStopping, startSilence } from './node-changes';
+import { dropMember, goDown, refuseOnNode, setNodeState, setStopping, stopHeartbeats } from './node-changes';
+import { clearQuarantine, endQuarantine, isDueForQuarantine, quarantine } from './quarantine';
 import { formCluster, recount } from './quorum';
-
-/** Lets the node send no more heartbeats; the others notice after enough missed heartbeats. */
-export function fallSilent(engine: Engine, node: NodeRun, cause: number): void {
-  startSilence(engine, node);
-  noteContactChange(engine, cause);
-}
 
 /** Switches the node off: what runs there ends now; the others notice by missed heartbeats. */
 export function failNode(engine: Engine, node: NodeRun, cause: number, how = 'loses power'): void {
@@ -50,7 +40,7 @@ export function failNode(engine: Engine, node: NodeRun, cause: number, how = 'lo
     noteMembershipChange(engine, event);
     return;
   }
-  fallSilent(engine, node, event);
+  stopHeartbeats(engine, node, event);
   // The others count votes when they remove the node; if no member is left, that is clear at once.
   if (membersUp(engine).length === 0) noteVoteChange(engine, event);
 }
@@ -117,15 +107,6 @@ export function startNode(engine: Engine, node: NodeRun, cause: number): void {
   }
 }
 
-/** Ends a quarantine before its time, on order of an administrator. */
-function endQuarantine(engine: Engine, node: NodeRun, cause: number): void {
-  if (node.excludedAs === 'quarantined')
-    setNodeState(engine, node, 'down', cause, `${node.subject.name} is no longer quarantined`);
-  clearQuarantine(node);
-  // Groups that have not begun to leave stay.
-  for (const group of node.groups) if (group.live && !group.live.task) cancelLiveMigration(engine, group, cause);
-}
-
 /** Starts the cluster without quorum, on this node and all nodes that wait. */
 export function forceQuorum(engine: Engine, node: NodeRun, cause: number): void {
   if (!node.powered) refuseOnNode(engine, node, cause, 'has no power: its cluster service cannot start');
@@ -145,34 +126,6 @@ export function forceQuorum(engine: Engine, node: NodeRun, cause: number): void 
     node.service = 'waiting';
     engine.outsideChanges += 1;
     formCluster(engine, cause, node);
-  }
-}
-
-/** Checks whether the cluster would lose its quorum if the node left in order. */
-export function wouldBreakQuorum(engine: Engine, node: NodeRun): boolean {
-  const others = membersUp(engine).filter((other) => other !== node && !other.stopping);
-  return others.length === 0 || !wouldHaveQuorum(engine, others);
-}
-
-function moveGroupsOffStoppingNode(engine: Engine, node: NodeRun, cause: number): void {
-  for (const group of inPlacementOrder(engine, node.groups)) {
-    if (group.move) continue;
-    if (group.live) cancelLiveMigration(engine, group, cause);
-    if (group.queued) {
-      engine.retryWaitingAfter = cause;
-      continue;
-    }
-    group.tried = noNodes;
-    const suits = (other: NodeRun): boolean => suitsProcessors(group, node, other);
-    const { preempted, ...placement } = placeOrPreempt(engine, group, { trigger: 'node failure', suits });
-    if (!placement.target) {
-      stopWithNode(engine, group, placement, cause);
-      continue;
-    }
-    const text = `Group ${group.subject.name} moves to ${placement.target.subject.name}${sayPreempted(preempted)}: its node is being stopped`;
-    const event = recordPlacement(engine, group, placement, { cause, text });
-    preemptGroups(engine, preempted, group, event);
-    beginMove(engine, group, placement.target, event);
   }
 }
 

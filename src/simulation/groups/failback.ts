@@ -1,16 +1,15 @@
 /** Failback: groups return to a more preferred owner, now or when their failback window opens. */
 import type { Network } from '../../model/elements';
-import { availableMb, neededMb } from '../placement/memory';
 import { canOwnAndAccess } from '../placement/placement';
-import { destinationOf, untilFailbackWindow } from '../questions/groups';
+import { destinationOf, neededMb, untilFailbackWindow } from '../questions/groups';
 import { hasNetwork } from '../questions/networks';
-import { isUp, takesGroups } from '../questions/nodes';
+import { availableMb, isUp, takesGroups } from '../questions/nodes';
 import { fileSharesOf } from '../questions/storage';
 import type { Engine } from '../state/engine';
 import { cancel } from '../state/planning';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import type { DiskPart } from '../structure/dependencies';
 import { structureOf } from '../structure/structure';
+import type { DiskPart } from '../structure/structure';
 import { mayMove, moveGroup } from './moves';
 import type { MoveOrder } from './moves';
 

@@ -3,36 +3,30 @@ import { sayDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import { rejectionOf } from '../../run/placements';
 import type { Trigger } from '../../run/placements';
-import { availableMb, neededMb } from '../placement/memory';
 import { beyondThreshold, canOwnAndAccess, place, recordPlacement } from '../placement/placement';
 import type { Placement } from '../placement/placement';
 import { placeOrPreempt, sayPreempted } from '../placement/preemption';
 import { drawbackOf } from '../placement/preferences';
-import { hasNoActiveDependents, inPlacementOrder, isActive, isNever, startsByItself } from '../questions/groups';
-import { isUp, takesGroups } from '../questions/nodes';
+import {
+  hasNoActiveDependents,
+  hasReachedFailoverThreshold,
+  inPlacementOrder,
+  isActive,
+  neededMb,
+  startsByItself,
+} from '../questions/groups';
+import { availableMb, isUp, takesGroups } from '../questions/nodes';
 import { lacksPool } from '../questions/storage';
 import { keepFailed, terminate } from '../resources/resource';
-import { timings } from '../rules';
+import { isNever, timings } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import { cancelLiveMigration } from './live-migration';
-import { beginMove, endMove } from './steps';
+import { beginMove, endMove, markStranded } from './ownership';
 import { applyNoAutoStart, preemptGroups, queueGroup, restartOnOwner } from './waiting';
-
-/** Checks whether the group has reached its failover threshold, counting failovers within its period and since the cluster formed. */
-export function hasReachedFailoverThreshold(engine: Engine, group: GroupRun): boolean {
-  const since = Math.max(engine.now - group.part.failoverPeriod, engine.formedAt ?? 0);
-  const [first] = group.failovers;
-  if (first !== undefined && first < since) group.failovers = timesSince(group.failovers, since);
-  return group.failovers.length >= group.part.failoverThreshold;
-}
-
-function timesSince(times: readonly number[], since: number): readonly number[] {
-  return times.filter((time) => time >= since);
-}
 
 function staysText(group: GroupRun, why: string): string {
   const owner = group.owner ? ` on ${group.owner.subject.name}` : '';
@@ -257,11 +251,10 @@ export function terminateGroup(engine: Engine, group: GroupRun, cause: number): 
   if (group.live) cancelLiveMigration(engine, group, cause);
   if (group.move) endMove(group);
   group.stopsWithNode = false;
-  group.stranded = true;
+  markStranded(engine, group);
   group.startsWithCluster = false;
   // A new chain of attempts begins.
   group.tried = noNodes;
-  engine.strandedGroups.add(group);
   group.cause = cause;
   engine.affectedGroups.add(group);
   for (const resource of group.resources) cancel(resource.retry);

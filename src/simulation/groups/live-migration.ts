@@ -1,11 +1,12 @@
 /** Live migrations: when they are possible, how long they take, and which network they need. */
 import { sayDuration } from '../../model/duration';
-import type { Network } from '../../model/elements';
-import { updateReservation } from '../placement/memory';
-import { hostObstacle } from '../placement/obstacles';
-import { isActive, liveMigrationTime, untilFailbackWindow } from '../questions/groups';
+import type { Network, VirtualMachine } from '../../model/elements';
+import { bytesPerMb } from '../../model/memory';
+import { updateReservation } from '../placement/reservations';
+import { isActive, untilFailbackWindow } from '../questions/groups';
 import { inContact, linkBetween } from '../questions/networks';
 import { isUp, takesGroups } from '../questions/nodes';
+import { hostObstacle } from '../questions/obstacles';
 import { followMachineStorage } from '../resources/health';
 import { ruleDetails, timings } from '../rules';
 import type { RuleId } from '../rules';
@@ -13,7 +14,7 @@ import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, rankOf, schedule } from '../state/planning';
 import type { GroupRun, Link, LiveMigration, NodeRun, ResourceRun } from '../state/records';
-import { countMigration, setIncoming, setOwner } from './steps';
+import { setIncoming, setOwner } from './ownership';
 
 const liveMigratedKinds = new Set([
   'virtual_machine',
@@ -141,6 +142,18 @@ export function shareBandwidth(engine: Engine): void {
   }
 }
 
+/** Returns the time in ms that a live migration of the virtual machine takes at a speed in Mbit/s. */
+function liveMigrationTime(machine: VirtualMachine, speed: number): number {
+  const mb = (machine.values.memory ?? 0) / bytesPerMb;
+  return Math.round((mb / (timings.liveRate * speed)) * 1_000_000 * (1 + timings.liveDirty));
+}
+
+/** Counts a live migration of the node that starts (1) or ends (-1). */
+function countMigration(node: NodeRun, change: 1 | -1): void {
+  node.migrations += change;
+  node.migrationsRevision += 1;
+}
+
 function startCopying(engine: Engine, group: GroupRun, source: NodeRun, live: LiveMigration): void {
   const { target } = live;
   const machines = runningMachines(group);
@@ -228,6 +241,19 @@ export function cancelLiveMigration(engine: Engine, group: GroupRun, cause: numb
   group.cause = event;
   // The memory reserved on the target is free.
   engine.retryWaitingAfter = event;
+}
+
+/** Cancels moves to a node that takes no more groups: virtual machines that were about to arrive live stay where they are. */
+export function cancelIncomingMoves(engine: Engine, node: NodeRun, cause: number): void {
+  for (const group of [...node.incoming]) {
+    if (group.live) cancelLiveMigration(engine, group, cause);
+    else engine.affectedGroups.add(group);
+  }
+}
+
+/** Cancels the live migrations away from a node that have not started: these groups stay. */
+export function cancelQueuedMigrations(engine: Engine, node: NodeRun, cause: number): void {
+  for (const group of node.groups) if (group.live && !group.live.task) cancelLiveMigration(engine, group, cause);
 }
 
 /** Cancels the live migration of a group if one of its resources goes offline. */

@@ -3,22 +3,29 @@ import { isConnected } from '../../model/networks';
 import { missingSwitch } from '../../model/switches';
 import { rejectionOf } from '../../run/placements';
 import type { Rejection } from '../../run/trace';
-import { addressObstacle, liveObstacle, suitsProcessors } from '../placement/obstacles';
 import { place, recordPlacement } from '../placement/placement';
 import type { Placement } from '../placement/placement';
 import { placeOrPreempt, sayPreempted } from '../placement/preemption';
 import { drawbackOf, newRivalOn } from '../placement/preferences';
+import { inPlacementOrder } from '../questions/groups';
 import { inContact } from '../questions/networks';
 import { exclusionOf, hasLostAllContact, isUp } from '../questions/nodes';
+import { addressObstacle, liveObstacle, suitsProcessors } from '../questions/obstacles';
 import { giveUp } from '../resources/resource';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, noteMembershipChange } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, NodeRun } from '../state/records';
-import { beginLiveMigration, canMoveLive, hasFreeMigrationSlot, whyNotLive } from './live-migration';
+import {
+  beginLiveMigration,
+  canMoveLive,
+  cancelLiveMigration,
+  hasFreeMigrationSlot,
+  whyNotLive,
+} from './live-migration';
+import { beginMove, endMove, forgetAttempts, markStranded } from './ownership';
 import { retryLater } from './restart-policy';
-import { beginMove, endMove, forgetAttempts } from './steps';
 import { preemptGroups, queueGroup, stopWaiting, stopWithNode } from './waiting';
 
 export interface MoveOrder {
@@ -197,6 +204,28 @@ export function moveGroup(engine: Engine, group: GroupRun, order: MoveOrder, cau
   else beginMove(engine, group, target, event, order.target && 'order');
 }
 
+export function moveGroupsOffStoppingNode(engine: Engine, node: NodeRun, cause: number): void {
+  for (const group of inPlacementOrder(engine, node.groups)) {
+    if (group.move) continue;
+    if (group.live) cancelLiveMigration(engine, group, cause);
+    if (group.queued) {
+      engine.retryWaitingAfter = cause;
+      continue;
+    }
+    group.tried = noNodes;
+    const suits = (other: NodeRun): boolean => suitsProcessors(group, node, other);
+    const { preempted, ...placement } = placeOrPreempt(engine, group, { trigger: 'node failure', suits });
+    if (!placement.target) {
+      stopWithNode(engine, group, placement, cause);
+      continue;
+    }
+    const text = `Group ${group.subject.name} moves to ${placement.target.subject.name}${sayPreempted(preempted)}: its node is being stopped`;
+    const event = recordPlacement(engine, group, placement, { cause, text });
+    preemptGroups(engine, preempted, group, event);
+    beginMove(engine, group, placement.target, event);
+  }
+}
+
 /**
  * Redirects a group whose target has left the membership, was paused or is being stopped. While a failed target is
  * still a member, the group waits for it.
@@ -207,7 +236,8 @@ export function redirectMove(engine: Engine, group: GroupRun): void {
   if (target.member && !target.paused && !target.stopping && !target.shuttingDown) return;
   endMove(group);
   if (group.owner && !isUp(group.owner)) {
-    leaveStranded(engine, group, target.lastEvent ?? group.cause ?? 0);
+    markStranded(engine, group);
+    noteMembershipChange(engine, target.lastEvent ?? group.cause ?? 0);
     return;
   }
   group.tried = group.tried.filter((node) => node !== target);
@@ -239,11 +269,4 @@ function retryFailed(engine: Engine, { resources }: GroupRun, cause: number): vo
     if (resource.part.resource.values.restart_action === 'none') giveUp(engine, resource, cause);
     else retryLater(engine, resource, cause);
   }
-}
-
-/** Places a group whose node is gone together with all other such groups, by priority. */
-function leaveStranded(engine: Engine, group: GroupRun, cause: number): void {
-  group.stranded = true;
-  engine.strandedGroups.add(group);
-  noteMembershipChange(engine, cause);
 }

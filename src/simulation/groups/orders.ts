@@ -1,8 +1,9 @@
 /** Orders of administrators for groups, resources and virtual machines. */
-import { updateReservation } from '../placement/memory';
+import { saveTime } from '../machines/virtual-machine';
 import { recordPlacement } from '../placement/placement';
 import { placeOrPreempt } from '../placement/preemption';
-import { allProvidersOf, dependentsThatStop, isActive, isToRunHere, saveTime, staysOffline } from '../questions/groups';
+import { updateReservation } from '../placement/reservations';
+import { allProvidersOf, dependentsThatStop, isActive, isToRunHere, staysOffline } from '../questions/groups';
 import { isUp } from '../questions/nodes';
 import { failResource, startOffline, stopDependents, terminate } from '../resources/resource';
 import { timings } from '../rules';
@@ -11,6 +12,7 @@ import type { Engine } from '../state/engine';
 import { cancel, noteMembershipChange, schedule } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, ResourceRun } from '../state/records';
+import { markStranded } from './ownership';
 import { stopWaiting } from './waiting';
 
 function setWanted(engine: Engine, resource: ResourceRun, wanted: boolean, cause: number): void {
@@ -76,8 +78,7 @@ function placeForOrder(engine: Engine, group: GroupRun, cause: number): void {
       cancel(group.nextPlacement);
       group.lastStay = undefined;
     }
-    group.stranded = true;
-    engine.strandedGroups.add(group);
+    markStranded(engine, group);
     noteMembershipChange(engine, cause);
   }
 }

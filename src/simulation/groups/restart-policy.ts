@@ -1,20 +1,24 @@
 /** The restart policy of a failed resource: restarts on its node, then a failover of its group, then retries. */
 import { sayDuration } from '../../model/duration';
-import { availableMb, claimedMb } from '../placement/memory';
 import { canOwnAndAccess, couldEverHost, place, recordPlacement } from '../placement/placement';
 import { groupsToPreempt, mayFit, mayPreempt, sayPreempted } from '../placement/preemption';
-import { isActive, isNever } from '../questions/groups';
-import { isOnExcludedNode } from '../questions/nodes';
+import { claimedMb, hasReachedFailoverThreshold, isActive } from '../questions/groups';
+import { availableMb, isOnExcludedNode } from '../questions/nodes';
 import { giveUp, reserveMemoryAgain, terminate, tryAgain } from '../resources/resource';
+import { isNever } from '../rules';
 import type { Engine, Failure } from '../state/engine';
 import { cancel } from '../state/planning';
-import type { Repetition, Task } from '../state/planning';
+import type { Repetition, Task, TaskRank } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { failOver, hasReachedFailoverThreshold, markTried, withNode } from './failover';
+import { failOver, markTried, withNode } from './failover';
 import type { Failover } from './failover';
 import { cancelLiveMigration } from './live-migration';
 import { preemptGroups, queueGroup } from './waiting';
+
+function retryRank({ group, part }: ResourceRun): TaskRank {
+  return { class: 'timer', group: group.part.order, resource: part.order };
+}
 
 /** Describes restarts that never reach the threshold and never succeed: they would repeat indefinitely. */
 function endlessRestart(engine: Engine, { wasOnline, subject }: ResourceRun): Repetition | undefined {
@@ -46,7 +50,7 @@ function restartInPlace(engine: Engine, resource: ResourceRun, cause: number): b
   restarts.push(engine.now);
   resource.halted = 'restarts';
   reserveMemoryAgain(group);
-  const rank = { class: 'timer', group: group.part.order, resource: part.order } as const;
+  const rank = retryRank(resource);
   const again = (): void => {
     tryAgain(engine, resource, cause);
   };
@@ -57,9 +61,7 @@ function restartInPlace(engine: Engine, resource: ResourceRun, cause: number): b
 /** Retries a resource that had failed on a paused node: at the planned time, or now if that is over. */
 export function resumeRetry(engine: Engine, resource: ResourceRun, { time_ms, run, repetition }: Task): void {
   if (resource.state !== 'failed' || !resource.halted) return;
-  const { group, part } = resource;
-  const rank = { class: 'timer', group: group.part.order, resource: part.order } as const;
-  resource.retry = engine.queue.add(Math.max(time_ms, engine.now), rank, run, repetition);
+  resource.retry = engine.queue.add(Math.max(time_ms, engine.now), retryRank(resource), run, repetition);
 }
 
 /**
@@ -124,7 +126,7 @@ function planRetry(engine: Engine, resource: ResourceRun, cause: number): void {
   const same = owner !== undefined && resource.seriesFailedOn.includes(owner);
   if (owner) resource.seriesFailedOn = withNode(resource.seriesFailedOn, owner);
   resource.failedSeries += 1;
-  const rank = { class: 'timer', group: group.part.order, resource: part.order } as const;
+  const rank = retryRank(resource);
   const text = `${subject.name} is restarted every ${sayDuration(period)}`;
   resource.retry = engine.queue.add(
     engine.now + period,

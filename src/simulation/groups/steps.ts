@@ -4,31 +4,29 @@ import { listOf, sayState } from '../../model/words';
 import { isInOrder } from '../../run/columns';
 import type { Wording } from '../../run/event-log';
 import { at, unsaid } from '../../run/state';
-import { updateReservation } from '../placement/memory';
-import { groupsStillLeaving } from '../placement/preemption';
 import {
   derivedState,
   hasActiveResources,
   hasNoActiveDependents,
   hasProvidersOnline,
   hasStartWaiting,
-  isActive,
+  inFileOrder,
   isDueToStart,
   latestEventOf,
   latestFailure,
   mayStopAlone,
   staysOffline,
 } from '../questions/groups';
-import { hasLostSomeContact, haveLostContact, isOnExcludedNode, isUp } from '../questions/nodes';
+import { isOnExcludedNode, isUp } from '../questions/nodes';
 import { endStorageWait } from '../resources/health';
-import { reserveMemoryAgain, startOffline, startOnline, terminate } from '../resources/resource';
+import { startOffline, startOnline, terminate } from '../resources/resource';
 import { ruleDetails, timings } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
 import { noNodes } from '../state/records';
-import type { GroupRun, Move, MoveReason, NodeRun, ResourceRun } from '../state/records';
-import { recordDiskOwner } from '../storage/disks';
+import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
+import { canCompleteMove, completeMove, notifyPreemptingGroups } from './ownership';
 
 /** Starts the next virtual machines on nodes where others have finished starting, in the order of placement. */
 export function startNextMachines(engine: Engine): void {
@@ -146,31 +144,12 @@ function stopResources(engine: Engine, { resources }: GroupRun, everything: bool
   }
 }
 
-/** Checks whether a group still holds memory on the node that was promised to another. */
-function stillUsesMemory(group: GroupRun, node: NodeRun): boolean {
-  if (group.owner !== node || !hasActiveResources(group)) return false;
-  return group.queued || group.move !== undefined || !group.resources.some(({ wanted }) => wanted);
-}
-
-/** Checks whether the groups preempted by a move have left its target. */
-function haveLeft({ preempts, target }: Move): boolean {
-  for (const other of preempts) if (stillUsesMemory(other, target)) return false;
-  return true;
-}
-
-/**
- * Takes the next steps of a group that moves: everything goes offline, dependents first, then the target takes over.
- * Returns whether it has.
- */
+/** Takes the next steps of a move: everything goes offline, dependents first, then the target takes over. Returns whether it has. */
 export function advanceMove(engine: Engine, group: GroupRun): boolean {
   const { move } = group;
   if (!move) return false;
   stopResources(engine, group, true);
-  if (hasActiveResources(group)) return false;
-  const { target } = move;
-  const { owner } = group;
-  const isUnsure = owner && isUp(owner) ? haveLostContact(engine, owner, target) : hasLostSomeContact(engine, target);
-  if (!isUp(target) || isUnsure || !haveLeft(move)) return false;
+  if (!canCompleteMove(engine, group, move)) return false;
   completeMove(engine, group, move);
   return true;
 }
@@ -194,116 +173,6 @@ export function advanceResources(engine: Engine, group: GroupRun): void {
   group.mayStartAfter = undefined;
 }
 
-/** Gives the group, which is offline, to the target of its move. A group that waited for memory on its own node has it now. */
-function completeMove(engine: Engine, group: GroupRun, { target, cause, preempts, reason }: Move): void {
-  notifyPreemptingGroups(engine, group);
-  let last = latestEventOf(group, cause);
-  for (const other of preempts) last = latestEventOf(other, last);
-  endMove(group);
-  group.stopsWithNode = false;
-  if (target !== group.owner) {
-    if (reason === 'failure') group.failovers = group.failovers.concat(engine.now);
-    setOwner(engine, group, target, last);
-    return;
-  }
-  group.stranded = false;
-  group.cause = last;
-  forgetAttempts(group);
-}
-
-/** Notifies the groups that preempt this one, once it holds no more memory. */
-function notifyPreemptingGroups(engine: Engine, group: GroupRun): void {
-  const { preemptingGroups, affectedGroups } = engine;
-  if (preemptingGroups.size === 0 || hasActiveResources(group)) return;
-  for (const other of preemptingGroups) {
-    const { move } = other;
-    if (!move || move.preempts.length === 0) preemptingGroups.delete(other);
-    else if (move.target === group.owner && move.preempts.includes(group)) affectedGroups.add(other);
-  }
-}
-
-/** Begins a move: resources go offline in order, preempted groups leave, then the target takes over. */
-export function beginMove(
-  engine: Engine,
-  group: GroupRun,
-  target: NodeRun,
-  cause: number,
-  reason: MoveReason = 'placement',
-): void {
-  const preempts = groupsStillLeaving(engine, group, target);
-  setIncoming(group, target);
-  group.move = { target, cause, preempts, reason };
-  if (preempts.length > 0) engine.preemptingGroups.add(group);
-  const { committedMb } = group.reservation;
-  updateReservation(group);
-  // If nothing of it runs any more, other groups may find enough memory.
-  if (group.reservation.committedMb < committedMb && group.owner && isUp(group.owner))
-    engine.retryWaitingAfter ??= cause;
-  group.cause = cause;
-  engine.affectedGroups.add(group);
-}
-
-/** Ends a move, finished or canceled. */
-export function endMove(group: GroupRun): void {
-  setIncoming(group, undefined);
-  group.move = undefined;
-  updateReservation(group);
-}
-
-/** Counts a live migration of the node that starts (1) or ends (-1). */
-export function countMigration(node: NodeRun, change: 1 | -1): void {
-  node.migrations += change;
-  node.migrationsRevision += 1;
-}
-
-/** Sets the node that a group moves to; undefined if it no longer moves. */
-export function setIncoming(group: GroupRun, target: NodeRun | undefined): void {
-  group.move?.target.incoming.delete(group);
-  group.live?.target.incoming.delete(group);
-  target?.incoming.add(group);
-}
-
-/** Clears restarts and failures, which do not follow a group to another node. */
-export function forgetAttempts(group: GroupRun): void {
-  for (const resource of group.resources) {
-    if (resource.restarts.length > 0) resource.restarts.length = 0;
-    resource.retries = 0;
-    cancel(resource.retry);
-    resource.halted = false;
-  }
-  reserveMemoryAgain(group);
-}
-
-const isOwnedBy: Wording = ({ subject, node }) => `Group ${subject.name} is now owned by ${node ?? ''}`;
-
-/** Gives the group and its disks to another node; resources keep running during a live migration. Returns the event. */
-export function setOwner(engine: Engine, group: GroupRun, owner: NodeRun, cause: number): number {
-  const previous = group.owner;
-  previous?.groups.delete(group);
-  owner.groups.add(group);
-  group.owner = owner;
-  updateReservation(group);
-  group.stranded = false;
-  forgetAttempts(group);
-  const { recorder, now } = engine;
-  const { subjectNumber } = group.part;
-  const id = recorder.add(now, 'group', subjectNumber, unsaid, unsaid, owner.word, cause, isOwnedBy);
-  recorder.addDetails({ previous_owner: previous?.subject.name ?? null, owner: owner.subject.name }, undefined);
-  recorder.set(subjectNumber, at.owner, owner.word);
-  for (const resource of group.resources) {
-    if (isActive(resource)) recorder.set(resource.part.subjectNumber, at.on, owner.word);
-  }
-  for (const resource of group.resources) {
-    const disk = resource.part.disk?.subjectNumber;
-    if (disk !== undefined) recordDiskOwner(engine, disk, owner, id);
-    if (resource.part.neededBy.length > 0) engine.changedProviders.push(resource);
-  }
-  group.cause = id;
-  engine.affectedGroups.add(group);
-  if (previous) engine.retryWaitingAfter = id;
-  return id;
-}
-
 const groupIs: Wording = ({ subject, to, node }) =>
   `Group ${subject.name} is ${sayState(to ?? '')}${node === undefined ? '' : ` on ${node}`}`;
 
@@ -321,10 +190,6 @@ function reportState(engine: Engine, group: GroupRun): void {
   recorder.set(subjectNumber, at.state, after);
 }
 
-function byFile({ part: left }: GroupRun, { part: right }: GroupRun): number {
-  return left.order - right.order;
-}
-
 function isFullyOnline({ resources }: GroupRun): boolean {
   for (const { wanted, state } of resources) if (wanted && state !== 'online') return false;
   return true;
@@ -336,7 +201,7 @@ function isFullyOnline({ resources }: GroupRun): boolean {
  */
 export function reportGroupStates(engine: Engine): readonly GroupRun[] {
   const all = engine.affectedGroups.takeUnreported();
-  const touched = isInOrder(all, byFile) ? all : all.toSorted(byFile);
+  const touched = isInOrder(all, inFileOrder) ? all : all.toSorted(inFileOrder);
   for (const group of touched) {
     reportState(engine, group);
     if (!isFullyOnline(group)) continue;

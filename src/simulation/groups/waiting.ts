@@ -2,21 +2,22 @@
 import { listOf } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import type { Status } from '../../run/trace';
-import {
-  availableMb,
-  claimedMb,
-  freeMb,
-  neededMb,
-  uncommittedMb,
-  updateReservation,
-  waitsForMemory,
-} from '../placement/memory';
 import { couldEverHost, place, recordPlacement } from '../placement/placement';
 import type { Placement } from '../placement/placement';
 import { groupsStillLeaving, isPromised, placeOrPreempt } from '../placement/preemption';
 import { bestNodeOf, drawbackOf, newRivalOn, violatesAntiAffinity } from '../placement/preferences';
-import { givenUpResources, inPlacementOrder, isActive, latestEventOf, startsByItself } from '../questions/groups';
-import { isUp } from '../questions/nodes';
+import { updateReservation } from '../placement/reservations';
+import {
+  claimedMb,
+  givenUpResources,
+  inPlacementOrder,
+  isActive,
+  latestEventOf,
+  neededMb,
+  startsByItself,
+  waitsForMemory,
+} from '../questions/groups';
+import { availableMb, freeMb, isFailedMember, isUp, uncommittedMb } from '../questions/nodes';
 import { restrictedShares } from '../questions/storage';
 import { terminate, tryAgain } from '../resources/resource';
 import { record } from '../state/engine';
@@ -24,7 +25,7 @@ import type { Engine } from '../state/engine';
 import { cancel } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { beginMove, endMove, forgetAttempts } from './steps';
+import { beginMove, endMove, forgetAttempts } from './ownership';
 
 function statusSettings(group: GroupRun, status: Status | null): readonly Setting[] {
   const setting = (run: Pick<GroupRun, 'subject'>, value: Status | null): Setting => ({
@@ -206,7 +207,7 @@ export function leaveUnsuitableOwner(engine: Engine, group: GroupRun): void {
 
 /** Checks whether a waiting group can be placed: nothing of it is still going offline, and its node is not a failed member. */
 function mayBePlaced({ resources, owner }: GroupRun): boolean {
-  return !resources.some(isActive) && !(owner?.member && !isUp(owner));
+  return !resources.some(isActive) && !(owner && isFailedMember(owner));
 }
 
 /** Checks whether a waiting group needs only memory and possible owners. */

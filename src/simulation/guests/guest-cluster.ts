@@ -5,12 +5,13 @@ import { quorumSetup } from '../../model/quorum';
 import type { ClusterState } from '../../run/state';
 import type { GuestClusterState, Subject } from '../../run/trace';
 import { followQuorumDisk } from '../cluster/membership';
-import { goDown, setNodeState } from '../cluster/node-changes';
+import { goDown, setNodeState, stopHeartbeats } from '../cluster/node-changes';
 import { reviewPausedCluster, reviewWitnessAfterPause } from '../cluster/quorum';
-import { failNode, fallSilent, repairNode, stopNode, wouldBreakQuorum } from '../cluster/start-and-stop';
+import { failNode, repairNode, stopNode } from '../cluster/start-and-stop';
 import { resumeRetry } from '../groups/restart-policy';
 import { startsByItself } from '../questions/groups';
-import { hasPendingMembershipChange, isClusterPaused, isUp } from '../questions/nodes';
+import { hasPendingMembershipChange, isClusterPaused, isFailedMember, isUp } from '../questions/nodes';
+import { wouldBreakQuorum } from '../questions/quorum';
 import { isDiskWorking } from '../questions/storage';
 import { atNextHealthCheck, checkResource } from '../resources/health';
 import { failResource, resumeResource } from '../resources/resource';
@@ -71,13 +72,13 @@ const pauseMember: Follow = ({ engine }, member, cause) => {
   node.service = 'stopped';
   node.frozen = true;
   const event = goDown(engine, node, cause, `${node.subject.name} is paused with its virtual machine`);
-  fallSilent(engine, node, event);
+  stopHeartbeats(engine, node, event);
   reviewPausedCluster(engine, event);
 };
 
 /** Restarts the detection of lost contacts after all nodes were paused: no node has counted heartbeats meanwhile. */
 function restartDetection(engine: Engine): void {
-  for (const node of engine.nodeList) if (node.member && !isUp(node)) node.silentSince = engine.now;
+  for (const node of engine.nodeList) if (isFailedMember(node)) node.silentSince = engine.now;
   for (const [key, { detected }] of engine.lostContacts) if (!detected) engine.lostContacts.delete(key);
 }
 

@@ -1,18 +1,24 @@
 /** Virtual machines outside any group. They stay on their host, and the cluster does not monitor them. */
 import { machineMb } from '../../model/memory';
 import { networksBySwitch, ofClients } from '../../model/switches';
-import { freeMb, uncommittedMb } from '../placement/memory';
-import { memoryObstacle } from '../placement/obstacles';
-import { saveTime } from '../questions/groups';
 import { firstLostNetwork, hasNetworkFaults } from '../questions/networks';
-import { isUp } from '../questions/nodes';
+import { freeMb, isUp, uncommittedMb } from '../questions/nodes';
+import { memoryObstacle } from '../questions/obstacles';
 import { lostLocalDisk } from '../questions/storage';
 import { timings } from '../rules';
 import { record, recordRefusal } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
 import type { LocalMachine } from '../state/records';
-import { machineStarts, machineStops, setCutOff, setPaused, startedSettings, stoppedSettings } from './virtual-machine';
+import {
+  machineStarts,
+  machineStops,
+  saveTime,
+  setCutOff,
+  setPaused,
+  startedSettings,
+  stoppedSettings,
+} from './virtual-machine';
 import type { MachineStop } from './virtual-machine';
 
 /**

@@ -1,17 +1,53 @@
 /** Virtual machines and their applications as users see them: they boot, are available, pause and stop. */
 import { isAtLeast } from '../../language/schema/version';
 import { sayDuration } from '../../model/duration';
+import type { VirtualMachine } from '../../model/elements';
+import { bytesPerMb } from '../../model/memory';
 import type { Wording } from '../../run/event-log';
 import type { Setting } from '../../run/recorder';
 import { at, unsaid } from '../../run/state';
 import type { DetailValue, WorkloadState } from '../../run/trace';
-import { machineOf } from '../questions/groups';
-import { firstWithStorageResiliency } from '../rules';
+import { firstWithStorageResiliency, timings } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
 import type { Task } from '../state/planning';
 import type { MachineRun, NodeRun, ResourceRun, WorkloadRun } from '../state/records';
+
+/** Returns the virtual machine of a resource, as users see it. */
+export function machineOf(engine: Engine, resource: ResourceRun): MachineRun | undefined {
+  const { machinePart } = resource.part;
+  if (!machinePart) return undefined;
+  resource.machine ??= engine.machines.of(machinePart);
+  return resource.machine;
+}
+
+/** Returns the time in ms to write the memory of a virtual machine to disk, or to read it back. */
+export function saveTime(machine: VirtualMachine): number {
+  const mb = (machine.values.memory ?? 0) / bytesPerMb;
+  return Math.round(timings.saveBase + (mb / timings.saveRate) * 1000);
+}
+
+/** The offline action of a virtual machine. */
+export type OfflineAction = VirtualMachine['values']['offline_action'];
+
+function offlineTimeOfMachine(machine: VirtualMachine, action: OfflineAction): number {
+  const { offline_time, offline_action } = machine.values;
+  if (offline_time !== undefined && action === offline_action) return offline_time;
+  if (action === 'save') return saveTime(machine);
+  return action === 'turn_off' ? timings.turnOff : timings.shutDown;
+}
+
+/** Returns the time in ms that a resource needs to come online; a saved virtual machine needs the time to restore it. */
+export function onlineTime({ part, saved }: ResourceRun): number {
+  if (part.machine && saved) return saveTime(part.machine);
+  return part.onlineTime;
+}
+
+/** Returns the time in ms that a resource needs to go offline; for a virtual machine it depends on the offline action. */
+export function offlineTime({ part }: ResourceRun, action?: OfflineAction): number {
+  return part.machine && action ? offlineTimeOfMachine(part.machine, action) : (part.resource.values.offline_time ?? 0);
+}
 
 function stateSetting(run: { readonly subject: MachineRun['subject'] }, value: WorkloadState): Setting {
   return { subject: run.subject, property: 'state', value };

@@ -4,14 +4,14 @@ import type { PlacementRecord, Trigger } from '../../run/placements';
 import type { Setting } from '../../run/recorder';
 import { at, unsaid } from '../../run/state';
 import type { Rejection } from '../../run/trace';
-import { exclusionOf, haveLostContact, isUp, takesGroups } from '../questions/nodes';
+import { neededMb } from '../questions/groups';
+import { exclusionOf, haveLostContact, isUp, reservedMb, takesGroups, uncommittedMb } from '../questions/nodes';
+import { restoresOn } from '../questions/obstacles';
 import { hasPath, restrictedShares } from '../questions/storage';
 import { ruleDetails } from '../rules';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
-import { neededMb, reservedMb, uncommittedMb } from './memory';
-import { restoresOn } from './obstacles';
 import {
   avoidedNodes,
   chooseByPolicy,

@@ -1,20 +1,10 @@
 /** Which groups of lower priority can give up their memory for another group. */
-import { hasActiveResources } from '../questions/groups';
-import { isUp } from '../questions/nodes';
+import { hasActiveResources, neededMb, usedMb, waitsForMemory } from '../questions/groups';
+import { availableMb, freeMb, isUp, lowerPriorityMb, reservedMb, uncommittedMb } from '../questions/nodes';
 import { lacksStorage } from '../questions/storage';
 import { preemptionBounds } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import {
-  availableMb,
-  freeMb,
-  lowerPriorityMb,
-  neededMb,
-  reservedMb,
-  uncommittedMb,
-  usedMb,
-  waitsForMemory,
-} from './memory';
 import { place } from './placement';
 import type { Placement, PlacementRequest } from './placement';
 import { avoidedNodes, bestNodeOf } from './preferences';

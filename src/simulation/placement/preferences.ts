@@ -6,11 +6,10 @@ import type { Trigger } from '../../run/placements';
 import type { Rejection } from '../../run/trace';
 import { destinationOf, givenUpResources } from '../questions/groups';
 import { lostProtectedNetwork } from '../questions/networks';
-import { isUp } from '../questions/nodes';
+import { availableMb, isUp, nodesAfter } from '../questions/nodes';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
-import { availableMb } from './memory';
 
 interface Choice {
   readonly target: NodeRun | undefined;
@@ -34,9 +33,7 @@ export function nodeListOf({ nodeList }: Engine, { part }: GroupRun): readonly N
 
 /** Returns the nodes that follow the owner in the node list, then those before it. */
 function afterOwner(engine: Engine, group: GroupRun): readonly NodeRun[] {
-  const list = nodeListOf(engine, group);
-  const position = group.owner ? list.indexOf(group.owner) : -1;
-  return [...list.slice(position + 1), ...list.slice(0, position + 1)];
+  return nodesAfter(nodeListOf(engine, group), group.owner);
 }
 
 function firstIn(list: readonly NodeRun[], nodes: readonly NodeRun[]): NodeRun | undefined {

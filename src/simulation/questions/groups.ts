@@ -1,12 +1,11 @@
 /** The state of groups and resources: what can start or stop, in which order, and how long it takes. */
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, VirtualMachine } from '../../model/elements';
-import { bytesPerMb } from '../../model/memory';
+import type { ClusterNode } from '../../model/elements';
 import { isInOrder } from '../../run/columns';
 import type { GroupState } from '../../run/trace';
 import { priorities, timings } from '../rules';
 import type { Engine } from '../state/engine';
-import type { GroupRun, MachineRun, NodeRun, ResourceRun } from '../state/records';
+import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import { isAny, isSatisfied } from '../structure/dependencies';
 
 /** Returns the time in ms until the failback window of the group opens; 0 if it is open or not set (*Group Common Properties*). */
@@ -23,7 +22,7 @@ export function untilFailbackWindow(group: GroupRun, now: number): number {
 /** Negative if the left group is placed before the right one; 0 only for the same group. */
 export type PlacementOrder = (left: GroupRun, right: GroupRun) => number;
 
-function inFileOrder({ part: left }: GroupRun, { part: right }: GroupRun): number {
+export function inFileOrder({ part: left }: GroupRun, { part: right }: GroupRun): number {
   return left.order - right.order;
 }
 
@@ -93,6 +92,14 @@ export function startsByItself({ cluster }: Engine, { part }: GroupRun): boolean
   return !cluster.profile.priorities || part.priority !== priorities.no_auto_start;
 }
 
+/** Checks whether the group has reached its failover threshold, counting failovers within its period and since the cluster formed. */
+export function hasReachedFailoverThreshold({ now, formedAt = 0 }: Engine, { part, failovers }: GroupRun): boolean {
+  const { failoverThreshold, failoverPeriod } = part;
+  if (failoverThreshold === 0) return true;
+  const oldest = failovers.at(-failoverThreshold);
+  return oldest !== undefined && oldest >= Math.max(now - failoverPeriod, formedAt);
+}
+
 export function hasActiveResources({ resources }: GroupRun): boolean {
   for (const resource of resources) if (isActive(resource)) return true;
   return false;
@@ -125,6 +132,28 @@ export function isBeingRestored({ part, state, saved }: ResourceRun): boolean {
 
 type Test = (resource: ResourceRun) => boolean;
 
+/** Returns the memory in MB that a group needs on its node, for virtual machines that should be online. */
+export function neededMb({ reservation }: GroupRun): number {
+  return reservation.neededMb;
+}
+
+/** Returns the memory in MB that a group uses or will soon use on its node. */
+export function claimedMb({ reservation }: GroupRun): number {
+  return reservation.neededMb - reservation.idleMb;
+}
+
+/** Returns the memory in MB that its virtual machines use now. */
+export function usedMb({ machines }: GroupRun): number {
+  let sum = 0;
+  for (const machine of machines) if (isActive(machine)) sum += machine.part.memoryMb;
+  return sum;
+}
+
+/** Checks whether a virtual machine waits for memory beside others of its group. */
+export function waitsForMemory({ lacksMemory, wanted, state, halted }: ResourceRun): boolean {
+  return lacksMemory && wanted && state === 'failed' && halted !== false;
+}
+
 function inGroup({ resources }: GroupRun, orders: readonly number[]): readonly ResourceRun[] {
   return orders.map((order) => resources[order]).filter((one) => one !== undefined);
 }
@@ -144,7 +173,7 @@ export function isOnline({ state }: ResourceRun): boolean {
   return state === 'online';
 }
 
-function isPending({ state }: ResourceRun): boolean {
+export function isPending({ state }: ResourceRun): boolean {
   return state === 'online_pending' || state === 'offline_pending';
 }
 
@@ -273,50 +302,4 @@ function latest({ cause, resources }: GroupRun, orders: readonly number[]): numb
     if (event !== null && (last === null || event > last)) last = event;
   }
   return last;
-}
-
-/** Returns the time in ms to write the memory of a virtual machine to disk, or to read it back. */
-export function saveTime(machine: VirtualMachine): number {
-  const mb = (machine.values.memory ?? 0) / bytesPerMb;
-  return Math.round(timings.saveBase + (mb / timings.saveRate) * 1000);
-}
-
-/** Returns the time in ms that a live migration of the virtual machine takes at a speed in Mbit/s. */
-export function liveMigrationTime(machine: VirtualMachine, speed: number): number {
-  const mb = (machine.values.memory ?? 0) / bytesPerMb;
-  return Math.round((mb / (timings.liveRate * speed)) * 1_000_000 * (1 + timings.liveDirty));
-}
-
-/** The offline action of a virtual machine. */
-export type OfflineAction = VirtualMachine['values']['offline_action'];
-
-function offlineTimeOfMachine(machine: VirtualMachine, action: OfflineAction): number {
-  const { offline_time, offline_action } = machine.values;
-  if (offline_time !== undefined && action === offline_action) return offline_time;
-  if (action === 'save') return saveTime(machine);
-  return action === 'turn_off' ? timings.turnOff : timings.shutDown;
-}
-
-/** Returns the time in ms that a resource needs to come online; a saved virtual machine needs the time to restore it. */
-export function onlineTime({ part, saved }: ResourceRun): number {
-  if (part.machine && saved) return saveTime(part.machine);
-  return part.onlineTime;
-}
-
-/** Returns the time in ms that a resource needs to go offline; for a virtual machine it depends on the offline action. */
-export function offlineTime({ part }: ResourceRun, action?: OfflineAction): number {
-  return part.machine && action ? offlineTimeOfMachine(part.machine, action) : (part.resource.values.offline_time ?? 0);
-}
-
-/** Checks whether a time in ms means never. */
-export function isNever(ms: number): boolean {
-  return ms >= timings.never;
-}
-
-/** Returns the virtual machine of a resource, as users see it. */
-export function machineOf(engine: Engine, resource: ResourceRun): MachineRun | undefined {
-  const { machinePart } = resource.part;
-  if (!machinePart) return undefined;
-  resource.machine ??= engine.machines.of(machinePart);
-  return resource.machine;
 }

@@ -1,4 +1,6 @@
 /** Questions about nodes: is it up, does it take groups, is it in contact with the others. */
+import { clusterBlocks } from '../../language/schema/cluster';
+import { machineMb } from '../../model/memory';
 import type { Rejection } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { GroupRun, MachineRun, NodeRun } from '../state/records';
@@ -6,6 +8,22 @@ import type { GroupRun, MachineRun, NodeRun } from '../state/records';
 /** Checks whether the cluster service of the node runs. */
 export function isUp(node: NodeRun): boolean {
   return node.powered && node.service === 'running';
+}
+
+/** Checks whether the node is a member that is down, and the others have not removed it yet. */
+export function isFailedMember(node: NodeRun): boolean {
+  return node.member && !isUp(node);
+}
+
+/** Checks whether the cluster service of the node waits to join or form the cluster, and may. */
+export function waitsToJoin({ powered, service, excludedAs }: NodeRun): boolean {
+  return powered && service === 'waiting' && excludedAs !== 'quarantined';
+}
+
+/** Returns the nodes that follow one in a list, then those up to and including it. */
+export function nodesAfter(nodes: readonly NodeRun[], node: NodeRun | undefined): readonly NodeRun[] {
+  const next = node ? nodes.indexOf(node) + 1 : 0;
+  return [...nodes.slice(next), ...nodes.slice(0, next)];
 }
 
 /** Checks whether the node has power again and its cluster service has yet to start. */
@@ -25,6 +43,11 @@ export function takesGroups(node: NodeRun): boolean {
   return exclusionOf(node) === undefined;
 }
 
+/** Returns how often a node can leave the cluster within an hour before it is quarantined. */
+export function quarantineThreshold({ cluster }: Engine): number {
+  return cluster.settings?.values.quarantine_threshold ?? clusterBlocks.cluster.attributes.quarantine_threshold.default;
+}
+
 /** Checks whether the group is on an isolated or quarantined node: the cluster cannot start or stop anything there. */
 export function isOnExcludedNode({ owner }: GroupRun): boolean {
   return owner?.excludedAs !== undefined;
@@ -41,7 +64,7 @@ export function membersUp(engine: Engine): readonly NodeRun[] {
  */
 export function hasPendingMembershipChange(engine: Engine): boolean {
   if (engine.lostContacts.size > 0) return true;
-  for (const node of engine.nodeList) if (node.member && !isUp(node)) return true;
+  for (const node of engine.nodeList) if (isFailedMember(node)) return true;
   return false;
 }
 
@@ -78,4 +101,41 @@ export function hasLostSomeContact(engine: Engine, node: NodeRun): boolean {
 export function hostOf(engine: Engine, machine: MachineRun): NodeRun | undefined {
   const group = engine.resources.get(machine.machine.key)?.group;
   return group ? group.owner : engine.localMachines.find(({ run }) => run === machine)?.host;
+}
+
+function localMb({ localMachines }: NodeRun): number {
+  if (localMachines.length === 0) return 0;
+  let sum = 0;
+  for (const { active, run } of localMachines) if (active) sum += machineMb(run.machine);
+  return sum;
+}
+
+/** Returns the memory in MB that is free on a node beside the virtual machines that run, start or stop there. */
+export function freeMb(node: NodeRun): number {
+  return node.capacityMb - localMb(node) - node.usedMb;
+}
+
+/** Returns the memory in MB that will be free on a node when every group on it or on its way there runs. */
+export function uncommittedMb(node: NodeRun): number {
+  return node.capacityMb - localMb(node) - node.committedMb;
+}
+
+/** Returns the memory in MB that groups of lower priority have reserved on the node: the most that preemption can free. */
+export function lowerPriorityMb({ byPriority }: NodeRun, priority: number): number {
+  let sum = 0;
+  for (const [one, committedMb] of byPriority) if (one < priority) sum += committedMb;
+  return sum;
+}
+
+/** Returns the memory in MB reserved for the group on a node. */
+export function reservedMb({ reservation }: GroupRun, node: NodeRun): number {
+  return (
+    (reservation.owner === node ? reservation.committedMb : 0) +
+    (reservation.target === node ? reservation.targetCommittedMb : 0)
+  );
+}
+
+/** Returns the memory in MB that is free for the group on a node, beside the reservations of others. */
+export function availableMb(group: GroupRun, node: NodeRun): number {
+  return uncommittedMb(node) + reservedMb(group, node);
 }

@@ -1,12 +1,14 @@
 /** The votes that are present, and which side of a partition has a majority. */
 import { countVotes, neededOf, quorumSetup, serverOfShare } from '../../model/quorum';
 import type { QuorumSetup, Votes } from '../../model/quorum';
+import type { Setting } from '../../run/recorder';
 import { at } from '../../run/state';
+import { subjectOf } from '../../run/trace';
 import type { StateValue } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
 import { inContact, reachesWitnessShare } from './networks';
-import { isUp } from './nodes';
+import { isUp, membersUp } from './nodes';
 import { canUse, diskOf } from './storage';
 
 /** Nodes that can all communicate with each other. */
@@ -188,6 +190,12 @@ export function wouldHaveQuorum(engine: Engine, nodes: readonly NodeRun[]): bool
   return engine.forcedQuorum || hasMajority(countAmong(engine, nodes, quorumSetup(engine.cluster)));
 }
 
+/** Checks whether the cluster would lose its quorum if the node left in order. */
+export function wouldBreakQuorum(engine: Engine, node: NodeRun): boolean {
+  const others = membersUp(engine).filter((other) => other !== node && !other.stopping);
+  return others.length === 0 || !wouldHaveQuorum(engine, others);
+}
+
 function witnessOwner(engine: Engine): NodeRun | undefined {
   const { disk } = quorumSetup(engine.cluster);
   return disk === undefined ? engine.coreOwner : engine.ungroupedDisks.find(({ key }) => key === disk)?.owner;
@@ -231,4 +239,29 @@ export function arbitrate(engine: Engine, views: readonly Side[]): Arbitration {
     return tally !== undefined && tally.present >= tally.needed;
   });
   return { winner, tallies, race };
+}
+
+/** Returns the settings that record a count of votes. */
+export function votesSettings(engine: Engine, votes: Votes): readonly Setting[] {
+  const { witness } = quorumSetup(engine.cluster);
+  return [
+    ...engine.nodeList.map(({ node, subject }) => ({
+      subject,
+      property: 'votes' as const,
+      value: votes.nodes.get(node.key) ?? 0,
+    })),
+    ...(witness === undefined
+      ? []
+      : [{ subject: subjectOf('witness', witness), property: 'votes' as const, value: votes.witness }]),
+  ];
+}
+
+/** Returns the settings that record how many votes there are, are present and are needed. */
+export function tallySettings(engine: Engine, { votes, present, needed }: Tally): readonly Setting[] {
+  const subject = subjectOf('cluster', engine.cluster.name);
+  return [
+    { subject, property: 'votes', value: votes },
+    { subject, property: 'present', value: present },
+    { subject, property: 'needed', value: needed },
+  ];
 }

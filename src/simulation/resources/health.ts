@@ -4,17 +4,16 @@ import { at } from '../../run/state';
 import type { DetailValue } from '../../run/trace';
 import { followLocalStorage } from '../machines/unclustered';
 import { isWorking, pauseMachine, workloadFails, workloadServes } from '../machines/virtual-machine';
-import { addressObstacle } from '../placement/obstacles';
-import type { Obstacle } from '../placement/obstacles';
-import { lostNeed } from '../questions/files';
-import { isActive, isNever } from '../questions/groups';
-import { canUse, isDiskWorking, isOnBlockStorage, lostSharedDisk } from '../questions/storage';
-import { firstWithApplicationMonitoring, firstWithStorageResiliency, timings } from '../rules';
+import { isActive } from '../questions/groups';
+import { addressObstacle } from '../questions/obstacles';
+import type { Obstacle } from '../questions/obstacles';
+import { canUse, isDiskWorking, isOnBlockStorage, lostNeed, lostSharedDisk } from '../questions/storage';
+import { firstWithApplicationMonitoring, firstWithStorageResiliency, isNever, timings } from '../rules';
 import { recordRefusal } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, rankOf } from '../state/planning';
 import type { ResourceRun, WorkloadRun } from '../state/records';
-import type { DiskPart } from '../structure/dependencies';
+import type { DiskPart } from '../structure/structure';
 import { comeOnline, failResource, terminate, turnOffWithoutStorage } from './resource';
 
 /** Returns the time of the next check after `now`; checks come every `step` ms from `since` on. */

@@ -3,11 +3,16 @@ import { sayDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import { at, noValue, unsaid } from '../../run/state';
 import type { DetailValue, ResourceState, WorkloadState } from '../../run/trace';
-import { machineStarts, machineStops, startedState } from '../machines/virtual-machine';
-import type { MachineStop } from '../machines/virtual-machine';
-import { increaseRevisions, updateReservation } from '../placement/memory';
-import { obstacleOf } from '../placement/obstacles';
-import { awaitsNeed } from '../questions/files';
+import {
+  machineOf,
+  machineStarts,
+  machineStops,
+  offlineTime,
+  onlineTime,
+  startedState,
+} from '../machines/virtual-machine';
+import type { MachineStop, OfflineAction } from '../machines/virtual-machine';
+import { increaseRevisions, updateReservation } from '../placement/reservations';
 import {
   causeOfStart,
   causeOfStop,
@@ -16,12 +21,9 @@ import {
   isBeingRestored,
   isOnline,
   isToRunHere,
-  machineOf,
-  offlineTime,
-  onlineTime,
 } from '../questions/groups';
-import type { OfflineAction } from '../questions/groups';
-import { isDiskWorking } from '../questions/storage';
+import { obstacleOf } from '../questions/obstacles';
+import { awaitsNeed, isDiskWorking } from '../questions/storage';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import { cancel, rankOf, schedule } from '../state/planning';

@@ -7,7 +7,7 @@ import type { OnEvent, Recorder } from '../../run/recorder';
 import type { Present } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { ResourceState, Subject } from '../../run/trace';
-import { initializeReservation, noReservation } from '../placement/memory';
+import { initializeReservation, noReservation } from '../placement/reservations';
 import { derivedState, placementOrder } from '../questions/groups';
 import type { PlacementOrder } from '../questions/groups';
 import { isUp } from '../questions/nodes';
@@ -21,7 +21,7 @@ import type { GroupRun, Load, LocalMachine, MachineRun, NodeRun, ResourceRun, Wo
 import type { GroupPart, ResourcePart } from '../structure/groups';
 import { structureOf } from '../structure/structure';
 import type { MachinePart, Structure, WorkloadPart } from '../structure/structure';
-import type { GroupStart, InitialContents, SharedByClusters } from './start';
+import type { GroupStart, InitialContents, SharedByClusters } from './initial-state';
 
 const noTimes: readonly number[] = [];
 

@@ -18,7 +18,7 @@ import { guestClusterState } from '../guests/guest-cluster';
 import { doSomeHostsLackPaths, lostPaths } from '../guests/host-faults';
 import { nlbRun, nlbSettings } from '../guests/nlb-cluster';
 import { reportMissingMemory } from '../machines/unclustered';
-import { updateReservation } from '../placement/memory';
+import { updateReservation } from '../placement/reservations';
 import { derivedState } from '../questions/groups';
 import { lostLocalDisk } from '../questions/storage';
 import { createNestedClusters } from '../state/collections';
@@ -30,8 +30,8 @@ import { structureOf, watchersByName } from '../structure/structure';
 import type { Watchers } from '../structure/structure';
 import { buildEngine, createShared } from './create-engine';
 import { propertiesAtStart, writeGroups } from './initial-state';
+import type { InitialContents, SharedByClusters, Start, StartProblem } from './initial-state';
 import { computeStart } from './prepare';
-import type { InitialContents, SharedByClusters, Start, StartProblem } from './start';
 
 function applyStart(engine: Engine, start: Start): void {
   engine.running = start.running;

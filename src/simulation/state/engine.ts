@@ -3,10 +3,9 @@ import type { Cluster } from '../../model/cluster';
 import type { GuestCluster, NlbCluster } from '../../model/elements';
 import { PlacementHistory } from '../../run/placements';
 import type { EventDraft, Recorder } from '../../run/recorder';
-import type { Subject } from '../../run/trace';
-import type { DiskPart } from '../structure/dependencies';
+import type { EventKind, Subject } from '../../run/trace';
 import type { GroupPart } from '../structure/groups';
-import type { MachinePart, Structure, WorkloadPart } from '../structure/structure';
+import type { DiskPart, MachinePart, Structure, WorkloadPart } from '../structure/structure';
 import { AffectedGroups, createNestedClusters } from './collections';
 import type { NestedClusters, OnDemand } from './collections';
 import type { Consequences, Task, TaskQueue } from './planning';
@@ -312,4 +311,26 @@ export function recordRefusal(
   draft: Pick<EventDraft, 'kind' | 'subject' | 'node' | 'cause' | 'text'>,
 ): void {
   record(engine, { ...draft, details: { refused: true } });
+}
+
+/** Records that a subject has a new state. Returns the event, or `cause` if it has that state already. */
+export function recordState(
+  engine: Engine,
+  kind: EventKind,
+  subject: Subject,
+  to: string,
+  cause: number,
+  text: string,
+): number {
+  const from = engine.recorder.state.get(subject.kind, subject.name, 'state');
+  if (from === to) return cause;
+  return record(engine, {
+    kind,
+    subject,
+    ...(typeof from === 'string' ? { from } : {}),
+    to,
+    cause,
+    text,
+    sets: [{ subject, property: 'state', value: to }],
+  });
 }

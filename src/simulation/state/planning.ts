@@ -1,5 +1,6 @@
 /** Planned tasks and their order, and changes that others react to later. */
 import type { Network } from '../../model/elements';
+import type { NodeState } from '../../run/trace';
 import type { Engine } from './engine';
 import type { NodeRun, ResourceRun } from './records';
 
@@ -162,33 +163,29 @@ export function rankOf({ part }: ResourceRun): TaskRank {
   return part.rank;
 }
 
+type ClusterReaction = (engine: Engine, cause: number) => void;
+
+type NodeReaction = (engine: Engine, node: NodeRun, cause: number) => void;
+
 /**
- * What others react to once it has changed. Changes call only the subjects below their own and note the rest here; the table in
- * consequences.ts says who reacts, in which order.
+ * The changes that layers above react to. A change calls its row as `engine.consequences.NAME`; the table in
+ * consequences.ts says what each row means and who reacts. `cause` is the event of the change.
  */
 export interface Consequences {
-  /** Nodes can communicate again, or no longer. */
-  readonly contactChanged: (engine: Engine, cause: number) => void;
-  /** The votes that are present may have changed. */
-  readonly votesChanged: (engine: Engine, cause: number) => void;
-  /** Groups may have lost their node, or find one now. */
-  readonly membershipChanged: (engine: Engine, cause: number) => void;
-  /** A network, a connection to one or a partition has changed; `heartbeats`: whether it carries them. */
-  readonly networkChanged: (engine: Engine, cause: number, heartbeats: boolean) => void;
-  /** A disk, a storage, a path or the witness has failed, or is back. */
   readonly storageChanged: (engine: Engine, cause: number, failed: boolean) => void;
-  /** The cluster has stopped. */
-  readonly clusterStopped: (engine: Engine) => void;
-  /** A node takes groups again without having left the membership. */
-  readonly nodeAvailable: (engine: Engine, node: NodeRun, cause: number) => void;
-  /** A node has joined the membership and takes groups. */
-  readonly nodeJoined: (engine: Engine, node: NodeRun, cause: number) => void;
-  /** A node, given by its key, has its path to a storage again. */
-  readonly pathAvailable: (engine: Engine, node: string, storage: string, cause: number) => void;
-  /** A node has a network again. */
+  readonly pathAvailable: (engine: Engine, nodeKey: string, storageKey: string, cause: number) => void;
+  readonly networkChanged: (engine: Engine, cause: number, carriesHeartbeats: boolean) => void;
   readonly networkAvailable: (engine: Engine, node: NodeRun, network: Network, cause: number) => void;
-  /** The quarantine of a node is over. */
-  readonly quarantineEnded: (engine: Engine, node: NodeRun, cause: number) => void;
+  readonly contactChanged: ClusterReaction;
+  readonly votesChanged: ClusterReaction;
+  readonly membershipChanged: ClusterReaction;
+  readonly clusterStopped: ClusterReaction;
+  readonly nodeStateChanged: (engine: Engine, node: NodeRun, cause: number, state: NodeState) => void;
+  readonly memberAdded: NodeReaction;
+  readonly nodeJoined: NodeReaction;
+  readonly nodeAvailable: NodeReaction;
+  readonly quarantinedAtRejoin: NodeReaction;
+  readonly quarantineEnded: NodeReaction;
 }
 
 /**

@@ -5,13 +5,13 @@ import { guestDisks } from '../../model/guest-model';
 import type { Wording } from '../../run/event-log';
 import { at, unsaid } from '../../run/state';
 import { subjectOf } from '../../run/trace';
-import type { EventKind, Subject } from '../../run/trace';
-import { haveLostContact, isUp } from '../questions/nodes';
+import { haveLostContact, isFailedMember, isUp, nodesAfter } from '../questions/nodes';
 import { canUse, diskOf, isDiskAvailable, isDiskWorking, ungroupedDiskState } from '../questions/storage';
 import { firstWithSpreadVolumes, ruleDetails } from '../rules';
 import type { RuleId } from '../rules';
-import { record } from '../state/engine';
+import { recordState } from '../state/engine';
 import type { Engine, UngroupedDisk } from '../state/engine';
+import { schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 
 /** How many Cluster Shared Volumes each node owns. */
@@ -38,9 +38,7 @@ function countVolumes(engine: Engine): VolumeCounts {
 function nextOwner(engine: Engine, disk: UngroupedDisk, held: VolumeCounts): NodeRun | undefined {
   if (disk.part.isShare) return undefined;
   const { owner } = disk;
-  const nodes = engine.nodeList;
-  const position = owner ? nodes.indexOf(owner) : -1;
-  const ring = [...nodes.slice(position + 1), ...nodes.slice(0, position + 1)];
+  const ring = nodesAfter(engine.nodeList, owner);
   const answers = (node: NodeRun): boolean => !owner || !isUp(owner) || !haveLostContact(engine, owner, node);
   const able = ring.filter((node) => isUp(node) && answers(node) && canUse(engine, node, disk.part));
   // A paused node is only used if there is no other.
@@ -98,21 +96,23 @@ function balanceVolumes(engine: Engine, held: VolumeCounts, cause: number): void
   }
 }
 
-/** Checks whether the node is a failed member that is not removed yet. */
-function isMissed(engine: Engine, node: NodeRun): boolean {
-  return engine.running && node.member && !isUp(node);
-}
-
 /** Moves disks in no group whose owner is gone or can no longer access them, then balances the Cluster Shared Volumes. */
 export function moveUngroupedDisks(engine: Engine, cause: number): void {
   const held = countVolumes(engine);
   for (const disk of engine.ungroupedDisks) {
     const { owner } = disk;
-    if (owner && (isUp(owner) ? canUse(engine, owner, disk.part) : isMissed(engine, owner))) continue;
+    if (owner && (isUp(owner) ? canUse(engine, owner, disk.part) : engine.running && isFailedMember(owner))) continue;
     const next = nextOwner(engine, disk, held);
     if (next && next !== disk.owner) moveUngroupedDisk(engine, disk, next, held, cause);
   }
   balanceVolumes(engine, held, cause);
+}
+
+/** Plans to move disks in no group after all faults of this instant, so that no disk moves to a node that loses it next. */
+export function planUngroupedDiskMoves(engine: Engine, cause: number): void {
+  schedule(engine, 0, { class: 'storage' }, () => {
+    if (engine.running) moveUngroupedDisks(engine, cause);
+  });
 }
 
 /** Records the states of disks in no group after the cluster has stopped or formed. */
@@ -120,16 +120,7 @@ export function setUngroupedDisksOnline(engine: Engine, online: boolean, cause: 
   for (const { key, subject } of engine.ungroupedDisks) {
     const from = engine.recorder.state.get('disk', subject.name, 'state');
     const to = online ? ungroupedDiskState(engine, key) : 'offline';
-    if (from === to || typeof from !== 'string') continue;
-    record(engine, {
-      kind: 'disk',
-      subject,
-      from,
-      to,
-      cause,
-      text: `Disk ${subject.name} is ${to}`,
-      sets: [{ subject, property: 'state', value: to }],
-    });
+    if (typeof from === 'string') recordState(engine, 'disk', subject, to, cause, `Disk ${subject.name} is ${to}`);
   }
 }
 
@@ -147,28 +138,6 @@ export function recordDiskOwner(
 }
 
 const ownsDisk: Wording = ({ subject, node }) => `${node ?? ''} now owns disk ${subject.name}`;
-
-/** Records a new state after a fault or repair, if it has changed. */
-export function recordState(
-  engine: Engine,
-  kind: EventKind,
-  subject: Subject,
-  to: string,
-  cause: number,
-  text: string,
-): number {
-  const from = engine.recorder.state.get(subject.kind, subject.name, 'state');
-  if (from === to) return cause;
-  return record(engine, {
-    kind,
-    subject,
-    ...(typeof from === 'string' ? { from } : {}),
-    to,
-    cause,
-    text,
-    sets: [{ subject, property: 'state', value: to }],
-  });
-}
 
 /** Returns the current state of a disk: that of its resource, of the disk itself, or of a disk in no group. */
 function stateOfDisk(engine: Engine, disk: Disk): string | undefined {

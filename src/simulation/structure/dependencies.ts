@@ -2,81 +2,14 @@
 import { fitted } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource, isVirtualMachine } from '../../model/elements';
-import type { ClusterNode, Resource, Storage } from '../../model/elements';
-import { filesOf, reaches } from '../../model/owners';
+import type { Resource } from '../../model/elements';
+import { filesOf } from '../../model/owners';
 import { hiddenFrom, hostVolumeOf, resolveInGroup, sharedVolumePath } from '../../model/paths';
-import { isShare, shareOfPath } from '../../model/shares';
+import { shareOfPath } from '../../model/shares';
 import type { Dependency } from '../../model/values';
-import type { SubjectNumbers } from '../../run/state';
-import { subjectOf } from '../../run/trace';
-import type { Subject } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { ResourcePart } from './groups';
-
-/** A storage, and the nodes that have a path to it by design. */
-interface StoragePart {
-  readonly key: string;
-  /** By the position of the node: 1 if it has a path. */
-  readonly reachedBy: Uint8Array;
-}
-
-/** A disk of the design. */
-export interface DiskPart {
-  readonly key: string;
-  /** Undefined if the disk is not declared. */
-  readonly subject: Subject | undefined;
-  /** Its number among the subjects of a run; undefined if the disk is not declared. */
-  readonly subjectNumber: number | undefined;
-  readonly storage: StoragePart | undefined;
-  /** Whether it is a Cluster Shared Volume, which every node can use that has a path to it. */
-  readonly isVolume: boolean;
-  /** Whether it is a file share in no group. */
-  readonly isShare: boolean;
-  /** Key of the group that has a resource for it. */
-  readonly group: string | undefined;
-}
-
-/** The disks of a design by key, each created when it is first needed. */
-export interface DiskParts {
-  of(key: string): DiskPart;
-}
-
-/** Returns the disks of a design; `nodes` are all nodes by position. */
-export function diskParts(cluster: Cluster, nodes: readonly ClusterNode[], subjectNumbers: SubjectNumbers): DiskParts {
-  const storages = new Map<string, StoragePart>();
-  const disks = new Map<string, DiskPart>();
-  const storagePart = (storage: Storage): StoragePart => {
-    const known = storages.get(storage.key);
-    if (known) return known;
-    const reachedBy = Uint8Array.from(nodes, (node) => (reaches(node, storage) ? 1 : 0));
-    const part = { key: storage.key, reachedBy };
-    storages.set(storage.key, part);
-    return part;
-  };
-  const diskPart = (key: string): DiskPart => {
-    const disk = cluster.disks.get(key);
-    const storage = cluster.storages.get(disk?.values.storage?.key);
-    const subject = disk && subjectOf('disk', disk.name);
-    return {
-      key,
-      subject,
-      subjectNumber: subject && subjectNumbers.numberOf(subject),
-      storage: storage && storagePart(storage),
-      isVolume: disk?.values.shared_volume ?? false,
-      isShare: disk !== undefined && isShare(cluster, disk),
-      group: cluster.diskResources.get(key)?.group,
-    };
-  };
-  return {
-    of: (key) => {
-      const known = disks.get(key);
-      if (known) return known;
-      const part = diskPart(key);
-      disks.set(key, part);
-      return part;
-    },
-  };
-}
+import type { DiskPart, DiskParts } from './structure';
 
 /**
  * Where a file or pass-through disk of a resource is, by design: on a local drive of some nodes, on a volume that is

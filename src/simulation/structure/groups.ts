@@ -16,8 +16,8 @@ import { priorities, timings } from '../rules';
 import type { Engine } from '../state/engine';
 import type { TaskRank } from '../state/planning';
 import { dependsOnAll, isSatisfied, missingDependencies, nothingMissing, onlyDiskOf, placesOf } from './dependencies';
-import type { DiskPart, DiskParts, FilePlace, MissingDependencies, Need, Needs } from './dependencies';
-import type { MachinePart } from './structure';
+import type { FilePlace, MissingDependencies, Need, Needs } from './dependencies';
+import type { DiskPart, DiskParts, MachinePart } from './structure';
 
 /** The nodes that may own a group. */
 interface Owners {

@@ -1,28 +1,21 @@
 /** What runs need to know about a design. Computed once, or when a run first needs it, and then shared. */
 import { affinityRulesOf, antiAffinityClassesOf } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Quorum, VirtualMachine, Workload } from '../../model/elements';
+import type { ClusterNode, Quorum, Storage, VirtualMachine, Workload } from '../../model/elements';
 import { guestDisks } from '../../model/guest-model';
-import { disksOfMachine } from '../../model/owners';
+import { disksOfMachine, reaches } from '../../model/owners';
 import { poolsOf } from '../../model/pools';
 import type { Pool } from '../../model/pools';
 import { serverOfShare } from '../../model/quorum';
+import { isShare } from '../../model/shares';
 import { finished } from '../../model/slices';
 import type { Ref } from '../../model/values';
 import { SubjectNumbers } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { Subject } from '../../run/trace';
-import { diskParts, mountHostsFinder, needsFinder } from './dependencies';
-import type { DiskParts } from './dependencies';
+import { mountHostsFinder, needsFinder } from './dependencies';
 import { GroupPart, ownersFinder } from './groups';
 import type { DesignLookups, ResourcePart } from './groups';
-
-/** A clustered disk without a resource in any group. */
-interface UngroupedDiskPart {
-  readonly key: string;
-  readonly subject: Subject;
-  readonly subjectNumber: number;
-}
 
 /** What all runs over a design share, by key; of equal names the first counts, as in the model. */
 export interface Structure {
@@ -104,6 +97,13 @@ function localMachines(cluster: Cluster): readonly VirtualMachine[] {
   return [...first.values()].filter(({ values }) => cluster.nodes.get(values.host?.key) !== undefined);
 }
 
+/** A clustered disk without a resource in any group. */
+interface UngroupedDiskPart {
+  readonly key: string;
+  readonly subject: Subject;
+  readonly subjectNumber: number;
+}
+
 /**
  * Returns the clustered disks without a resource in any group: witness, Available Storage, Cluster Shared Volumes.
  * Disks that a guest cluster uses do not belong to the host cluster.
@@ -132,47 +132,69 @@ function failsBackTo(groups: Iterable<GroupPart>): ReadonlyMap<string, readonly 
   return byNode;
 }
 
-const known = new WeakMap<Cluster, Structure>();
-
-/** Groups that are created in one slice of some milliseconds. */
-const groupsInSlice = 400;
-
-/** Returns what all runs over a cluster share, in slices; computed once for each cluster. */
-export function* structureInSlices(cluster: Cluster): Generator<undefined, Structure> {
-  const found = known.get(cluster);
-  if (found) return found;
-  const sources = lookupsOf(cluster);
-  const groups = new Map<string, GroupPart>();
-  for (const [order, group] of cluster.groups.all.entries()) {
-    const part = new GroupPart(sources, group, order);
-    if (!groups.has(group.key)) groups.set(group.key, part);
-    if (order % groupsInSlice === groupsInSlice - 1) yield;
-  }
-  const resources = resourceParts(groups.values());
-  if (groups.size >= groupsInSlice) yield;
-  const { subjectNumbers } = sources;
-  const structure: Structure = {
-    subjectNumbers,
-    nodes: sources.nodes,
-    disks: sources.disks,
-    groups,
-    resources,
-    diskResource: (key) => resources.get(cluster.diskResources.get(key)?.key ?? ''),
-    machines: sources.machines,
-    workloads: workloadParts(cluster, subjectNumbers),
-    localMachines: localMachines(cluster),
-    ungroupedDisks: ungroupedDisks(cluster, subjectNumbers),
-    pools: poolsOf(cluster, sources.nodes),
-    hasRestrictedShares: cluster.storages.all.some(({ values }) => values.kind === 'smb' && values.nodes !== undefined),
-    failsBackTo: failsBackTo(groups.values()),
-  };
-  known.set(cluster, structure);
-  return structure;
+/** A storage, and the nodes that have a path to it by design. */
+interface StoragePart {
+  readonly key: string;
+  /** By the position of the node: 1 if it has a path. */
+  readonly reachedBy: Uint8Array;
 }
 
-/** Returns what all runs over a design share, computed at once. */
-export function structureOf(cluster: Cluster): Structure {
-  return known.get(cluster) ?? finished(structureInSlices(cluster));
+/** A disk of the design. */
+export interface DiskPart {
+  readonly key: string;
+  /** Undefined if the disk is not declared. */
+  readonly subject: Subject | undefined;
+  /** Its number among the subjects of a run; undefined if the disk is not declared. */
+  readonly subjectNumber: number | undefined;
+  readonly storage: StoragePart | undefined;
+  /** Whether it is a Cluster Shared Volume, which every node can use that has a path to it. */
+  readonly isVolume: boolean;
+  /** Whether it is a file share in no group. */
+  readonly isShare: boolean;
+  /** Key of the group that has a resource for it. */
+  readonly group: string | undefined;
+}
+
+/** The disks of a design by key, each created when it is first needed. */
+export interface DiskParts {
+  of(key: string): DiskPart;
+}
+
+/** Returns the disks of a design; `nodes` are all nodes by position. */
+function diskParts(cluster: Cluster, nodes: readonly ClusterNode[], subjectNumbers: SubjectNumbers): DiskParts {
+  const storages = new Map<string, StoragePart>();
+  const disks = new Map<string, DiskPart>();
+  const storagePart = (storage: Storage): StoragePart => {
+    const known = storages.get(storage.key);
+    if (known) return known;
+    const reachedBy = Uint8Array.from(nodes, (node) => (reaches(node, storage) ? 1 : 0));
+    const part = { key: storage.key, reachedBy };
+    storages.set(storage.key, part);
+    return part;
+  };
+  const diskPart = (key: string): DiskPart => {
+    const disk = cluster.disks.get(key);
+    const storage = cluster.storages.get(disk?.values.storage?.key);
+    const subject = disk && subjectOf('disk', disk.name);
+    return {
+      key,
+      subject,
+      subjectNumber: subject && subjectNumbers.numberOf(subject),
+      storage: storage && storagePart(storage),
+      isVolume: disk?.values.shared_volume ?? false,
+      isShare: disk !== undefined && isShare(cluster, disk),
+      group: cluster.diskResources.get(key)?.group,
+    };
+  };
+  return {
+    of: (key) => {
+      const known = disks.get(key);
+      if (known) return known;
+      const part = diskPart(key);
+      disks.set(key, part);
+      return part;
+    },
+  };
 }
 
 /** A virtual machine, and its number among the subjects of a run. */
@@ -224,6 +246,49 @@ function workloadParts(cluster: Cluster, subjectNumbers: SubjectNumbers): Worklo
     });
   }
   return all;
+}
+
+const known = new WeakMap<Cluster, Structure>();
+
+/** Groups that are created in one slice of some milliseconds. */
+const groupsInSlice = 400;
+
+/** Returns what all runs over a cluster share, in slices; computed once for each cluster. */
+export function* structureInSlices(cluster: Cluster): Generator<undefined, Structure> {
+  const found = known.get(cluster);
+  if (found) return found;
+  const sources = lookupsOf(cluster);
+  const groups = new Map<string, GroupPart>();
+  for (const [order, group] of cluster.groups.all.entries()) {
+    const part = new GroupPart(sources, group, order);
+    if (!groups.has(group.key)) groups.set(group.key, part);
+    if (order % groupsInSlice === groupsInSlice - 1) yield;
+  }
+  const resources = resourceParts(groups.values());
+  if (groups.size >= groupsInSlice) yield;
+  const { subjectNumbers } = sources;
+  const structure: Structure = {
+    subjectNumbers,
+    nodes: sources.nodes,
+    disks: sources.disks,
+    groups,
+    resources,
+    diskResource: (key) => resources.get(cluster.diskResources.get(key)?.key ?? ''),
+    machines: sources.machines,
+    workloads: workloadParts(cluster, subjectNumbers),
+    localMachines: localMachines(cluster),
+    ungroupedDisks: ungroupedDisks(cluster, subjectNumbers),
+    pools: poolsOf(cluster, sources.nodes),
+    hasRestrictedShares: cluster.storages.all.some(({ values }) => values.kind === 'smb' && values.nodes !== undefined),
+    failsBackTo: failsBackTo(groups.values()),
+  };
+  known.set(cluster, structure);
+  return structure;
+}
+
+/** Returns what all runs over a design share, computed at once. */
+export function structureOf(cluster: Cluster): Structure {
+  return known.get(cluster) ?? finished(structureInSlices(cluster));
 }
 
 /** The guest clusters and NLB clusters that a subject affects, by position. */

@@ -1,14 +1,14 @@
 /** What prevents a resource from coming online on a node, or a virtual machine from moving there live. */
 import { processorDifference } from '../../model/processors';
 import type { DetailValue } from '../../run/trace';
-import { missingFile } from '../questions/files';
-import { clientLoss, inContact } from '../questions/networks';
-import { canUse, hasPath } from '../questions/storage';
 import { ruleDetails } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import type { ResourcePart } from '../structure/groups';
-import { freeMb, usedMb } from './memory';
+import { usedMb } from './groups';
+import { clientLoss, inContact } from './networks';
+import { freeMb } from './nodes';
+import { canUse, hasPath, missingFile } from './storage';
 
 /** Why a resource cannot come online on a node, with figures if there are any. */
 export interface Obstacle {

@@ -1,12 +1,6 @@
 /** Memory on nodes: what groups use and have reserved, and what is free. */
-import { machineMb } from '../../model/memory';
-import { givenUpResources, isActive } from '../questions/groups';
+import { givenUpResources, isActive, usedMb } from '../questions/groups';
 import type { GroupRun, NodeRun, Reservation, ResourceRun } from '../state/records';
-
-/** Returns the memory in MB that a group needs on its node, for virtual machines that should be online. */
-export function neededMb({ reservation }: GroupRun): number {
-  return reservation.neededMb;
-}
 
 function computeNeededMb({ machines }: GroupRun): number {
   let sum = 0;
@@ -22,64 +16,10 @@ function computeIdleMb({ machines }: GroupRun, gone: ReadonlySet<ResourceRun>): 
   return sum;
 }
 
-/** Returns the memory in MB that a group uses or will soon use on its node. */
-export function claimedMb({ reservation }: GroupRun): number {
-  return reservation.neededMb - reservation.idleMb;
-}
-
-/** Returns the memory in MB that its virtual machines use now. */
-export function usedMb({ machines }: GroupRun): number {
-  let sum = 0;
-  for (const machine of machines) if (isActive(machine)) sum += machine.part.memoryMb;
-  return sum;
-}
-
 function countToStart({ machines }: GroupRun): number {
   let count = 0;
   for (const machine of machines) if (machine.wanted && !isActive(machine)) count += 1;
   return count;
-}
-
-function localMb({ localMachines }: NodeRun): number {
-  if (localMachines.length === 0) return 0;
-  let sum = 0;
-  for (const { active, run } of localMachines) if (active) sum += machineMb(run.machine);
-  return sum;
-}
-
-/** Returns the memory in MB that is free on a node beside the virtual machines that run, start or stop there. */
-export function freeMb(node: NodeRun): number {
-  return node.capacityMb - localMb(node) - node.usedMb;
-}
-
-/** Returns the memory in MB that will be free on a node when every group on it or on its way there runs. */
-export function uncommittedMb(node: NodeRun): number {
-  return node.capacityMb - localMb(node) - node.committedMb;
-}
-
-/** Returns the memory in MB that groups of lower priority have reserved on the node: the most that preemption can free. */
-export function lowerPriorityMb({ byPriority }: NodeRun, priority: number): number {
-  let sum = 0;
-  for (const [one, committedMb] of byPriority) if (one < priority) sum += committedMb;
-  return sum;
-}
-
-/** Returns the memory in MB reserved for the group on a node. */
-export function reservedMb({ reservation }: GroupRun, node: NodeRun): number {
-  return (
-    (reservation.owner === node ? reservation.committedMb : 0) +
-    (reservation.target === node ? reservation.targetCommittedMb : 0)
-  );
-}
-
-/** Returns the memory in MB that is free for the group on a node, beside the reservations of others. */
-export function availableMb(group: GroupRun, node: NodeRun): number {
-  return uncommittedMb(node) + reservedMb(group, node);
-}
-
-/** Checks whether a virtual machine waits for memory beside others of its group. */
-export function waitsForMemory({ lacksMemory, wanted, state, halted }: ResourceRun): boolean {
-  return lacksMemory && wanted && state === 'failed' && halted !== false;
 }
 
 function add(node: NodeRun | undefined, committedMb: number, usedMb: number): void {
