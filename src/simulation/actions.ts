@@ -1,7 +1,9 @@
-/** The actions of scenarios and users, and what each of them calls. */
+/** The actions of scenarios and users: what each of them calls, and their order at one instant. */
+import type { ActionId } from '../language/schema/actions';
 import type { ActionPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { quorumSetup } from '../model/quorum';
+import type { TimedAction } from '../run/input';
 import { declaredSubject, kindsOfSlots } from '../run/subjects';
 import { subjectOf } from '../run/trace';
 import type { Subject } from '../run/trace';
@@ -32,96 +34,132 @@ import {
 } from './groups/orders';
 import { drainNlbHost } from './guests/nlb-cluster';
 import { orderLocalMachine } from './machines/unclustered';
+import type { LocalOrder } from './machines/unclustered';
 import { failWorkload, repairWorkload } from './resources/health';
-import { recordRefusal } from './state/engine';
+import { record, recordRefusal } from './state/engine';
 import type { Engine } from './state/engine';
 import { schedule } from './state/planning';
-import type { GroupRun, NodeRun, ResourceRun } from './state/records';
+import type { GroupRun, MachineRun, NodeRun, ResourceRun, WorkloadRun } from './state/records';
 
-/** Faults and repairs of nodes, networks and storage, by the id of their form: nobody orders them in the cluster. */
-const faultsAndRepairs: ReadonlySet<string> = new Set([
-  'fail node',
-  'repair node',
-  'isolate node',
-  'rejoin node',
-  'fail disk',
-  'repair disk',
-  'fail storage',
-  'repair storage',
-  'fail network',
-  'repair network',
-  'fail witness',
-  'repair witness',
-  'fail site',
-  'repair site',
-  'fail rack',
-  'repair rack',
-  'disconnect storage',
-  'connect storage',
-  'disconnect network',
-  'connect network',
-  'partition',
-  'heal partition',
-]);
-
-/** Those after which nodes can communicate again: nodes that waited to join do so at that instant. */
-const reunions: ReadonlySet<string> = new Set([
-  'rejoin node',
-  'repair network',
-  'repair site',
-  'repair rack',
-  'connect network',
-  'heal partition',
-]);
-
-interface HasPhrase {
-  readonly phrase: ActionPhrase;
-}
-
-/** Checks whether the action is a fault or a repair, and not an order to the cluster. */
-function isFaultOrRepair({ phrase }: HasPhrase): boolean {
-  return faultsAndRepairs.has(phrase.form);
-}
-
-/** Checks whether nodes may be able to communicate again after the action. */
-function isReunion({ phrase }: HasPhrase): boolean {
-  return reunions.has(phrase.form);
-}
-
-/** Returns the subject of an action's event as it is declared: the first that it names, else the cluster or its witness. */
-export function actionSubject(cluster: Cluster, { form, arguments: [first] }: ActionPhrase): Subject {
-  const kind = first && kindsOfSlots[first.slot];
-  const word = first?.words[0];
-  // A partition concerns the whole cluster.
-  if (kind && word && first.slot !== 'NODES')
-    return declaredSubject(cluster, kind, word.text) ?? subjectOf(kind, word.text);
-  const witness = form.endsWith('witness') ? quorumSetup(cluster).witness : undefined;
-  return witness === undefined ? subjectOf('cluster', cluster.name) : subjectOf('witness', witness);
-}
-
-interface Order {
+/** An action that is being carried out, and its event. */
+interface Action {
   readonly engine: Engine;
   readonly phrase: ActionPhrase;
-  /** The event of the action. */
   readonly cause: number;
 }
 
-type Handler = (order: Order) => void;
+type Handler = (action: Action) => void;
 
-/** Returns the name in a slot of an action, as written; undefined if there is none. */
-function argumentOf(phrase: ActionPhrase, slot: string): string | undefined {
-  return phrase.arguments.find((argument) => argument.slot === slot)?.words[0]?.text;
+/** Changes the element that an action names. */
+type Change<T> = (engine: Engine, element: T, cause: number, phrase: ActionPhrase) => void;
+
+/** Lets an element fail, or repairs it. */
+type SetFault = (engine: Engine, key: string, failed: boolean, cause: number) => void;
+
+/**
+ * When an action is carried out among those of one instant, wherever it is written.
+ * - `fault`: a fault or repair of hardware. These come first: for the cluster they are one event.
+ * - `reconnection`: a repair after which nodes may communicate again. They join before any order is carried out.
+ * - `order`: everything else.
+ */
+type Timing = 'fault' | 'reconnection' | 'order';
+
+const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
+  'fail node': ['fault', onNode((engine, node, cause) => failNode(engine, node, cause))],
+  'repair node': ['fault', onNode(repairNode)],
+  'isolate node': ['fault', onNode(isolateNode)],
+  'rejoin node': ['reconnection', onNode(rejoinNode)],
+  'stop node': ['order', onNode(stopNode)],
+  'start node': ['order', onNode(startNode)],
+  'shutdown node': ['order', onNode((engine, node, cause) => shutDownHost(engine, node, false, cause))],
+  'restart node': ['order', onNode((engine, node, cause) => shutDownHost(engine, node, true, cause))],
+  'pause node': ['order', onNode(pauseNode)],
+  'resume node': ['order', onNode(resume)],
+  'drain node': ['order', onNode(drainNode)],
+  'force quorum': ['order', onNode(forceQuorum)],
+
+  'fail disk': ['fault', onFault('DISK', setDiskFault, true)],
+  'repair disk': ['fault', onFault('DISK', setDiskFault, false)],
+  'fail storage': ['fault', onFault('STORAGE', setStorageFault, true)],
+  'repair storage': ['fault', onFault('STORAGE', setStorageFault, false)],
+  'disconnect storage': ['fault', onPath(true)],
+  'connect storage': ['fault', onPath(false)],
+  'fail witness': ['fault', ({ engine, cause }) => setWitnessFault(engine, true, cause)],
+  'repair witness': ['fault', ({ engine, cause }) => setWitnessFault(engine, false, cause)],
+
+  'fail network': ['fault', onFault('NETWORK', setNetworkFault, true)],
+  'repair network': ['reconnection', onFault('NETWORK', setNetworkFault, false)],
+  'disconnect network': ['fault', onLink(true)],
+  'connect network': ['reconnection', onLink(false)],
+  partition: ['fault', partition],
+  'heal partition': ['reconnection', ({ engine, cause }) => healPartition(engine, cause)],
+
+  'fail site': ['fault', onDomain('site', true)],
+  'repair site': ['reconnection', onDomain('site', false)],
+  'fail rack': ['fault', onDomain('rack', true)],
+  'repair rack': ['reconnection', onDomain('rack', false)],
+
+  'move group': ['order', onGroup(move)],
+  'online group': ['order', onGroup((engine, group, cause) => orderGroup(engine, group, true, cause))],
+  'offline group': ['order', onGroup((engine, group, cause) => orderGroup(engine, group, false, cause))],
+
+  'fail resource': ['order', onResource(failHealthCheck)],
+  'repair resource': ['order', onResource(repairResource)],
+  'online resource': ['order', onResource(bringOnline)],
+  'offline resource': ['order', onResource(takeOffline)],
+
+  'crash virtual_machine': ['order', onMachine(crashMachine, 'crash')],
+  'stop virtual_machine': ['order', onMachine(stopMachine, 'stop')],
+  'start virtual_machine': ['order', onMachine(bringOnline, 'start')],
+  'save virtual_machine': ['order', onMachine(saveMachine, 'save')],
+  'drain nlb_host': ['order', onNlbHost(drainNlbHost)],
+  'fail workload': ['order', onWorkload(failWorkload)],
+  'repair workload': ['order', onWorkload(repairWorkload)],
+};
+
+function resume(engine: Engine, node: NodeRun, cause: number, { options }: ActionPhrase): void {
+  resumeNode(engine, node, options.includes('failback'), cause);
+}
+
+function move(engine: Engine, group: GroupRun, cause: number, phrase: ActionPhrase): void {
+  const target = engine.nodes.get(keyOf(phrase, 'NODE'));
+  const mode = (['quick', 'live'] as const).find((option) => phrase.options.includes(option));
+  moveGroup(engine, group, { target, mode }, cause);
+}
+
+function failHealthCheck(engine: Engine, resource: ResourceRun, cause: number, { options }: ActionPhrase): void {
+  injectResourceFault(engine, resource, options.includes('permanently'), cause);
+}
+
+function bringOnline(engine: Engine, resource: ResourceRun, cause: number): void {
+  orderResource(engine, resource, true, cause);
+}
+
+function takeOffline(engine: Engine, resource: ResourceRun, cause: number): void {
+  orderResource(engine, resource, false, cause);
+}
+
+/** Separates two sets of nodes, in the order they are written. */
+function partition({ engine, phrase, cause }: Action): void {
+  const [left = [], right = []] = phrase.arguments.map(({ words }) =>
+    words.map(({ text }) => engine.nodes.get(text.toLowerCase())).filter((node) => node !== undefined),
+  );
+  partitionNodes(engine, left, right, cause);
+}
+
+/** Returns the name in a slot of an action, such as NODE, as written; empty if there is none. */
+function nameOf(phrase: ActionPhrase, slot: string): string {
+  return phrase.arguments.find((argument) => argument.slot === slot)?.words[0]?.text ?? '';
 }
 
 function keyOf(phrase: ActionPhrase, slot: string): string {
-  return argumentOf(phrase, slot)?.toLowerCase() ?? '';
+  return nameOf(phrase, slot).toLowerCase();
 }
 
-function onNode(act: (engine: Engine, node: NodeRun, cause: number, order: Order) => void): Handler {
-  return (order) => {
-    const { engine, phrase, cause } = order;
+function onNode(change: Change<NodeRun>): Handler {
+  return ({ engine, phrase, cause }) => {
     const node = engine.nodes.get(keyOf(phrase, 'NODE'));
-    if (node) act(engine, node, cause, order);
+    if (node) change(engine, node, cause, phrase);
   };
 }
 
@@ -134,237 +172,117 @@ function engineWith(engine: Engine, has: (one: Engine) => boolean): Engine | und
   return guests[position]?.engine;
 }
 
-function onGroup(act: (engine: Engine, group: GroupRun, order: Order) => void): Handler {
-  return (order) => {
-    const key = keyOf(order.phrase, 'GROUP');
-    const owner = engineWith(order.engine, ({ groups }) => groups.has(key));
-    const group = owner?.groups.get(key);
-    if (owner && group) act(owner, group, order);
-  };
-}
-
-function onResource(act: (engine: Engine, resource: ResourceRun, order: Order) => void): Handler {
-  return (order) => {
-    const key = keyOf(order.phrase, 'RESOURCE');
-    const owner = engineWith(order.engine, ({ resources }) => resources.has(key));
-    const resource = owner?.resources.get(key);
-    if (owner && resource) act(owner, resource, order);
-  };
-}
-
-function noSuchMachine(engine: Engine, name: string, cause: number): void {
-  const subject = subjectOf('virtual_machine', name);
-  recordRefusal(engine, { kind: 'workload', subject, cause, text: `${name} is not placed on any node` });
-}
-
-function onMachine(act: (engine: Engine, resource: ResourceRun, cause: number) => void): Handler {
+function onGroup(change: Change<GroupRun>): Handler {
   return ({ engine, phrase, cause }) => {
-    const key = keyOf(phrase, 'VIRTUAL_MACHINE');
+    const key = keyOf(phrase, 'GROUP');
+    const owner = engineWith(engine, ({ groups }) => groups.has(key));
+    const group = owner?.groups.get(key);
+    if (owner && group) change(owner, group, cause, phrase);
+  };
+}
+
+function onResource(change: Change<ResourceRun>): Handler {
+  return ({ engine, phrase, cause }) => {
+    const key = keyOf(phrase, 'RESOURCE');
+    const owner = engineWith(engine, ({ resources }) => resources.has(key));
+    const resource = owner?.resources.get(key);
+    if (owner && resource) change(owner, resource, cause, phrase);
+  };
+}
+
+/** Changes the resource of a clustered virtual machine; one outside any group gets `order` instead. */
+function onMachine(change: Change<ResourceRun>, order: LocalOrder): Handler {
+  return ({ engine, phrase, cause }) => {
+    const name = nameOf(phrase, 'VIRTUAL_MACHINE');
+    const key = name.toLowerCase();
     const resource = engine.resources.get(key);
     const local = engine.localMachines.find(({ run }) => run.machine.key === key);
-    if (resource) act(engine, resource, cause);
-    else if (local) orderLocalMachine(engine, local, phrase.verb, cause);
-    else noSuchMachine(engine, argumentOf(phrase, 'VIRTUAL_MACHINE') ?? '', cause);
+    if (resource) change(engine, resource, cause, phrase);
+    else if (local) orderLocalMachine(engine, local, order, cause);
+    else {
+      const subject = subjectOf('virtual_machine', name);
+      recordRefusal(engine, { kind: 'workload', subject, cause, text: `${name} is not placed on any node` });
+    }
   };
 }
 
-function onDisk(failed: boolean): Handler {
+function onNlbHost(change: Change<MachineRun>): Handler {
   return ({ engine, phrase, cause }) => {
-    setDiskFault(engine, keyOf(phrase, 'DISK'), failed, cause);
+    const machine = engine.machines.get(keyOf(phrase, 'VIRTUAL_MACHINE'));
+    if (machine) change(engine, machine, cause, phrase);
   };
 }
 
-function onStorage(failed: boolean): Handler {
+function onWorkload(change: Change<WorkloadRun>): Handler {
   return ({ engine, phrase, cause }) => {
-    setStorageFault(engine, keyOf(phrase, 'STORAGE'), failed, cause);
+    const workload = engine.workloads.get(keyOf(phrase, 'WORKLOAD'));
+    if (workload) change(engine, workload, cause, phrase);
   };
+}
+
+function onFault(slot: string, setFault: SetFault, failed: boolean): Handler {
+  return ({ engine, phrase, cause }) => setFault(engine, keyOf(phrase, slot), failed, cause);
 }
 
 function onPath(failed: boolean): Handler {
-  return ({ engine, phrase, cause }) => {
+  return ({ engine, phrase, cause }) =>
     setPathFault(engine, keyOf(phrase, 'NODE'), keyOf(phrase, 'STORAGE'), failed, cause);
-  };
-}
-
-function onNetwork(failed: boolean): Handler {
-  return ({ engine, phrase, cause }) => {
-    setNetworkFault(engine, keyOf(phrase, 'NETWORK'), failed, cause);
-  };
 }
 
 function onLink(failed: boolean): Handler {
-  return onNode((engine, node, cause, { phrase }) => {
-    setLinkFault(engine, node, keyOf(phrase, 'NETWORK'), failed, cause);
-  });
+  return onNode((engine, node, cause, phrase) => setLinkFault(engine, node, keyOf(phrase, 'NETWORK'), failed, cause));
 }
 
 function onDomain(kind: 'site' | 'rack', failed: boolean): Handler {
-  return ({ engine, phrase, cause }) => {
-    setDomainFault(engine, kind, keyOf(phrase, kind.toUpperCase()), failed, cause);
-  };
+  return ({ engine, phrase, cause }) => setDomainFault(engine, kind, keyOf(phrase, kind.toUpperCase()), failed, cause);
 }
 
-/** Separates two sets of nodes, in the order they are written. */
-function partition({ engine, phrase, cause }: Order): void {
-  const [left = [], right = []] = phrase.arguments.map(({ words }) =>
-    words.map(({ text }) => engine.nodes.get(text.toLowerCase())).filter((node) => node !== undefined),
-  );
-  partitionNodes(engine, left, right, cause);
+/** Returns the subject of an action's event as it is declared: the first that it names, else the cluster or its witness. */
+function actionSubject(cluster: Cluster, { form, arguments: [first] }: ActionPhrase): Subject {
+  const kind = first && kindsOfSlots[first.slot];
+  const word = first?.words[0];
+  // A partition concerns the whole cluster.
+  if (kind && word && first.slot !== 'NODES')
+    return declaredSubject(cluster, kind, word.text) ?? subjectOf(kind, word.text);
+  const witness = form.endsWith('witness') ? quorumSetup(cluster).witness : undefined;
+  return witness === undefined ? subjectOf('cluster', cluster.name) : subjectOf('witness', witness);
 }
 
-function onShutdown(restarts: boolean): Handler {
-  return onNode((engine, node, cause) => {
-    shutDownHost(engine, node, restarts, cause);
+const actionsById = new Map(Object.entries(actions));
+
+function timingOf({ phrase }: Action): Timing | undefined {
+  return actionsById.get(phrase.form)?.[0];
+}
+
+function perform(all: readonly Action[]): void {
+  for (const action of all) actionsById.get(action.phrase.form)?.[1](action);
+}
+
+/** Records the actions of one instant, then carries them out by their `Timing`, otherwise as they are written. */
+function performTogether(engine: Engine, timed: readonly TimedAction[]): void {
+  const all = timed.map(({ phrase, text }): Action => {
+    const subject = actionSubject(engine.cluster, phrase);
+    return { engine, phrase, cause: record(engine, { kind: 'action', subject, cause: null, text }) };
   });
+  engine.outsideChanges += 1;
+  const faults = all.filter((action) => timingOf(action) !== 'order');
+  const orders = all.filter((action) => timingOf(action) === 'order');
+  perform(faults);
+  const awaitsJoins = orders.length > 0 && faults.some((action) => timingOf(action) === 'reconnection');
+  if (awaitsJoins) schedule(engine, 0, { class: 'action' }, () => perform(orders));
+  else perform(orders);
 }
 
-function onWitness(failed: boolean): Handler {
-  return ({ engine, cause }) => {
-    setWitnessFault(engine, failed, cause);
-  };
-}
-
-function onNlbHost(act: typeof drainNlbHost): Handler {
-  return ({ engine, phrase, cause }) => {
-    const machine = engine.machines.get(keyOf(phrase, 'VIRTUAL_MACHINE'));
-    if (machine) act(engine, machine, cause);
-  };
-}
-
-function onWorkload(act: typeof failWorkload): Handler {
-  return ({ engine, phrase, cause }) => {
-    const workload = engine.workloads.get(keyOf(phrase, 'WORKLOAD'));
-    if (workload) act(engine, workload, cause);
-  };
-}
-
-function modeOf({ options }: ActionPhrase): 'live' | 'quick' | undefined {
-  if (options.includes('quick')) return 'quick';
-  return options.includes('live') ? 'live' : undefined;
-}
-
-/** The actions that can be simulated, by the id of their form. */
-export const handlers: ReadonlyMap<string, Handler> = new Map<string, Handler>([
-  [
-    'fail node',
-    onNode((engine, node, cause) => {
-      failNode(engine, node, cause);
-    }),
-  ],
-  ['repair node', onNode(repairNode)],
-  ['stop node', onNode(stopNode)],
-  ['start node', onNode(startNode)],
-  ['shutdown node', onShutdown(false)],
-  ['restart node', onShutdown(true)],
-  ['pause node', onNode(pauseNode)],
-  [
-    'resume node',
-    onNode((engine, node, cause, { phrase }) => {
-      resumeNode(engine, node, phrase.options.includes('failback'), cause);
-    }),
-  ],
-  ['drain node', onNode(drainNode)],
-  ['isolate node', onNode(isolateNode)],
-  ['rejoin node', onNode(rejoinNode)],
-  ['force quorum', onNode(forceQuorum)],
-  ['fail disk', onDisk(true)],
-  ['repair disk', onDisk(false)],
-  ['fail storage', onStorage(true)],
-  ['repair storage', onStorage(false)],
-  ['disconnect storage', onPath(true)],
-  ['connect storage', onPath(false)],
-  ['fail network', onNetwork(true)],
-  ['repair network', onNetwork(false)],
-  ['disconnect network', onLink(true)],
-  ['connect network', onLink(false)],
-  ['partition', partition],
-  [
-    'heal partition',
-    ({ engine, cause }) => {
-      healPartition(engine, cause);
-    },
-  ],
-  ['fail site', onDomain('site', true)],
-  ['repair site', onDomain('site', false)],
-  ['fail rack', onDomain('rack', true)],
-  ['repair rack', onDomain('rack', false)],
-  ['fail witness', onWitness(true)],
-  ['repair witness', onWitness(false)],
-  [
-    'fail resource',
-    onResource((engine, one, { phrase, cause }) => {
-      injectResourceFault(engine, one, phrase.options.includes('permanently'), cause);
-    }),
-  ],
-  [
-    'repair resource',
-    onResource((engine, one, { cause }) => {
-      repairResource(engine, one, cause);
-    }),
-  ],
-  [
-    'online resource',
-    onResource((engine, one, { cause }) => {
-      orderResource(engine, one, true, cause);
-    }),
-  ],
-  [
-    'offline resource',
-    onResource((engine, one, { cause }) => {
-      orderResource(engine, one, false, cause);
-    }),
-  ],
-  ['crash virtual_machine', onMachine(crashMachine)],
-  ['stop virtual_machine', onMachine(stopMachine)],
-  [
-    'start virtual_machine',
-    onMachine((engine, one, cause) => {
-      orderResource(engine, one, true, cause);
-    }),
-  ],
-  ['save virtual_machine', onMachine(saveMachine)],
-  ['drain nlb_host', onNlbHost(drainNlbHost)],
-  ['fail workload', onWorkload(failWorkload)],
-  ['repair workload', onWorkload(repairWorkload)],
-  [
-    'move group',
-    onGroup((engine, group, { phrase, cause }) => {
-      const target = engine.nodes.get(keyOf(phrase, 'NODE'));
-      moveGroup(engine, group, { target, mode: modeOf(phrase) }, cause);
-    }),
-  ],
-  [
-    'online group',
-    onGroup((engine, group, { cause }) => {
-      orderGroup(engine, group, true, cause);
-    }),
-  ],
-  [
-    'offline group',
-    onGroup((engine, group, { cause }) => {
-      orderGroup(engine, group, false, cause);
-    }),
-  ],
-]);
-
-type Act = Omit<Order, 'engine'>;
-
-function perform(engine: Engine, acts: readonly Act[]): void {
-  for (const act of acts) handlers.get(act.phrase.form)?.({ engine, ...act });
-}
-
-/**
- * Carries out the actions of one instant; `cause` is the event of each. Faults and repairs come before orders,
- * wherever they are written, because they are one event for the cluster; nodes that can communicate again join before
- * the orders are carried out. Otherwise actions keep their order.
- */
-export function performAll(engine: Engine, acts: readonly Act[]): void {
-  const faults = acts.filter(isFaultOrRepair);
-  const orders = acts.filter((act) => !isFaultOrRepair(act));
-  perform(engine, faults);
-  if (orders.length === 0 || !faults.some(isReunion)) perform(engine, orders);
-  else
-    schedule(engine, 0, { class: 'action' }, () => {
-      perform(engine, orders);
-    });
+/** Plans the actions of a run. Those of one instant are one task; one that is marked `apart` is a task of its own after that. */
+export function planActions(engine: Engine, timed: readonly TimedAction[]): void {
+  const byTime = new Map<number, TimedAction[]>();
+  for (const action of timed.filter(({ apart }) => !apart)) {
+    const together = byTime.get(action.time_ms) ?? [];
+    together.push(action);
+    byTime.set(action.time_ms, together);
+  }
+  for (const [time, together] of byTime)
+    engine.queue.add(time, { class: 'action' }, () => performTogether(engine, together));
+  for (const action of timed.filter(({ apart }) => apart))
+    engine.queue.add(action.time_ms, { class: 'action' }, () => performTogether(engine, [action]));
 }

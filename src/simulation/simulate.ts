@@ -1,47 +1,17 @@
 /** The main loop of a run, and its result. */
 import type { Cluster } from '../model/cluster';
 import { finished } from '../model/slices';
-import type { RunInput, TimedAction } from '../run/input';
+import type { RunInput } from '../run/input';
 import { judge, outagesOf } from '../run/outcome';
 import type { ClusterState } from '../run/state';
 import type { Outage, Run } from '../run/trace';
-import { actionSubject, performAll } from './actions';
+import { planActions } from './actions';
 import { balancePeriodically } from './cluster/load-balancing';
 import { reactToTask } from './consequences';
 import { timings } from './rules';
 import { startInSlices } from './start/run';
 import type { StartedRun } from './start/run';
-import { record } from './state/engine';
 import type { Engine } from './state/engine';
-
-/** Carries out the actions of one instant together: for the cluster they are one event. */
-function performTogether(engine: Engine, actions: readonly TimedAction[]): void {
-  const told = actions.map(({ phrase, text }) => {
-    const subject = actionSubject(engine.cluster, phrase);
-    return { phrase, cause: record(engine, { kind: 'action', subject, cause: null, text }) };
-  });
-  engine.outsideChanges += 1;
-  performAll(engine, told);
-}
-
-function planActions(engine: Engine, actions: readonly TimedAction[]): void {
-  const byTime = new Map<number, TimedAction[]>();
-  for (const action of actions.filter(({ apart }) => !apart)) {
-    const together = byTime.get(action.time_ms) ?? [];
-    together.push(action);
-    byTime.set(action.time_ms, together);
-  }
-  for (const [time, together] of byTime) {
-    engine.queue.add(time, { class: 'action' }, () => {
-      performTogether(engine, together);
-    });
-  }
-  for (const action of actions.filter(({ apart }) => apart)) {
-    engine.queue.add(action.time_ms, { class: 'action' }, () => {
-      performTogether(engine, [action]);
-    });
-  }
-}
 
 /** Checks whether only repetitions are pending that would have the same result. */
 function onlyRepetitionsLeft(engine: Engine): boolean {

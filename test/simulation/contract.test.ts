@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { finalOf, runToJson, scenarioResult } from '../../src/interchange/run-json';
 import type { Locate } from '../../src/interchange/run-json';
-import { actionForms } from '../../src/language/schema/actions';
 import { inputOfScenario, problemsOfInput } from '../../src/run/input';
 import type { Run } from '../../src/run/trace';
-import { handlers } from '../../src/simulation/actions';
 import { rules } from '../../src/simulation/rules';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
@@ -37,10 +35,6 @@ describe('what keeps an input from being run', () => {
 
   it('is nothing for an action that is simulated', () => {
     expect(problemsOfInput(cluster, inputOf(['0s fail node hv-01', '1s move group s']))).toEqual([]);
-  });
-
-  it('includes every action of the language', () => {
-    expect(actionForms.filter(({ id }) => !handlers.has(id))).toEqual([]);
   });
 
   it('is an expectation of something that is not there', () => {

@@ -15,7 +15,7 @@ export interface ActionForm {
   readonly optionsSince?: Readonly<Record<string, Version>>;
 }
 
-export const actionForms: readonly ActionForm[] = [
+const forms = [
   { id: 'fail node', pattern: 'fail node NODE', doc: 'The node loses power.' },
   { id: 'repair node', pattern: 'repair node NODE', doc: 'The node is repaired and starts again.' },
   {
@@ -139,7 +139,12 @@ export const actionForms: readonly ActionForm[] = [
   { id: 'offline group', pattern: 'offline group GROUP', doc: 'An administrator takes the group offline.' },
   { id: 'online resource', pattern: 'online resource RESOURCE', doc: 'An administrator brings the resource online.' },
   { id: 'offline resource', pattern: 'offline resource RESOURCE', doc: 'An administrator takes the resource offline.' },
-];
+] as const satisfies readonly ActionForm[];
+
+export const actionForms: readonly ActionForm[] = forms;
+
+/** The id of an action. A table by this type cannot miss one. */
+export type ActionId = (typeof forms)[number]['id'];
 
 /** Returns all wordings of a pattern, with and without its optional parts, as keywords and upper-case names. */
 export function wordingsOf(pattern: string): readonly (readonly string[])[] {

@@ -194,6 +194,9 @@ export function startLocalMachine(engine: Engine, local: LocalMachine, cause: nu
   });
 }
 
+/** What can be done to a virtual machine outside any group. */
+export type LocalOrder = 'start' | 'stop' | 'save' | 'crash';
+
 /** Reports why an order has no effect. */
 function refuseOrder(engine: Engine, { run: { subject }, host }: LocalMachine, cause: number, why: string): void {
   const text = `${subject.name} ${why}`;
@@ -201,16 +204,16 @@ function refuseOrder(engine: Engine, { run: { subject }, host }: LocalMachine, c
 }
 
 /** Returns why an order to stop the virtual machine has no effect; undefined if it has one. */
-function whyRefused({ active, starting, stopping, run }: LocalMachine, verb: string): string | undefined {
-  if (verb === 'crash') return active ? undefined : 'is not running, so it cannot crash';
-  if (verb === 'stop') return active && !stopping ? undefined : 'is not running, so it cannot be stopped';
+function whyRefused({ active, starting, stopping, run }: LocalMachine, order: LocalOrder): string | undefined {
+  if (order === 'crash') return active ? undefined : 'is not running, so it cannot crash';
+  if (order === 'stop') return active && !stopping ? undefined : 'is not running, so it cannot be stopped';
   if (!active || starting || stopping) return 'is not running, so it cannot be saved';
   return run.paused ? 'is paused because its storage is unavailable, so it cannot be saved' : undefined;
 }
 
 /** Carries out an order for a virtual machine outside any group; nothing monitors it. */
-export function orderLocalMachine(engine: Engine, local: LocalMachine, verb: string, cause: number): void {
-  if (verb === 'start') {
+export function orderLocalMachine(engine: Engine, local: LocalMachine, order: LocalOrder, cause: number): void {
+  if (order === 'start') {
     local.wanted = true;
     if (!local.host.powered) return;
     startLocalMachine(engine, local, cause);
@@ -218,15 +221,15 @@ export function orderLocalMachine(engine: Engine, local: LocalMachine, verb: str
     if (lost) refuseOrder(engine, local, cause, `cannot start: ${lost}`);
     return;
   }
-  const why = whyRefused(local, verb);
+  const why = whyRefused(local, order);
   if (why !== undefined) {
     refuseOrder(engine, local, cause, why);
     return;
   }
   local.wanted = false;
   // A virtual machine that is still starting, or paused without its storage, is turned off.
-  const isOrderly = verb !== 'crash' && !local.starting && !local.run.paused;
-  const saves = verb === 'save';
+  const isOrderly = order !== 'crash' && !local.starting && !local.run.paused;
+  const saves = order === 'save';
   const text = `is ${saves ? 'saved' : 'shut down'}; it is not clustered, so it is not restarted`;
   if (isOrderly) shutDownOrSave(engine, local, cause, text, saves);
   else turnOff(engine, local, cause, 'stops; it is not clustered, so it is not restarted');
