@@ -161,65 +161,24 @@ export const consequences: Consequences = {
   quarantineEnded: joinCluster,
 };
 
-/** A node, a path or the witness has changed: pools of Storage Spaces Direct may have lost or regained their quorum, or data. */
-function followPools(engine: Engine): void {
-  const { poolsChanged } = engine;
-  if (poolsChanged === undefined) return;
-  engine.poolsChanged = undefined;
-  // Pools are reviewed when the cluster forms again.
-  if (!engine.running) return;
-  for (const pool of engine.structure.pools) {
-    const event = reviewPool(engine, pool, poolsChanged);
-    if (event === undefined) continue;
-    const { pools, volumes } = engine.faults;
-    const isLost = pools.has(pool.storage.key) || pool.volumes.some(({ disk }) => volumes.has(disk.key));
-    consequences.storageChanged(engine, event, isLost);
-    if (!isLost) noteMembershipChange(engine, event);
-  }
-}
-
-/** Groups were affected: they take their next steps, in the order of placement. */
-function advanceGroups(engine: Engine): void {
-  for (const group of sortForPlacement(engine, engine.affectedGroups.take())) {
-    cancelInterruptedMigration(engine, group);
-    redirectMove(engine, group);
-    leaveUnsuitableOwner(engine, group);
-    // During the move, others may have taken the memory that was promised to the group.
-    if (advanceMove(engine, group)) leaveUnsuitableOwner(engine, group);
-    advanceResources(engine, group);
-    leaveLostNetwork(engine, group);
-  }
-}
-
 /**
- * Memory may be free, or a node or storage available: waiting groups are placed, others leave a node that is drained or has lost their network,
- * and groups fail back that could not before.
+ * Called after each task: first the host cluster reacts, then the guest clusters and NLB clusters in its virtual machines that were
+ * affected. Nothing in a guest affects the host cluster. If votes are counted at this instant, that comes first: a cluster that is about to
+ * stop places no groups.
  */
-function retryWaitingGroups(engine: Engine): void {
-  const { retryWaitingAfter } = engine;
-  engine.retryWaitingAfter = undefined;
-  if (retryWaitingAfter === undefined || !engine.running) return;
-  moveToFreeMemory(engine, retryWaitingAfter);
-  placeWaitingGroups(engine, retryWaitingAfter, {
-    groups: new Set([...groupsStuckInDrains(engine), ...groupsToReconnect(engine)]),
-    leave: (group) => {
-      retryDrain(engine, group, retryWaitingAfter);
-      leaveLostNetwork(engine, group, retryWaitingAfter);
-    },
-  });
-  retryBlockedFailbacks(engine, retryWaitingAfter);
-}
-
-/**
- * Checks whether a task has changed nothing that a group or node reacts to. A list that a step of `react` reads must be counted here, unless
- * a group is affected whenever it grows: otherwise the step is skipped.
- */
-function hasNothingToReactTo(engine: Engine): boolean {
-  const { failures, failedWorkloads, affectedGroups, nodesReadyForStarts, queuedMigrations, retryWaitingAfter } =
-    engine;
-  const changes = failedWorkloads.length + nodesReadyForStarts.length + queuedMigrations.size;
-  const orders = engine.drainingNodes.size + engine.stoppingNodes.size + engine.shutdowns.size;
-  return failures.length + affectedGroups.size + changes + orders === 0 && retryWaitingAfter === undefined;
+export function reactToTask(engine: Engine): void {
+  if (!engine.voteCountPlanned) {
+    followPools(engine);
+    react(engine);
+    shareBandwidth(engine);
+  }
+  followLocalDisks(engine);
+  if (engine.witnessServerChanged) {
+    engine.witnessServerChanged = false;
+    followWitnessShare(engine, engine);
+  }
+  for (const guest of engine.guests.takeAffected()) reactInGuest(engine, guest);
+  for (const nlb of engine.nlbClusters.takeAffected()) followNlbCluster(engine, nlb);
 }
 
 /** Lets everything in one cluster react, in this order, until nothing more happens at this instant. */
@@ -252,6 +211,75 @@ function react(engine: Engine): void {
   if (engine.failures.length > 0 || engine.affectedGroups.size > 0) react(engine);
 }
 
+/**
+ * Checks whether `react` can be skipped. A new list that one of its steps reads must be counted here, unless a group is
+ * affected whenever the list grows.
+ */
+function hasNothingToReactTo(engine: Engine): boolean {
+  const entries =
+    engine.failures.length +
+    engine.affectedGroups.size +
+    engine.failedWorkloads.length +
+    engine.nodesReadyForStarts.length +
+    engine.queuedMigrations.size +
+    engine.drainingNodes.size +
+    engine.stoppingNodes.size +
+    engine.shutdowns.size;
+  return entries === 0 && engine.retryWaitingAfter === undefined;
+}
+
+/** A group or one of its resources has changed: affected groups take their next steps, in the order of placement. */
+function advanceGroups(engine: Engine): void {
+  for (const group of sortForPlacement(engine, engine.affectedGroups.take())) {
+    // A move ends or changes if its group or its target has changed.
+    cancelInterruptedMigration(engine, group);
+    redirectMove(engine, group);
+    // The owner lacks memory, or may not host the group.
+    leaveUnsuitableOwner(engine, group);
+    // During the move, others may have taken the memory that was promised to the group.
+    if (advanceMove(engine, group)) leaveUnsuitableOwner(engine, group);
+    // Resources go offline or come online.
+    advanceResources(engine, group);
+    leaveLostNetwork(engine, group);
+  }
+}
+
+/**
+ * Memory may be free, or a node or storage available: waiting groups are placed, others leave a node that is drained or has lost their network,
+ * and groups fail back that could not before.
+ */
+function retryWaitingGroups(engine: Engine): void {
+  const { retryWaitingAfter } = engine;
+  engine.retryWaitingAfter = undefined;
+  if (retryWaitingAfter === undefined || !engine.running) return;
+  moveToFreeMemory(engine, retryWaitingAfter);
+  placeWaitingGroups(engine, retryWaitingAfter, {
+    groups: new Set([...groupsStuckInDrains(engine), ...groupsToReconnect(engine)]),
+    leave: (group) => {
+      retryDrain(engine, group, retryWaitingAfter);
+      leaveLostNetwork(engine, group, retryWaitingAfter);
+    },
+  });
+  retryBlockedFailbacks(engine, retryWaitingAfter);
+}
+
+/** A node, a path or the witness has changed: pools of Storage Spaces Direct may have lost or regained their quorum, or data. */
+function followPools(engine: Engine): void {
+  const { poolsChanged } = engine;
+  if (poolsChanged === undefined) return;
+  engine.poolsChanged = undefined;
+  // Pools are reviewed when the cluster forms again.
+  if (!engine.running) return;
+  for (const pool of engine.structure.pools) {
+    const event = reviewPool(engine, pool, poolsChanged);
+    if (event === undefined) continue;
+    const { pools, volumes } = engine.faults;
+    const isLost = pools.has(pool.storage.key) || pool.volumes.some(({ disk }) => volumes.has(disk.key));
+    consequences.storageChanged(engine, event, isLost);
+    if (!isLost) noteMembershipChange(engine, event);
+  }
+}
+
 /** The virtual machines of a guest cluster, or their hosts, have changed. */
 function reactInGuest(engine: Engine, guest: GuestRun): void {
   followVirtualMachines(engine, guest);
@@ -261,24 +289,4 @@ function reactInGuest(engine: Engine, guest: GuestRun): void {
   if (guest.engine.voteCountPlanned) return;
   react(guest.engine);
   reportAvailability(engine, guest);
-}
-
-/**
- * Called after each task: first the host cluster reacts, then the guest clusters and NLB clusters in its virtual machines that were
- * affected. Nothing in a guest affects the host cluster. If votes are counted at this instant, that comes first: a cluster that is about to
- * stop places no groups.
- */
-export function reactToTask(engine: Engine): void {
-  if (!engine.voteCountPlanned) {
-    followPools(engine);
-    react(engine);
-    shareBandwidth(engine);
-  }
-  followLocalDisks(engine);
-  if (engine.witnessServerChanged) {
-    engine.witnessServerChanged = false;
-    followWitnessShare(engine, engine);
-  }
-  for (const guest of engine.guests.takeAffected()) reactInGuest(engine, guest);
-  for (const nlb of engine.nlbClusters.takeAffected()) followNlbCluster(engine, nlb);
 }

@@ -72,7 +72,7 @@ export function groupsStuckInDrains({ drainingNodes }: Engine): readonly GroupRu
   return [...drainingNodes].flatMap(({ drain }) => [...(drain?.stuck.keys() ?? [])]);
 }
 
-/** Moves such a group if another node can take it now. A second refusal is not reported. */
+/** Moves a group that is stuck on a drained node, if another node can take it now. A second refusal is not reported. */
 export function retryDrain(engine: Engine, group: GroupRun, cause: number): void {
   const { owner } = group;
   if (!owner?.drain?.stuck.has(group)) return;
@@ -88,6 +88,7 @@ function hasGone({ queued, resources }: GroupRun): boolean {
   return queued && !resources.some(isActive);
 }
 
+/** Ends a drain and reports its result. */
 function completeDrain(engine: Engine, node: NodeRun, { cause, stuck }: Drain): void {
   const left = [...stuck.keys()].filter(({ owner }) => owner === node).map(({ subject }) => subject.name);
   endDrain(engine, node);

@@ -1,4 +1,7 @@
-/** Faults and repairs of networks, storage, the witness, sites and racks. */
+/**
+ * Faults and repairs of networks, storage, the witness, sites and racks: each updates `engine.faults` and calls its row
+ * in consequences.ts.
+ */
 import type { Network } from '../../model/elements';
 import { heartbeatNetworks } from '../../model/heartbeats';
 import { carriesHeartbeats, isConnected } from '../../model/networks';

@@ -1,4 +1,7 @@
-/** Isolated and quarantined nodes with their virtual machines, and how nodes join the cluster. */
+/**
+ * Virtual machine resiliency, from 2016 on: a node that misses its heartbeats is isolated, and its virtual machines
+ * stay on it, unmonitored, until it rejoins or their resiliency period ends.
+ */
 import { clusterBlocks } from '../../language/schema/cluster';
 import { sayDuration } from '../../model/duration';
 import { countOf, listOf } from '../../model/words';
@@ -132,6 +135,7 @@ function endOfIsolation(engine: Engine, node: NodeRun, cause: number): void {
   else goDown(engine, node, cause, `${node.subject.name} was isolated for too long and stops its cluster service`);
 }
 
+/** Isolates a node: its resilient groups keep running, the others end. Returns the event. */
 function isolate(engine: Engine, node: NodeRun, tally: Tally, cause: number): number {
   const kept = resilientGroups(engine, node);
   const others = [...node.groups].filter((group) => !kept.includes(group));

@@ -63,7 +63,7 @@ function balancingOrder(group: GroupRun, target: NodeRun): MoveOrder {
 function candidatesOn(engine: Engine, { node, usedMb, allowedMb }: Host): readonly GroupRun[] {
   const movable = [...node.groups]
     .filter((group) => !group.move && !group.live && !group.queued && canMoveLive(engine, group))
-    .sort((left, right) => neededMb(left) - neededMb(right) || left.part.order - right.part.order);
+    .sort((left, right) => neededMb(left) - neededMb(right) || left.part.position - right.part.position);
   const isEnough = (group: GroupRun): boolean => usedMb - neededMb(group) <= allowedMb;
   const others = movable.filter((group) => !isEnough(group));
   return [...movable.filter(isEnough), ...others.sort((left, right) => neededMb(right) - neededMb(left))];
@@ -78,10 +78,10 @@ function nextBalancingMove(engine: Engine): BalancingMove | undefined {
   for (const from of full.toSorted((left, right) => usedShare(right) - usedShare(left))) {
     const site = siteOf(engine.cluster, from.node.node);
     const others = emptiest.filter(({ node }) => node !== from.node && siteOf(engine.cluster, node.node) === site);
-    const roomMb = Math.max(...others.map(({ usedMb, allowedMb }) => allowedMb - usedMb));
-    if (roomMb <= 0) continue;
+    const spareMb = Math.max(...others.map(({ usedMb, allowedMb }) => allowedMb - usedMb));
+    if (spareMb <= 0) continue;
     for (const group of candidatesOn(engine, from)) {
-      if (neededMb(group) > roomMb) continue;
+      if (neededMb(group) > spareMb) continue;
       const target = others.find(
         ({ node, usedMb, allowedMb }) =>
           usedMb + neededMb(group) <= allowedMb &&

@@ -159,7 +159,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
   const { sides, pruned } = divideIntoSides(members, together, hears);
   if (sides.length < 2) return undefined;
   const { winner: majority, tallies, race } = arbitrate(engine, sides);
-  const forced = engine.forcedQuorum ? sides.find((view) => view.some((node) => node === engine.coreOwner)) : undefined;
+  const forced = engine.forcedQuorum ? sides.find((side) => side.some((node) => node === engine.coreOwner)) : undefined;
   const winner = majority ?? forced;
   if (!winner) {
     stopCluster(engine, cause, [...tallies.values()]);
@@ -168,10 +168,10 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
   const staying = withAllConnected(winner, members, together);
   const others = listOf(staying.map(({ subject }) => subject.name));
   let last: number | undefined;
-  for (const view of sides) {
-    const tally = tallies.get(view) ?? { votes: 0, present: 0, needed: 0 };
+  for (const side of sides) {
+    const tally = tallies.get(side) ?? { votes: 0, present: 0, needed: 0 };
     const details = { rule: ruleOf(race, pruned), ...tally };
-    for (const node of view) {
+    for (const node of side) {
       if (staying.includes(node)) continue;
       if (!isUp(node)) {
         last = declareDown(engine, node, heartbeat, cause, details);

@@ -1,4 +1,7 @@
-/** A node goes down, leaves the cluster membership or joins it again, and what this ends on the node. */
+/**
+ * The basic changes of a node, which the other files of this folder share: it goes down, stops its heartbeats, leaves
+ * the membership or joins it.
+ */
 import type { Setting } from '../../run/recorder';
 import type { DetailValue, NodeState } from '../../run/trace';
 import { terminateGroup } from '../groups/failover';
@@ -65,7 +68,7 @@ export function setStopping(engine: Engine, node: NodeRun, leaving: boolean): vo
   else engine.stoppingNodes.delete(node);
 }
 
-/** Removes the node from the membership: lost contacts with it no longer matter, and it misses later changes of the configuration. */
+/** Removes the node from the membership, without an event of its own. It misses later changes of the configuration. */
 export function dropMember(engine: Engine, node: NodeRun): void {
   forgetContacts(engine, node);
   node.member = false;
@@ -79,7 +82,7 @@ function countDeparture(engine: Engine, node: NodeRun): void {
   node.departures = [...node.departures.filter((time) => time >= since), engine.now];
 }
 
-/** Remembers that the node is a member again: only a further departure quarantines it. */
+/** Forgets departures until one more is needed for a quarantine. */
 function forgetOldDepartures(engine: Engine, node: NodeRun): void {
   const spare = node.departures.length - (quarantineThreshold(engine) - 1);
   if (spare > 0) node.departures = node.departures.slice(spare);

@@ -75,7 +75,7 @@ export function endQuarantine(engine: Engine, node: NodeRun, cause: number): voi
   cancelQueuedMigrations(engine, node, cause);
 }
 
-/** Checks whether the node cannot join yet; one that went down meanwhile is quarantined again. */
+/** Keeps a node from joining while its quarantine lasts, also if it was down meanwhile. Returns whether it does. */
 export function keepInQuarantine(engine: Engine, node: NodeRun, cause: number): boolean {
   if (!node.quarantineEnd) return false;
   if (node.excludedAs === 'quarantined') return true;

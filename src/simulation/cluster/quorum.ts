@@ -1,4 +1,7 @@
-/** Quorum: votes are counted, and the cluster stops without a majority and forms again with one. */
+/**
+ * Quorum: the votes of nodes and witness are counted, and the cluster stops without a majority and forms again with
+ * one.
+ */
 import type { VirtualMachine } from '../../model/elements';
 import { detectionTime, heartbeatBetween } from '../../model/heartbeats';
 import { quorumSetup, serverOfShare } from '../../model/quorum';
@@ -44,10 +47,10 @@ function changesAnything(engine: Engine, settings: readonly Setting[]): boolean 
  */
 function countAgain(engine: Engine, nodes: readonly NodeRun[]): VoteCount {
   const setup = quorumSetup(engine.cluster);
-  const askers = membersUp(engine);
-  const usual = countAmong(engine, nodes, setup, askers);
+  const witnessUsers = membersUp(engine);
+  const usual = countAmong(engine, nodes, setup, witnessUsers);
   if (!engine.forcedQuorum) return usual;
-  const forced = countAmong(engine, nodes, { ...setup, dynamic: false, weighted: false }, askers);
+  const forced = countAmong(engine, nodes, { ...setup, dynamic: false, weighted: false }, witnessUsers);
   const hasOwnVotes = usual.nodeVotes > 0 || setup.model === 'disk_only';
   engine.forcedQuorum = !hasMajority(forced) || !hasMajority(usual) || !hasOwnVotes;
   return engine.forcedQuorum ? forced : usual;
@@ -62,8 +65,8 @@ function recountText({ forcedQuorum }: Engine, before: Tally, { votes, present, 
   if (before.present < before.needed)
     return `The cluster ${forcedQuorum ? 'runs with forced quorum' : 'has quorum again'}: ${sayVotes({ votes, present, needed })}`;
   const isSame = votes === before.votes && present === before.present;
-  const anew = isSame ? '' : `; dynamic quorum adjusts this to ${present} of ${votes} votes, ${needed} needed`;
-  return `The cluster keeps quorum: ${sayVotes(before)}${anew}`;
+  const adjusted = isSame ? '' : `; dynamic quorum adjusts this to ${present} of ${votes} votes, ${needed} needed`;
+  return `The cluster keeps quorum: ${sayVotes(before)}${adjusted}`;
 }
 
 /** Counts the votes of the remaining nodes, and records the count if it has changed. */
@@ -140,12 +143,12 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
  * a majority without them: they wait until enough heartbeats are missed.
  */
 function replacePausedMembers(engine: Engine, cause: number): void {
-  const founders = formingSide(engine, undefined);
-  if (!founders) return;
-  const still = engine.nodeList.filter(({ member, frozen }) => member && frozen);
-  const missedAt = still.flatMap(({ node, silentSince }) => {
+  const forming = formingSide(engine, undefined);
+  if (!forming) return;
+  const paused = engine.nodeList.filter(({ member, frozen }) => member && frozen);
+  const missedAt = paused.flatMap(({ node, silentSince }) => {
     const since = silentSince ?? engine.now;
-    return founders.nodes.map((other) => since + detectionTime(heartbeatBetween(engine.cluster, node, other.node)));
+    return forming.nodes.map((other) => since + detectionTime(heartbeatBetween(engine.cluster, node, other.node)));
   });
   const wait = Math.max(...missedAt) - engine.now;
   if (wait > 0) {
@@ -155,7 +158,7 @@ function replacePausedMembers(engine: Engine, cause: number): void {
     return;
   }
   let last = cause;
-  for (const node of still) {
+  for (const node of paused) {
     const text = `${node.subject.name} is removed from the cluster membership: it was paused for too long`;
     last = removeMember(engine, node, last, text, { rule: 'frozen-node' });
   }
@@ -186,12 +189,12 @@ export function countVotesNow(engine: Engine, cause: number): void {
     replacePausedMembers(engine, cause);
     return;
   }
-  const askers = membersUp(engine);
-  const left = askers.length > 0 ? voters(engine) : [];
+  const witnessUsers = membersUp(engine);
+  const left = witnessUsers.length > 0 ? voters(engine) : [];
   moveCoreGroup(engine);
   // A witness is not lost just because no node is left to ask it.
   const because = (left.length > 0 ? recordWitness(engine, cause) : undefined) ?? cause;
-  const tally = tallyOf(engine, left, hasWitnessVote(engine, askers));
+  const tally = tallyOf(engine, left, hasWitnessVote(engine, witnessUsers));
   if (left.length === 0 || (tally.present < tally.needed && !engine.forcedQuorum))
     stopCluster(engine, because, [tally]);
   else recount(engine, because, tally);
@@ -203,12 +206,12 @@ interface FormingSide {
 }
 
 /** Returns the nodes that wait to form the cluster, grouped by which can communicate, with the votes of each side. */
-function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonly views: readonly Side[] } {
+function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonly sides: readonly Side[] } {
   const waiting = engine.nodeList.filter(
     (node) => waitsToJoin(node) && (forced !== undefined || mayBeMember(engine, node)),
   );
   const { sides } = divideIntoSides(waiting, (left, right) => inContact(engine, left, right));
-  return { views: sides, ...arbitrate(engine, sides) };
+  return { sides: sides, ...arbitrate(engine, sides) };
 }
 
 /**
@@ -216,8 +219,8 @@ function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonl
  * node that is forced to start.
  */
 function formingSide(engine: Engine, forced: NodeRun | undefined): FormingSide | undefined {
-  const { views, winner, tallies } = waitingSides(engine, forced);
-  const own = forced && views.find((view) => view.includes(forced));
+  const { sides, winner, tallies } = waitingSides(engine, forced);
+  const own = forced && sides.find((side) => side.includes(forced));
   const nodes = own ?? winner;
   const tally = nodes && tallies.get(nodes);
   return tally && { nodes, tally };
@@ -227,9 +230,9 @@ function formingSide(engine: Engine, forced: NodeRun | undefined): FormingSide |
 export function reportWaiting(engine: Engine, node: NodeRun, cause: number): void {
   schedule(engine, 0, { class: 'timer' }, () => {
     if (engine.running) return;
-    const { views, tallies } = waitingSides(engine);
-    const view = views.find((one) => one.includes(node)) ?? [];
-    const tally = tallies.get(view);
+    const { sides, tallies } = waitingSides(engine);
+    const side = sides.find((one) => one.includes(node)) ?? [];
+    const tally = tallies.get(side);
     if (!tally) return;
     const { present, votes, needed } = tally;
     const current = engine.nodeList.filter(({ hasLatestConfiguration }) => hasLatestConfiguration);
@@ -237,9 +240,9 @@ export function reportWaiting(engine: Engine, node: NodeRun, cause: number): voi
       current.map(({ subject }) => subject.name),
       'or',
     );
-    const isBehind = current.length > 0 && !view.some(({ hasLatestConfiguration }) => hasLatestConfiguration);
+    const isBehind = current.length > 0 && !side.some(({ hasLatestConfiguration }) => hasLatestConfiguration);
     const { witness } = quorumSetup(engine.cluster);
-    const isAlone = witness !== undefined && !reachesWitness(engine, view);
+    const isAlone = witness !== undefined && !reachesWitness(engine, side);
     const other = isAlone ? `; the witness ${witness} is unavailable: start more nodes, or force quorum` : '';
     const hint = isBehind ? `; start ${names}, which left last` : other;
     const text = `${node.subject.name} waits to form the cluster: ${present} of ${votes} votes are present, but ${needed} are needed${hint}`;
@@ -253,9 +256,9 @@ export function reportWaiting(engine: Engine, node: NodeRun, cause: number): voi
  * without one, too (*Configure and manage quorum*).
  */
 export function formCluster(engine: Engine, cause: number, forced?: NodeRun): void {
-  const founders = formingSide(engine, forced);
-  if (!founders) return;
-  const { nodes, tally } = founders;
+  const forming = formingSide(engine, forced);
+  if (!forming) return;
+  const { nodes, tally } = forming;
   engine.running = true;
   engine.formedAt = engine.now;
   engine.forcedQuorum = tally.present < tally.needed;
@@ -349,9 +352,8 @@ function shareServerState(
 }
 
 /**
- * Follows a witness share on a virtual machine of the host cluster: it is only available while that machine is
- * (*Configure and manage quorum*). `voter` is the cluster with the witness: the host cluster itself or a guest
- * cluster.
+ * Follows a witness share on a virtual machine or clustered name of the host cluster: it is only available while that
+ * is (*Configure and manage quorum*). `voter` is the cluster with the witness: the host cluster or a guest cluster.
  */
 export function followWitnessShare(host: Engine, voter: Engine): void {
   const { witness, disk } = quorumSetup(voter.cluster);

@@ -13,6 +13,7 @@ import type { DiskPart } from '../structure/structure';
 import { mayMove, moveGroup } from './moves';
 import type { MoveOrder } from './moves';
 
+/** Returns the position of a node among the preferred owners of the group; after all of them if it is not one. */
 function rankIn(group: GroupRun, node: NodeRun | undefined): number {
   const preferred = group.part.group.values.preferred_owners ?? [];
   const position = preferred.findIndex(({ key }) => key === node?.node.key);
@@ -68,9 +69,10 @@ export function failBackIfDue(engine: Engine, group: GroupRun): void {
   else failBack(engine, group, better, cause);
 }
 
+/** Plans the failback for now, or for when the failback window opens. */
 function planFailback(engine: Engine, group: GroupRun, cause: number): void {
   cancel(group.failbackPlanned);
-  const rank = { class: 'timer', group: group.part.order } as const;
+  const rank = { class: 'timer', group: group.part.position } as const;
   const begin = (): void => {
     group.failbackPlanned = undefined;
     group.failbackDueAfter = cause;
@@ -117,7 +119,7 @@ export function failBackOverPath(engine: Engine, nodeKey: string, storage: strin
   );
 }
 
-/** The same for a node that has a network again, for groups with an IP address or a virtual machine on it. */
+/** Lets groups with an IP address or a virtual machine on a network fail back to a node that has it again. */
 export function failBackOverNetwork(engine: Engine, node: NodeRun, network: Network, cause: number): void {
   if (!takesGroups(node) || !hasNetwork(engine, node, network)) return;
   const isOnIt = ({ part }: ResourceRun): boolean =>

@@ -62,6 +62,7 @@ function thresholdText(count: number, period: string): string {
     : `it has reached its failover threshold (${count} failovers within ${period})`;
 }
 
+/** Reports that a group stays because it has reached its failover threshold. */
 function stayAtThreshold(engine: Engine, group: GroupRun, trigger: Trigger, cause: number): Failover {
   const count = group.part.failoverThreshold;
   const period = sayDuration(group.part.failoverPeriod);
@@ -160,8 +161,8 @@ function preferredStart(engine: Engine, group: GroupRun): NodeRun | undefined {
 }
 
 /**
- * Checks whether a group still waits for its preferred owner, because the cluster has formed recently. Reported once;
- * after the wait the group is placed like any other.
+ * Lets a group wait for its preferred owner after the cluster has formed, and reports that once. Returns whether it
+ * still waits.
  */
 function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
   if (engine.formedAt === undefined || !group.startsWithCluster) return false;
@@ -180,7 +181,7 @@ function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
   });
   group.cause = event;
   cancel(group.nextPlacement);
-  group.nextPlacement = schedule(engine, left, { class: 'timer', group: group.part.order }, () => {
+  group.nextPlacement = schedule(engine, left, { class: 'timer', group: group.part.position }, () => {
     group.nextPlacement = undefined;
     if (engine.running && group.stranded && group.ownerWaitStart === engine.formedAt) placeStrandedGroups(engine);
   });
@@ -201,7 +202,7 @@ function placeAgainLater(engine: Engine, group: GroupRun, cause: number): void {
   group.cause = cause;
   const left = Math.max(0, counted + failoverPeriod - engine.now);
   const delay = (Math.floor(left / period) + 1) * period;
-  group.nextPlacement = schedule(engine, delay, { class: 'timer', group: group.part.order }, () => {
+  group.nextPlacement = schedule(engine, delay, { class: 'timer', group: group.part.position }, () => {
     group.nextPlacement = undefined;
     if (engine.running && group.stranded) placeStrandedGroups(engine);
   });
@@ -246,7 +247,7 @@ export function placeStrandedGroups(engine: Engine, event?: number): void {
 
 const stopsWithNode: Wording = ({ subject, node }) => `${subject.name} stops on ${node ?? 'its node'}`;
 
-/** Ends everything of the group that runs on its node, dependents first. */
+/** Ends everything of the group that runs on its node, dependents first, and marks it as stranded. */
 export function terminateGroup(engine: Engine, group: GroupRun, cause: number): void {
   if (group.live) cancelLiveMigration(engine, group, cause);
   if (group.move) endMove(group);
@@ -267,8 +268,8 @@ export function terminateGroup(engine: Engine, group: GroupRun, cause: number): 
 function terminateReady(engine: Engine, { resources }: GroupRun, cause: number): boolean {
   let active = 0;
   let ready: ResourceRun[] | undefined;
-  for (let order = resources.length - 1; order >= 0; order -= 1) {
-    const resource = resources[order];
+  for (let position = resources.length - 1; position >= 0; position -= 1) {
+    const resource = resources[position];
     if (!resource || !isActive(resource)) continue;
     active += 1;
     if (!hasNoActiveDependents(resource)) continue;

@@ -64,6 +64,7 @@ function obstacleBetween(engine: Engine, group: GroupRun, source: NodeRun, targe
   return hostObstacle(engine, group, source, target)?.text;
 }
 
+/** Gives the group to the target once its memory is copied, if that is still possible. */
 function completeMigration(engine: Engine, group: GroupRun, target: NodeRun, cause: number): void {
   const { owner } = group;
   const why = owner && obstacleBetween(engine, group, owner, target);
@@ -122,7 +123,10 @@ function countOn(engine: Engine, node: NodeRun, { network }: Link): number {
   ).length;
 }
 
-/** Live migrations of a node over the same network share its speed: when one starts or ends, the others become slower or faster. */
+/**
+ * Plans the ends of live migrations again after one has started or ended: those of a node over one network share its
+ * speed.
+ */
 export function shareBandwidth(engine: Engine): void {
   for (const group of engine.activeMigrations) {
     const { live, owner } = group;
@@ -154,6 +158,7 @@ function countMigration(node: NodeRun, change: 1 | -1): void {
   node.migrationsRevision += 1;
 }
 
+/** Starts to copy the memory, and plans the end. */
 function startCopying(engine: Engine, group: GroupRun, source: NodeRun, live: LiveMigration): void {
   const { target } = live;
   const machines = runningMachines(group);

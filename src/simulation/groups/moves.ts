@@ -1,4 +1,7 @@
-/** Moves of groups to another node: on order of an administrator, or because the target is gone. */
+/**
+ * Moves without a failure: on order, for a drain, a failback or load balancing, because the owner is stopped, or
+ * because the target of a move is gone.
+ */
 import { isConnected } from '../../model/networks';
 import { missingSwitch } from '../../model/switches';
 import { rejectionOf } from '../../run/placements';
@@ -28,11 +31,12 @@ import { beginMove, endMove, forgetAttempts, markStranded } from './ownership';
 import { retryLater } from './restart-policy';
 import { preemptGroups, queueGroup, stopWaiting, stopWithNode } from './waiting';
 
+/** A request to move a group, by an administrator or by the cluster. */
 export interface MoveOrder {
   /** Undefined for the best possible node. */
   readonly target: NodeRun | undefined;
   readonly mode: 'live' | 'quick' | undefined;
-  /** The reason given in the event. */
+  /** The text of the event, if the cluster requests the move. */
   readonly text?: string;
   /** The group fails back by itself, without an order. */
   readonly isFailback?: boolean;
@@ -169,6 +173,7 @@ function obstacleToFailback(engine: Engine, group: GroupRun, { isFailback, targe
   return needed.map((one) => addressObstacle(engine, one, target)?.text).find((text) => text !== undefined);
 }
 
+/** Returns the move that the request leads to, or why there is none. */
 function planMove(engine: Engine, group: GroupRun, order: MoveOrder): Plan | Refusal {
   const why = obstacleOnOwner(engine, group) ?? obstacleToFailback(engine, group, order);
   if (why !== undefined) return { why };
@@ -204,6 +209,7 @@ export function moveGroup(engine: Engine, group: GroupRun, order: MoveOrder, cau
   else beginMove(engine, group, target, event, order.target && 'order');
 }
 
+/** Moves the groups of a node whose cluster service is being stopped; those that no node can take go offline. */
 export function moveGroupsOffStoppingNode(engine: Engine, node: NodeRun, cause: number): void {
   for (const group of inPlacementOrder(engine, node.groups)) {
     if (group.move) continue;

@@ -1,4 +1,4 @@
-/** Orders of administrators for groups, resources and virtual machines. */
+/** Actions on groups, resources and clustered virtual machines: online, offline, fail, repair, crash, stop and save. */
 import { saveTime } from '../machines/virtual-machine';
 import { recordPlacement } from '../placement/placement';
 import { placeOrPreempt } from '../placement/preemption';
@@ -15,6 +15,7 @@ import type { GroupRun, ResourceRun } from '../state/records';
 import { markStranded } from './ownership';
 import { stopWaiting } from './waiting';
 
+/** Sets whether the resource should be online, and clears its attempts. */
 function setWanted(engine: Engine, resource: ResourceRun, wanted: boolean, cause: number): void {
   resource.wanted = wanted;
   resource.offlineWith = undefined;
@@ -28,6 +29,7 @@ function setWanted(engine: Engine, resource: ResourceRun, wanted: boolean, cause
     terminate(engine, resource, cause, `${resource.subject.name} is taken offline`);
 }
 
+/** Ends the waiting of a queued group that was ordered offline. */
 function cancelWaiting(engine: Engine, group: GroupRun, cause: number): void {
   const sets = stopWaiting(group);
   if (sets.length === 0) return;
@@ -40,6 +42,7 @@ function cancelWaiting(engine: Engine, group: GroupRun, cause: number): void {
   });
 }
 
+/** Lets the group take its next steps, with a new chain of attempts. */
 function afterOrder(engine: Engine, group: GroupRun, cause: number): void {
   group.cause = cause;
   group.tried = noNodes;

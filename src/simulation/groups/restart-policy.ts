@@ -17,7 +17,7 @@ import { cancelLiveMigration } from './live-migration';
 import { preemptGroups, queueGroup } from './waiting';
 
 function retryRank({ group, part }: ResourceRun): TaskRank {
-  return { class: 'timer', group: group.part.order, resource: part.order };
+  return { class: 'timer', group: group.part.position, resource: part.position };
 }
 
 /** Describes restarts that never reach the threshold and never succeed: they would repeat indefinitely. */

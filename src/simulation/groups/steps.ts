@@ -1,4 +1,7 @@
-/** The steps of a group: resources stop and start in order, after other groups and a few virtual machines at a time, and the group moves to another node. */
+/**
+ * The next steps of a group on its owner: resources stop and start in the order of their dependencies, after other
+ * groups and a few virtual machines at a time. Then the new state of the group is reported.
+ */
 import { sayDuration } from '../../model/duration';
 import { listOf, sayState } from '../../model/words';
 import { isInOrder } from '../../run/columns';
@@ -46,9 +49,9 @@ export function startNextMachines(engine: Engine): void {
 }
 
 /**
- * Checks whether a virtual machine can start now. A node starts at most `startsAtOnce` at a time (*Understanding
- * Hyper-V Virtual Machine Failover Policies*); from 2012 on, the order of placement decides among those that could
- * start at this instant.
+ * Returns whether a resource can start now. A node starts at most `startsAtOnce` virtual machines at a time
+ * (*Understanding Hyper-V Virtual Machine Failover Policies*). From 2012 on, if more are due than can start, a task is
+ * planned that selects them in the order of placement.
  */
 function requestStart(engine: Engine, resource: ResourceRun, node: NodeRun): boolean {
   const { startsAtOnce, priorities } = engine.cluster.profile;
@@ -75,8 +78,8 @@ function missingPredecessors(engine: Engine, { part }: GroupRun): readonly Group
 }
 
 /**
- * Checks whether a group that is about to start has to wait until others are online (`starts_after`). Once one of its resources runs, or the
- * wait is over, it does not (rule `start-order-timeout`).
+ * Lets a group that is about to start wait until others are online (`starts_after`), unless one of its resources runs
+ * or the wait is over (rule `start-order-timeout`). Returns whether it waits.
  */
 function waitForGroups(engine: Engine, group: GroupRun): boolean {
   if (group.part.startsAfter.length === 0 || hasActiveResources(group)) return false;
@@ -98,7 +101,7 @@ function waitForGroups(engine: Engine, group: GroupRun): boolean {
   group.startOrderTimeout = schedule(
     engine,
     timings.groupOrderWait,
-    { class: 'timer', group: group.part.order },
+    { class: 'timer', group: group.part.position },
     () => {
       engine.groupsAwaitingOthers.delete(group);
       engine.affectedGroups.add(group);
@@ -135,8 +138,8 @@ const cannotRunHere: Wording = ({ subject, node = '' }) =>
 
 /** Takes resources offline, dependents first: all of them, or those that should not be online. */
 function stopResources(engine: Engine, { resources }: GroupRun, everything: boolean): void {
-  for (let order = resources.length - 1; order >= 0; order -= 1) {
-    const resource = resources[order];
+  for (let position = resources.length - 1; position >= 0; position -= 1) {
+    const resource = resources[position];
     if (!resource || (resource.wanted && !everything)) continue;
     const running = resource.state === 'online' || resource.state === 'online_pending';
     if (running && (everything ? hasNoActiveDependents(resource) : mayStopAlone(resource)))
@@ -154,7 +157,10 @@ export function advanceMove(engine: Engine, group: GroupRun): boolean {
   return true;
 }
 
-/** Takes the next steps of a group at rest: resources go offline, dependents first, or come online, providers first. */
+/**
+ * Takes the next steps of a group that does not move: resources go offline, dependents first, or come online, providers
+ * first.
+ */
 export function advanceResources(engine: Engine, group: GroupRun): void {
   if (group.move || isOnExcludedNode(group)) return;
   stopResources(engine, group, group.stopsWithNode || group.queued);

@@ -1,4 +1,7 @@
-/** Groups that wait until a node can take them. */
+/**
+ * Groups that no node can take now: they are queued, preempted or taken offline, and placed when memory or a node is
+ * available.
+ */
 import { listOf } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import type { Status } from '../../run/trace';
@@ -122,8 +125,8 @@ function startWithFreeMemory(engine: Engine, group: GroupRun, cause: number): vo
   if (!owner || group.move || group.live || group.stopsWithNode) return;
   for (const machine of machines) {
     const { memoryMb } = machine.part;
-    const unbookedMb = machine.halted === 'given_up' ? memoryMb : 0;
-    if (!waitsForMemory(machine) || memoryMb > freeMb(owner) || unbookedMb > uncommittedMb(owner)) continue;
+    const unreservedMb = machine.halted === 'given_up' ? memoryMb : 0;
+    if (!waitsForMemory(machine) || memoryMb > freeMb(owner) || unreservedMb > uncommittedMb(owner)) continue;
     machine.restarts.length = 0;
     tryAgain(engine, machine, cause);
   }
@@ -149,21 +152,21 @@ function startOn(engine: Engine, group: GroupRun, target: NodeRun, event: number
 }
 
 function placeText({ subject, owner, queued }: GroupRun, target: NodeRun, preempted: readonly GroupRun[]): string {
-  const room = preempted.length === 0 ? '' : ` by preempting ${listOf(preempted.map((one) => one.subject.name))}`;
-  if (queued) return `${subject.name} no longer waits: ${target.subject.name} can host it${room}`;
-  if (target === owner) return `${subject.name} starts on ${target.subject.name}${room}`;
-  return `${subject.name} cannot start on ${owner?.subject.name ?? 'its node'}, but ${target.subject.name} can host it${room}`;
+  const preemption = preempted.length === 0 ? '' : ` by preempting ${listOf(preempted.map((one) => one.subject.name))}`;
+  if (queued) return `${subject.name} no longer waits: ${target.subject.name} can host it${preemption}`;
+  if (target === owner) return `${subject.name} starts on ${target.subject.name}${preemption}`;
+  return `${subject.name} cannot start on ${owner?.subject.name ?? 'its node'}, but ${target.subject.name} can host it${preemption}`;
 }
 
 /**
  * Looks for a node for a group that cannot run where it is; if there is none, the group waits. Memory on the node
- * `barred` is still in use by resources that go offline: a group for which that is the best node waits, too.
+ * `fullNode` is still in use by resources that go offline: a group for which that is the best node waits, too.
  */
-function placeOrQueue(engine: Engine, group: GroupRun, cause: number, barred?: NodeRun): void {
+function placeOrQueue(engine: Engine, group: GroupRun, cause: number, fullNode?: NodeRun): void {
   group.tried = noNodes;
   const placement = placeOrPreempt(engine, group, { trigger: 'start' });
   const { target, preempted } = placement;
-  const stillFull = target !== undefined && target === barred && preempted.length === 0;
+  const stillFull = target !== undefined && target === fullNode && preempted.length === 0;
   if (!target || stillFull) {
     queueGroup(engine, group, cause, placement.conflict && !stillFull);
     return;
@@ -186,10 +189,11 @@ function wantToStart(group: GroupRun, resources: readonly ResourceRun[]): boolea
   return wanted;
 }
 
+/** Checks whether the group is about to start on its owner and cannot: see `leaveUnsuitableOwner`. */
 function cannotStartOn(engine: Engine, group: GroupRun, owner: NodeRun): boolean {
   // The cheapest check comes first: this is called in every step of every group.
-  const lacksRoom = claimedMb(group) > freeMb(owner) || isPromised(engine, group, owner);
-  if (lacksRoom && wantToStart(group, group.machines)) return true;
+  const lacksMemory = claimedMb(group) > freeMb(owner) || isPromised(engine, group, owner);
+  if (lacksMemory && wantToStart(group, group.machines)) return true;
   const { mayOwn, antiAffinityClasses } = group.part;
   if (mayOwn[owner.position] !== 1) return wantToStart(group, group.resources);
   return antiAffinityClasses.length > 0 && wantToStart(group, group.resources) && violatesAntiAffinity(engine, group);

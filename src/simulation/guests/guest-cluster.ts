@@ -110,7 +110,7 @@ function checkAfterPause(engine: Engine, resource: ResourceRun, cause: number): 
   });
 }
 
-/** Resumes what `terminateGroup` held on a guest node that was paused. */
+/** Resumes a paused node before the others have declared it down, with what ran on it. */
 function resumeMember(engine: Engine, node: NodeRun, { online, wanted, retries }: PausedWork, cause: number): void {
   const isFirst = isClusterPaused(engine);
   const since = node.lastEvent ?? 0;
@@ -166,6 +166,7 @@ const stopMember: Follow = ({ engine }, { node }, cause) => {
   stopNode(engine, node, cause);
 };
 
+/** What happens to the node in each condition of its guest. */
 const follow: Readonly<Record<MachineCondition, Follow>> = {
   serving: startMember,
   starting: goesDown,

@@ -31,37 +31,37 @@ interface MemberLocation {
 }
 
 function locationsOf(host: Engine, { members }: GuestRun): readonly MemberLocation[] {
-  const places = new Map<string, MemberLocation & { readonly members: Set<string> }>();
+  const locations = new Map<string, MemberLocation & { readonly members: Set<string> }>();
   for (const { machine, node } of members) {
     const on = hostOf(host, machine);
     if (!on) continue;
     const all = networksBySwitch(host.cluster, machine.machine).flat();
     const networks = all.filter((network) => isConnected(on.node, network));
     const name = [on.node, ...networks].map(({ key }) => key).join('\n');
-    const place = places.get(name) ?? { host: on, networks, members: new Set() };
-    places.set(name, place);
-    place.members.add(node.node.key);
+    const location = locations.get(name) ?? { host: on, networks, members: new Set() };
+    locations.set(name, location);
+    location.members.add(node.node.key);
   }
-  return [...places.values()];
+  return [...locations.values()];
 }
 
-/** Checks whether one of these networks works at the place. */
-function hasAnyNetwork(host: Engine, place: MemberLocation, networks: readonly Network[]): boolean {
-  return networks.some((network) => hasNetwork(host, place.host, network));
+/** Checks whether one of these networks works at the location. */
+function hasAnyNetwork(host: Engine, location: MemberLocation, networks: readonly Network[]): boolean {
+  return networks.some((network) => hasNetwork(host, location.host, network));
 }
 
 /** Checks whether members have lost their networks, or those of their host if their own are not declared. */
-function hasNoNetwork(host: Engine, place: MemberLocation): boolean {
-  return place.networks.length === 0
-    ? hasNoClusterNetwork(host, place.host)
-    : !hasAnyNetwork(host, place, place.networks);
+function hasNoNetwork(host: Engine, location: MemberLocation): boolean {
+  return location.networks.length === 0
+    ? hasNoClusterNetwork(host, location.host)
+    : !hasAnyNetwork(host, location, location.networks);
 }
 
 /** Checks whether members can reach clients and file shares: over a network for clients, or any if they have none of these. */
-function reachClients(host: Engine, place: MemberLocation): boolean {
-  if (place.networks.length === 0) return reachesWitnessShare(host, place.host);
-  const ofClients = place.networks.filter(carriesClients);
-  return hasAnyNetwork(host, place, ofClients.length > 0 ? ofClients : place.networks);
+function reachClients(host: Engine, location: MemberLocation): boolean {
+  if (location.networks.length === 0) return reachesWitnessShare(host, location.host);
+  const ofClients = location.networks.filter(carriesClients);
+  return hasAnyNetwork(host, location, ofClients.length > 0 ? ofClients : location.networks);
 }
 
 /** Checks whether members on different hosts can communicate: over a shared network, or over routers if they share none by design. */
@@ -72,9 +72,12 @@ function areInContact(host: Engine, left: MemberLocation, right: MemberLocation)
   return shared.some((network) => hasAnyNetwork(host, left, [network]) && hasAnyNetwork(host, right, [network]));
 }
 
-/** Returns the keys of the members whose place passes the test. */
-function membersAt(places: readonly MemberLocation[], which: (place: MemberLocation) => boolean): ReadonlySet<string> {
-  return new Set(places.filter(which).flatMap(({ members }) => [...members]));
+/** Returns the keys of the members whose location passes the test. */
+function membersAt(
+  locations: readonly MemberLocation[],
+  which: (location: MemberLocation) => boolean,
+): ReadonlySet<string> {
+  return new Set(locations.filter(which).flatMap(({ members }) => [...members]));
 }
 
 function isSameSet(left: ReadonlySet<string>, right: ReadonlySet<string>): boolean {
@@ -102,12 +105,13 @@ function sayDisconnected(guest: GuestRun, lost: readonly MemberLocation[]): read
   return [...new Set(lost.map(reasonOf))].map((reason) => {
     const names = namesOf(
       guest,
-      membersAt(lost, (place) => reasonOf(place) === reason),
+      membersAt(lost, (location) => reasonOf(location) === reason),
     );
     return `${names} cannot communicate with the other members: the host ${reason}`;
   });
 }
 
+/** Returns the text of the event after the networks of members have changed. */
 function sayNetworkChange(
   guest: GuestRun,
   lost: readonly MemberLocation[],
@@ -128,9 +132,9 @@ function sayNetworkChange(
     : 'The hosts of all members have a working client network again';
 }
 
-/** Returns the members at each two places that cannot communicate without a partition: networks or connections have failed. */
-function separatedByNetworks(host: Engine, places: readonly MemberLocation[]): readonly Partition[] {
-  const pairs = places.flatMap((left, index) => places.slice(index + 1).map((right) => [left, right] as const));
+/** Returns the members at each two locations that cannot communicate because networks or connections have failed. */
+function separatedByNetworks(host: Engine, locations: readonly MemberLocation[]): readonly Partition[] {
+  const pairs = locations.flatMap((left, index) => locations.slice(index + 1).map((right) => [left, right] as const));
   return pairs
     .filter(([left, right]) => left.host !== right.host && !arePartitioned(host, left.host, right.host))
     .filter(([left, right]) => !areInContact(host, left, right))
@@ -144,18 +148,18 @@ function separatedByNetworks(host: Engine, places: readonly MemberLocation[]): r
 export function followHostNetworks(host: Engine, guest: GuestRun): void {
   const { faults } = guest.engine;
   if (!hasNetworkFaults(host) && faults.withoutClients.size + faults.partitions.length === 0) return;
-  const places = locationsOf(host, guest);
-  const lost = places.filter((place) => hasNoNetwork(host, place));
+  const locations = locationsOf(host, guest);
+  const lost = locations.filter((location) => hasNoNetwork(host, location));
   const alone = membersAt(lost, () => true);
   const parted = host.faults.partitions
     .map(({ left, right }) => ({
-      left: membersAt(places, (place) => left.has(place.host.node.key)),
-      right: membersAt(places, (place) => right.has(place.host.node.key)),
+      left: membersAt(locations, (location) => left.has(location.host.node.key)),
+      right: membersAt(locations, (location) => right.has(location.host.node.key)),
     }))
     .filter(({ left, right }) => left.size > 0 && right.size > 0);
-  const byNetworks = separatedByNetworks(host, places);
+  const byNetworks = separatedByNetworks(host, locations);
   const splits = [...parted, ...byNetworks];
-  const clientless = membersAt(places, (place) => !reachClients(host, place));
+  const clientless = membersAt(locations, (location) => !reachClients(host, location));
   if (isSameSet(clientless, faults.withoutClients) && areSamePartitions(splits, faults.partitions)) return;
   const wereParted = faults.partitions.length > 0;
   const back = guest.members.filter(

@@ -141,8 +141,8 @@ export function stopLocalMachine(engine: Engine, local: LocalMachine, cause: num
 }
 
 /**
- * Checks whether the host has enough memory for the virtual machine beside those that run there and, if it is a
- * member, those that will. Reports if it has not.
+ * Reports if the host lacks memory for the virtual machine beside those that run there or will. Returns whether it has
+ * enough.
  */
 function checkMemory(engine: Engine, { run, host }: LocalMachine, cause: number | null): boolean {
   const free = isUp(host) ? Math.min(freeMb(host), uncommittedMb(host)) : freeMb(host);

@@ -59,6 +59,7 @@ interface WorkloadNote {
   readonly details?: Readonly<Record<string, DetailValue>>;
 }
 
+/** Records a new state of an application; returns the event. */
 function setWorkloadState(
   engine: Engine,
   run: WorkloadRun,
@@ -111,10 +112,10 @@ export function workloadServes(engine: Engine, run: WorkloadRun, cause: number):
 }
 
 /** Lets the workload fail; the event says who notices. Returns the event. */
-export function workloadFails(engine: Engine, run: WorkloadRun, told: WorkloadNote): number {
+export function workloadFails(engine: Engine, run: WorkloadRun, note: WorkloadNote): number {
   cancel(run.starting);
   run.failed = true;
-  return setWorkloadState(engine, run, 'failed', told);
+  return setWorkloadState(engine, run, 'failed', note);
 }
 
 /** Checks whether the application runs or is about to: only then can it fail. */
@@ -191,6 +192,7 @@ function startWorkload(engine: Engine, run: WorkloadRun, restored: boolean, caus
   });
 }
 
+/** Makes the guest available, and starts its applications. */
 function finishBoot(engine: Engine, run: MachineRun, restored: boolean, cause: number): void {
   run.condition = 'serving';
   run.lastEvent = cause;

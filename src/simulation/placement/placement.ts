@@ -24,17 +24,18 @@ import {
 function beginDecision(engine: Engine): number {
   const { placementHistory, nodeList } = engine;
   const decision = placementHistory.begin();
-  let isOther = false;
+  let haveExclusionsChanged = false;
   for (const node of nodeList) {
     const exclusion = exclusionOf(node);
     const freeMb = uncommittedMb(node);
     if (node.lastUncommittedMb === freeMb && node.lastExclusion === exclusion && decision > 1) continue;
-    if (node.lastExclusion !== exclusion) isOther = true;
+    if (node.lastExclusion !== exclusion) haveExclusionsChanged = true;
     node.lastExclusion = exclusion;
     node.lastUncommittedMb = freeMb;
     placementHistory.add(node.position, exclusion, freeMb);
   }
-  if (isOther) engine.availableNodes = nodeList.filter(({ lastExclusion }) => lastExclusion === undefined);
+  if (haveExclusionsChanged)
+    engine.availableNodes = nodeList.filter(({ lastExclusion }) => lastExclusion === undefined);
   return decision;
 }
 
@@ -88,9 +89,11 @@ interface ForNode<T> {
 interface Review {
   readonly free: readonly NodeRun[];
   readonly lackingMemory: readonly NodeRun[];
-  /** Free, except for a group of the same anti-affinity class. */
+  /** They could take the group, except for a group of the same anti-affinity class. */
   readonly withRival: readonly NodeRun[];
+  /** Nodes that cannot take this group, with the reason. */
   readonly rejected: readonly ForNode<Rejection>[];
+  /** Memory in MB that the group itself has reserved on nodes. */
   readonly reserved: readonly ForNode<number>[];
 }
 
@@ -116,8 +119,8 @@ function review(engine: Engine, group: GroupRun, rivals: ReadonlySet<NodeRun>, t
   const { mayOwn, mayTake } = group.part;
   const { availableNodes } = engine;
   const { owner, target } = group.reservation;
-  const isWhole = engine.faults.paths.size === 0 && engine.lostContacts.size === 0;
-  const isUsual = isWhole && rivals.size === 0;
+  const hasNoFaults = engine.faults.paths.size === 0 && engine.lostContacts.size === 0;
+  const isUsual = hasNoFaults && rivals.size === 0;
   const looksAtMemory = engine.cluster.profile.placement === 'ranked';
   const needed = looksAtMemory ? neededMb(group) : 0;
   let free: NodeRun[] | undefined;
@@ -129,8 +132,8 @@ function review(engine: Engine, group: GroupRun, rivals: ReadonlySet<NodeRun>, t
     const node = availableNodes[index];
     if (!node) continue;
     const { position, lastUncommittedMb } = node;
-    const hasRoom = !looksAtMemory || needed <= lastUncommittedMb;
-    if (isUsual && hasRoom && mayTake[position] === 1 && node !== owner && node !== target && !tried.includes(node)) {
+    const hasMemory = !looksAtMemory || needed <= lastUncommittedMb;
+    if (isUsual && hasMemory && mayTake[position] === 1 && node !== owner && node !== target && !tried.includes(node)) {
       free?.push(node);
       continue;
     }
@@ -138,18 +141,18 @@ function review(engine: Engine, group: GroupRun, rivals: ReadonlySet<NodeRun>, t
       free ??= availableNodes.slice(0, index);
       continue;
     }
-    const bar = rejectionFor(engine, group, node, tried);
-    const own = looksAtMemory && bar === undefined ? reservedMb(group, node) : 0;
-    const lacksRoom = looksAtMemory && needed > lastUncommittedMb + own;
+    const rejection = rejectionFor(engine, group, node, tried);
+    const own = looksAtMemory && rejection === undefined ? reservedMb(group, node) : 0;
+    const lacksMemory = looksAtMemory && needed > lastUncommittedMb + own;
     const isRival = rivals.size > 0 && rivals.has(node);
     if (own > 0) booked = withEntry(booked, { node: position, value: own });
-    if (bar === undefined && !lacksRoom && !isRival) {
+    if (rejection === undefined && !lacksMemory && !isRival) {
       free?.push(node);
       continue;
     }
     free ??= availableNodes.slice(0, index);
-    if (bar !== undefined) barred = withEntry(barred, { node: position, value: bar });
-    else if (!lacksRoom) apart = withEntry(apart, node);
+    if (rejection !== undefined) barred = withEntry(barred, { node: position, value: rejection });
+    else if (!lacksMemory) apart = withEntry(apart, node);
     else if (!isRival || !isAntiAffinityEnforced(engine)) short = withEntry(short, node);
   }
   return {
@@ -186,9 +189,9 @@ function reachingShares(engine: Engine, group: GroupRun, seen: Review): Review {
 const noRivals: ReadonlySet<NodeRun> = new Set();
 
 /**
- * Selects the node for a group, and notes why each other node was not selected: first nodes that cannot take it are
- * excluded, then the policy of the version decides. Nodes with a group of the same anti-affinity class are only
- * selected if there are no others, and never if anti-affinity is enforced.
+ * Selects the node for a group, and notes why each other node was not selected; the group is not changed. First nodes
+ * that cannot take it are excluded, then the policy of the version decides. Nodes with a rival, a group of the same
+ * anti-affinity class, are only selected if there are no others, and never if anti-affinity is enforced.
  */
 export function place(
   engine: Engine,
@@ -198,19 +201,20 @@ export function place(
   const { part } = group;
   const decision = beginDecision(engine);
   const enforced = isAntiAffinityEnforced(engine);
-  const looksApart = part.antiAffinityClasses.length > 0 && (enforced || !named);
-  const rivals = looksApart ? nodesOfRivals(engine, group) : noRivals;
+  const avoidsRivals = part.antiAffinityClasses.length > 0 && (enforced || !named);
+  const rivals = avoidsRivals ? nodesOfRivals(engine, group) : noRivals;
   const seen = review(engine, group, rivals, tried);
   const { free, lackingMemory, withRival, rejected, reserved } = named ? seen : reachingShares(engine, group, seen);
-  const gaveIn = !enforced && free.length === 0;
-  const open = gaveIn ? withRival : free;
+  const acceptsRivals = !enforced && free.length === 0;
+  const open = acceptsRivals ? withRival : free;
   const isRanked = engine.cluster.profile.placement === 'ranked';
   const restores = isRanked ? restoresOn(group) : undefined;
-  const able = restores ? suitable(open, restores) : open;
-  const suited = suits && isRanked ? suitable(able, suits) : able;
+  const restoring = restores ? suitable(open, restores) : open;
+  const suited = suits && isRanked ? suitable(restoring, suits) : restoring;
   const avoided = avoidedNodes(engine, group, suited);
-  const sound = avoided.size === 0 ? suited : suited.filter((node) => !avoided.has(node));
-  const best = part.affinityRules.length === 0 || named ? sound : nodesByAffinityRules(engine, group, sound);
+  const withoutDrawbacks = avoided.size === 0 ? suited : suited.filter((node) => !avoided.has(node));
+  const best =
+    part.affinityRules.length === 0 || named ? withoutDrawbacks : nodesByAffinityRules(engine, group, withoutDrawbacks);
   const drawbacks =
     named || avoided.size === 0
       ? none
@@ -225,13 +229,13 @@ export function place(
     chosen: choice.target?.position ?? -1,
     owners: part.owners,
     barred: drawbacks.length === 0 ? rejected : [...rejected, ...drawbacks],
-    apart: gaveIn || withRival.length === 0 ? none : withRival.map(({ position }) => position),
+    apart: acceptsRivals || withRival.length === 0 ? none : withRival.map(({ position }) => position),
     neededMb: isRanked ? neededMb(group) : undefined,
     booked: reserved,
     others: 'ranked_lower',
   };
-  const byRules = best.length < sound.length ? 'affinity-rules' : choice.rule;
-  const canContinue = suited.length < able.length || able.length < open.length;
+  const byRules = best.length < withoutDrawbacks.length ? 'affinity-rules' : choice.rule;
+  const canContinue = suited.length < restoring.length || restoring.length < open.length;
   const byHosts = avoided.values().next().value?.rule ?? byRules;
   const rule = canContinue && !named ? 'live-first' : byHosts;
   return { record, target: choice.target, rule, lackingMemory, conflict: enforced && withRival.length > 0 };

@@ -11,6 +11,7 @@ import { avoidedNodes, bestNodeOf } from './preferences';
 
 const noGroups: readonly GroupRun[] = [];
 
+/** Groups to preempt on a node, their highest priority, and their memory. */
 interface Preemption {
   readonly node: NodeRun;
   readonly preempted: readonly GroupRun[];
@@ -35,7 +36,7 @@ function inOrderOfPreemption(node: NodeRun): (left: GroupRun, right: GroupRun) =
   return (left, right) =>
     left.part.priority - right.part.priority ||
     reservedMb(right, node) - reservedMb(left, node) ||
-    left.part.order - right.part.order;
+    left.part.position - right.part.position;
 }
 
 /** Returns the groups of a node that can be preempted; sorted again only after a change. */
@@ -103,12 +104,12 @@ export function mayFit(engine: Engine, group: GroupRun, node: NodeRun): boolean 
   );
 }
 
-function cheapest(engine: Engine, group: GroupRun, offers: readonly Preemption[]): Preemption | undefined {
+function cheapest(engine: Engine, group: GroupRun, preemptions: readonly Preemption[]): Preemption | undefined {
   let equals: Preemption[] = [];
-  for (const offer of offers) {
-    const difference = equals[0] ? byCost(offer, equals[0]) : 0;
+  for (const preemption of preemptions) {
+    const difference = equals[0] ? byCost(preemption, equals[0]) : 0;
     if (difference < 0) equals = [];
-    if (difference <= 0) equals.push(offer);
+    if (difference <= 0) equals.push(preemption);
   }
   const best = bestNodeOf(
     engine,
@@ -134,27 +135,27 @@ function withPreempted(
  * Selects the node for a group; if none has enough memory, one where groups of lower priority can be preempted. An
  * administrator's move never preempts others.
  */
-export function placeOrPreempt(engine: Engine, group: GroupRun, question: PlacementRequest): PlacementWithPreempted {
-  const placement = place(engine, group, question);
-  if (placement.target || question.named || !mayPreempt(engine, group))
+export function placeOrPreempt(engine: Engine, group: GroupRun, request: PlacementRequest): PlacementWithPreempted {
+  const placement = place(engine, group, request);
+  if (placement.target || request.named || !mayPreempt(engine, group))
     return withPreempted(placement, placement, noGroups);
-  const offers: Preemption[] = [];
+  const preemptions: Preemption[] = [];
   for (const node of placement.lackingMemory) {
     const preempted = groupsToPreempt(group, node, neededMb(group));
-    if (preempted) offers.push(preemptionOn(node, preempted));
+    if (preempted) preemptions.push(preemptionOn(node, preempted));
   }
   const avoided = avoidedNodes(
     engine,
     group,
-    offers.map(({ node }) => node),
+    preemptions.map(({ node }) => node),
   );
-  const offer = cheapest(
+  const preemption = cheapest(
     engine,
     group,
-    offers.filter(({ node }) => !avoided.has(node)),
+    preemptions.filter(({ node }) => !avoided.has(node)),
   );
-  if (!offer) return withPreempted(placement, placement, noGroups);
-  const { node, preempted } = offer;
+  if (!preemption) return withPreempted(placement, placement, noGroups);
+  const { node, preempted } = preemption;
   const record = { ...placement.record, chosen: node.position };
   return withPreempted(placement, { record, target: node, rule: 'preempt-lowest-first' }, preempted);
 }
@@ -186,13 +187,13 @@ function keepsReservation(machine: ResourceRun): boolean {
 /** Returns the groups that were preempted on a node and still hold memory that this group needs there. */
 export function groupsStillLeaving(engine: Engine, group: GroupRun, node: NodeRun): readonly GroupRun[] {
   if (engine.queuedGroups.size === 0) return noGroups;
-  const holders = [...engine.queuedGroups].filter(
+  const leaving = [...engine.queuedGroups].filter(
     (other) => other.queued && other.owner === node && hasActiveResources(other),
   );
-  const heldMb = holders.reduce((sum, other) => sum + usedMb(other), 0);
+  const heldMb = leaving.reduce((sum, other) => sum + usedMb(other), 0);
   // Memory promised to others that wait for the same groups is not missing now.
-  const roomMb = uncommittedMb(node) + reservedMb(group, node) + promisedToOthersMb(engine, group, node);
-  return neededMb(group) > 0 && neededMb(group) + heldMb > roomMb ? holders : noGroups;
+  const freeForGroupMb = uncommittedMb(node) + reservedMb(group, node) + promisedToOthersMb(engine, group, node);
+  return neededMb(group) > 0 && neededMb(group) + heldMb > freeForGroupMb ? leaving : noGroups;
 }
 
 /** Returns the memory in MB reserved on the node for other groups that wait for preempted ones. */

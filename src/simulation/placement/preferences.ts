@@ -42,6 +42,7 @@ function firstIn(list: readonly NodeRun[], nodes: readonly NodeRun[]): NodeRun |
 
 type Policy = (engine: Engine, group: GroupRun, trigger: Trigger, nodes: readonly NodeRun[]) => Choice;
 
+/** The policy of 2008: the next node in the node list. */
 const nextInList: Policy = (engine, group, trigger, nodes) => {
   const failure = trigger === 'resource failure' || trigger === 'node failure';
   const target = firstIn(failure ? afterOwner(engine, group) : nodeListOf(engine, group), nodes);
@@ -54,6 +55,7 @@ function groupCount(node: NodeRun, { owner }: GroupRun): number {
   return node.groups.size + node.incoming.size - (owner === node ? 1 : 0);
 }
 
+/** The policy of 2008 R2: without preferred owners, the node with the fewest groups. */
 const fewestGroups: Policy = (engine, group, trigger, nodes) => {
   if (hasPreferred(group) || trigger === 'resource failure') return nextInList(engine, group, trigger, nodes);
   const least = Math.min(...nodes.map((node) => groupCount(node, group)));
@@ -123,6 +125,7 @@ function siteCriteria(engine: Engine, group: GroupRun): readonly Criterion[] {
     );
 }
 
+/** The policy from 2012 on: by site, then by `ranking`. */
 const ranked: Policy = (engine, group, _trigger, nodes) => {
   const usual = firstPreferred(engine, group, nodes) ?? best(group, nodes, unpreferred);
   const sites = siteCriteria(engine, group);

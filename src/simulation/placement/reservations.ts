@@ -1,4 +1,4 @@
-/** Memory on nodes: what groups use and have reserved, and what is free. */
+/** Keeps the memory that groups have reserved and use up to date, on each group and as sums on each node. */
 import { givenUpResources, isActive, usedMb } from '../questions/groups';
 import type { GroupRun, NodeRun, Reservation, ResourceRun } from '../state/records';
 

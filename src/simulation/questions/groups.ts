@@ -1,4 +1,7 @@
-/** The state of groups and resources: what can start or stop, in which order, and how long it takes. */
+/**
+ * Questions about groups and their resources: their state, what can start or stop, in which order, and how much memory
+ * they need.
+ */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { isInOrder } from '../../run/columns';
@@ -23,11 +26,11 @@ export function untilFailbackWindow(group: GroupRun, now: number): number {
 export type PlacementOrder = (left: GroupRun, right: GroupRun) => number;
 
 export function inFileOrder({ part: left }: GroupRun, { part: right }: GroupRun): number {
-  return left.order - right.order;
+  return left.position - right.position;
 }
 
 function byPriority({ part: left }: GroupRun, { part: right }: GroupRun): number {
-  return right.priority - left.priority || right.memoryMb - left.memoryMb || left.order - right.order;
+  return right.priority - left.priority || right.memoryMb - left.memoryMb || left.position - right.position;
 }
 
 /** Returns the order in which groups are placed: from 2012 on by priority, then memory, then the file; before by the file alone. */
@@ -80,6 +83,7 @@ export function latestEventOf({ resources }: GroupRun, event: number): number {
   return last;
 }
 
+/** Returns the latest event of a failed resource of the group; 0 if there is none. */
 export function latestFailure({ resources }: GroupRun): number {
   return resources.reduce(
     (last, { state, lastEvent }) => (state === 'failed' ? Math.max(last, lastEvent ?? 0) : last),
@@ -100,6 +104,7 @@ export function hasReachedFailoverThreshold({ now, formedAt = 0 }: Engine, { par
   return oldest !== undefined && oldest >= Math.max(now - failoverPeriod, formedAt);
 }
 
+/** Checks whether a resource of the group is online or pending. */
 export function hasActiveResources({ resources }: GroupRun): boolean {
   for (const resource of resources) if (isActive(resource)) return true;
   return false;
@@ -137,7 +142,7 @@ export function neededMb({ reservation }: GroupRun): number {
   return reservation.neededMb;
 }
 
-/** Returns the memory in MB that a group uses or will soon use on its node. */
+/** Returns the memory in MB that a group uses or will soon use: `neededMb` without resources that stay failed. */
 export function claimedMb({ reservation }: GroupRun): number {
   return reservation.neededMb - reservation.idleMb;
 }
@@ -154,8 +159,8 @@ export function waitsForMemory({ lacksMemory, wanted, state, halted }: ResourceR
   return lacksMemory && wanted && state === 'failed' && halted !== false;
 }
 
-function inGroup({ resources }: GroupRun, orders: readonly number[]): readonly ResourceRun[] {
-  return orders.map((order) => resources[order]).filter((one) => one !== undefined);
+function inGroup({ resources }: GroupRun, positions: readonly number[]): readonly ResourceRun[] {
+  return positions.map((position) => resources[position]).filter((one) => one !== undefined);
 }
 
 /** Returns the resources that `resource` depends on, in the order of the file. */
@@ -177,7 +182,7 @@ export function isPending({ state }: ResourceRun): boolean {
   return state === 'online_pending' || state === 'offline_pending';
 }
 
-/** Checks whether the resource can start: its dependency expression is true, and none of its providers is pending. */
+/** Checks whether the dependencies allow a start: the expression is true, and no provider is pending. */
 export function hasProvidersOnline({ group: { resources }, part }: ResourceRun): boolean {
   const isSupported = !part.needs || isSatisfied(part.needs, resources, isOnline);
   return isSupported && !isAny(resources, part.providers, isPending);
@@ -219,8 +224,8 @@ export function hasNoActiveDependents({ group: { resources }, part }: ResourceRu
 /** Checks whether it can go offline while others of its group stay online: no resource that stays depends on it alone. */
 export function mayStopAlone({ group: { resources }, part }: ResourceRun): boolean {
   const isLeft = (one: ResourceRun): boolean => isActive(one) && one.part !== part;
-  return part.dependents.every((order) => {
-    const dependent = resources[order];
+  return part.dependents.every((position) => {
+    const dependent = resources[position];
     if (!dependent || !isActive(dependent)) return true;
     return dependent.wanted && (!dependent.part.needs || isSatisfied(dependent.part.needs, resources, isLeft));
   });
@@ -253,7 +258,7 @@ export function dependentsThatStop(fallen: ResourceRun, counts: Test): readonly 
 
 const noResourceSet: ReadonlySet<ResourceRun> = new Set();
 
-/** Returns the resources of a group that have failed for now or for good, and those that cannot come online without them. */
+/** Returns the failed resources of a group without restarts left, and those that cannot come online without them. */
 export function givenUpResources({ resources, hasGivenUpResources }: GroupRun): ReadonlySet<ResourceRun> {
   if (!hasGivenUpResources) return noResourceSet;
   const gone = new Set(resources.filter(({ state, halted }) => state === 'failed' && halted === 'given_up'));
@@ -295,10 +300,10 @@ export function causeOfStop({ group, part }: ResourceRun): number | null {
 }
 
 /** Returns the latest event of the group and of its resources at these positions. */
-function latest({ cause, resources }: GroupRun, orders: readonly number[]): number | null {
+function latest({ cause, resources }: GroupRun, positions: readonly number[]): number | null {
   let last = cause;
-  for (const order of orders) {
-    const event = resources[order]?.lastEvent ?? null;
+  for (const position of positions) {
+    const event = resources[position]?.lastEvent ?? null;
     if (event !== null && (last === null || event > last)) last = event;
   }
   return last;

@@ -1,4 +1,4 @@
-/** Questions about nodes: is it up, does it take groups, is it in contact with the others. */
+/** Questions about nodes: is it up, does it take groups, has it lost contact, how much memory is free. */
 import { clusterBlocks } from '../../language/schema/cluster';
 import { machineMb } from '../../model/memory';
 import type { Rejection } from '../../run/trace';
@@ -103,6 +103,7 @@ export function hostOf(engine: Engine, machine: MachineRun): NodeRun | undefined
   return group ? group.owner : engine.localMachines.find(({ run }) => run === machine)?.host;
 }
 
+/** Returns the memory in MB that virtual machines outside any group use on the node. */
 function localMb({ localMachines }: NodeRun): number {
   if (localMachines.length === 0) return 0;
   let sum = 0;
@@ -135,7 +136,7 @@ export function reservedMb({ reservation }: GroupRun, node: NodeRun): number {
   );
 }
 
-/** Returns the memory in MB that is free for the group on a node, beside the reservations of others. */
+/** Returns `uncommittedMb` for one group: its own reservation counts as free. */
 export function availableMb(group: GroupRun, node: NodeRun): number {
   return uncommittedMb(node) + reservedMb(group, node);
 }

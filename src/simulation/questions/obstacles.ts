@@ -1,4 +1,7 @@
-/** What prevents a resource from coming online on a node, or a virtual machine from moving there live. */
+/**
+ * Questions about starts and moves: what prevents a resource from coming online on a node, or a virtual machine from
+ * moving there live.
+ */
 import { processorDifference } from '../../model/processors';
 import type { DetailValue } from '../../run/trace';
 import { ruleDetails } from '../rules';

@@ -1,4 +1,4 @@
-/** The votes that are present, and which side of a partition has a majority. */
+/** Questions about quorum: how nodes divide into sides, which votes a side has, and whether that is a majority. */
 import { countVotes, neededOf, quorumSetup, serverOfShare } from '../../model/quorum';
 import type { QuorumSetup, Votes } from '../../model/quorum';
 import type { Setting } from '../../run/recorder';
@@ -14,7 +14,7 @@ import { canUse, diskOf } from './storage';
 /** Nodes that can all communicate with each other. */
 export type Side = readonly NodeRun[];
 
-/** Nodes divided into views; `pruned` is true if a node could have been in more than one. */
+/** Nodes divided into sides; `pruned` is true if a node could have been in more than one. */
 interface Division {
   readonly sides: readonly Side[];
   readonly pruned: boolean;
@@ -28,20 +28,20 @@ function countUnreachable(nodes: Side, together: CanCommunicate): Map<NodeRun, n
 }
 
 /** Removes a node from these counts. */
-function removeFromCounts(strangers: Map<NodeRun, number>, leaver: NodeRun, together: CanCommunicate): void {
-  strangers.delete(leaver);
-  for (const [node, count] of strangers) if (!together(node, leaver)) strangers.set(node, count - 1);
+function removeFromCounts(declaredDown: Map<NodeRun, number>, removed: NodeRun, together: CanCommunicate): void {
+  declaredDown.delete(removed);
+  for (const [node, count] of declaredDown) if (!together(node, removed)) declaredDown.set(node, count - 1);
 }
 
 /**
- * Returns the node that reaches the fewest others, among those that miss any; of equals the one that has missed more
- * before, then the one with the highest number.
+ * Returns the node to remove first among those that have declared others down: the one that reaches the fewest now,
+ * then the one that has declared the most down, then the one with the highest number.
  */
 function leastConnected(
-  strangers: ReadonlyMap<NodeRun, number>,
+  declaredDown: ReadonlyMap<NodeRun, number>,
   unheard: ReadonlyMap<NodeRun, number>,
 ): NodeRun | undefined {
-  const apart = [...strangers].filter(([, missed]) => missed > 0);
+  const apart = [...declaredDown].filter(([, missed]) => missed > 0);
   const order = ([left, leftMissed]: [NodeRun, number], [right, rightMissed]: [NodeRun, number]): number =>
     (unheard.get(right) ?? 0) - (unheard.get(left) ?? 0) || rightMissed - leftMissed || right.node.id - left.node.id;
   return apart.toSorted(order)[0]?.[0];
@@ -49,39 +49,41 @@ function leastConnected(
 
 /** Removes nodes one by one, those that reach the fewest others first, until the remaining nodes can all communicate. */
 function pruneToSide(nodes: Side, together: CanCommunicate, hears: CanCommunicate): Side {
-  const strangers = countUnreachable(nodes, together);
-  const unheard = hears === together ? strangers : countUnreachable(nodes, hears);
-  for (let leaver = leastConnected(strangers, unheard); leaver; leaver = leastConnected(strangers, unheard)) {
-    removeFromCounts(strangers, leaver, together);
-    if (unheard !== strangers) removeFromCounts(unheard, leaver, hears);
+  const declaredDown = countUnreachable(nodes, together);
+  const unheard = hears === together ? declaredDown : countUnreachable(nodes, hears);
+  for (let removed = leastConnected(declaredDown, unheard); removed; removed = leastConnected(declaredDown, unheard)) {
+    removeFromCounts(declaredDown, removed, together);
+    if (unheard !== declaredDown) removeFromCounts(unheard, removed, hears);
   }
-  return [...strangers.keys()];
+  return [...declaredDown.keys()];
 }
 
-/** Adds all nodes that can communicate with the whole view: a node that could be on either side stays with the winner. */
-export function withAllConnected(view: Side, nodes: Side, together: CanCommunicate): Side {
-  const whole = [...view];
+/**
+ * Adds all nodes that can communicate with the whole side: a node that could be on either side stays with the winner.
+ */
+export function withAllConnected(side: Side, nodes: Side, together: CanCommunicate): Side {
+  const whole = [...side];
   for (const node of nodes) if (!whole.includes(node) && whole.every((one) => together(one, node))) whole.push(node);
   return whole;
 }
 
 /**
- * Divides nodes into views in which all can communicate, as a regroup does (rule `regroup-keeps-who-hears-most`).
- * `hears` selects which nodes answer now, if these are fewer than the members: some may have failed since. Time: at
- * worst cubic in the number of nodes, and only after a loss of contact.
+ * Divides nodes into sides in which all can communicate, as a regroup does (rule `regroup-keeps-who-hears-most`).
+ * `together` says which pairs have not declared each other down, `hears` which of these still answer. Time: at worst
+ * cubic in the number of nodes, and only after a loss of contact.
  */
 export function divideIntoSides(nodes: Side, together: CanCommunicate, hears = together): Division {
-  const views: Side[] = [];
+  const sides: Side[] = [];
   let rest = nodes;
   while (rest.length > 0) {
-    const view = new Set(pruneToSide(rest, together, hears));
-    views.push([...view]);
-    rest = rest.filter((node) => !view.has(node));
+    const side = new Set(pruneToSide(rest, together, hears));
+    sides.push([...side]);
+    rest = rest.filter((node) => !side.has(node));
   }
-  const pruned = views.some((view, index) =>
-    views.slice(index + 1).some((other) => other.some((node) => view.some((one) => together(one, node)))),
+  const pruned = sides.some((side, index) =>
+    sides.slice(index + 1).some((other) => other.some((node) => side.some((one) => together(one, node)))),
   );
-  return { sides: views, pruned };
+  return { sides: sides, pruned };
 }
 
 /** How many votes there are, are present and are needed. */
@@ -160,6 +162,7 @@ export function voters(engine: Engine): readonly NodeRun[] {
   return engine.nodeList.filter(({ member }) => member);
 }
 
+/** A new count: the vote of each node and the witness, and their sums. */
 export interface VoteCount {
   readonly counted: Votes;
   /** Votes of the nodes, without the witness. */
@@ -167,17 +170,22 @@ export interface VoteCount {
   readonly tally: Tally;
 }
 
-/** Counts the votes among these nodes as they are now; `askers` need access to the witness. */
-export function countAmong(engine: Engine, nodes: readonly NodeRun[], setup: QuorumSetup, askers = nodes): VoteCount {
+/** Counts the votes among these nodes as they are now. The witness counts if one of `witnessUsers` can access it. */
+export function countAmong(
+  engine: Engine,
+  nodes: readonly NodeRun[],
+  setup: QuorumSetup,
+  witnessUsers = nodes,
+): VoteCount {
   const keys = nodes.map(({ node }) => node.key);
-  const witnessWell = hasWitnessVote(engine, askers);
+  const hasWitness = hasWitnessVote(engine, witnessUsers);
   // Of the nodes that have left, the last one still has its vote.
   const gone = engine.nodeList.filter(({ member }) => !member);
   const inOrder = [...gone.filter((node) => nodeVotes(engine, [node]) > 0), ...gone].map(({ node }) => node.key);
-  const counted = countVotes(engine.cluster, setup, keys, witnessWell, inOrder);
+  const counted = countVotes(engine.cluster, setup, keys, hasWitness, inOrder);
   const votes = [...counted.nodes.values()].reduce((sum, one) => sum + one, counted.witness);
   const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
-  const present = held + (witnessWell ? counted.witness : 0);
+  const present = held + (hasWitness ? counted.witness : 0);
   return { counted, nodeVotes: held, tally: { votes, present, needed: neededOf(votes) } };
 }
 
@@ -207,15 +215,15 @@ function witnessOwner(engine: Engine): NodeRun | undefined {
  */
 function witnessSide(
   engine: Engine,
-  views: readonly Side[],
+  sides: readonly Side[],
 ): { readonly side: Side | undefined; readonly race: boolean } {
-  const takers = views.filter((view) => hasWitnessVote(engine, view));
-  const holder = witnessOwner(engine);
-  const own = takers.find((view) => view.some((node) => node === holder));
-  if (takers.length < 2) return { side: takers[0], race: false };
+  const candidates = sides.filter((side) => hasWitnessVote(engine, side));
+  const owner = witnessOwner(engine);
+  const own = candidates.find((side) => side.some((node) => node === owner));
+  if (candidates.length < 2) return { side: candidates[0], race: false };
   const all = nodeVotes(engine, engine.nodeList);
   if (own && 2 * nodeVotes(engine, own) >= all) return { side: own, race: true };
-  const others = takers.filter((view) => view !== own);
+  const others = candidates.filter((side) => side !== own);
   const strongest = others.toSorted((left, right) => nodeVotes(engine, right) - nodeVotes(engine, left))[0];
   return { side: strongest ?? own, race: true };
 }
@@ -231,17 +239,17 @@ export interface Arbitration {
 }
 
 /** Counts the votes of each side: the one with a majority of the last count continues. */
-export function arbitrate(engine: Engine, views: readonly Side[]): Arbitration {
-  const { side, race } = witnessSide(engine, views);
-  const tallies = new Map(views.map((view) => [view, tallyOf(engine, view, view === side)]));
-  const winner = views.find((view) => {
-    const tally = tallies.get(view);
+export function arbitrate(engine: Engine, sides: readonly Side[]): Arbitration {
+  const { side: withWitness, race } = witnessSide(engine, sides);
+  const tallies = new Map(sides.map((side) => [side, tallyOf(engine, side, side === withWitness)]));
+  const winner = sides.find((side) => {
+    const tally = tallies.get(side);
     return tally !== undefined && tally.present >= tally.needed;
   });
   return { winner, tallies, race };
 }
 
-/** Returns the settings that record a count of votes. */
+/** Returns the changes of the visible state for a count of votes. */
 export function votesSettings(engine: Engine, votes: Votes): readonly Setting[] {
   const { witness } = quorumSetup(engine.cluster);
   return [
@@ -256,7 +264,7 @@ export function votesSettings(engine: Engine, votes: Votes): readonly Setting[] 
   ];
 }
 
-/** Returns the settings that record how many votes there are, are present and are needed. */
+/** Returns the changes of the visible state for how many votes there are, are present and are needed. */
 export function tallySettings(engine: Engine, { votes, present, needed }: Tally): readonly Setting[] {
   const subject = subjectOf('cluster', engine.cluster.name);
   return [

@@ -1,4 +1,7 @@
-/** Which disks a node can access. */
+/**
+ * Questions about storage: which disks work, which of them a node can access, and whether a virtual machine has its
+ * files there.
+ */
 import { disksOfMachine } from '../../model/owners';
 import { guidInPath } from '../../model/paths';
 import type { Engine } from '../state/engine';
@@ -136,7 +139,7 @@ function isOnlineOn(engine: Engine, node: NodeRun, { key, isVolume }: DiskPart):
   const part = engine.structure.diskResource(key);
   if (!part) return true;
   const { owner, resources } = engine.groups.of(part.group);
-  return owner === node && resources[part.order]?.state === 'online';
+  return owner === node && resources[part.position]?.state === 'online';
 }
 
 /**
@@ -174,7 +177,7 @@ function nodeWithLocalFiles(engine: Engine, { group }: ResourcePart): NodeRun | 
  */
 function isAvailableTo(engine: Engine, part: ResourcePart, provider: ResourcePart, node: NodeRun, test: Test): boolean {
   const group = engine.groups.of(provider.group);
-  const resource = group.resources[provider.order];
+  const resource = group.resources[provider.position];
   return (provider.group === part.group || group.owner === node) && resource !== undefined && test(resource);
 }
 
@@ -185,14 +188,15 @@ function hasDisk(engine: Engine, disk: DiskPart, part: ResourcePart, node: NodeR
   if (disk.isShare || !part.undeclaredNeeds(engine).disks.includes(disk)) return true;
   const resource = engine.structure.diskResource(disk.key);
   if (resource) return isAvailableTo(engine, part, resource, node, isOrComesOnline);
-  const loose = engine.ungroupedDisks.find(({ key }) => key === disk.key);
-  return (loose ? loose.owner : nodeWithLocalFiles(engine, part)) === node;
+  const ungrouped = engine.ungroupedDisks.find(({ key }) => key === disk.key);
+  return (ungrouped ? ungrouped.owner : nodeWithLocalFiles(engine, part)) === node;
 }
 
 function nameOf({ subject, key }: DiskPart): string {
   return subject?.name ?? key;
 }
 
+/** Returns why the node cannot use a file or disk at this place; undefined if it can. */
 function missingAt(engine: Engine, place: FilePlace, part: ResourcePart, node: NodeRun): string | undefined {
   const { name } = node.subject;
   if (place.kind === 'drive') {

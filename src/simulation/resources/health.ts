@@ -1,4 +1,7 @@
-/** What resources notice: lost disks, networks and failed applications at their next health check; virtual machines the loss of their storage at once. */
+/**
+ * Health checks: how the cluster detects a lost disk, network or file, or a failed application, and lets the resource
+ * fail or pauses its virtual machine.
+ */
 import { isAtLeast } from '../../language/schema/version';
 import { at } from '../../run/state';
 import type { DetailValue } from '../../run/trace';
@@ -34,14 +37,14 @@ function nextHealthCheck({ now }: Engine, { part, onlineSince }: ResourceRun): n
 }
 
 /**
- * Calls `notice` at the next health check of an online resource, unless the resource changes its state first.
- * Replaces what was planned before.
+ * Calls `detect` at the next health check of an online resource, unless the resource changes its state first. Replaces
+ * what was planned before.
  */
-export function atNextHealthCheck(engine: Engine, resource: ResourceRun, notice: () => void): void {
+export function atNextHealthCheck(engine: Engine, resource: ResourceRun, detect: () => void): void {
   cancel(resource.healthCheck);
   resource.healthCheck = engine.queue.add(nextHealthCheck(engine, resource), rankOf(resource), () => {
     resource.healthCheck = undefined;
-    notice();
+    detect();
   });
 }
 
@@ -137,7 +140,7 @@ export function followNeededResources(engine: Engine): void {
   engine.changedProviders = [];
   for (const { part, lastEvent } of changedProviders) {
     for (const user of part.neededBy) {
-      const resource = engine.groups.of(user.group).resources[user.order];
+      const resource = engine.groups.of(user.group).resources[user.position];
       if (resource?.state === 'offline_pending' && part.disk)
         stopAtOnce(engine, resource, lastEvent ?? 0, lostNeed(engine, resource));
       else if (resource) followMachineStorage(engine, resource, lastEvent ?? 0);
@@ -249,9 +252,9 @@ function othersUnaware(engine: Engine, { machineName }: WorkloadRun): string {
   return [...guests, ...nlbClusters].join('');
 }
 
-function failureText(engine: Engine, run: WorkloadRun, notice: Detection): string {
+function failureText(engine: Engine, run: WorkloadRun, detection: Detection): string {
   const fails = `${run.subject.name} fails in ${run.machineName}`;
-  switch (notice) {
+  switch (detection) {
     case 'unnoticed':
       return `${fails}, which keeps running: the application is not monitored, so the host cluster does not detect the failure${othersUnaware(engine, run)}`;
     case 'alert':
@@ -263,10 +266,10 @@ function failureText(engine: Engine, run: WorkloadRun, notice: Detection): strin
   }
 }
 
-function detailsOf(run: WorkloadRun, notice: Detection): Readonly<Record<string, DetailValue>> {
+function detailsOf(run: WorkloadRun, detection: Detection): Readonly<Record<string, DetailValue>> {
   const alert = `${run.subject.name} has failed in ${run.machineName}`;
-  const noticed = notice === 'alert' || notice === 'embedded_failure';
-  return { noticed, ...(notice === 'alert' ? { alert } : {}) };
+  const noticed = detection === 'alert' || detection === 'embedded_failure';
+  return { noticed, ...(detection === 'alert' ? { alert } : {}) };
 }
 
 /**
@@ -279,9 +282,9 @@ export function failWorkload(engine: Engine, run: WorkloadRun, cause: number): v
     recordRefusal(engine, { kind: 'workload', subject: run.subject, cause, text });
     return;
   }
-  const notice = detectionOf(engine, run, resourceOf(engine, run));
-  const text = failureText(engine, run, notice);
-  const event = workloadFails(engine, run, { cause, text, details: detailsOf(run, notice) });
+  const detection = detectionOf(engine, run, resourceOf(engine, run));
+  const text = failureText(engine, run, detection);
+  const event = workloadFails(engine, run, { cause, text, details: detailsOf(run, detection) });
   engine.failedWorkloads.push({ run, cause: event });
 }
 

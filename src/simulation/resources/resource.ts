@@ -1,4 +1,4 @@
-/** A resource comes online, goes offline or fails. */
+/** A resource comes online, goes offline or fails. What follows a failure is decided in groups/restart-policy.ts. */
 import { sayDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import { at, noValue, unsaid } from '../../run/state';

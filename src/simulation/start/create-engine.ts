@@ -1,4 +1,7 @@
-/** Creates the run of a cluster with its nodes, groups, resources and virtual machines. */
+/**
+ * Creates the `Engine` of a cluster and the records of its nodes, groups, resources and virtual machines, with their
+ * first values.
+ */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
@@ -129,8 +132,8 @@ function groupRun(part: GroupPart, start: GroupStart, owner: NodeRun | undefined
     startOrderTimeout: undefined,
   };
   group.asList = [group];
-  group.resources = part.parts.map((one) => resourceRun(one, group, start.states[one.order] ?? 'offline'));
-  group.machines = part.machines.map(({ order }) => group.resources[order]).filter((one) => one !== undefined);
+  group.resources = part.parts.map((one) => resourceRun(one, group, start.states[one.position] ?? 'offline'));
+  group.machines = part.machines.map(({ position }) => group.resources[position]).filter((one) => one !== undefined);
   group.state = derivedState(group.resources, owner?.node);
   initializeReservation(group);
   return group;
@@ -217,7 +220,7 @@ function localMachines(
   machines: OnDemand<MachinePart, MachineRun>,
   nodes: ReadonlyMap<string, NodeRun>,
 ): readonly LocalMachine[] {
-  const findsRoom = memoryCheckAtStart();
+  const hasMemory = memoryCheckAtStart();
   return outside.flatMap((machine): LocalMachine[] => {
     const { key, values } = machine;
     const run = machines.get(key);
@@ -230,7 +233,7 @@ function localMachines(
         run,
         host,
         wanted,
-        active: wanted && host.powered && findsRoom(host, machine),
+        active: wanted && host.powered && hasMemory(host, machine),
         saved,
         lacksDisk: false,
         starting: undefined,
@@ -240,15 +243,15 @@ function localMachines(
   });
 }
 
-/** Creates what the clusters of a run share; `followerOf` returns what is called with the events of a subject. */
+/** Creates what the clusters of a run share; `onEventOf` returns what is called with the events of a subject. */
 export function createShared(
   present: Present,
   consequences: Consequences,
-  followerOf?: (subject: Subject) => OnEvent,
+  onEventOf?: (subject: Subject) => OnEvent,
 ): SharedByClusters {
   return {
     queue: createQueue(),
-    recorder: createRecorder(present, followerOf),
+    recorder: createRecorder(present, onEventOf),
     faults: { disks: new Set(), storages: new Set(), pools: new Set(), volumes: new Set() },
     clock: { now_ms: 0 },
     consequences,
@@ -286,7 +289,7 @@ function noFaults({ disks, storages, pools, volumes }: SharedByClusters['faults'
 
 /** Returns the resources of groups, which are created on demand. */
 function resourcesOf(structure: Structure, groups: Engine['groups']): Engine['resources'] {
-  const at = ({ group, order }: ResourcePart): ResourceRun | undefined => groups.of(group).resources[order];
+  const at = ({ group, position }: ResourcePart): ResourceRun | undefined => groups.of(group).resources[position];
   return {
     has: (key) => structure.resources.has(key),
     get: (key) => {
@@ -302,23 +305,23 @@ function resourcesOf(structure: Structure, groups: Engine['groups']): Engine['re
   };
 }
 
-/** Creates the run of a cluster. Groups, resources and virtual machines are created on demand, as `beginning` describes them. */
-export function buildEngine(cluster: Cluster, shared: SharedByClusters, beginning: InitialContents): Engine {
+/** Creates the run of a cluster. Groups, resources and virtual machines are created on demand, as `contents` describes them. */
+export function buildEngine(cluster: Cluster, shared: SharedByClusters, contents: InitialContents): Engine {
   const { queue, recorder, clock, consequences } = shared;
   const structure = structureOf(cluster);
   const nodes = new Map<string, NodeRun>();
   const order = placementOrder(cluster);
   const groups = new OnDemand(structure.groups, (part) => {
-    const start = beginning.groupStart(part);
+    const start = contents.groupStart(part);
     return groupRun(part, start, start.owner && nodes.get(start.owner.key));
   });
   for (const [position, node] of structure.nodes.entries()) {
-    const owned = new OwnedGroups(position, beginning.owned.get(node.key) ?? none, groups);
-    const load = beginning.loads.get(node.key);
+    const owned = new OwnedGroups(position, contents.owned.get(node.key) ?? none, groups);
+    const load = contents.loads.get(node.key);
     nodes.set(node.key, nodeRun(node, position, recorder, owned, load, order));
   }
   const workloads = new OnDemand(structure.workloads, (workload) => workloadRun(cluster, workload));
-  const machines = new OnDemand(structure.machines, (one) => machineRun(one, workloads, beginning.serves(one)));
+  const machines = new OnDemand(structure.machines, (one) => machineRun(one, workloads, contents.serves(one)));
   const outside = localMachines(structure.localMachines, machines, nodes);
   for (const local of outside) local.host.localMachines = [...local.host.localMachines, local];
   return new Engine({

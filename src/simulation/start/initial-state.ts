@@ -1,4 +1,4 @@
-/** The visible state of a cluster before the first event. */
+/** The start of a cluster as prepare.ts computes it (`Start`), and the state that users see before the first event. */
 import type { ClusterNode } from '../../model/elements';
 import { quorumSetup } from '../../model/quorum';
 import type { Votes } from '../../model/quorum';
@@ -25,7 +25,7 @@ export interface GroupStart {
   readonly stranded: boolean;
 }
 
-/** The start of everything in a cluster; read when something is first needed. */
+/** What an engine is created with; read when a group or virtual machine is first needed. */
 export interface InitialContents {
   groupStart(part: GroupPart): GroupStart;
   /** Returns the groups of each node, in the order of the file, by the key of the node. */
@@ -57,6 +57,7 @@ export interface Start extends Omit<InitialContents, 'serves'> {
   readonly stranded: readonly GroupPart[];
   /** Keys of the virtual machines outside any group that run. */
   readonly localsUp: ReadonlySet<string>;
+  /** The owner of each disk in no group, by its position. */
   readonly diskOwners: readonly (NodeRun['node'] | undefined)[];
   /** Keys of disks in no group that no node can access. */
   readonly unavailableDisks: readonly string[];
@@ -122,8 +123,8 @@ export function writeInitialState(engine: Engine, count: StartVotes, state: Muta
   setVotes(engine, count, set);
 }
 
-function stateOf({ group, order }: ResourcePart, start: Start): ResourceState {
-  return start.groupStart(group).states[order] ?? 'offline';
+function stateOf({ group, position }: ResourcePart, start: Start): ResourceState {
+  return start.groupStart(group).states[position] ?? 'offline';
 }
 
 function ownerOf(group: GroupPart, start: Start): string | null {

@@ -1,4 +1,7 @@
-/** Computes the start of a cluster, the same for every run: what runs where, and what cannot run. */
+/**
+ * Computes the start of a cluster, once for all runs: what runs where, and what cannot run. It tries the start on an
+ * engine that is then discarded.
+ */
 import type { Cluster } from '../../model/cluster';
 import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
 import { rejectionOf } from '../../run/placements';
@@ -99,7 +102,7 @@ function* startGroups(engine: Engine): Generator<undefined, StartedGroups> {
   const checked: GroupRun[] = [];
   const plain: GroupPart[] = [];
   for (const part of engine.structure.groups.values()) {
-    if (part.order % groupsInSlice === groupsInSlice - 1) yield;
+    if (part.position % groupsInSlice === groupsInSlice - 1) yield;
     const owner = engine.nodeList[part.owner];
     if (owner && isUnobstructed(engine, part, owner)) plain.push(part);
     else checked.push(engine.groups.of(part));
@@ -138,18 +141,18 @@ function groupStarts(engine: Engine, checked: Iterable<GroupRun>): Pick<Start, '
 function countAtStart(engine: Engine, members: readonly NodeRun[]): StartVotes {
   const { cluster } = engine;
   const keys = members.map(({ node }) => node.key);
-  const witnessWell = hasWitnessVote(engine, members);
+  const hasWitness = hasWitnessVote(engine, members);
   const counting = keys.length > 0 ? keys : [...engine.nodes.keys()];
-  const counted = countVotes(cluster, quorumSetup(cluster), counting, witnessWell);
+  const counted = countVotes(cluster, quorumSetup(cluster), counting, hasWitness);
   const total = [...counted.nodes.values()].reduce((sum, votes) => sum + votes, counted.witness);
   const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
-  const present = held + (witnessWell ? counted.witness : 0);
-  return { counted, tally: { votes: total, present, needed: neededOf(total) }, hasWitness: witnessWell };
+  const present = held + (hasWitness ? counted.witness : 0);
+  return { counted, tally: { votes: total, present, needed: neededOf(total) }, hasWitness: hasWitness };
 }
 
 /**
- * Lets the cluster service of nodes wait that have power and cannot be members: without quorum, or without access to
- * a disk witness that has the only vote.
+ * Marks the nodes that have power and cannot be members: without quorum, or without access to a disk witness that has
+ * the only vote.
  */
 function markWaitingNodes(engine: Engine, up: readonly NodeRun[], members: readonly NodeRun[]): Start['waiting'] {
   const waiting = engine.running ? up.filter((node) => !members.includes(node)) : up;
@@ -160,7 +163,7 @@ function markWaitingNodes(engine: Engine, up: readonly NodeRun[], members: reado
   return new Set(waiting.map(({ position }) => position));
 }
 
-/** Reports why the cluster does not run at the start, or which nodes with power are not members. */
+/** Returns events that say why the cluster does not run at the start, or which nodes with power are not members. */
 function membershipEvents(engine: Engine, { tally }: StartVotes, waiting: Start['waiting']): Start['initialEvents'] {
   if (waiting.size === 0) return [];
   const { cluster, nodeList } = engine;
@@ -183,10 +186,10 @@ function membershipEvents(engine: Engine, { tally }: StartVotes, waiting: Start[
 /** Returns the keys of unavailable disks: those in no group that no node can access, and all in a pool without quorum. */
 function unavailableDisksOf(engine: Engine): readonly string[] {
   const { ungroupedDisks, cluster, structure, faults } = engine;
-  const loose = ungroupedDisks.filter(({ part }) => !isAccessible(engine, part)).map(({ key }) => key);
-  if (faults.pools.size + faults.volumes.size === 0) return loose;
+  const ungrouped = ungroupedDisks.filter(({ part }) => !isAccessible(engine, part)).map(({ key }) => key);
+  if (faults.pools.size + faults.volumes.size === 0) return ungrouped;
   const lost = cluster.disks.all.filter(({ key }) => !isDiskWorking(engine, structure.disks.of(key)));
-  return [...new Set([...loose, ...lost.map(({ key }) => key)])];
+  return [...new Set([...ungrouped, ...lost.map(({ key }) => key)])];
 }
 
 /**
@@ -249,7 +252,7 @@ export function* computeStart(
 function canStartDirectly(engine: Engine, part: ResourcePart, owner: NodeRun): boolean {
   if (!part.startsOnline) return part.dependents.length === 0;
   if (part.offlineOn.has(owner.node.key)) return false;
-  for (const provider of part.providers) if (provider >= part.order) return false;
+  for (const provider of part.providers) if (provider >= part.position) return false;
   if (part.disk && !canUse(engine, owner, part.disk)) return false;
   return missingFile(engine, part, owner) === undefined;
 }
@@ -305,15 +308,16 @@ const obstaclesOfOneNode: ReadonlySet<Obstacle['reason']> = new Set<Obstacle['re
   'not_possible_owner',
 ]);
 
+/** Starts the group on its owner; returns the problem if not all of it can run. */
 function startGroup(engine: Engine, group: GroupRun): StartProblem | undefined {
   const { owner, resources, part } = group;
   const where = owner?.subject.name ?? 'any node';
   const wanted = resources.filter((resource) => resource.wanted);
   if (wanted.length === 0) return undefined;
   const waits = engine.cluster.profile.queuesGroups;
-  const about = { group: part.order, key: part.group.key, conflict: false };
+  const about = { group: part.position, key: part.group.key, conflict: false };
   if (!owner || !isUp(owner)) {
-    const roots = wanted.filter(({ part: own }) => own.providers.length === 0).map(({ part: own }) => own.order);
+    const roots = wanted.filter(({ part: own }) => own.providers.length === 0).map(({ part: own }) => own.position);
     const text = `${group.subject.name} cannot run on ${where}, which is down`;
     return { ...about, failed: waits ? [] : roots, text };
   }
@@ -330,7 +334,7 @@ function startGroup(engine: Engine, group: GroupRun): StartProblem | undefined {
     updateReservation(group);
     return { ...about, failed: [], text };
   }
-  return { ...about, failed: blocked.map(({ resource }) => resource.part.order), text };
+  return { ...about, failed: blocked.map(({ resource }) => resource.part.position), text };
 }
 
 /** Starts groups by priority from 2012 on, so that those of lower priority lack memory; reported in the order of the file. */

@@ -1,4 +1,7 @@
-/** Starts a run: the host cluster, and the clusters in its virtual machines. */
+/**
+ * Starts a run from the start that was computed for its design: the host cluster, and the clusters in its virtual
+ * machines.
+ */
 import type { Cluster } from '../../model/cluster';
 import type { GuestCluster, VirtualMachine } from '../../model/elements';
 import { guestModel } from '../../model/guest-model';
@@ -60,7 +63,7 @@ function problemEvent(group: GroupRun, { failed, text }: StartProblem): EventDra
   const draft = { kind: 'group', subject, node: group.owner?.subject.name, cause: null, text } as const;
   if (failed.length === 0) return { ...draft, sets: waitingSettings(group) };
   const settings = group.resources
-    .filter(({ part }) => failed.includes(part.order))
+    .filter(({ part }) => failed.includes(part.position))
     .map((resource): Setting => ({ subject: resource.subject, property: 'state', value: 'failed' }));
   return { ...draft, from, to: 'failed', sets: [{ subject, property: 'state', value: 'failed' }, ...settings] };
 }
@@ -76,7 +79,7 @@ function reportProblem(engine: Engine, problem: StartProblem): void {
   const event = engine.recorder.record(0, problemEvent(group, problem));
   group.cause = event;
   for (const resource of group.resources) {
-    if (!problem.failed.includes(resource.part.order)) continue;
+    if (!problem.failed.includes(resource.part.position)) continue;
     resource.state = 'failed';
     resource.halted = 'given_up';
     resource.lastEvent = event;
@@ -151,12 +154,12 @@ function computeGuestStart(
 }
 
 /** Returns the queue of the whole run for a guest cluster, which is reviewed after each of its tasks. */
-function queueOfGuest(queue: TaskQueue, touch: () => void): TaskQueue {
+function queueOfGuest(queue: TaskQueue, markAffected: () => void): TaskQueue {
   return {
     ...queue,
     add: (time_ms, rank, run, repetition) => {
       const runAndTouch = (): void => {
-        touch();
+        markAffected();
         run();
       };
       return queue.add(time_ms, rank, runAndTouch, repetition);
@@ -191,7 +194,7 @@ export interface StartedRun {
   readonly end: () => void;
 }
 
-/** Creates the whole run at 0 ms. */
+/** Creates the whole run at 0 ms. Only the nodes are created at once; everything else when it is first needed. */
 function createRun(
   { initial, host, guests, watchers, lacksDisks, reusableStates }: WholeStart,
   cluster: Cluster,
@@ -199,24 +202,24 @@ function createRun(
   const serves = ({ name }: VirtualMachine): boolean => initial.get('virtual_machine', name, 'state') === 'serving';
   // Events at the start of the host cluster affect no guest yet.
   let engine: Engine | undefined = undefined;
-  const touch = ({ guests: inside, nlbClusters, locals, witness }: Watchers): void => {
+  const markAffected = ({ guests: inside, nlbClusters, locals, witness }: Watchers): void => {
     // It is called before the event is added.
     if (engine && locals) engine.localDisksMoved = engine.recorder.log.length + 1;
     if (engine && witness) engine.witnessServerChanged = true;
     for (const position of inside) engine?.guests.markAffected(position);
     for (const position of nlbClusters) engine?.nlbClusters.markAffected(position);
   };
-  const followerOf = ({ name }: Subject): OnEvent => {
+  const onEventOf = ({ name }: Subject): OnEvent => {
     const found = watchers.get(name);
     return (
       found &&
       ((): void => {
-        touch(found);
+        markAffected(found);
       })
     );
   };
   const present = reusableStates.pop() ?? new Present(initial, structureOf(cluster).subjectNumbers);
-  const shared = createShared(present, consequences, watchers.size > 0 ? followerOf : undefined);
+  const shared = createShared(present, consequences, watchers.size > 0 ? onEventOf : undefined);
   const run = startCluster(
     cluster,
     host,
@@ -283,6 +286,7 @@ const known = new WeakMap<Cluster, WholeStart>();
 /** Computations of starts in progress: another caller for the same start continues them. */
 const underWay = new WeakMap<Cluster, Generator<undefined, WholeStart>>();
 
+/** Returns the start of a design, computed once. */
 function* wholeStart(cluster: Cluster): Generator<undefined, WholeStart> {
   for (;;) {
     const found = known.get(cluster);

@@ -1,17 +1,20 @@
-/** Lists of groups and followers that a run changes often. */
+/**
+ * Lists for the state of a run, made for large designs: thousands of groups are only created, sorted or visited if they
+ * change.
+ */
 import { countWhile } from '../../run/columns';
 import type { PlacementOrder } from '../questions/groups';
 import type { GroupPart } from '../structure/groups';
 import type { GroupRun } from './records';
 
-/** An element of the design; `order` is its position, from 0. */
+/** An element of the design; its position counts from 0. */
 interface Part {
-  readonly order: number;
+  readonly position: number;
 }
 
 /**
- * Parts of a run that are created when they are first needed: a run only costs what it uses. It is a class so that
- * groups, virtual machines and workloads share one shape.
+ * The records of a run for the parts of a design, each created when it is first needed. It is a class so that groups,
+ * virtual machines and workloads share one shape.
  */
 export class OnDemand<P extends Part, T extends object> {
   readonly #parts: ReadonlyMap<string, P>;
@@ -31,7 +34,7 @@ export class OnDemand<P extends Part, T extends object> {
 
   /** Returns the part of the run for an element of the design. */
   of(part: P): T {
-    return (this.#made[part.order] ??= this.#make(part));
+    return (this.#made[part.position] ??= this.#make(part));
   }
 
   has(key: string): boolean {
@@ -78,9 +81,8 @@ export class GroupList implements Iterable<GroupRun> {
 }
 
 /**
- * The groups of a node, in the order in which it came to own them. Its first groups are created when they are
- * visited. Their number is known without that, because every placement asks every node for it. It is a class because
- * each node has one.
+ * The groups of a node, in the order in which it came to own them. Those that it owns at the start are only created
+ * when they are visited; every placement asks for their number, which is known without that.
  */
 export class OwnedGroups implements Iterable<GroupRun> {
   readonly #position: number;
@@ -162,7 +164,7 @@ class GroupBatch {
  */
 export class AffectedGroups {
   readonly #groups = new GroupBatch();
-  readonly #touched = new GroupBatch();
+  readonly #unreported = new GroupBatch();
 
   /** How many have not been taken yet. */
   get size(): number {
@@ -175,7 +177,7 @@ export class AffectedGroups {
     this.#groups.add(group);
     if (group.isUnreported) return;
     group.isUnreported = true;
-    this.#touched.add(group);
+    this.#unreported.add(group);
   }
 
   /** Returns the groups affected since the last call. */
@@ -187,7 +189,7 @@ export class AffectedGroups {
 
   /** Returns all groups affected since the last call of this method. */
   takeUnreported(): readonly GroupRun[] {
-    const taken = this.#touched.take();
+    const taken = this.#unreported.take();
     for (const group of taken) group.isUnreported = false;
     return taken;
   }
@@ -244,13 +246,13 @@ export interface NestedClusters<T> {
   takeAffected(): readonly T[];
 }
 
-/** Creates the followers of `parts`, none of them marked. */
+/** Creates the list for `parts`, none of them marked. */
 export function createNestedClusters<P, T extends object>(
   parts: readonly P[],
   make: (part: P, position: number) => T,
 ): NestedClusters<T> {
   const made: (T | undefined)[] = parts.map(() => undefined);
-  const touched = new Set<number>();
+  const affected = new Set<number>();
   const at = (part: P, position: number): T => {
     const one = made[position] ?? make(part, position);
     made[position] = one;
@@ -259,15 +261,15 @@ export function createNestedClusters<P, T extends object>(
   return {
     all: () => parts.map(at),
     markAffected: (position) => {
-      touched.add(position);
+      affected.add(position);
     },
     markAllAffected: () => {
-      for (const position of parts.keys()) touched.add(position);
+      for (const position of parts.keys()) affected.add(position);
     },
     takeAffected: () => {
-      if (touched.size === 0) return none;
-      const positions = [...touched].toSorted((left, right) => left - right);
-      touched.clear();
+      if (affected.size === 0) return none;
+      const positions = [...affected].toSorted((left, right) => left - right);
+      affected.clear();
       return positions.flatMap((position) => {
         const part = parts[position];
         return part === undefined ? [] : [at(part, position)];

@@ -1,4 +1,7 @@
-/** Planned tasks and their order, and changes that others react to later. */
+/**
+ * How a change plans what follows it: tasks in a queue ordered by time and rank, and calls of the table of
+ * consequences.
+ */
 import type { Network } from '../../model/elements';
 import type { NodeState } from '../../run/trace';
 import type { Engine } from './engine';
@@ -12,6 +15,7 @@ const taskClasses = { membership: 0, quorum: 1, storage: 2, resource: 3, timer: 
 
 type TaskClass = keyof typeof taskClasses;
 
+/** The place of a task among those of one instant. */
 export interface TaskRank {
   readonly class: TaskClass;
   readonly node?: number;
@@ -19,7 +23,7 @@ export interface TaskRank {
   readonly resource?: number;
 }
 
-/** A planned task. A canceled task is never run. `repetition` marks one that would be repeated indefinitely. */
+/** A planned task. A canceled task is never run. */
 export interface Task {
   readonly time_ms: number;
   readonly run: () => void;
@@ -27,7 +31,10 @@ export interface Task {
   cancelled: boolean;
 }
 
-/** A repeated task; `settled` returns whether it can only have the same result as the last time. */
+/**
+ * Marks a task that could repeat indefinitely. The run ends when only such tasks are left and all are `settled`: they
+ * can only have the same result as the last time.
+ */
 export interface Repetition {
   /** Described to the user if the run ends before it; undefined if that is of no interest. */
   readonly text: string | undefined;
@@ -41,6 +48,82 @@ export interface TaskQueue {
   peek(): Task | undefined;
   /** Tasks that are still to be run, in no order. */
   pending(): readonly Task[];
+}
+
+/** Plans `run` for `delay` ms from now. */
+export function schedule(engine: Engine, delay: number, rank: TaskRank, run: () => void): Task {
+  return engine.queue.add(engine.now + delay, rank, run);
+}
+
+/** Cancels a planned task. */
+export function cancel(task: Task | undefined): void {
+  if (task) task.cancelled = true;
+}
+
+/** Returns the rank of a task that follows the timers of all groups at the same instant. */
+export function afterGroups(engine: Engine): TaskRank {
+  return { class: 'timer', group: engine.groups.size };
+}
+
+/** Returns the rank of tasks of a resource. */
+export function rankOf({ part }: ResourceRun): TaskRank {
+  return part.rank;
+}
+
+type ClusterReaction = (engine: Engine, cause: number) => void;
+
+type NodeReaction = (engine: Engine, node: NodeRun, cause: number) => void;
+
+/**
+ * The changes that layers above react to. A change calls its row as `engine.consequences.NAME`; the table in
+ * consequences.ts says what each row means and who reacts. `cause` is the event of the change.
+ */
+export interface Consequences {
+  readonly storageChanged: (engine: Engine, cause: number, failed: boolean) => void;
+  readonly pathAvailable: (engine: Engine, nodeKey: string, storageKey: string, cause: number) => void;
+  readonly networkChanged: (engine: Engine, cause: number, carriesHeartbeats: boolean) => void;
+  readonly networkAvailable: (engine: Engine, node: NodeRun, network: Network, cause: number) => void;
+  readonly contactChanged: ClusterReaction;
+  readonly votesChanged: ClusterReaction;
+  readonly membershipChanged: ClusterReaction;
+  readonly clusterStopped: ClusterReaction;
+  readonly nodeStateChanged: (engine: Engine, node: NodeRun, cause: number, state: NodeState) => void;
+  readonly memberAdded: NodeReaction;
+  readonly nodeJoined: NodeReaction;
+  readonly nodeAvailable: NodeReaction;
+  readonly quarantinedAtRejoin: NodeReaction;
+  readonly quarantineEnded: NodeReaction;
+}
+
+/** Plans the row `contactChanged`, once for this instant: simultaneous losses are one event. */
+export function noteContactChange(engine: Engine, cause: number): void {
+  const isPlanned = engine.contactChanged !== undefined;
+  engine.contactChanged = cause;
+  if (isPlanned) return;
+  schedule(engine, 0, { class: 'membership' }, () => {
+    const last = engine.contactChanged ?? cause;
+    engine.contactChanged = undefined;
+    engine.consequences.contactChanged(engine, last);
+  });
+}
+
+/** Plans the row `votesChanged`, once for this instant, after all changes of the membership. */
+export function noteVoteChange(engine: Engine, cause: number): void {
+  if (engine.voteCountPlanned) return;
+  engine.voteCountPlanned = true;
+  schedule(engine, 0, { class: 'quorum' }, () => {
+    engine.voteCountPlanned = false;
+    engine.consequences.votesChanged(engine, cause);
+  });
+}
+
+/** Plans the row `membershipChanged` for this instant, after the votes are counted. */
+export function noteMembershipChange(engine: Engine, cause: number): void {
+  const { formedAt } = engine;
+  schedule(engine, 0, { class: 'resource' }, () => {
+    // If the cluster has stopped and formed again meanwhile, groups are placed because of that.
+    if (engine.formedAt === formedAt) engine.consequences.membershipChanged(engine, cause);
+  });
 }
 
 /**
@@ -141,82 +224,4 @@ export function createQueue(): TaskQueue {
     },
     pending: () => heap.filter((task) => !task.cancelled),
   };
-}
-
-/** Plans `run` for `delay` ms from now. */
-export function schedule(engine: Engine, delay: number, rank: TaskRank, run: () => void): Task {
-  return engine.queue.add(engine.now + delay, rank, run);
-}
-
-/** Cancels a planned task. */
-export function cancel(task: Task | undefined): void {
-  if (task) task.cancelled = true;
-}
-
-/** Returns the rank of a task that follows the timers of all groups at the same instant. */
-export function afterGroups(engine: Engine): TaskRank {
-  return { class: 'timer', group: engine.groups.size };
-}
-
-/** Returns the rank of tasks of a resource. */
-export function rankOf({ part }: ResourceRun): TaskRank {
-  return part.rank;
-}
-
-type ClusterReaction = (engine: Engine, cause: number) => void;
-
-type NodeReaction = (engine: Engine, node: NodeRun, cause: number) => void;
-
-/**
- * The changes that layers above react to. A change calls its row as `engine.consequences.NAME`; the table in
- * consequences.ts says what each row means and who reacts. `cause` is the event of the change.
- */
-export interface Consequences {
-  readonly storageChanged: (engine: Engine, cause: number, failed: boolean) => void;
-  readonly pathAvailable: (engine: Engine, nodeKey: string, storageKey: string, cause: number) => void;
-  readonly networkChanged: (engine: Engine, cause: number, carriesHeartbeats: boolean) => void;
-  readonly networkAvailable: (engine: Engine, node: NodeRun, network: Network, cause: number) => void;
-  readonly contactChanged: ClusterReaction;
-  readonly votesChanged: ClusterReaction;
-  readonly membershipChanged: ClusterReaction;
-  readonly clusterStopped: ClusterReaction;
-  readonly nodeStateChanged: (engine: Engine, node: NodeRun, cause: number, state: NodeState) => void;
-  readonly memberAdded: NodeReaction;
-  readonly nodeJoined: NodeReaction;
-  readonly nodeAvailable: NodeReaction;
-  readonly quarantinedAtRejoin: NodeReaction;
-  readonly quarantineEnded: NodeReaction;
-}
-
-/**
- * Notes that nodes may communicate again, or no longer. Reviewed after this task, at the same instant: simultaneous losses are one event.
- */
-export function noteContactChange(engine: Engine, cause: number): void {
-  const isPlanned = engine.contactChanged !== undefined;
-  engine.contactChanged = cause;
-  if (isPlanned) return;
-  schedule(engine, 0, { class: 'membership' }, () => {
-    const last = engine.contactChanged ?? cause;
-    engine.contactChanged = undefined;
-    engine.consequences.contactChanged(engine, last);
-  });
-}
-
-/** Notes that votes have to be counted again: once for each instant, after all that happens to the membership. */
-export function noteVoteChange(engine: Engine, cause: number): void {
-  if (engine.voteCountPlanned) return;
-  engine.voteCountPlanned = true;
-  schedule(engine, 0, { class: 'quorum' }, () => {
-    engine.voteCountPlanned = false;
-    engine.consequences.votesChanged(engine, cause);
-  });
-}
-
-/** Notes that groups may have lost their node, or find one now. */
-export function noteMembershipChange(engine: Engine, cause: number): void {
-  const { formedAt } = engine;
-  schedule(engine, 0, { class: 'resource' }, () => {
-    // If the cluster has stopped and formed again meanwhile, groups are placed because of that.
-    if (engine.formedAt === formedAt) engine.consequences.membershipChanged(engine, cause);
-  });
 }

@@ -1,85 +1,93 @@
-/** The state of nodes, groups, resources and virtual machines during a run. */
+/**
+ * The state of nodes, groups, resources and virtual machines during a run, as plain records.
+ *
+ * A `…Run` changes during one run; its `part` is what all runs share (structure/). Its `subject` names it in events;
+ * the recorder knows that by `subjectNumber`. A `Task` is a planned end or timeout, and a number that is described as
+ * an event is its id. Times are in ms.
+ */
 import type { ClusterNode, Network, VirtualMachine, Workload } from '../../model/elements';
 import type { GroupState, Rejection, ResourceState, Subject } from '../../run/trace';
 import type { GroupPart, ResourcePart } from '../structure/groups';
 import type { GroupList, OwnedGroups, WaitingStarts } from './collections';
 import type { Task } from './planning';
 
-/**
- * The state of a node besides its state in the trace. `service` is its cluster service: running; waiting, because it
- * has no quorum to join or form a cluster; or stopped.
- */
 export interface NodeRun extends Load {
   readonly node: ClusterNode;
   readonly subject: Subject;
-  /** Its number among the subjects of the run. */
   readonly subjectNumber: number;
-  /** The number of its name among the words of the run. */
+  /** The number by which the recorder knows its name (`wordOf`). */
   readonly word: number;
   /** Its position among the nodes, from 0. */
   readonly position: number;
-  powered: boolean;
-  service: 'running' | 'waiting' | 'stopped';
-  paused: boolean;
-  /** Whether it belongs to the cluster membership: a failed node does until it is removed. */
-  member: boolean;
-  /** Whether it has the latest configuration of the cluster: it is a member, or was one when the cluster stopped. */
-  hasLatestConfiguration: boolean;
-  /** It is being stopped in order and takes no groups. */
-  stopping: boolean;
-  /** The host, or the virtual machine of a guest node, shuts down: it takes no groups, whether or not the cluster keeps quorum without it. */
-  shuttingDown: boolean;
-  /** The host was shut down: it has not failed, and is started by order. */
-  isShutDown: boolean;
   /** Last event that changed its state. */
   lastEvent: number | null;
-  /** Since when it has failed without being removed, ms. */
-  silentSince: number | undefined;
-  /** It is paused with its virtual machine, and resumes if that does soon enough. */
-  frozen: boolean;
-  /** Excluded from the cluster; its service waits to join. */
-  excludedAs: 'isolated' | 'quarantined' | undefined;
-  /** Times at which it left the cluster without being stopped, for the quarantine. */
-  departures: readonly number[];
-  /** Groups whose virtual machines ran when it lost power: the other nodes do not know their state. */
-  groupsAtPowerLoss: readonly GroupRun[];
-  /** Planned end of its isolation. */
-  isolationEnd: Task | undefined;
-  /** Planned end of its quarantine. */
-  quarantineEnd: Task | undefined;
-  /** The current drain, with the groups that cannot leave. */
-  drain: Drain | undefined;
-  /** Groups that were moved away by drains since the node was paused. */
-  drainedGroups: readonly GroupRun[];
-  /** Number of live migrations from it and to it. */
-  migrations: number;
-  /** Increases whenever one of them starts or ends. */
-  migrationsRevision: number;
-  /** Planned end of its boot after a repair. */
+
+  // The host and its cluster service (cluster/start-and-stop.ts).
+  powered: boolean;
+  /** Planned start of its cluster service after it was switched on. */
   bootEnd: Task | undefined;
+  /** Its cluster service; `waiting`: it cannot join or form the cluster yet. */
+  service: 'running' | 'waiting' | 'stopped';
+  /** Its cluster service is being stopped cleanly; it takes no groups. */
+  stopping: boolean;
+  /** The host, or the virtual machine of a guest node, shuts down; it takes no groups. */
+  shuttingDown: boolean;
+  /** It has no power because it was shut down, not because it failed. */
+  isShutDown: boolean;
+  /** A guest node that is paused with its virtual machine, and resumes if that does soon enough. */
+  frozen: boolean;
+
+  // Membership (cluster/membership.ts, isolation.ts and quarantine.ts).
+  /** A failed node stays a member until the others have missed enough heartbeats. */
+  member: boolean;
+  /** It is a member, or was one when the cluster stopped. */
+  hasLatestConfiguration: boolean;
+  /** Since when a failed member sends no heartbeats. */
+  silentSince: number | undefined;
+  /** Groups whose virtual machines ran when it lost power. They are unmonitored once it is removed. */
+  groupsAtPowerLoss: readonly GroupRun[];
+  /** It is not a member, but its virtual machines may still run. */
+  excludedAs: 'isolated' | 'quarantined' | undefined;
+  isolationEnd: Task | undefined;
+  quarantineEnd: Task | undefined;
+  /** Times at which it left the cluster without being stopped, for the quarantine threshold. */
+  departures: readonly number[];
+
+  // Maintenance (cluster/drain.ts).
+  /** An administrator has paused it: it takes no further groups. */
+  paused: boolean;
+  drain: Drain | undefined;
+  /** Groups that drains have moved away since it was paused. */
+  drainedGroups: readonly GroupRun[];
+
+  // Its groups and memory (placement/).
   readonly groups: OwnedGroups;
-  /** Groups on their way to it. */
+  /** Groups that are moving to it. */
   readonly incoming: GroupList;
+  localMachines: readonly LocalMachine[];
   /** Memory for virtual machines in MB: all except the reserve of the parent partition. */
   readonly capacityMb: number;
-  /** Virtual machines outside any group on this node. */
-  localMachines: readonly LocalMachine[];
-  /** Increases with every change of its groups; computed results are valid while it stays the same. */
+  /** Increases with every change of its groups; `preemptable` is valid while it stays the same. */
   revision: number;
-  /** Groups that can be preempted here, in order: see preemption.ts. */
   preemptable: PreemptableGroups | undefined;
-  /** The state at the last decision: unreserved memory in MB, and why the node took no group, if so. */
+  /** What the last placement saw: its unreserved memory in MB, and why it took no groups. */
   lastUncommittedMb: number;
   lastExclusion: Rejection | undefined;
+
+  // Live migrations from it and to it (groups/live-migration.ts).
+  migrations: number;
+  /** Increases whenever one starts or ends. */
+  migrationsRevision: number;
+
+  // Only a limited number of virtual machines start at a time (groups/steps.ts).
+  machinesStarting: number;
   /** Number of virtual machines that should start here and have not begun to. */
   machinesToStart: number;
-  /** Number of virtual machines that are starting here. */
-  machinesStarting: number;
-  /** The event in which one of them finished starting, until others have had their turn. */
-  startFinished: number | undefined;
-  /** Whether the next starts are decided at the end of this instant. */
-  startsPlanned: boolean;
   readonly waitingStarts: WaitingStarts;
+  /** The event in which one finished starting, until `startNextMachines` has read it. */
+  startFinished: number | undefined;
+  /** A task at the end of this instant decides which start first. */
+  startsPlanned: boolean;
 }
 
 /** A drain: the event that began it, and groups that found no other node, with the event after which they were tried last. */
@@ -94,80 +102,91 @@ interface PreemptableGroups {
   readonly groups: readonly GroupRun[];
 }
 
-/** Memory in MB on a node: `committedMb` is reserved by groups that will run there, `usedMb` is used by virtual machines now. */
+/** Memory in MB on a node, the sum of the reservations of groups. */
 export interface Load {
+  /** Reserved for virtual machines that run there, or will. */
   committedMb: number;
+  /** Used by virtual machines now. */
   usedMb: number;
-  /** Reserved memory of its own groups by priority, without those that are still on their way. */
+  /** `committedMb` by the priority of the groups. */
   readonly byPriority: Map<number, number>;
 }
 
-/**
- * The state of a group besides its state in the trace: where it is and moves to, its attempts, and what it waits for. Times in ms.
- * `move`: it goes offline and starts on another node; `live`: its virtual machines move while they run; never both. `queued`: no node can
- * take it now; `stranded`: its node is gone, which a queued group can be, too. `unmonitored`: on a node without contact, nothing starts or stops it.
- */
 export interface GroupRun {
   readonly part: GroupPart;
   readonly subject: Subject;
-  /** An array of only this group, which many functions need. */
-  asList: readonly GroupRun[];
-  /** It was affected by this task and is in the list of affected groups. */
-  isAffected: boolean;
-  /** It was affected since the states of groups were last reported. */
-  isUnreported: boolean;
   resources: readonly ResourceRun[];
   /** Those of its resources that are virtual machines. */
   machines: readonly ResourceRun[];
+  /** A node that is gone stays the owner until another one takes the group. */
   owner: NodeRun | undefined;
-  /** Position of its first node, -1 if there is none; and whether it has left that. */
-  readonly firstOwner: number;
-  hasLeftFirstOwner: boolean;
+  /** Its last reported state. */
   state: GroupState;
-  /** Last event that matters for its next steps. */
+  /** The event that its next steps name as their cause. */
   cause: number | null;
+  readonly reservation: Reservation;
+  /** One of its resources may be `given_up`; if false, `givenUpResources` need not search. */
+  hasGivenUpResources: boolean;
+
+  // Moves: at most one of these two (groups/ownership.ts, live-migration.ts).
   move: Move | undefined;
   live: LiveMigration | undefined;
-  /** Times of automatic moves, for the failover threshold. */
-  failovers: readonly number[];
-  /** Nodes tried in this chain of attempts. */
-  tried: readonly NodeRun[];
-  /** Waits for a node that can take it. */
-  queued: boolean;
-  /** Waits because of its anti-affinity class (*Cluster affinity*). */
-  hasAffinityConflict: boolean;
-  /** Some of its resources may have failed for now or for good. */
-  hasGivenUpResources: boolean;
-  /** Its current reservations. */
-  readonly reservation: Reservation;
-  /** Goes offline with its node, which is being stopped, because no other node can take it. */
-  stopsWithNode: boolean;
-  /** The event after which it can start a virtual machine (*Understanding Hyper-V Virtual Machine Failover Policies*). */
-  mayStartAfter: number | undefined;
-  /** Planned search for a node. */
-  nextPlacement: Task | undefined;
-  /** Time in ms at which the cluster formed, after which it waits for its preferred owner. */
-  ownerWaitStart: number | undefined;
-  /** Its node is gone and no other has taken it yet. */
+
+  // Why it does not run (groups/waiting.ts, failover.ts).
+  /** Its owner is gone, and no other node has taken it yet. */
   stranded: boolean;
-  /** Its node was down when the run began or the cluster formed: a start on another node is not a failover. */
-  startsWithCluster: boolean;
-  /** Nodes on which it has failed since `attemptsSince`, and whether the placement policy has selected one of them again. */
-  failedOn: readonly NodeRun[];
-  returnsToFailed: boolean;
-  failedOnAsOf: number;
-  /** The last report that it stays on its node. */
-  lastStay: Stay | undefined;
-  /** It runs unmonitored on an isolated node: planned end of its resiliency period. */
+  /** It waits until a node can take it. It can be stranded, too. */
+  queued: boolean;
+  /** It is queued because of its anti-affinity class (*Cluster affinity*). */
+  hasAffinityConflict: boolean;
+  /** It goes offline with its owner, which is being stopped, because no other node can take it. */
+  stopsWithNode: boolean;
+  /** It stays on an owner that has missed its heartbeats: the planned end of its resiliency period. */
   unmonitored: Task | undefined;
-  /** Planned end of its wait for other groups that must be online first; it is set until the group is online. */
-  startOrderTimeout: Task | undefined;
-  /** The event after which a failback is due as soon as the group is at rest. */
+
+  // Failover (groups/failover.ts, restart-policy.ts).
+  /** Times of recent failovers, for the failover threshold. */
+  failovers: readonly number[];
+  /** Nodes tried since it was last fully online or retried: a failover does not select them. */
+  tried: readonly NodeRun[];
+  /** Its owner was down when the run began or the cluster formed: a start on another node is not a failover. */
+  startsWithCluster: boolean;
+  /** The `formedAt` of the engine for which it has waited for its preferred owner. */
+  ownerWaitStart: number | undefined;
+  /** Planned search for a node: after that wait, or once the failover threshold allows it. */
+  nextPlacement: Task | undefined;
+  /** The last report that it stays on its node, so that this is not repeated. */
+  lastStay: Stay | undefined;
+  /** Nodes on which it has failed while `outsideChanges` of the engine was `failedOnAsOf`: shows when retries are futile. */
+  failedOn: readonly NodeRun[];
+  failedOnAsOf: number;
+  /** A failover has selected one of these nodes again. */
+  returnsToFailed: boolean;
+
+  // Failback (groups/failback.ts).
+  /** The event after which it fails back as soon as nothing in it is pending. */
   failbackDueAfter: number | undefined;
   /** Planned opening of its failback window. */
   failbackPlanned: Task | undefined;
+
+  // Starts (groups/steps.ts).
+  /** The event after which it is its turn to start a virtual machine. */
+  mayStartAfter: number | undefined;
+  /** Planned end of its wait for the groups in `starts_after`; stays set until the group is online. */
+  startOrderTimeout: Task | undefined;
+
+  // Only for the lists in collections.ts, which are faster if the group knows whether it is in them.
+  /** An array of only this group. */
+  asList: readonly GroupRun[];
+  isAffected: boolean;
+  /** It was affected since the states of groups were last reported. */
+  isUnreported: boolean;
+  /** Position of its owner at the start of the run; -1 if there is none. */
+  readonly firstOwner: number;
+  hasLeftFirstOwner: boolean;
 }
 
+/** An event that said why a group stays on its node. */
 interface Stay {
   readonly text: string;
   readonly event: number;
@@ -175,7 +194,10 @@ interface Stay {
   readonly time_ms: number;
 }
 
-/** Memory in MB that a group has reserved on its owner and on the target of its move. */
+/**
+ * Memory in MB that a group has reserved and uses on its owner and on the target of its move
+ * (placement/reservations.ts).
+ */
 export interface Reservation {
   owner: NodeRun | undefined;
   target: NodeRun | undefined;
@@ -183,6 +205,7 @@ export interface Reservation {
   neededMb: number;
   /** The part that is not reserved for now, because resources have failed. */
   idleMb: number;
+  /** Reserved on the owner. */
   committedMb: number;
   /** Reserved on the target. */
   targetCommittedMb: number;
@@ -201,7 +224,7 @@ export interface Reservation {
  */
 export type MoveReason = 'failure' | 'order' | 'placement';
 
-/** A planned move: first everything goes offline, then the target takes over. */
+/** A move that is not live: first everything goes offline, then the target takes over. */
 export interface Move {
   readonly target: NodeRun;
   readonly cause: number;
@@ -217,9 +240,9 @@ export interface Link {
   readonly speed: number;
 }
 
-/** A live migration. */
+/** A move during which the virtual machines of the group keep running. */
 export interface LiveMigration extends Pick<Move, 'target' | 'cause'> {
-  /** Revision of the group at which the migration was last found possible; -1 before. */
+  /** Revision of the reservation of the group at which the migration was last found possible; -1 before. */
   checkedAtRevision: number;
   /** The event after which it was due, if it is a failback. */
   failbackDueAfter: number | undefined;
@@ -231,23 +254,25 @@ export interface LiveMigration extends Pick<Move, 'target' | 'cause'> {
   link: Link;
   /** The number of live migrations that share its network on its source or target, itself included. */
   sharing: number;
-  /** Revisions of the migrations of its source and target when these were last counted. */
+  /** Sum of `migrationsRevision` of its source and target when `sharing` was counted. */
   sharingAsOf: number;
   /** The network that its node has lost, if that is the reason. */
   readonly lostNetwork: Network | undefined;
 }
 
-/** The state of a resource besides its state in the trace: its attempts, and what is planned for it. Times in ms. */
 export interface ResourceRun {
   readonly part: ResourcePart;
   readonly subject: Subject;
-  /** Its virtual machine, once it was needed. */
+  /** Its virtual machine, once `machineOf` has looked it up. */
   machine: MachineRun | undefined;
   readonly group: GroupRun;
   state: ResourceState;
   /** Whether it should be online, by the last order of an administrator. */
   wanted: boolean;
-  /** Has failed, and stays so until it is restarted or the group moves; `given_up`: until its retry period is over, or for good. */
+  /**
+   * Why a failed resource is not started now. `restarts`: it waits for its restart or the failover of its group;
+   * `given_up`: it waits for the end of its retry period, or stays failed.
+   */
   halted: false | 'restarts' | 'given_up';
   /** Times of restarts, for the restart threshold. */
   readonly restarts: number[];
@@ -265,9 +290,9 @@ export interface ResourceRun {
   lacksMemory: boolean;
   /** Planned restart or retry. */
   retry: Task | undefined;
-  /** Nodes on which a series of attempts has failed since the last outside change, to detect repetitions with the same result. */
+  /** Nodes on which all its restarts (a series of attempts) have failed since `failedOnAsOf` of its group. */
   seriesFailedOn: readonly NodeRun[];
-  /** How many series of attempts have failed since then. */
+  /** How many series of attempts have failed on any node since then. */
   failedSeries: number;
   /** It cannot come online until it is repaired. */
   broken: boolean;
@@ -282,12 +307,11 @@ export interface ResourceRun {
   awaitsStorage: boolean;
 }
 
-/** No nodes. */
 export const noNodes: readonly NodeRun[] = [];
 
 /**
- * The condition of the guest in a virtual machine: available; starting; frozen (saved, or paused without its
- * storage), and will resume; shutting down in order; shut down; or off.
+ * The condition of the guest in a virtual machine. `serving`: available; `frozen`: saved or paused, and will resume;
+ * `leaving`: it shuts down; `off`: turned off or crashed.
  */
 export type MachineCondition = 'serving' | 'starting' | 'frozen' | 'leaving' | 'shut_down' | 'off';
 
@@ -297,7 +321,6 @@ export interface MachineRun {
   readonly subject: Subject;
   /** Time in ms that its guest needs until it is available. */
   readonly bootTime: number;
-  /** Its number among the subjects of the run. */
   readonly subjectNumber: number;
   readonly workloads: readonly WorkloadRun[];
   /** It is paused because its storage is unavailable. */
@@ -313,14 +336,14 @@ export interface MachineRun {
   lastEvent: number | null;
 }
 
-/** An application in a virtual machine; `machine` is the name of that. */
+/** An application in a virtual machine. */
 export interface WorkloadRun {
   readonly workload: Workload;
   readonly machineName: string;
   readonly subject: Subject;
-  /** Its number among the subjects of the run. */
   readonly subjectNumber: number;
   failed: boolean;
+  /** Planned end of its start. */
   starting: Task | undefined;
   /** The rest of its start when the state of its virtual machine was last kept, ms. */
   startLeft: number;
@@ -329,11 +352,13 @@ export interface WorkloadRun {
   lastEvent: number | null;
 }
 
-/** A virtual machine outside any group: it stops with its host. */
+/** A virtual machine outside any group, called local: it stays on its host, and stops with it. */
 export interface LocalMachine {
   readonly run: MachineRun;
   readonly host: NodeRun;
+  /** It should run, by the last order. */
   wanted: boolean;
+  /** It starts, runs or stops, and uses memory of its host. */
   active: boolean;
   /** Its state was saved: it is restored, not booted. */
   saved: boolean;

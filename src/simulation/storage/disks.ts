@@ -23,11 +23,11 @@ function isBalanced({ cluster }: Engine, { part }: UngroupedDisk): boolean {
 }
 
 function countVolumes(engine: Engine): VolumeCounts {
-  const held: VolumeCounts = new Map();
+  const counts: VolumeCounts = new Map();
   for (const disk of engine.ungroupedDisks) {
-    if (disk.owner && isBalanced(engine, disk)) held.set(disk.owner, (held.get(disk.owner) ?? 0) + 1);
+    if (disk.owner && isBalanced(engine, disk)) counts.set(disk.owner, (counts.get(disk.owner) ?? 0) + 1);
   }
-  return held;
+  return counts;
 }
 
 /**
@@ -35,7 +35,7 @@ function countVolumes(engine: Engine): VolumeCounts {
  * access the disk; for a Cluster Shared Volume that is balanced, the one that owns the fewest (rule
  * `volumes-spread`).
  */
-function nextOwner(engine: Engine, disk: UngroupedDisk, held: VolumeCounts): NodeRun | undefined {
+function nextOwner(engine: Engine, disk: UngroupedDisk, counts: VolumeCounts): NodeRun | undefined {
   if (disk.part.isShare) return undefined;
   const { owner } = disk;
   const ring = nodesAfter(engine.nodeList, owner);
@@ -43,17 +43,17 @@ function nextOwner(engine: Engine, disk: UngroupedDisk, held: VolumeCounts): Nod
   const able = ring.filter((node) => isUp(node) && answers(node) && canUse(engine, node, disk.part));
   // A paused node is only used if there is no other.
   const ready = able.filter(({ paused }) => !paused);
-  const holders = ready.length > 0 ? ready : able;
-  if (!isBalanced(engine, disk)) return holders[0];
+  const candidates = ready.length > 0 ? ready : able;
+  if (!isBalanced(engine, disk)) return candidates[0];
   let best: NodeRun | undefined;
-  for (const node of holders) if (!best || (held.get(node) ?? 0) < (held.get(best) ?? 0)) best = node;
+  for (const node of candidates) if (!best || (counts.get(node) ?? 0) < (counts.get(best) ?? 0)) best = node;
   return best;
 }
 
-function assignDisk(engine: Engine, disk: UngroupedDisk, node: NodeRun, held: VolumeCounts): void {
+function assignDisk(engine: Engine, disk: UngroupedDisk, node: NodeRun, counts: VolumeCounts): void {
   if (isBalanced(engine, disk)) {
-    if (disk.owner) held.set(disk.owner, (held.get(disk.owner) ?? 0) - 1);
-    held.set(node, (held.get(node) ?? 0) + 1);
+    if (disk.owner) counts.set(disk.owner, (counts.get(disk.owner) ?? 0) - 1);
+    counts.set(node, (counts.get(node) ?? 0) + 1);
   }
   disk.owner = node;
 }
@@ -62,35 +62,35 @@ function moveUngroupedDisk(
   engine: Engine,
   disk: UngroupedDisk,
   node: NodeRun,
-  held: VolumeCounts,
+  counts: VolumeCounts,
   cause: number,
 ): void {
   const others = engine.ungroupedDisks.some((other) => other !== disk && isBalanced(engine, other));
   const rule = others && isBalanced(engine, disk) ? 'volumes-spread' : undefined;
-  assignDisk(engine, disk, node, held);
+  assignDisk(engine, disk, node, counts);
   recordDiskOwner(engine, disk.subjectNumber, node, cause, rule);
 }
 
 /** Gives every disk in no group an owner at the start of a run. */
 export function assignUngroupedDisks(engine: Engine): void {
-  const held: VolumeCounts = new Map();
+  const counts: VolumeCounts = new Map();
   for (const disk of engine.ungroupedDisks) {
-    const node = nextOwner(engine, disk, held);
-    if (node) assignDisk(engine, disk, node, held);
+    const node = nextOwner(engine, disk, counts);
+    if (node) assignDisk(engine, disk, node, counts);
   }
 }
 
 /** Balances Cluster Shared Volumes: they move from nodes that own more to nodes that own fewer. */
-function balanceVolumes(engine: Engine, held: VolumeCounts, cause: number): void {
-  const counts = engine.nodeList.filter((node) => isUp(node) && !node.paused).map((node) => held.get(node) ?? 0);
-  if (Math.max(...counts) - Math.min(...counts) < 2) return;
+function balanceVolumes(engine: Engine, counts: VolumeCounts, cause: number): void {
+  const ofNodes = engine.nodeList.filter((node) => isUp(node) && !node.paused).map((node) => counts.get(node) ?? 0);
+  if (Math.max(...ofNodes) - Math.min(...ofNodes) < 2) return;
   const volumes = engine.ungroupedDisks.filter((disk) => isBalanced(engine, disk) && disk.owner && isUp(disk.owner));
   for (let moved = true; moved;) {
     moved = false;
     for (const disk of volumes) {
-      const next = nextOwner(engine, disk, held);
-      if (!next || !disk.owner || (held.get(disk.owner) ?? 0) - (held.get(next) ?? 0) < 2) continue;
-      moveUngroupedDisk(engine, disk, next, held, cause);
+      const next = nextOwner(engine, disk, counts);
+      if (!next || !disk.owner || (counts.get(disk.owner) ?? 0) - (counts.get(next) ?? 0) < 2) continue;
+      moveUngroupedDisk(engine, disk, next, counts, cause);
       moved = true;
     }
   }
@@ -98,14 +98,14 @@ function balanceVolumes(engine: Engine, held: VolumeCounts, cause: number): void
 
 /** Moves disks in no group whose owner is gone or can no longer access them, then balances the Cluster Shared Volumes. */
 export function moveUngroupedDisks(engine: Engine, cause: number): void {
-  const held = countVolumes(engine);
+  const counts = countVolumes(engine);
   for (const disk of engine.ungroupedDisks) {
     const { owner } = disk;
     if (owner && (isUp(owner) ? canUse(engine, owner, disk.part) : engine.running && isFailedMember(owner))) continue;
-    const next = nextOwner(engine, disk, held);
-    if (next && next !== disk.owner) moveUngroupedDisk(engine, disk, next, held, cause);
+    const next = nextOwner(engine, disk, counts);
+    if (next && next !== disk.owner) moveUngroupedDisk(engine, disk, next, counts, cause);
   }
-  balanceVolumes(engine, held, cause);
+  balanceVolumes(engine, counts, cause);
 }
 
 /** Plans to move disks in no group after all faults of this instant, so that no disk moves to a node that loses it next. */

@@ -1,4 +1,7 @@
-/** What resources need to run: disks, the files on them, and other resources. */
+/**
+ * What a resource needs to run: the places of its files, its dependency expression, and what it needs without depending
+ * on it.
+ */
 import { fitted } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource, isVirtualMachine } from '../../model/elements';
@@ -86,7 +89,7 @@ export function onlyDiskOf(places: readonly FilePlace[], group: string): DiskPar
 
 /** A dependency expression with positions of resources in their group instead of names. */
 export type Need =
-  | { readonly kind: 'resource'; readonly orders: readonly number[] }
+  | { readonly kind: 'resource'; readonly positions: readonly number[] }
   | { readonly kind: 'and' | 'or'; readonly operands: readonly Need[] };
 
 /** The dependencies of each resource of a group: its expression, its providers and its dependents, by position. */
@@ -99,50 +102,51 @@ export interface Needs {
 /** Replaces names by positions, without names that are not in the group; undefined if nothing is left. */
 function resolveNames(
   dependency: Dependency | undefined,
-  places: ReadonlyMap<string, readonly number[]>,
+  byKey: ReadonlyMap<string, readonly number[]>,
 ): Need | undefined {
   if (dependency === undefined) return undefined;
   if (dependency.kind === 'resource') {
-    const orders = places.get(dependency.ref.key);
-    return orders && { kind: 'resource', orders };
+    const positions = byKey.get(dependency.ref.key);
+    return positions && { kind: 'resource', positions };
   }
   const operands = dependency.operands
-    .map((operand) => resolveNames(operand, places))
+    .map((operand) => resolveNames(operand, byKey))
     .filter((operand) => operand !== undefined);
   return operands.length === 0 ? undefined : { kind: dependency.kind, operands };
 }
 
-function addOrders(need: Need, orders: Set<number>): void {
-  if (need.kind === 'resource') for (const order of need.orders) orders.add(order);
-  else for (const operand of need.operands) addOrders(operand, orders);
+function addPositions(need: Need, positions: Set<number>): void {
+  if (need.kind === 'resource') for (const position of need.positions) positions.add(position);
+  else for (const operand of need.operands) addPositions(operand, positions);
 }
 
 /** Returns the positions in an expression, each once, in the order of the file. */
-function ordersIn(need: Need): readonly number[] {
-  if (need.kind === 'resource') return need.orders;
-  const orders = new Set<number>();
-  addOrders(need, orders);
-  return [...orders].sort((left, right) => left - right);
+function positionsIn(need: Need): readonly number[] {
+  if (need.kind === 'resource') return need.positions;
+  const positions = new Set<number>();
+  addPositions(need, positions);
+  return [...positions].sort((left, right) => left - right);
 }
 
 /** Returns positions in the group by key; all positions of equal keys. */
 function positionsOf(resources: readonly Resource[]): ReadonlyMap<string, readonly number[]> {
-  const places = new Map<string, readonly number[]>();
-  for (const [order, { key }] of resources.entries()) {
-    const others = places.get(key);
-    places.set(key, others ? [...others, order] : [order]);
+  const byKey = new Map<string, readonly number[]>();
+  for (const [position, { key }] of resources.entries()) {
+    const others = byKey.get(key);
+    byKey.set(key, others ? [...others, position] : [position]);
   }
-  return places;
+  return byKey;
 }
 
-const noOrders: readonly number[] = [];
+const noPositions: readonly number[] = [];
 
 const noNeeds: Needs = { needs: [], providers: [], dependents: [] };
 
 /** Returns the dependents of each resource from the providers of each. */
 function dependentsOf(providers: readonly (readonly number[])[]): readonly (readonly number[])[] {
   const dependents = providers.map((): number[] => []);
-  for (const [order, orders] of providers.entries()) for (const provider of orders) dependents[provider]?.push(order);
+  for (const [position, positions] of providers.entries())
+    for (const provider of positions) dependents[provider]?.push(position);
   return dependents;
 }
 
@@ -150,29 +154,29 @@ function dependentsOf(providers: readonly (readonly number[])[]): readonly (read
 function dependsOn(needs: readonly (Need | undefined)[], from: number, to: number): boolean {
   const found = new Set([from]);
   // The loop also visits what it adds.
-  for (const order of found) {
-    const need = needs[order];
-    if (need) addOrders(need, found);
+  for (const position of found) {
+    const need = needs[position];
+    if (need) addPositions(need, found);
   }
   return found.has(to);
 }
 
 /** Adds dependencies on the disks that others are mounted on, except for cycles: neither disk would ever start. */
 function addMountDependencies(needs: (Need | undefined)[], hosts: readonly (readonly number[])[]): void {
-  for (const [order, own] of hosts.entries()) {
+  for (const [position, own] of hosts.entries()) {
     for (const host of own) {
-      if (dependsOn(needs, host, order)) continue;
-      const [need, mounted] = [needs[order], { kind: 'resource', orders: [host] } as const];
-      needs[order] = need ? { kind: 'and', operands: [need, mounted] } : mounted;
+      if (dependsOn(needs, host, position)) continue;
+      const [need, mounted] = [needs[position], { kind: 'resource', positions: [host] } as const];
+      needs[position] = need ? { kind: 'and', operands: [need, mounted] } : mounted;
     }
   }
 }
 
 function computeNeeds(resources: readonly Resource[], hosts: ReturnType<MountHostsOf>): Needs {
-  const places = positionsOf(resources);
-  const needs = resources.map(({ values }) => resolveNames(values.depends_on, places));
+  const byKey = positionsOf(resources);
+  const needs = resources.map(({ values }) => resolveNames(values.depends_on, byKey));
   if (hosts) addMountDependencies(needs, hosts);
-  const providers = needs.map((need) => (need ? ordersIn(need) : noOrders));
+  const providers = needs.map((need) => (need ? positionsIn(need) : noPositions));
   return { needs, providers, dependents: dependentsOf(providers) };
 }
 
@@ -186,7 +190,8 @@ function isSameExpression(
   if (dependency.kind === 'resource') {
     const { key } = dependency.ref;
     return (
-      need.kind === 'resource' && resources.every((one, order) => (one.key === key) === need.orders.includes(order))
+      need.kind === 'resource' &&
+      resources.every((one, position) => (one.key === key) === need.positions.includes(position))
     );
   }
   if (need.kind !== dependency.kind || need.operands.length !== dependency.operands.length) return false;
@@ -205,7 +210,7 @@ export function needsFinder(hostsOf: MountHostsOf): (resources: readonly Resourc
     if (resources.every(({ values }) => values.depends_on === undefined)) return noNeeds;
     const isAlike =
       last.needs.length === resources.length &&
-      resources.every(({ values }, order) => isSameExpression(values.depends_on, last.needs[order], resources));
+      resources.every(({ values }, position) => isSameExpression(values.depends_on, last.needs[position], resources));
     if (!isAlike) last = computeNeeds(resources, undefined);
     return last;
   };
@@ -238,7 +243,7 @@ export function mountHostsFinder(cluster: Cluster): MountHostsOf {
     if (!resources.some((resource) => hosts.has(diskOf(resource)))) return undefined;
     return resources.map((resource) => {
       const own = hosts.get(diskOf(resource));
-      return own ? [...resources.keys()].filter((order) => own.has(diskOf(resources[order] ?? resource))) : [];
+      return own ? [...resources.keys()].filter((position) => own.has(diskOf(resources[position] ?? resource))) : [];
     });
   };
 }
@@ -247,7 +252,7 @@ export function mountHostsFinder(cluster: Cluster): MountHostsOf {
 export function isSatisfied<T>(need: Need, resources: readonly T[], test: (resource: T) => boolean): boolean {
   switch (need.kind) {
     case 'resource':
-      return isAny(resources, need.orders, test);
+      return isAny(resources, need.positions, test);
     case 'and':
       for (const operand of need.operands) if (!isSatisfied(operand, resources, test)) return false;
       return true;
@@ -258,9 +263,13 @@ export function isSatisfied<T>(need: Need, resources: readonly T[], test: (resou
 }
 
 /** Checks whether one of the resources at these positions passes the test. */
-export function isAny<T>(resources: readonly T[], orders: readonly number[], test: (resource: T) => boolean): boolean {
-  for (const order of orders) {
-    const resource = resources[order];
+export function isAny<T>(
+  resources: readonly T[],
+  positions: readonly number[],
+  test: (resource: T) => boolean,
+): boolean {
+  for (const position of positions) {
+    const resource = resources[position];
     if (resource && test(resource)) return true;
   }
   return false;
@@ -278,17 +287,17 @@ export interface MissingDependencies {
 export const nothingMissing: MissingDependencies = { disks: [], configuration: undefined };
 
 /** Checks whether the expression needs the resource at this position, without an alternative. */
-function requires(need: Need, order: number): boolean {
-  if (need.kind === 'resource') return need.orders.length === 1 && need.orders[0] === order;
-  return need.kind === 'and' && need.operands.some((operand) => requires(operand, order));
+function requires(need: Need, position: number): boolean {
+  if (need.kind === 'resource') return need.positions.length === 1 && need.positions[0] === position;
+  return need.kind === 'and' && need.operands.some((operand) => requires(operand, position));
 }
 
 /** Checks whether a resource cannot be online without another one of its group. */
-function reliesOn({ needs: own, group: { parts }, order }: ResourcePart, provider: ResourcePart): boolean {
+function reliesOn({ needs: own, group: { parts }, position }: ResourcePart, provider: ResourcePart): boolean {
   if (!own) return false;
-  if (requires(own, provider.order)) return true;
-  const gone = new Set([provider.order]);
-  const isLeft = (one: ResourcePart): boolean => !gone.has(one.order);
+  if (requires(own, provider.position)) return true;
+  const gone = new Set([provider.position]);
+  const isLeft = (one: ResourcePart): boolean => !gone.has(one.position);
   // The loop also visits what it adds.
   for (const next of gone) {
     for (const dependent of parts[next]?.dependents ?? []) {
@@ -296,7 +305,7 @@ function reliesOn({ needs: own, group: { parts }, order }: ResourcePart, provide
       if (needs && !isSatisfied(needs, parts, isLeft)) gone.add(dependent);
     }
   }
-  return gone.has(order);
+  return gone.has(position);
 }
 
 function reliesOnDisk(part: ResourcePart, disk: DiskPart): boolean {

@@ -1,4 +1,7 @@
-/** Groups and resources as the design declares them: possible owners, dependencies, disks and memory. */
+/**
+ * `GroupPart` and `ResourcePart`: what all runs share about a group and a resource, such as possible owners,
+ * dependencies, disks and memory. What changes during a run is in `GroupRun` and `ResourceRun` (state/records.ts).
+ */
 import { fitted } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isVirtualMachine } from '../../model/elements';
@@ -19,6 +22,227 @@ import { dependsOnAll, isSatisfied, missingDependencies, nothingMissing, onlyDis
 import type { FilePlace, MissingDependencies, Need, Needs } from './dependencies';
 import type { DiskPart, DiskParts, MachinePart } from './structure';
 
+const none: readonly never[] = [];
+
+const noNodeKeys: ReadonlySet<string> = new Set();
+
+/** What all runs share about a group. It is a class because there are thousands of them. */
+export class GroupPart {
+  readonly subject: Subject;
+  /** The number by which the recorder knows the subject. */
+  readonly subjectNumber: number;
+  /** Whether it should be online at the start of a run. */
+  readonly runs: boolean;
+  /** Position of its declared owner; -1 if that is not a node of this cluster. */
+  readonly owner: number;
+  /** Its resources, in the order of the file. */
+  readonly parts: readonly ResourcePart[];
+  /** Those that are virtual machines. */
+  readonly machines: readonly ResourcePart[];
+  /** Weight of its priority (*Group Common Properties*). */
+  readonly priority: number;
+  /** The period in ms in which its failovers count (*Group Common Properties*). */
+  readonly failoverPeriod: number;
+  /** Failovers allowed in that period; by default one less than there are nodes. */
+  readonly failoverThreshold: number;
+  /** Positions of its preferred owners among the nodes, in their order. */
+  readonly preferred: readonly number[];
+  /** Keys of the groups that must be online before it starts. */
+  readonly startsAfter: readonly string[];
+  /** Keys of the groups of each of its anti-affinity classes, including itself (*Group Common Properties*). */
+  readonly antiAffinityClasses: readonly (readonly string[])[];
+  /** The affinity rules that name it. */
+  readonly affinityRules: readonly AffinityRule[];
+  readonly owners: Owners;
+  /** `owners.byPosition`, copied because every placement reads it. */
+  readonly mayOwn: Owners['byPosition'];
+  /** The disks that move with it. */
+  readonly disks: readonly DiskPart[];
+  /** By the position of the node: 1 if it may own the group and has a path to all these disks by design. */
+  readonly mayTake: Uint8Array;
+  /** Memory of all its virtual machines, MB. */
+  readonly memoryMb: number;
+  /** Memory of those that should be online at the start of a run, MB. */
+  readonly startsWithMb: number;
+
+  constructor(
+    lookups: DesignLookups,
+    readonly group: Group,
+    /** Position in the file, from 0. */
+    readonly position: number,
+  ) {
+    const { priority, failover_period, failover_threshold } = group.values;
+    const possible = lookups.ownersOf(group);
+    const needs = lookups.needsOf(group.resources);
+    this.subject = subjectOf('group', group.name);
+    this.subjectNumber = lookups.subjectNumbers.numberOf(this.subject);
+    this.runs = shouldRun(group);
+    this.owner = lookups.positions.get(group.values.owner?.key ?? '') ?? -1;
+    this.parts = group.resources.map((resource, index) => new ResourcePart(this, resource, index, needs, lookups));
+    const unplugged = markOfflineResources(this.parts, lookups.nodes, possible);
+    const owners =
+      unplugged.size === 0
+        ? possible
+        : ownersAmong(lookups.nodes, possible.keys, new Set([...possible.unplugged, ...unplugged]));
+    this.machines = fitted(this.parts.filter(({ machine }) => machine !== undefined));
+    this.priority = priorities[priority];
+    this.failoverPeriod = failover_period;
+    const isSet = failover_threshold !== undefined && failover_threshold < timings.never;
+    this.failoverThreshold = isSet ? failover_threshold : Math.max(0, lookups.nodes.length - 1);
+    this.preferred = preferredOf(lookups, group);
+    this.antiAffinityClasses = lookups.classesOf(group);
+    this.affinityRules = lookups.affinityRulesOf(group.key);
+    this.startsAfter = fitted(group.values.starts_after?.map(({ key }) => key) ?? none);
+    this.owners = owners;
+    this.mayOwn = owners.byPosition;
+    this.disks = disksOf(this.parts);
+    this.mayTake = ownersWithPaths(owners.byPosition, this.disks);
+    let memoryMb = 0;
+    let startsWithMb = 0;
+    for (const part of this.parts) {
+      memoryMb += part.memoryMb;
+      if (part.startsOnline) startsWithMb += part.memoryMb;
+    }
+    this.memoryMb = memoryMb;
+    this.startsWithMb = startsWithMb;
+  }
+}
+
+/** What a run needs to know about a resource. It is a class so that rarely needed values are only computed on demand. */
+export class ResourcePart {
+  // Properties that each start and stop reads come first, so that they are close together in memory.
+  /** Its dependency expression; names that are not in its group are left out, because Windows does not allow them. */
+  readonly needs: Need | undefined;
+  /** Positions of the resources that it depends on. */
+  readonly providers: readonly number[];
+  /** Positions of the resources that depend on it. */
+  readonly dependents: readonly number[];
+  /** Its virtual machine, if it is one. */
+  readonly machine: VirtualMachine | undefined;
+  readonly machinePart: MachinePart | undefined;
+  /** Its disk, if it is one. */
+  readonly disk: DiskPart | undefined;
+  /** The network of an IP address. */
+  readonly network: Network | undefined;
+  /** Virtual machines and configurations that need it without depending on it, in the order of the file. Filled by `undeclaredNeeds`. */
+  neededBy: readonly ResourcePart[] = none;
+  /** Keys of the nodes where the group runs without this resource: they are not among its possible owners, and `or` allows for that. */
+  offlineOn = noNodeKeys;
+  /** The number by which the recorder knows the subject. */
+  readonly subjectNumber: number;
+  /** The rank of its tasks. */
+  readonly rank: TaskRank;
+  /** Memory that it needs on its node in MB; 0 if it is not a virtual machine. */
+  readonly memoryMb: number;
+  /** Time that it needs to come online, ms. */
+  readonly onlineTime: number;
+  /** Longest time in a pending state, ms; a virtual machine reports its progress and has no limit. */
+  readonly pendingLimit: number;
+  #filesDisk: DiskPart | undefined;
+  #files: readonly FilePlace[] | undefined;
+  #missing: MissingDependencies | undefined;
+  readonly group: GroupPart;
+  readonly resource: Resource;
+  /** Position in the file, from 0. */
+  readonly position: number;
+  readonly subject: Subject;
+  /** Whether it should be online at the start of a run. */
+  readonly startsOnline: boolean;
+  readonly #disks: DiskParts;
+  #sharedDisks: readonly string[] | undefined;
+  #networks: readonly (readonly Network[])[] | undefined;
+
+  constructor(
+    group: GroupPart,
+    resource: Resource,
+    position: number,
+    { needs, providers, dependents }: Needs,
+    { cluster, disks, subjectNumbers, machines }: DesignLookups,
+  ) {
+    this.group = group;
+    this.resource = resource;
+    this.position = position;
+    this.subject = subjectOf('resource', resource.name);
+    this.subjectNumber = subjectNumbers.numberOf(this.subject);
+    this.#disks = disks;
+    this.rank = { class: 'resource', group: group.position, resource: position };
+    this.needs = needs[position];
+    this.providers = providers[position] ?? none;
+    this.dependents = dependents[position] ?? none;
+    this.disk = isDiskResource(resource) ? disks.of(resource.disk.key) : undefined;
+    this.network = networkOfAddress(cluster, resource);
+    this.machine = isVirtualMachine(resource) ? resource : undefined;
+    this.machinePart = this.machine && machines.get(this.machine.key);
+    this.memoryMb = this.machine ? machineMb(this.machine) : 0;
+    const { online_time, pending_timeout, deadlock_timeout } = resource.values;
+    this.onlineTime = online_time;
+    this.pendingLimit = this.machine ? Infinity : Math.min(pending_timeout, deadlock_timeout);
+    this.startsOnline = group.runs && (!this.machine || this.machine.values.state === 'running');
+  }
+
+  /** Returns the keys of the Cluster Shared Volumes and file shares with files of the virtual machine. */
+  sharedDisks(cluster: Cluster): readonly string[] {
+    this.#sharedDisks ??= this.machine ? sharedDisksOf(cluster, this.machine) : none;
+    return this.#sharedDisks;
+  }
+
+  /** Returns the networks of each virtual switch of the virtual machine. */
+  networks(cluster: Cluster): readonly (readonly Network[])[] {
+    this.#networks ??= this.machine ? networksBySwitch(cluster, this.machine) : none;
+    return this.#networks;
+  }
+
+  /** Returns where the files and pass-through disks of a virtual machine or configuration are. */
+  files(cluster: Cluster): readonly FilePlace[] {
+    if (!this.#files) {
+      this.#files = placesOf(cluster, this.resource, this.#disks);
+      const disk = onlyDiskOf(this.#files, this.group.group.key);
+      this.#filesDisk = disk && dependsOnAll(this, disk) ? disk : undefined;
+    }
+    return this.#files;
+  }
+
+  /** Returns the disk of its own group that all its files are on, if it depends on everything it needs; undefined if there is none. */
+  filesDisk(cluster: Cluster): DiskPart | undefined {
+    this.files(cluster);
+    return this.#filesDisk;
+  }
+
+  /** Returns what it needs without depending on it. The first call adds it to `neededBy` of these resources. */
+  undeclaredNeeds(engine: Engine): MissingDependencies {
+    this.#missing ??= this.filesDisk(engine.cluster) ? nothingMissing : missingDependencies(engine, this);
+    return this.#missing;
+  }
+
+  /** Adds a resource that needs this one without depending on it. */
+  addUser(user: ResourcePart): void {
+    const users = [...this.neededBy, user];
+    this.neededBy = users.sort(
+      (one, other) => one.group.position - other.group.position || one.position - other.position,
+    );
+  }
+}
+
+/** Lookups in the design, from which all groups are created. */
+export interface DesignLookups {
+  readonly cluster: Cluster;
+  /** Each key once. */
+  readonly nodes: readonly ClusterNode[];
+  /** Positions of the nodes by key. */
+  readonly positions: ReadonlyMap<string, number>;
+  readonly disks: DiskParts;
+  readonly subjectNumbers: SubjectNumbers;
+  readonly machines: ReadonlyMap<string, MachinePart>;
+  /** Returns the keys of the groups of each anti-affinity class of a group. */
+  readonly classesOf: (group: Group) => readonly (readonly string[])[];
+  /** Returns the affinity rules that name a group, by its key. */
+  readonly affinityRulesOf: (key: string) => readonly AffinityRule[];
+  /** Returns the dependencies between the resources of a group. */
+  readonly needsOf: (resources: readonly Resource[]) => Needs;
+  /** Returns the nodes that may own a group. */
+  readonly ownersOf: (group: Group) => Owners;
+}
+
 /** The nodes that may own a group. */
 interface Owners {
   /** Keys of the nodes that can own every resource the group needs to run. */
@@ -28,10 +252,6 @@ interface Owners {
   /** By the position of the node: 1 if it may own the group and has what its virtual machines need. */
   readonly byPosition: Uint8Array;
 }
-
-const none: readonly never[] = [];
-
-const noNodeKeys: ReadonlySet<string> = new Set();
 
 function ownersAmong(nodes: readonly ClusterNode[], keys: ReadonlySet<string>, unplugged = noNodeKeys): Owners {
   return {
@@ -58,25 +278,6 @@ export function ownersFinder(cluster: Cluster, nodes: readonly ClusterNode[]): (
     known.set(name, owners);
     return owners;
   };
-}
-
-/** What all groups are created from. */
-export interface DesignLookups {
-  readonly cluster: Cluster;
-  /** Each key once. */
-  readonly nodes: readonly ClusterNode[];
-  readonly positions: ReadonlyMap<string, number>;
-  readonly disks: DiskParts;
-  readonly subjectNumbers: SubjectNumbers;
-  readonly machines: ReadonlyMap<string, MachinePart>;
-  /** Returns the keys of the groups of each anti-affinity class of a group. */
-  readonly classesOf: (group: Group) => readonly (readonly string[])[];
-  /** Returns the affinity rules that name a group, by its key. */
-  readonly affinityRulesOf: (key: string) => readonly AffinityRule[];
-  /** Returns the dependencies between the resources of a group. */
-  readonly needsOf: (resources: readonly Resource[]) => Needs;
-  /** Returns the nodes that may own a group. */
-  readonly ownersOf: (group: Group) => Owners;
 }
 
 function preferredOf({ positions }: DesignLookups, { values }: Group): readonly number[] {
@@ -118,8 +319,8 @@ function offlineOn(parts: readonly ResourcePart[], node: ClusterNode): ReadonlyS
   const canRun = (part: ResourcePart): boolean => !offline.has(part);
   // The loop also visits the resources that it adds.
   for (const { dependents } of offline) {
-    for (const order of dependents) {
-      const dependent = parts[order];
+    for (const position of dependents) {
+      const dependent = parts[position];
       if (dependent?.needs && !isSatisfied(dependent.needs, parts, canRun)) offline.add(dependent);
     }
   }
@@ -147,199 +348,4 @@ function markOfflineResources(
     else for (const part of offline) part.offlineOn = new Set([...part.offlineOn, node.key]);
   }
   return unplugged;
-}
-
-/** What all runs share about a group. It is a class because there are thousands of them. */
-export class GroupPart {
-  readonly subject: Subject;
-  /** Its number among the subjects of a run. */
-  readonly subjectNumber: number;
-  /** Whether it should be online at the start of a run. */
-  readonly runs: boolean;
-  /** Position of its declared owner; -1 if that is not a node of this cluster. */
-  readonly owner: number;
-  readonly parts: readonly ResourcePart[];
-  /** Those that are virtual machines. */
-  readonly machines: readonly ResourcePart[];
-  /** Weight of its priority (*Group Common Properties*). */
-  readonly priority: number;
-  /**
-   * The period in ms in which its failovers count, and how many are allowed; by default one less than there are nodes
-   * (*Group Common Properties*).
-   */
-  readonly failoverPeriod: number;
-  readonly failoverThreshold: number;
-  /** Positions of its preferred owners among the nodes, in their order. */
-  readonly preferred: readonly number[];
-  /** Keys of the groups that must be online before it starts. */
-  readonly startsAfter: readonly string[];
-  /** Keys of the groups of each of its anti-affinity classes, including itself (*Group Common Properties*). */
-  readonly antiAffinityClasses: readonly (readonly string[])[];
-  /** The affinity rules that name it. */
-  readonly affinityRules: readonly AffinityRule[];
-  readonly owners: Owners;
-  readonly mayOwn: Owners['byPosition'];
-  /** The disks that move with it. */
-  readonly disks: readonly DiskPart[];
-  /** By the position of the node: 1 if it may own the group and has a path to all these disks by design. */
-  readonly mayTake: Uint8Array;
-  /** Memory of all its virtual machines, MB. */
-  readonly memoryMb: number;
-  /** Memory of those that should be online at the start of a run, MB. */
-  readonly startsWithMb: number;
-
-  constructor(
-    sources: DesignLookups,
-    readonly group: Group,
-    /** Position in the file, from 0. */
-    readonly order: number,
-  ) {
-    const { priority, failover_period, failover_threshold } = group.values;
-    const possible = sources.ownersOf(group);
-    const needs = sources.needsOf(group.resources);
-    this.subject = subjectOf('group', group.name);
-    this.subjectNumber = sources.subjectNumbers.numberOf(this.subject);
-    this.runs = shouldRun(group);
-    this.owner = sources.positions.get(group.values.owner?.key ?? '') ?? -1;
-    this.parts = group.resources.map((resource, place) => new ResourcePart(this, resource, place, needs, sources));
-    const unplugged = markOfflineResources(this.parts, sources.nodes, possible);
-    const owners =
-      unplugged.size === 0
-        ? possible
-        : ownersAmong(sources.nodes, possible.keys, new Set([...possible.unplugged, ...unplugged]));
-    this.machines = fitted(this.parts.filter(({ machine }) => machine !== undefined));
-    this.priority = priorities[priority];
-    this.failoverPeriod = failover_period;
-    const isSet = failover_threshold !== undefined && failover_threshold < timings.never;
-    this.failoverThreshold = isSet ? failover_threshold : Math.max(0, sources.nodes.length - 1);
-    this.preferred = preferredOf(sources, group);
-    this.antiAffinityClasses = sources.classesOf(group);
-    this.affinityRules = sources.affinityRulesOf(group.key);
-    this.startsAfter = fitted(group.values.starts_after?.map(({ key }) => key) ?? none);
-    this.owners = owners;
-    this.mayOwn = owners.byPosition;
-    this.disks = disksOf(this.parts);
-    this.mayTake = ownersWithPaths(owners.byPosition, this.disks);
-    let memoryMb = 0;
-    let startsWithMb = 0;
-    for (const part of this.parts) {
-      memoryMb += part.memoryMb;
-      if (part.startsOnline) startsWithMb += part.memoryMb;
-    }
-    this.memoryMb = memoryMb;
-    this.startsWithMb = startsWithMb;
-  }
-}
-
-/** What a run needs to know about a resource. It is a class so that rarely needed values are only computed on demand. */
-export class ResourcePart {
-  // Properties that each start and stop reads come first, so that they are close together in memory.
-  /** Its dependency expression; names that are not in its group are left out, because Windows does not allow them. */
-  readonly needs: Need | undefined;
-  /** Positions of the resources that it depends on. */
-  readonly providers: readonly number[];
-  /** Positions of the resources that depend on it. */
-  readonly dependents: readonly number[];
-  /** Its virtual machine, as declared and as runs know it. */
-  readonly machine: VirtualMachine | undefined;
-  readonly machinePart: MachinePart | undefined;
-  /** Its disk. */
-  readonly disk: DiskPart | undefined;
-  /** The network of an IP address. */
-  readonly network: Network | undefined;
-  /** Virtual machines and configurations that need it without depending on it, in the order of the file. Filled by `undeclaredNeeds`. */
-  neededBy: readonly ResourcePart[] = none;
-  /** Keys of the nodes where the group runs without this resource: they are not among its possible owners, and `or` allows for that. */
-  offlineOn = noNodeKeys;
-  /** Its number among the subjects of a run. */
-  readonly subjectNumber: number;
-  /** The rank of its tasks. */
-  readonly rank: TaskRank;
-  /** Memory that it needs on its node in MB; 0 if it is not a virtual machine. */
-  readonly memoryMb: number;
-  /** Time that it needs to come online, ms. */
-  readonly onlineTime: number;
-  /** Longest time in a pending state, ms; a virtual machine reports its progress and has no limit. */
-  readonly pendingLimit: number;
-  #filesDisk: DiskPart | undefined;
-  #files: readonly FilePlace[] | undefined;
-  #missing: MissingDependencies | undefined;
-  readonly group: GroupPart;
-  readonly resource: Resource;
-  /** Position in the file, from 0. */
-  readonly order: number;
-  readonly subject: Subject;
-  /** Whether it should be online at the start of a run. */
-  readonly startsOnline: boolean;
-  readonly #disks: DiskParts;
-  #sharedDisks: readonly string[] | undefined;
-  #networks: readonly (readonly Network[])[] | undefined;
-
-  constructor(
-    group: GroupPart,
-    resource: Resource,
-    order: number,
-    { needs, providers, dependents }: Needs,
-    { cluster, disks, subjectNumbers, machines }: DesignLookups,
-  ) {
-    this.group = group;
-    this.resource = resource;
-    this.order = order;
-    this.subject = subjectOf('resource', resource.name);
-    this.subjectNumber = subjectNumbers.numberOf(this.subject);
-    this.#disks = disks;
-    this.rank = { class: 'resource', group: group.order, resource: order };
-    this.needs = needs[order];
-    this.providers = providers[order] ?? none;
-    this.dependents = dependents[order] ?? none;
-    this.disk = isDiskResource(resource) ? disks.of(resource.disk.key) : undefined;
-    this.network = networkOfAddress(cluster, resource);
-    this.machine = isVirtualMachine(resource) ? resource : undefined;
-    this.machinePart = this.machine && machines.get(this.machine.key);
-    this.memoryMb = this.machine ? machineMb(this.machine) : 0;
-    const { online_time, pending_timeout, deadlock_timeout } = resource.values;
-    this.onlineTime = online_time;
-    this.pendingLimit = this.machine ? Infinity : Math.min(pending_timeout, deadlock_timeout);
-    this.startsOnline = group.runs && (!this.machine || this.machine.values.state === 'running');
-  }
-
-  /** Returns the keys of the Cluster Shared Volumes and file shares with files of the virtual machine. */
-  sharedDisks(cluster: Cluster): readonly string[] {
-    this.#sharedDisks ??= this.machine ? sharedDisksOf(cluster, this.machine) : none;
-    return this.#sharedDisks;
-  }
-
-  /** Returns the networks of each virtual switch of the virtual machine. */
-  networks(cluster: Cluster): readonly (readonly Network[])[] {
-    this.#networks ??= this.machine ? networksBySwitch(cluster, this.machine) : none;
-    return this.#networks;
-  }
-
-  /** Returns what a virtual machine or configuration needs on its node, and the places. */
-  files(cluster: Cluster): readonly FilePlace[] {
-    if (!this.#files) {
-      this.#files = placesOf(cluster, this.resource, this.#disks);
-      const disk = onlyDiskOf(this.#files, this.group.group.key);
-      this.#filesDisk = disk && dependsOnAll(this, disk) ? disk : undefined;
-    }
-    return this.#files;
-  }
-
-  /** Returns the disk of its own group that all its files are on, if it depends on everything it needs; undefined if there is none. */
-  filesDisk(cluster: Cluster): DiskPart | undefined {
-    this.files(cluster);
-    return this.#filesDisk;
-  }
-
-  /** Returns what it needs without depending on it. */
-  undeclaredNeeds(engine: Engine): MissingDependencies {
-    this.#missing ??= this.filesDisk(engine.cluster) ? nothingMissing : missingDependencies(engine, this);
-    return this.#missing;
-  }
-
-  /** Adds a resource that needs this one without depending on it. */
-  addUser(user: ResourcePart): void {
-    const users = [...this.neededBy, user];
-    this.neededBy = users.sort((one, other) => one.group.order - other.group.order || one.order - other.order);
-  }
 }

@@ -1,4 +1,7 @@
-/** What runs need to know about a design. Computed once, or when a run first needs it, and then shared. */
+/**
+ * `Structure`: what all runs of a design share, computed once. It has a `…Part` for each group, resource, disk, virtual
+ * machine and application.
+ */
 import { affinityRulesOf, antiAffinityClassesOf } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Quorum, Storage, VirtualMachine, Workload } from '../../model/elements';
@@ -19,7 +22,7 @@ import type { DesignLookups, ResourcePart } from './groups';
 
 /** What all runs over a design share, by key; of equal names the first counts, as in the model. */
 export interface Structure {
-  /** All subjects of runs. */
+  /** The numbers by which the recorder knows subjects. */
   readonly subjectNumbers: SubjectNumbers;
   /** In the order of the file, by position. */
   readonly nodes: readonly ClusterNode[];
@@ -200,7 +203,7 @@ function diskParts(cluster: Cluster, nodes: readonly ClusterNode[], subjectNumbe
 /** A virtual machine, and its number among the subjects of a run. */
 export interface MachinePart {
   /** Its position among those with different names, from 0. */
-  readonly order: number;
+  readonly position: number;
   readonly machine: VirtualMachine;
   readonly subject: Subject;
   readonly subjectNumber: number;
@@ -208,8 +211,8 @@ export interface MachinePart {
 
 /** An application, with the key of its virtual machine and its number among the subjects of a run. */
 export interface WorkloadPart {
-  /** As for virtual machines. */
-  readonly order: number;
+  /** Its position among those with different names, from 0. */
+  readonly position: number;
   readonly workload: Workload;
   readonly machine: string;
   readonly subject: Subject;
@@ -226,7 +229,7 @@ function machineParts(cluster: Cluster, subjectNumbers: SubjectNumbers): Machine
   for (const machine of cluster.virtualMachines.all) {
     if (all.has(machine.key)) continue;
     const subject = subjectOf('virtual_machine', machine.name);
-    all.set(machine.key, { order: all.size, machine, subject, subjectNumber: subjectNumbers.numberOf(subject) });
+    all.set(machine.key, { position: all.size, machine, subject, subjectNumber: subjectNumbers.numberOf(subject) });
   }
   return all;
 }
@@ -238,7 +241,7 @@ function workloadParts(cluster: Cluster, subjectNumbers: SubjectNumbers): Worklo
     if (all.has(workload.key)) continue;
     const subject = subjectOf('workload', workload.name);
     all.set(workload.key, {
-      order: all.size,
+      position: all.size,
       workload,
       machine: workload.machine,
       subject,
@@ -257,28 +260,28 @@ const groupsInSlice = 400;
 export function* structureInSlices(cluster: Cluster): Generator<undefined, Structure> {
   const found = known.get(cluster);
   if (found) return found;
-  const sources = lookupsOf(cluster);
+  const lookups = lookupsOf(cluster);
   const groups = new Map<string, GroupPart>();
-  for (const [order, group] of cluster.groups.all.entries()) {
-    const part = new GroupPart(sources, group, order);
+  for (const [position, group] of cluster.groups.all.entries()) {
+    const part = new GroupPart(lookups, group, position);
     if (!groups.has(group.key)) groups.set(group.key, part);
-    if (order % groupsInSlice === groupsInSlice - 1) yield;
+    if (position % groupsInSlice === groupsInSlice - 1) yield;
   }
   const resources = resourceParts(groups.values());
   if (groups.size >= groupsInSlice) yield;
-  const { subjectNumbers } = sources;
+  const { subjectNumbers } = lookups;
   const structure: Structure = {
     subjectNumbers,
-    nodes: sources.nodes,
-    disks: sources.disks,
+    nodes: lookups.nodes,
+    disks: lookups.disks,
     groups,
     resources,
     diskResource: (key) => resources.get(cluster.diskResources.get(key)?.key ?? ''),
-    machines: sources.machines,
+    machines: lookups.machines,
     workloads: workloadParts(cluster, subjectNumbers),
     localMachines: localMachines(cluster),
     ungroupedDisks: ungroupedDisks(cluster, subjectNumbers),
-    pools: poolsOf(cluster, sources.nodes),
+    pools: poolsOf(cluster, lookups.nodes),
     hasRestrictedShares: cluster.storages.all.some(({ values }) => values.kind === 'smb' && values.nodes !== undefined),
     failsBackTo: failsBackTo(groups.values()),
   };
@@ -291,7 +294,7 @@ export function structureOf(cluster: Cluster): Structure {
   return known.get(cluster) ?? finished(structureInSlices(cluster));
 }
 
-/** The guest clusters and NLB clusters that a subject affects, by position. */
+/** What has to be reviewed after an event about a subject: guest clusters and NLB clusters by position, and more. */
 export interface Watchers {
   readonly guests: readonly number[];
   readonly nlbClusters: readonly number[];
@@ -322,8 +325,8 @@ function namesAffectingLocalDisks(cluster: Cluster): readonly string[] {
 }
 
 /**
- * Returns the guest clusters and NLB clusters by the names that affect them: virtual machines that are members, their
- * groups and applications. If several subjects have the same name, each counts.
+ * Returns the watchers by the name of the subject. Guest clusters and NLB clusters watch their virtual machines, and
+ * the groups and applications of these.
  */
 export function watchersByName(cluster: Cluster): ReadonlyMap<string, Watchers> {
   const names = new Map<string, MutableWatchers>();
