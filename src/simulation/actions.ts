@@ -163,7 +163,9 @@ function onNode(change: Change<NodeRun>): Handler {
   };
 }
 
-/** Returns the run that an order is for: that of the host cluster, else of the guest cluster for which `has` is true. */
+/**
+ * Returns the run that an order is for: that of the host cluster, else of the guest cluster for which `has` is true.
+ */
 function engineWith(engine: Engine, has: (one: Engine) => boolean): Engine | undefined {
   if (has(engine)) return engine;
   const guests = engine.guests.all();
@@ -237,7 +239,9 @@ function onDomain(kind: 'site' | 'rack', failed: boolean): Handler {
   return ({ engine, phrase, cause }) => setDomainFault(engine, kind, keyOf(phrase, kind.toUpperCase()), failed, cause);
 }
 
-/** Returns the subject of an action's event as it is declared: the first that it names, else the cluster or its witness. */
+/**
+ * Returns the subject of an action's event as it is declared: the first that it names, else the cluster or its witness.
+ */
 function actionSubject(cluster: Cluster, { form, arguments: [first] }: ActionPhrase): Subject {
   const kind = first && kindsOfSlots[first.slot];
   const word = first?.words[0];
@@ -273,7 +277,10 @@ function performTogether(engine: Engine, timed: readonly TimedAction[]): void {
   else perform(orders);
 }
 
-/** Plans the actions of a run. Those of one instant are one task; one that is marked `apart` is a task of its own after that. */
+/**
+ * Plans the actions of a run. Those of one instant are one task; one that is marked `apart` is a task of its own after
+ * that.
+ */
 export function planActions(engine: Engine, timed: readonly TimedAction[]): void {
   const byTime = new Map<number, TimedAction[]>();
   for (const action of timed.filter(({ apart }) => !apart)) {

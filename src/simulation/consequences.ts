@@ -4,8 +4,7 @@
  *
  * After a failure of …
  * - a disk, storage or path: `storageChanged` → its resource fails at the next health check → as for a resource
- * - a resource: `handleFailures` restarts it, or its group fails over → `advanceGroups` stops, moves and starts the
- *   group
+ * - a resource: `handleFailures` restarts it, or fails its group over → `advanceGroups` moves and starts the group
  * - a node: its resources stop (`failNode`) → `contactChanged` → `votesChanged` → `membershipChanged` → `advanceGroups`
  * - a network: `networkChanged` → `contactChanged` if it carries heartbeats; `leaveLostNetwork` for virtual machines
  * - the witness: `storageChanged` → `votesChanged`
@@ -148,7 +147,9 @@ export const consequences: Consequences = {
     balanceAfterJoin(engine, cause);
   },
 
-  /** A member takes groups again: it was resumed, is no longer being stopped, or is a guest that reaches clients again. */
+  /**
+   * A member takes groups again: it was resumed, is no longer being stopped, or is a guest that reaches clients again.
+   */
   nodeAvailable: failBackTo,
 
   /** A node would rejoin, and is quarantined instead. For every quarantine, see `nodeStateChanged`. */
@@ -162,9 +163,9 @@ export const consequences: Consequences = {
 };
 
 /**
- * Called after each task: first the host cluster reacts, then the guest clusters and NLB clusters in its virtual machines that were
- * affected. Nothing in a guest affects the host cluster. If votes are counted at this instant, that comes first: a cluster that is about to
- * stop places no groups.
+ * Called after each task: first the host cluster reacts, then the guest clusters and NLB clusters in its virtual
+ * machines that were affected. Nothing in a guest affects the host cluster. If votes are counted at this instant, that
+ * comes first: a cluster that is about to stop places no groups.
  */
 export function reactToTask(engine: Engine): void {
   if (!engine.voteCountPlanned) {
@@ -245,8 +246,8 @@ function advanceGroups(engine: Engine): void {
 }
 
 /**
- * Memory may be free, or a node or storage available: waiting groups are placed, others leave a node that is drained or has lost their network,
- * and groups fail back that could not before.
+ * Memory may be free, or a node or storage available: waiting groups are placed, others leave a node that is drained or
+ * has lost their network, and groups fail back that could not before.
  */
 function retryWaitingGroups(engine: Engine): void {
   const { retryWaitingAfter } = engine;
@@ -263,7 +264,10 @@ function retryWaitingGroups(engine: Engine): void {
   retryBlockedFailbacks(engine, retryWaitingAfter);
 }
 
-/** A node, a path or the witness has changed: pools of Storage Spaces Direct may have lost or regained their quorum, or data. */
+/**
+ * A node, a path or the witness has changed: pools of Storage Spaces Direct may have lost or regained their quorum, or
+ * data.
+ */
 function followPools(engine: Engine): void {
   const { poolsChanged } = engine;
   if (poolsChanged === undefined) return;

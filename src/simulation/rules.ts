@@ -5,7 +5,8 @@ import type { TraceEvent } from '../run/trace';
 
 /**
  * Times and figures of a run that no attribute of the language sets. Durations are in ms, rates in MB per second.
- * docs/simulation.md lists them with their sources (`npm run generate`); no other file of the simulation contains such a figure.
+ * docs/simulation.md lists them with their sources (`npm run generate`); no other file of the simulation contains such
+ * a figure.
  */
 export const timings = {
   /** Rate at which a saved state is written to disk, and read back. */
@@ -51,8 +52,8 @@ export function isNever(ms: number): boolean {
 }
 
 /**
- * VM load balancing: the first release with it, the interval in ms, and the share of its memory that a host may use before virtual machines
- * leave it, by AutoBalancerLevel.
+ * VM load balancing: the first release with it, the interval in ms, and the share of its memory that a host may use
+ * before virtual machines leave it, by AutoBalancerLevel.
  */
 export const balancing = { since: '2016', interval: 1_800_000, thresholds: [0.8, 0.7, 0.6] } as const;
 
@@ -74,10 +75,16 @@ export const firstWithApplicationMonitoring = '2012';
 /** Value of the Priority property of a group; groups are placed from the highest to the lowest. */
 export const priorities = { high: 3000, medium: 2000, low: 1000, no_auto_start: 0 } as const;
 
-/** Lowest priority with which virtual machines leave a drained node by live migration (MoveTypeThreshold). Others are saved, moved and restored. */
+/**
+ * Lowest priority with which virtual machines leave a drained node by live migration (MoveTypeThreshold). Others are
+ * saved, moved and restored.
+ */
 export const liveFromPriority = priorities.medium;
 
-/** Priorities from which a group can preempt others, and from which it is never preempted (MinimumPreemptorPriority, MinimumNeverPreemptPriority). */
+/**
+ * Priorities from which a group can preempt others, and from which it is never preempted (MinimumPreemptorPriority,
+ * MinimumNeverPreemptPriority).
+ */
 export const preemptionBounds = { from: 1, neverFrom: 3000 } as const;
 
 /** Sections of docs/simulation.md, by their headings; times, defaults and assumptions are listed there. */
@@ -95,7 +102,9 @@ export const sections = [
 
 export type Section = (typeof sections)[number];
 
-/** An assumption: what the simulation does where Microsoft's documents are silent, disagree or describe a random choice. */
+/**
+ * An assumption: what the simulation does where Microsoft's documents are silent, disagree or describe a random choice.
+ */
 interface Rule {
   readonly section: Section;
   readonly text: string;

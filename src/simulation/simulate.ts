@@ -24,6 +24,10 @@ export interface RunProgress {
   readonly events: number;
 }
 
+/**
+ * Runs the planned tasks in order, and after each the reactions to it. `bounded`: the run was cut off at its limit of
+ * events.
+ */
 function* runTasks(
   engine: Engine,
   setTime: (time_ms: number) => void,

@@ -21,7 +21,10 @@ import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 
-/** Returns why a queued live migration no longer makes sense: the network that the node had lost is back, or the target has lost one, too. */
+/**
+ * Returns why a queued live migration no longer makes sense: the network that the node had lost is back, or the target
+ * has lost one, too.
+ */
 function whyUnnecessary(engine: Engine, { owner, live, machines }: GroupRun): string | undefined {
   if (!owner || !live) return undefined;
   const { lostNetwork, target } = live;
@@ -39,7 +42,10 @@ function groupsCutOff({ cutOffMachines, resources }: Engine): ReadonlySet<GroupR
   return new Set(groups.filter((group) => group !== undefined));
 }
 
-/** Notes the groups with virtual machines on a network that may have changed, and cancels queued moves that are no longer necessary. */
+/**
+ * Notes the groups with virtual machines on a network that may have changed, and cancels queued moves that are no
+ * longer necessary.
+ */
 export function reviewMachineNetworks(engine: Engine, cause: number): void {
   // Most runs have no network faults, and a large design has tens of thousands of resources.
   if (hasNetworkFaults(engine)) {
@@ -92,7 +98,10 @@ function reconnect(engine: Engine, group: GroupRun, owner: NodeRun): void {
   engine.clientAccessChanged = record(engine, { kind: 'group', subject, node: owner.subject.name, cause, text, sets });
 }
 
-/** Returns why the group stays on a node that has lost a network, as the end of a sentence. `placement` is the search for another node. */
+/**
+ * Returns why the group stays on a node that has lost a network, as the end of a sentence. `placement` is the search
+ * for another node.
+ */
 function whyItStays(engine: Engine, group: GroupRun, placement: Placement | undefined): string {
   if (!isAtLeast(engine.cluster.version, firstWithProtectedNetworks))
     return 'virtual machines leave such a node only from Windows Server 2012 R2 on';
@@ -145,8 +154,9 @@ function reportCutOff(
 }
 
 /**
- * Moves virtual machines live to a node that has all their networks, if their own has lost one (rule `leaves-lost-network`). Until then, or if
- * they stay, clients cannot reach them. `retried` is the event after which there may be such a node.
+ * Moves virtual machines live to a node that has all their networks, if their own has lost one (rule
+ * `leaves-lost-network`). Until then, or if they stay, clients cannot reach them. `retried` is the event after which
+ * there may be such a node.
  */
 export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): void {
   const { owner } = group;

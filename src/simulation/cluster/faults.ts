@@ -215,7 +215,10 @@ export function setWitnessFault(engine: Engine, failed: boolean, cause: number):
 
 type DomainKind = 'site' | 'rack';
 
-/** The contents of a site or a rack: nodes, directly or in a rack of the site, and the storage and the share witness of a site. */
+/**
+ * The contents of a site or a rack: nodes, directly or in a rack of the site, and the storage and the share witness of
+ * a site.
+ */
 interface FaultDomain {
   readonly name: string;
   readonly nodes: readonly NodeRun[];

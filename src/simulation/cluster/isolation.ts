@@ -58,7 +58,10 @@ function namesOf(groups: readonly GroupRun[]): string {
   return listOf([...names.slice(0, 3), countOf(names.length - 3, 'other group')]);
 }
 
-/** Ends the resiliency period of groups whose node has not returned: they fail over like the groups of any failed node, by priority. */
+/**
+ * Ends the resiliency period of groups whose node has not returned: they fail over like the groups of any failed node,
+ * by priority.
+ */
 function endResiliencyPeriod(engine: Engine, node: NodeRun, groups: readonly GroupRun[], cause: number): void {
   const event = record(engine, {
     kind: 'node',

@@ -23,7 +23,10 @@ function balancingMode({ cluster, structure }: Engine): 'off' | 'on_join' | 'alw
   return cluster.settings?.values.auto_balancer_mode ?? auto_balancer_mode.default;
 }
 
-/** A host that takes groups, and its memory in MB: all of it, the part in use after all current moves, and the part that may be in use. */
+/**
+ * A host that takes groups, and its memory in MB: all of it, the part in use after all current moves, and the part that
+ * may be in use.
+ */
 interface Host {
   readonly node: NodeRun;
   readonly totalMb: number;
@@ -59,7 +62,10 @@ function balancingOrder(group: GroupRun, target: NodeRun): MoveOrder {
   return { target, mode: 'live', text: why, mayQueue: true };
 }
 
-/** Returns the groups of a host that can move live: first those that are enough alone, the smallest first, then the others, the largest first. */
+/**
+ * Returns the groups of a host that can move live: first those that are enough alone, the smallest first, then the
+ * others, the largest first.
+ */
 function candidatesOn(engine: Engine, { node, usedMb, allowedMb }: Host): readonly GroupRun[] {
   const movable = [...node.groups]
     .filter((group) => !group.move && !group.live && !group.queued && canMoveLive(engine, group))
@@ -69,7 +75,10 @@ function candidatesOn(engine: Engine, { node, usedMb, allowedMb }: Host): readon
   return [...movable.filter(isEnough), ...others.sort((left, right) => neededMb(right) - neededMb(left))];
 }
 
-/** Returns the next live migration to balance the hosts (rule `load-balancing`); undefined if none is needed or possible. */
+/**
+ * Returns the next live migration to balance the hosts (rule `load-balancing`); undefined if none is needed or
+ * possible.
+ */
 function nextBalancingMove(engine: Engine): BalancingMove | undefined {
   const hosts = engine.nodeList.filter(takesGroups).map((node) => loadOf(engine, node));
   const full = hosts.filter(({ usedMb, allowedMb }) => usedMb > allowedMb);
@@ -97,8 +106,8 @@ function nextBalancingMove(engine: Engine): BalancingMove | undefined {
 }
 
 /**
- * Moves virtual machines live from full hosts to others, until no host is too full or no other host can take more. A periodic review has
- * no cause.
+ * Moves virtual machines live from full hosts to others, until no host is too full or no other host can take more. A
+ * periodic review has no cause.
  */
 function balanceHosts(engine: Engine, cause: number | null): void {
   if (!engine.running) return;

@@ -33,7 +33,10 @@ import {
 import { isDueForQuarantine, keepInQuarantine, quarantine } from './quarantine';
 import { formCluster, reportWaiting, stopCluster } from './quorum';
 
-/** Checks whether the others count the node as a member that does not answer; a node that is back and waits to join answers. */
+/**
+ * Checks whether the others count the node as a member that does not answer; a node that is back and waits to join
+ * answers.
+ */
 function isMissing(node: NodeRun): boolean {
   return isFailedMember(node) && !(node.powered && node.service === 'waiting');
 }
@@ -49,7 +52,9 @@ function reachesCluster(engine: Engine, node: NodeRun): boolean {
   return members.length > 0 && members.every((member) => inContact(engine, node, member));
 }
 
-/** Starts the cluster service of the node: it joins the running cluster, forms the cluster with other nodes, or waits. */
+/**
+ * Starts the cluster service of the node: it joins the running cluster, forms the cluster with other nodes, or waits.
+ */
 export function joinCluster(engine: Engine, node: NodeRun, cause: number): void {
   engine.outsideChanges += 1;
   if (keepInQuarantine(engine, node, cause)) return;
@@ -149,7 +154,9 @@ function ruleOf(race: boolean, pruned: boolean): RuleId {
   return pruned ? 'regroup-keeps-who-hears-most' : 'beats-from-the-fault';
 }
 
-/** Resolves a partition: one side continues, and the nodes of the others lose their membership. Returns the last event. */
+/**
+ * Resolves a partition: one side continues, and the nodes of the others lose their membership. Returns the last event.
+ */
 function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): number | 'stopped' | undefined {
   const together = (left: NodeRun, right: NodeRun): boolean =>
     engine.lostContacts.get(pairKey(left, right))?.detected !== true;
@@ -254,8 +261,9 @@ function joinWaitingNodes(engine: Engine, cause: number): void {
 }
 
 /**
- * Checks which members can communicate, once everything of an instant has happened: simultaneous losses are one event, noticed when the
- * first heartbeat between two of the members concerned is missed too often (rule `beats-from-the-fault`).
+ * Checks which members can communicate, once everything of an instant has happened: simultaneous losses are one event,
+ * noticed when the first heartbeat between two of the members concerned is missed too often (rule
+ * `beats-from-the-fault`).
  */
 export function reviewContact(engine: Engine, cause: number): void {
   if (!engine.running) {

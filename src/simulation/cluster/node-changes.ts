@@ -113,12 +113,18 @@ export function removeMember(
   return id;
 }
 
-/** Ends what still runs on a quarantined node: at the end of its quarantine if it does not join, or when the cluster stops. */
+/**
+ * Ends what still runs on a quarantined node: at the end of its quarantine if it does not join, or when the cluster
+ * stops.
+ */
 export function terminateRunningGroups(engine: Engine, node: NodeRun, cause: number): void {
   for (const group of [...node.groups]) if (group.resources.some(isActive)) terminateGroup(engine, group, cause);
 }
 
-/** Checks whether nothing of the group runs on its node any more, and it only waits until the next node has enough memory. */
+/**
+ * Checks whether nothing of the group runs on its node any more, and it only waits until the next node has enough
+ * memory.
+ */
 function hasLeft({ move, resources }: GroupRun): boolean {
   return move !== undefined && !resources.some(isActive);
 }
@@ -129,7 +135,9 @@ export function endDrain(engine: Engine, node: NodeRun): void {
   engine.drainingNodes.delete(node);
 }
 
-/** Takes down the node, because its power or its cluster service is gone, and ends what runs there. Returns the event. */
+/**
+ * Takes down the node, because its power or its cluster service is gone, and ends what runs there. Returns the event.
+ */
 export function goDown(engine: Engine, node: NodeRun, cause: number, text: string, note?: NodeNote): number {
   setStopping(engine, node, false);
   node.excludedAs = undefined;

@@ -113,7 +113,9 @@ export function evacuate(engine: Engine, node: NodeRun, cause: number): void {
   noteMembershipChange(engine, cause);
 }
 
-/** Checks whether the group still has to leave a quarantined node: it runs there, or it has failed there and should run. */
+/**
+ * Checks whether the group still has to leave a quarantined node: it runs there, or it has failed there and should run.
+ */
 function isToLeave({ resources, stranded, queued, move }: GroupRun): boolean {
   const hasFailed =
     !stranded && !queued && !move && resources.some(({ wanted, state }) => wanted && state === 'failed');

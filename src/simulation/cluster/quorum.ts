@@ -329,7 +329,9 @@ export function reviewWitness(engine: Engine, cause: number): void {
   else reviewPausedCluster(engine, cause);
 }
 
-/** Checks the witness after all members were paused: only now its state is noticed, and a loss that no node could count. */
+/**
+ * Checks the witness after all members were paused: only now its state is noticed, and a loss that no node could count.
+ */
 export function reviewWitnessAfterPause(engine: Engine, cause: number): void {
   const isUncounted = engine.witnessLostAt !== undefined;
   engine.witnessLostAt = undefined;

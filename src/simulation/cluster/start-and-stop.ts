@@ -45,7 +45,10 @@ export function failNode(engine: Engine, node: NodeRun, cause: number, how = 'lo
   if (membersUp(engine).length === 0) noteVoteChange(engine, event);
 }
 
-/** Starts the cluster service of the node. If the node was missing, others may have waited for it before they could join. */
+/**
+ * Starts the cluster service of the node. If the node was missing, others may have waited for it before they could
+ * join.
+ */
 function startService(engine: Engine, node: NodeRun, cause: number): void {
   joinCluster(engine, node, cause);
   if (isUp(node)) noteContactChange(engine, node.lastEvent ?? cause);
@@ -129,7 +132,10 @@ export function forceQuorum(engine: Engine, node: NodeRun, cause: number): void 
   }
 }
 
-/** Stops the cluster service of a node that is not a member, and what still runs there. It does not join until it is started again. */
+/**
+ * Stops the cluster service of a node that is not a member, and what still runs there. It does not join until it is
+ * started again.
+ */
 function stopWaitingNode(engine: Engine, node: NodeRun, cause: number): void {
   if (!node.powered || node.service === 'stopped') {
     refuseOnNode(engine, node, cause, 'is not running its cluster service');
@@ -161,7 +167,10 @@ function postponeStop(engine: Engine, node: NodeRun, cause: number): void {
   engine.postponedStops.set(node, event);
 }
 
-/** Stops the cluster service in order: the node hands over its vote, its groups leave, then the node leaves the membership. */
+/**
+ * Stops the cluster service in order: the node hands over its vote, its groups leave, then the node leaves the
+ * membership.
+ */
 export function stopNode(engine: Engine, node: NodeRun, cause: number): void {
   if (!isUp(node)) {
     stopWaitingNode(engine, node, cause);
@@ -196,8 +205,8 @@ function inOrder(nodes: ReadonlySet<NodeRun>): readonly NodeRun[] {
 }
 
 /**
- * Stops nodes that are being stopped in order and on which nothing runs any more. With dynamic quorum the others get their votes, unless
- * there are none.
+ * Stops nodes that are being stopped in order and on which nothing runs any more. With dynamic quorum the others get
+ * their votes, unless there are none.
  */
 export function stopEmptyNodes(engine: Engine): void {
   for (const node of inOrder(engine.stoppingNodes)) {

@@ -120,7 +120,10 @@ export function failOver(engine: Engine, group: GroupRun, trigger: Trigger, caus
   return { moves: true, thresholdReached: false, placement, event };
 }
 
-/** Handles a group whose node is gone and that no other node can take: from 2012 on it waits, in earlier versions it fails. */
+/**
+ * Handles a group whose node is gone and that no other node can take: from 2012 on it waits, in earlier versions it
+ * fails.
+ */
 function queueOrFail(engine: Engine, group: GroupRun, { event, placement, thresholdReached }: Failover): void {
   if (!group.resources.some(({ wanted }) => wanted)) return;
   if (engine.cluster.profile.queuesGroups && !thresholdReached) {
@@ -264,7 +267,10 @@ export function terminateGroup(engine: Engine, group: GroupRun, cause: number): 
   while (terminateReady(engine, group, cause));
 }
 
-/** Ends the resources that no active resource depends on, or all of them if there are none. Returns false if nothing is active any more. */
+/**
+ * Ends the resources that no active resource depends on, or all of them if there are none. Returns false if nothing is
+ * active any more.
+ */
 function terminateReady(engine: Engine, { resources }: GroupRun, cause: number): boolean {
   let active = 0;
   let ready: ResourceRun[] | undefined;

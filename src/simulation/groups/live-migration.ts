@@ -198,7 +198,9 @@ function queueMigration(engine: Engine, group: GroupRun, target: NodeRun, cause:
 
 const noLink: Link = { network: undefined, speed: 0 };
 
-/** Begins a live migration, or queues it. The virtual machines keep running on the source until their memory is copied. */
+/**
+ * Begins a live migration, or queues it. The virtual machines keep running on the source until their memory is copied.
+ */
 export function beginLiveMigration(
   engine: Engine,
   group: GroupRun,
@@ -248,7 +250,10 @@ export function cancelLiveMigration(engine: Engine, group: GroupRun, cause: numb
   engine.retryWaitingAfter = event;
 }
 
-/** Cancels moves to a node that takes no more groups: virtual machines that were about to arrive live stay where they are. */
+/**
+ * Cancels moves to a node that takes no more groups: virtual machines that were about to arrive live stay where they
+ * are.
+ */
 export function cancelIncomingMoves(engine: Engine, node: NodeRun, cause: number): void {
   for (const group of [...node.incoming]) {
     if (group.live) cancelLiveMigration(engine, group, cause);
@@ -297,7 +302,10 @@ export function startQueuedMigrations(engine: Engine): void {
   }
 }
 
-/** Cancels live migrations whose network has failed: the virtual machines stay, and a drain tries again over a slower network. */
+/**
+ * Cancels live migrations whose network has failed: the virtual machines stay, and a drain tries again over a slower
+ * network.
+ */
 export function cancelMigrationsOnLostNetwork(engine: Engine, cause: number): void {
   for (const group of engine.activeMigrations) {
     const { live, owner } = group;

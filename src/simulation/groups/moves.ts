@@ -102,6 +102,7 @@ function unpluggedText({ cluster }: Engine, { resources }: GroupRun, { node }: N
   return address && network && `is not connected to network ${network}, which ${address.subject.name} is in`;
 }
 
+/** Returns why the placement has not selected the named node, or any. */
 function whyNot(engine: Engine, group: GroupRun, placement: Placement, target: NodeRun | undefined): string {
   if (!target) return 'no other node can host it';
   const { record: decision } = placement;
@@ -192,7 +193,10 @@ export function mayMove(engine: Engine, group: GroupRun, order: MoveOrder): bool
   return !('why' in planMove(engine, group, order));
 }
 
-/** Moves a group to a named node or the best possible one: live if possible, otherwise by quick migration. A refused move is an event. */
+/**
+ * Moves a group to a named node or the best possible one: live if possible, otherwise by quick migration. A refused
+ * move is an event.
+ */
 export function moveGroup(engine: Engine, group: GroupRun, order: MoveOrder, cause: number): void {
   const plan = planMove(engine, group, order);
   if ('why' in plan) {

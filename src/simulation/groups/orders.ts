@@ -127,7 +127,10 @@ export function orderGroup(engine: Engine, group: GroupRun, online: boolean, cau
   if (online) placeForOrder(engine, group, cause);
 }
 
-/** Returns the resources that come online with this one: its providers, and resources that went offline only because of one of them. */
+/**
+ * Returns the resources that come online with this one: its providers, and resources that went offline only because of
+ * one of them.
+ */
 function broughtWith(resource: ResourceRun): readonly ResourceRun[] {
   const needed = [resource, ...allProvidersOf(resource)];
   const taken = ({ offlineWith }: ResourceRun): boolean => offlineWith !== undefined && needed.includes(offlineWith);

@@ -58,7 +58,9 @@ function haveLeft({ preempts, target }: Move): boolean {
   return true;
 }
 
-/** Checks whether the target can take over: the group is offline, the target answers, and preempted groups have left it. */
+/**
+ * Checks whether the target can take over: the group is offline, the target answers, and preempted groups have left it.
+ */
 export function canCompleteMove(engine: Engine, group: GroupRun, move: Move): boolean {
   if (hasActiveResources(group)) return false;
   const { target } = move;
@@ -76,7 +78,10 @@ function countFailover({ now }: Engine, group: GroupRun): void {
   group.failovers = (isAllRecent ? failovers : failovers.filter((time) => time >= since)).concat(now);
 }
 
-/** Gives the group, which is offline, to the target of its move. A group that waited for memory on its own node has it now. */
+/**
+ * Gives the group, which is offline, to the target of its move. A group that waited for memory on its own node has it
+ * now.
+ */
 export function completeMove(engine: Engine, group: GroupRun, { target, cause, preempts, reason }: Move): void {
   notifyPreemptingGroups(engine, group);
   let last = latestEventOf(group, cause);

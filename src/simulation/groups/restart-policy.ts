@@ -27,7 +27,10 @@ function endlessRestart(engine: Engine, { wasOnline, subject }: ResourceRun): Re
   return { text: `${subject.name} is restarted repeatedly`, settled: () => engine.outsideChanges === outsideChanges };
 }
 
-/** Removes restarts before a time, in ms, in place, because there may be tens of thousands. Returns whether there were any. */
+/**
+ * Removes restarts before a time, in ms, in place, because there may be tens of thousands. Returns whether there were
+ * any.
+ */
 function forgetBefore(restarts: number[], time_ms: number): boolean {
   let count = 0;
   while ((restarts[count] ?? time_ms) < time_ms) count += 1;
@@ -153,7 +156,10 @@ export function retryLater(engine: Engine, resource: ResourceRun, cause: number)
   planRetry(engine, resource, cause);
 }
 
-/** Checks whether a failed group has to wait: it can no longer use the nodes on which it has failed, and another node only lacks memory. */
+/**
+ * Checks whether a failed group has to wait: it can no longer use the nodes on which it has failed, and another node
+ * only lacks memory.
+ */
 function mustWaitForNode(engine: Engine, group: GroupRun, { placement, thresholdReached }: Failover): boolean {
   if (!engine.cluster.profile.queuesGroups || thresholdReached || group.resources.some(isActive)) return false;
   const isOpen = group.failedOn.some((node) => canOwnAndAccess(engine, group, node));
@@ -201,7 +207,10 @@ function failOverOrRetry(engine: Engine, resource: ResourceRun, cause: number): 
   else retryLater(engine, resource, failover.event);
 }
 
-/** Handles a failure by the restart policy: restart in place, then failover, then wait. A live migration of the group is canceled. */
+/**
+ * Handles a failure by the restart policy: restart in place, then failover, then wait. A live migration of the group is
+ * canceled.
+ */
 function applyRestartPolicy(engine: Engine, { resource, cause }: Failure): void {
   const { group, part } = resource;
   if (group.live) cancelLiveMigration(engine, group, cause);

@@ -147,7 +147,10 @@ function stopResources(engine: Engine, { resources }: GroupRun, everything: bool
   }
 }
 
-/** Takes the next steps of a move: everything goes offline, dependents first, then the target takes over. Returns whether it has. */
+/**
+ * Takes the next steps of a move: everything goes offline, dependents first, then the target takes over. Returns
+ * whether it has.
+ */
 export function advanceMove(engine: Engine, group: GroupRun): boolean {
   const { move } = group;
   if (!move) return false;
@@ -202,8 +205,8 @@ function isFullyOnline({ resources }: GroupRun): boolean {
 }
 
 /**
- * Reports the new states of groups after all their steps, so that intermediate states of this instant are left out. Returns the groups
- * that were affected.
+ * Reports the new states of groups after all their steps, so that intermediate states of this instant are left out.
+ * Returns the groups that were affected.
  */
 export function reportGroupStates(engine: Engine): readonly GroupRun[] {
   const all = engine.affectedGroups.takeUnreported();

@@ -40,7 +40,9 @@ function statusSettings(group: GroupRun, status: Status | null): readonly Settin
   return [setting(group, status), ...resources.map((resource) => setting(resource, status))];
 }
 
-/** Returns the settings for a waiting group: the `status` of the group and, because of anti-affinity, of its resources. */
+/**
+ * Returns the settings for a waiting group: the `status` of the group and, because of anti-affinity, of its resources.
+ */
 export function waitingSettings(group: GroupRun): readonly Setting[] {
   return statusSettings(group, group.hasAffinityConflict ? 'anti_affinity_conflict' : 'queued');
 }
@@ -209,7 +211,10 @@ export function leaveUnsuitableOwner(engine: Engine, group: GroupRun): void {
   if (cannotStartOn(engine, group, owner)) placeOrQueue(engine, group, group.cause ?? latestEventOf(group, 0), owner);
 }
 
-/** Checks whether a waiting group can be placed: nothing of it is still going offline, and its node is not a failed member. */
+/**
+ * Checks whether a waiting group can be placed: nothing of it is still going offline, and its node is not a failed
+ * member.
+ */
 function mayBePlaced({ resources, owner }: GroupRun): boolean {
   return !resources.some(isActive) && !(owner && isFailedMember(owner));
 }
@@ -225,7 +230,10 @@ function needsOnlyMemory(engine: Engine, group: GroupRun): boolean {
   );
 }
 
-/** Checks whether a waiting group needs at least as much as `other`, for which there was no node just now: hundreds of groups may wait. */
+/**
+ * Checks whether a waiting group needs at least as much as `other`, for which there was no node just now: hundreds of
+ * groups may wait.
+ */
 function needsAtLeastAsMuch(engine: Engine, group: GroupRun, other: GroupRun): boolean {
   return (
     needsOnlyMemory(engine, group) &&

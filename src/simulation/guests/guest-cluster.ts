@@ -87,7 +87,10 @@ function lastOfDisk({ recorder }: Engine, disk: string | undefined): number | nu
   return recorder.log.lastAbout(({ kind, name }) => kind === 'disk' && name === disk);
 }
 
-/** Checks the witness after all nodes were paused, since the event `since`, once every node that resumes at this instant is back. */
+/**
+ * Checks the witness after all nodes were paused, since the event `since`, once every node that resumes at this instant
+ * is back.
+ */
 function checkWitnessAfterPause(engine: Engine, since: number, cause: number): void {
   const { witness } = quorumSetup(engine.cluster);
   if (witness === undefined) return;
@@ -160,7 +163,9 @@ const startMember: Follow = ({ engine }, member, cause) => {
   member.pausedWork = undefined;
 };
 
-/** Shuts down the guest in order: its node hands over its vote and its groups, if the cluster keeps quorum without it. */
+/**
+ * Shuts down the guest in order: its node hands over its vote and its groups, if the cluster keeps quorum without it.
+ */
 const stopMember: Follow = ({ engine }, { node }, cause) => {
   if (!isUp(node) || node.stopping || hasPendingMembershipChange(engine) || wouldBreakQuorum(engine, node)) return;
   stopNode(engine, node, cause);
@@ -207,7 +212,10 @@ export function followVirtualMachines(host: Engine, guest: GuestRun): void {
   }
 }
 
-/** Returns the groups that should be online and are not, or that clients cannot reach: they keep a guest cluster from being available. */
+/**
+ * Returns the groups that should be online and are not, or that clients cannot reach: they keep a guest cluster from
+ * being available.
+ */
 function missingGroups({ groups }: GuestCluster, state: ClusterState): readonly string[] {
   const isCutOff = (name: string): boolean =>
     state.get('virtual_machine', String(state.get('group', name, 'owner')), 'state') === 'cut_off';
@@ -217,7 +225,10 @@ function missingGroups({ groups }: GuestCluster, state: ClusterState): readonly 
     .filter((name) => state.get('group', name, 'state') !== 'online' || isCutOff(name));
 }
 
-/** Returns the state of a guest cluster: stopped without quorum, running with quorum, serving if all its groups are online, too. */
+/**
+ * Returns the state of a guest cluster: stopped without quorum, running with quorum, serving if all its groups are
+ * online, too.
+ */
 export function guestClusterState(guest: GuestCluster, state: ClusterState): GuestClusterState {
   if (state.get('guest_cluster', guest.name, 'state') === 'stopped') return 'stopped';
   return missingGroups(guest, state).length === 0 ? 'serving' : 'running';

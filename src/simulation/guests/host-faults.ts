@@ -57,14 +57,20 @@ function hasNoNetwork(host: Engine, location: MemberLocation): boolean {
     : !hasAnyNetwork(host, location, location.networks);
 }
 
-/** Checks whether members can reach clients and file shares: over a network for clients, or any if they have none of these. */
+/**
+ * Checks whether members can reach clients and file shares: over a network for clients, or any if they have none of
+ * these.
+ */
 function reachClients(host: Engine, location: MemberLocation): boolean {
   if (location.networks.length === 0) return reachesWitnessShare(host, location.host);
   const ofClients = location.networks.filter(carriesClients);
   return hasAnyNetwork(host, location, ofClients.length > 0 ? ofClients : location.networks);
 }
 
-/** Checks whether members on different hosts can communicate: over a shared network, or over routers if they share none by design. */
+/**
+ * Checks whether members on different hosts can communicate: over a shared network, or over routers if they share none
+ * by design.
+ */
 function areInContact(host: Engine, left: MemberLocation, right: MemberLocation): boolean {
   if (left.networks.length === 0 || right.networks.length === 0) return inContact(host, left.host, right.host);
   const shared = left.networks.filter((network) => right.networks.includes(network));

@@ -135,7 +135,10 @@ function planDetection(engine: Engine, run: NlbRun, host: NlbHost): void {
   });
 }
 
-/** Checks whether the host belongs to the NLB cluster and runs, whether or not others can reach it: it would miss their messages. */
+/**
+ * Checks whether the host belongs to the NLB cluster and runs, whether or not others can reach it: it would miss their
+ * messages.
+ */
 function listens({ state, machine }: NlbHost): boolean {
   return machine.condition === 'serving' && state !== 'drained';
 }
@@ -222,7 +225,9 @@ function reportAvailability(engine: Engine, run: NlbRun): void {
   });
 }
 
-/** Follows an NLB cluster after each task: silent hosts are detected, returning hosts join, and a new state is reported. */
+/**
+ * Follows an NLB cluster after each task: silent hosts are detected, returning hosts join, and a new state is reported.
+ */
 export function followNlbCluster(engine: Engine, run: NlbRun): void {
   for (const host of run.hosts) followHost(engine, run, host);
   detectSilentHosts(engine, run);

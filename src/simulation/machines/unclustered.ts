@@ -48,7 +48,10 @@ export function followLocalDisks(engine: Engine): void {
   for (const local of engine.localMachines) followLocalStorage(engine, local, event > 0 ? event : null);
 }
 
-/** Checks whether clients can reach a virtual machine outside any group: it stays where it is if its host loses one of its networks. */
+/**
+ * Checks whether clients can reach a virtual machine outside any group: it stays where it is if its host loses one of
+ * its networks.
+ */
 function followLocalNetwork(engine: Engine, { run, host, active, starting }: LocalMachine, cause: number): void {
   const runs = active && !starting && hasNetworkFaults(engine);
   const network = runs

@@ -14,41 +14,6 @@ import { cancel, schedule } from '../state/planning';
 import type { Task } from '../state/planning';
 import type { MachineRun, NodeRun, ResourceRun, WorkloadRun } from '../state/records';
 
-/** Returns the virtual machine of a resource, as users see it. */
-export function machineOf(engine: Engine, resource: ResourceRun): MachineRun | undefined {
-  const { machinePart } = resource.part;
-  if (!machinePart) return undefined;
-  resource.machine ??= engine.machines.of(machinePart);
-  return resource.machine;
-}
-
-/** Returns the time in ms to write the memory of a virtual machine to disk, or to read it back. */
-export function saveTime(machine: VirtualMachine): number {
-  const mb = (machine.values.memory ?? 0) / bytesPerMb;
-  return Math.round(timings.saveBase + (mb / timings.saveRate) * 1000);
-}
-
-/** The offline action of a virtual machine. */
-export type OfflineAction = VirtualMachine['values']['offline_action'];
-
-function offlineTimeOfMachine(machine: VirtualMachine, action: OfflineAction): number {
-  const { offline_time, offline_action } = machine.values;
-  if (offline_time !== undefined && action === offline_action) return offline_time;
-  if (action === 'save') return saveTime(machine);
-  return action === 'turn_off' ? timings.turnOff : timings.shutDown;
-}
-
-/** Returns the time in ms that a resource needs to come online; a saved virtual machine needs the time to restore it. */
-export function onlineTime({ part, saved }: ResourceRun): number {
-  if (part.machine && saved) return saveTime(part.machine);
-  return part.onlineTime;
-}
-
-/** Returns the time in ms that a resource needs to go offline; for a virtual machine it depends on the offline action. */
-export function offlineTime({ part }: ResourceRun, action?: OfflineAction): number {
-  return part.machine && action ? offlineTimeOfMachine(part.machine, action) : (part.resource.values.offline_time ?? 0);
-}
-
 function stateSetting(run: { readonly subject: MachineRun['subject'] }, value: WorkloadState): Setting {
   return { subject: run.subject, property: 'state', value };
 }
@@ -90,7 +55,9 @@ function runningState({ cutOffMachines }: Engine, run: MachineRun | undefined): 
   return run && cutOffMachines.has(run) ? 'cut_off' : 'serving';
 }
 
-/** Sets whether clients can reach a virtual machine over its networks; returns the settings for the event that says so. */
+/**
+ * Sets whether clients can reach a virtual machine over its networks; returns the settings for the event that says so.
+ */
 export function setCutOff(engine: Engine, run: MachineRun, cutOff: boolean): readonly Setting[] {
   const before = runningState(engine, run);
   if (cutOff) engine.cutOffMachines.add(run);
@@ -158,7 +125,10 @@ export function machineStops(engine: Engine, run: MachineRun, cause: number, how
   }
 }
 
-/** Returns the time in ms that the guest needs after its virtual machine runs: a restored one resumes, even during its boot. */
+/**
+ * Returns the time in ms that the guest needs after its virtual machine runs: a restored one resumes, even during its
+ * boot.
+ */
 function bootTimeOf({ bootTime, bootLeft }: MachineRun, restored: boolean): number {
   return restored ? bootLeft : bootTime;
 }
@@ -199,7 +169,10 @@ function finishBoot(engine: Engine, run: MachineRun, restored: boolean, cause: n
   for (const workload of run.workloads) startWorkload(engine, workload, restored, cause);
 }
 
-/** Starts the guest after the event `cause`, in which its virtual machine began to run: a restored guest resumes, another boots first. */
+/**
+ * Starts the guest after the event `cause`, in which its virtual machine began to run: a restored guest resumes,
+ * another boots first.
+ */
 export function machineStarts(engine: Engine, run: MachineRun, restored: boolean, cause: number): void {
   cancel(run.pauseEnd);
   const boot = bootTimeOf(run, restored);
@@ -238,7 +211,10 @@ interface PauseReason {
 /** Turns a virtual machine off after the event `cause`; `why` follows its name in a sentence. */
 type TurnOff = (cause: number, why: string) => void;
 
-/** Pauses a virtual machine that cannot access its storage, or resumes it. It is turned off if it is paused for too long (*Set-VM*). */
+/**
+ * Pauses a virtual machine that cannot access its storage, or resumes it. It is turned off if it is paused for too long
+ * (*Set-VM*).
+ */
 export function setPaused(
   engine: Engine,
   run: MachineRun,
@@ -287,4 +263,29 @@ export function pauseMachine(
   setPaused(engine, run, resource.group.owner, pause, reason, (cause, why) => {
     turnOff(engine, resource, cause, why);
   });
+}
+
+/** Returns the virtual machine of a resource, as users see it. */
+export function machineOf(engine: Engine, resource: ResourceRun): MachineRun | undefined {
+  const { machinePart } = resource.part;
+  if (!machinePart) return undefined;
+  resource.machine ??= engine.machines.of(machinePart);
+  return resource.machine;
+}
+
+/** Returns the time in ms to write the memory of a virtual machine to disk, or to read it back. */
+export function saveTime(machine: VirtualMachine): number {
+  const mb = (machine.values.memory ?? 0) / bytesPerMb;
+  return Math.round(timings.saveBase + (mb / timings.saveRate) * 1000);
+}
+
+/** The offline action of a virtual machine. */
+export type OfflineAction = VirtualMachine['values']['offline_action'];
+
+/** Returns the time in ms that a virtual machine needs to go offline by this action. */
+export function offlineTimeOfMachine(machine: VirtualMachine, action: OfflineAction): number {
+  const { offline_time, offline_action } = machine.values;
+  if (offline_time !== undefined && action === offline_action) return offline_time;
+  if (action === 'save') return saveTime(machine);
+  return action === 'turn_off' ? timings.turnOff : timings.shutDown;
 }

@@ -56,7 +56,10 @@ export interface PlacementRequest {
   readonly tried?: readonly NodeRun[];
   /** Only this node is considered: a move to a named node, or a failback. */
   readonly named?: NodeRun;
-  /** Whether the machines of the group can continue on a node: from 2012 on such nodes come before all others (rule `live-first`). */
+  /**
+   * Whether the machines of the group can continue on a node: from 2012 on such nodes come before all others (rule
+   * `live-first`).
+   */
   readonly suits?: (node: NodeRun) => boolean;
 }
 
@@ -112,8 +115,8 @@ function withEntry<T>(row: T[] | undefined, entry: T): T[] {
 
 /**
  * Reviews every node as it is at this decision: first whether it takes groups, then this group, then memory, then
- * affinity. Usually nothing excludes any node: that is checked first, and no list is created. `verdictOn` in run/placements.ts computes the other
- * reasons when they are read, in the same order.
+ * affinity. Usually nothing excludes any node: that is checked first, and no list is created. `verdictOn` in
+ * run/placements.ts computes the other reasons when they are read, in the same order.
  */
 function review(engine: Engine, group: GroupRun, rivals: ReadonlySet<NodeRun>, tried: readonly NodeRun[]): Review {
   const { mayOwn, mayTake } = group.part;
@@ -203,10 +206,12 @@ export function place(
   const enforced = isAntiAffinityEnforced(engine);
   const avoidsRivals = part.antiAffinityClasses.length > 0 && (enforced || !named);
   const rivals = avoidsRivals ? nodesOfRivals(engine, group) : noRivals;
+  // Which nodes can take the group?
   const seen = review(engine, group, rivals, tried);
   const { free, lackingMemory, withRival, rejected, reserved } = named ? seen : reachingShares(engine, group, seen);
   const acceptsRivals = !enforced && free.length === 0;
   const open = acceptsRivals ? withRival : free;
+  // Each of these steps keeps the better nodes, unless none would be left.
   const isRanked = engine.cluster.profile.placement === 'ranked';
   const restores = isRanked ? restoresOn(group) : undefined;
   const restoring = restores ? suitable(open, restores) : open;
@@ -219,6 +224,7 @@ export function place(
     named || avoided.size === 0
       ? none
       : [...avoided].map(([node, { rejection }]) => ({ node: node.position, value: rejection }));
+  // The policy selects one of the remaining nodes.
   const choice = named
     ? { target: open.find((node) => node === named), rule: undefined }
     : chooseByPolicy(engine, group, trigger, best);
@@ -234,6 +240,7 @@ export function place(
     booked: reserved,
     others: 'ranked_lower',
   };
+  // The event names the assumption of the first step that removed a node.
   const byRules = best.length < withoutDrawbacks.length ? 'affinity-rules' : choice.rule;
   const canContinue = suited.length < restoring.length || restoring.length < open.length;
   const byHosts = avoided.values().next().value?.rule ?? byRules;
@@ -241,7 +248,10 @@ export function place(
   return { record, target: choice.target, rule, lackingMemory, conflict: enforced && withRival.length > 0 };
 }
 
-/** Checks whether the node is a possible owner of the group and can access its disks and the file shares of its virtual machines. */
+/**
+ * Checks whether the node is a possible owner of the group and can access its disks and the file shares of its virtual
+ * machines.
+ */
 export function canOwnAndAccess(engine: Engine, group: GroupRun, node: NodeRun): boolean {
   if (group.part.mayOwn[node.position] !== 1 || !reachesDisks(engine, group, node)) return false;
   return restrictedShares(engine, group).every((share) => hasPath(engine, node, share));

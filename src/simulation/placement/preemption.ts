@@ -24,7 +24,10 @@ interface PlacementWithPreempted extends Placement {
   readonly preempted: readonly GroupRun[];
 }
 
-/** Checks whether the group can be preempted on the node: it is there, or it comes from a node that is gone and has not begun to start. */
+/**
+ * Checks whether the group can be preempted on the node: it is there, or it comes from a node that is gone and has not
+ * begun to start.
+ */
 function canBePreempted(group: GroupRun, node: NodeRun): boolean {
   const { queued, move, live, owner } = group;
   if (queued || live || reservedMb(group, node) === 0) return false;

@@ -151,7 +151,10 @@ export function bestNodeOf(engine: Engine, group: GroupRun, nodes: readonly Node
   return best(group, nodes, [...siteCriteria(engine, group), ...ranking]);
 }
 
-/** Checks whether a group counts for anti-affinity: it runs on its node or will. For a group with virtual machines only these count. */
+/**
+ * Checks whether a group counts for anti-affinity: it runs on its node or will. For a group with virtual machines only
+ * these count.
+ */
 function countsForAffinity(group: GroupRun): boolean {
   if (group.queued) return false;
   const gone = givenUpResources(group);
@@ -187,13 +190,19 @@ function rivalOn(engine: Engine, { part }: GroupRun, node: NodeRun): GroupRun | 
   return undefined;
 }
 
-/** Returns a group of the same anti-affinity class with which this one would share the node; undefined if it shares its own node with one, too. */
+/**
+ * Returns a group of the same anti-affinity class with which this one would share the node; undefined if it shares its
+ * own node with one, too.
+ */
 export function newRivalOn(engine: Engine, group: GroupRun, node: NodeRun): GroupRun | undefined {
   const rival = rivalOn(engine, group, node);
   return rival && group.owner && rivalOn(engine, group, group.owner) ? undefined : rival;
 }
 
-/** Checks whether anti-affinity is enforced: groups of one class stay offline rather than share a node (*Cluster affinity*). */
+/**
+ * Checks whether anti-affinity is enforced: groups of one class stay offline rather than share a node (*Cluster
+ * affinity*).
+ */
 export function isAntiAffinityEnforced({ cluster }: Engine): boolean {
   return cluster.settings?.values.cluster_enforced_anti_affinity ?? false;
 }
@@ -210,8 +219,8 @@ export function violatesAntiAffinity(engine: Engine, group: GroupRun): boolean {
 }
 
 /**
- * Returns how many groups are in the wrong place for the affinity rules of this group, if it is on the node. Groups on nodes that are down do
- * not count: they are placed too.
+ * Returns how many groups are in the wrong place for the affinity rules of this group, if it is on the node. Groups on
+ * nodes that are down do not count: they are placed too.
  */
 function misplacedFor(engine: Engine, group: GroupRun, { node }: NodeRun): number {
   const { cluster, groups } = engine;
@@ -231,7 +240,10 @@ function misplacedFor(engine: Engine, group: GroupRun, { node }: NodeRun): numbe
   return misplaced;
 }
 
-/** Returns the nodes on which the affinity rules of the group hold, or else those that come closest (rule `affinity-rules`). */
+/**
+ * Returns the nodes on which the affinity rules of the group hold, or else those that come closest (rule
+ * `affinity-rules`).
+ */
 export function nodesByAffinityRules(engine: Engine, group: GroupRun, nodes: readonly NodeRun[]): readonly NodeRun[] {
   const misplaced = nodes.map((node) => misplacedFor(engine, group, node));
   const least = Math.min(...misplaced);

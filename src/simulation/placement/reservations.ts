@@ -28,7 +28,9 @@ function add(node: NodeRun | undefined, committedMb: number, usedMb: number): vo
   node.usedMb += usedMb;
 }
 
-/** Subtracts amounts. Adding negative ones would be shorter, but -0 is not a small integer, and sums with it are slow. */
+/**
+ * Subtracts amounts. Adding negative ones would be shorter, but -0 is not a small integer, and sums with it are slow.
+ */
 function subtract(node: NodeRun | undefined, committedMb: number, usedMb: number): void {
   if (!node) return;
   node.committedMb -= committedMb;

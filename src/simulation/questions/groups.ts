@@ -11,7 +11,10 @@ import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import { isAny, isSatisfied } from '../structure/dependencies';
 
-/** Returns the time in ms until the failback window of the group opens; 0 if it is open or not set (*Group Common Properties*). */
+/**
+ * Returns the time in ms until the failback window of the group opens; 0 if it is open or not set (*Group Common
+ * Properties*).
+ */
 export function untilFailbackWindow(group: GroupRun, now: number): number {
   const { failback_window_start: start, failback_window_end: end } = group.part.group.values;
   if (start === undefined || end === undefined || start === end) return 0;
@@ -33,7 +36,10 @@ function byPriority({ part: left }: GroupRun, { part: right }: GroupRun): number
   return right.priority - left.priority || right.memoryMb - left.memoryMb || left.position - right.position;
 }
 
-/** Returns the order in which groups are placed: from 2012 on by priority, then memory, then the file; before by the file alone. */
+/**
+ * Returns the order in which groups are placed: from 2012 on by priority, then memory, then the file; before by the
+ * file alone.
+ */
 export function placementOrder({ profile }: Cluster): PlacementOrder {
   return profile.priorities ? byPriority : inFileOrder;
 }
@@ -50,8 +56,8 @@ export function sortForPlacement({ cluster }: Engine, groups: readonly GroupRun[
 }
 
 /**
- * Returns the state of a group on its owner from the states of its resources, in this order of precedence (CLUSTER_GROUP_STATE,
- * Microsoft). A resource that the owner cannot run does not make the group partially online.
+ * Returns the state of a group on its owner from the states of its resources, in this order of precedence
+ * (CLUSTER_GROUP_STATE, Microsoft). A resource that the owner cannot run does not make the group partially online.
  */
 export function derivedState(
   resources: readonly Pick<ResourceRun, 'state' | 'part'>[],
@@ -91,12 +97,18 @@ export function latestFailure({ resources }: GroupRun): number {
   );
 }
 
-/** Checks whether the cluster starts the group automatically after a failure; groups with the priority `no_auto_start` need an order. */
+/**
+ * Checks whether the cluster starts the group automatically after a failure; groups with the priority `no_auto_start`
+ * need an order.
+ */
 export function startsByItself({ cluster }: Engine, { part }: GroupRun): boolean {
   return !cluster.profile.priorities || part.priority !== priorities.no_auto_start;
 }
 
-/** Checks whether the group has reached its failover threshold, counting failovers within its period and since the cluster formed. */
+/**
+ * Checks whether the group has reached its failover threshold, counting failovers within its period and since the
+ * cluster formed.
+ */
 export function hasReachedFailoverThreshold({ now, formedAt = 0 }: Engine, { part, failovers }: GroupRun): boolean {
   const { failoverThreshold, failoverPeriod } = part;
   if (failoverThreshold === 0) return true;
@@ -188,7 +200,10 @@ export function hasProvidersOnline({ group: { resources }, part }: ResourceRun):
   return isSupported && !isAny(resources, part.providers, isPending);
 }
 
-/** Checks whether the group runs without the resource on its current owner, which is not a possible owner of the resource. */
+/**
+ * Checks whether the group runs without the resource on its current owner, which is not a possible owner of the
+ * resource.
+ */
 export function staysOffline({ part, group }: ResourceRun): boolean {
   return group.owner !== undefined && part.offlineOn.has(group.owner.node.key);
 }
@@ -221,7 +236,9 @@ export function hasNoActiveDependents({ group: { resources }, part }: ResourceRu
   return !isAny(resources, part.dependents, isActive);
 }
 
-/** Checks whether it can go offline while others of its group stay online: no resource that stays depends on it alone. */
+/**
+ * Checks whether it can go offline while others of its group stay online: no resource that stays depends on it alone.
+ */
 export function mayStopAlone({ group: { resources }, part }: ResourceRun): boolean {
   const isLeft = (one: ResourceRun): boolean => isActive(one) && one.part !== part;
   return part.dependents.every((position) => {

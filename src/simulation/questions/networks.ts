@@ -110,8 +110,9 @@ export function hasNetwork(engine: Engine, node: NodeRun, network: Network): boo
 }
 
 /**
- * Returns why an IP address in the network cannot be online on the node; undefined if it can. A node that shares no network for clients with
- * another one needs a partner with such a network: otherwise the cluster cannot tell whose connection has failed (rule `no-partner`).
+ * Returns why an IP address in the network cannot be online on the node; undefined if it can. A node that shares no
+ * network for clients with another one needs a partner with such a network: otherwise the cluster cannot tell whose
+ * connection has failed (rule `no-partner`).
  */
 export function clientLoss(engine: Engine, node: NodeRun, network: Network): NetworkLoss | undefined {
   const loss = lossOf(engine, node, network);
@@ -128,9 +129,9 @@ export function clientLoss(engine: Engine, node: NodeRun, network: Network): Net
 }
 
 /**
- * Returns the first network of a virtual machine that the node has lost; `networks` are those of each of its virtual switches. A switch is on
- * the network that the node is connected to: switches in different sites may have the same name. Nodes that never had the network are
- * excluded by design (structure/groups.ts).
+ * Returns the first network of a virtual machine that the node has lost; `networks` are those of each of its virtual
+ * switches. A switch is on the network that the node is connected to: switches in different sites may have the same
+ * name. Nodes that never had the network are excluded by design (structure/groups.ts).
  */
 export function firstLostNetwork(
   engine: Engine,
@@ -146,7 +147,10 @@ export function firstLostNetwork(
   return undefined;
 }
 
-/** Returns the first network whose loss makes virtual machines leave the node; undefined if there is none, or if the version does not monitor them. */
+/**
+ * Returns the first network whose loss makes virtual machines leave the node; undefined if there is none, or if the
+ * version does not monitor them.
+ */
 export function lostProtectedNetwork(
   engine: Engine,
   machines: readonly ResourceRun[],

@@ -121,7 +121,9 @@ export function uncommittedMb(node: NodeRun): number {
   return node.capacityMb - localMb(node) - node.committedMb;
 }
 
-/** Returns the memory in MB that groups of lower priority have reserved on the node: the most that preemption can free. */
+/**
+ * Returns the memory in MB that groups of lower priority have reserved on the node: the most that preemption can free.
+ */
 export function lowerPriorityMb({ byPriority }: NodeRun, priority: number): number {
   let sum = 0;
   for (const [one, committedMb] of byPriority) if (one < priority) sum += committedMb;

@@ -41,13 +41,19 @@ function diskObstacle(engine: Engine, resource: ResourceRun, node: NodeRun): Obs
     : { reason: 'no_path', text: `${node.subject.name} has no path to disk ${resource.subject.name}` };
 }
 
-/** Checks whether a node of a guest cluster has lost clients, but not the other nodes: they would remove it from the membership. */
+/**
+ * Checks whether a node of a guest cluster has lost clients, but not the other nodes: they would remove it from the
+ * membership.
+ */
 function hasLostOnlyClients(engine: Engine, node: NodeRun): boolean {
   if (!engine.faults.withoutClients.has(node.node.key)) return false;
   return engine.nodeList.some((other) => other !== node && inContact(engine, node, other));
 }
 
-/** Returns why an IP address cannot be online on the node: its network has failed there, or the node is not connected to it. */
+/**
+ * Returns why an IP address cannot be online on the node: its network has failed there, or the node is not connected to
+ * it.
+ */
 export function addressObstacle(engine: Engine, { part }: ResourceRun, node: NodeRun): Obstacle | undefined {
   const { network, resource } = part;
   if (resource.kind === 'ip_address' && hasLostOnlyClients(engine, node))
@@ -73,7 +79,10 @@ function unsuitableProcessors({ machine }: ResourcePart, one: NodeRun, other: No
   return difference && !machine?.values.processor_compatibility ? 'of a different generation' : undefined;
 }
 
-/** Checks whether the virtual machines of a group can continue on the processors of another node, running or from their saved states. */
+/**
+ * Checks whether the virtual machines of a group can continue on the processors of another node, running or from their
+ * saved states.
+ */
 export function suitsProcessors({ machines }: GroupRun, one: NodeRun, other: NodeRun): boolean {
   return machines.every(({ part }) => unsuitableProcessors(part, one, other) === undefined);
 }

@@ -47,7 +47,9 @@ function leastConnected(
   return apart.toSorted(order)[0]?.[0];
 }
 
-/** Removes nodes one by one, those that reach the fewest others first, until the remaining nodes can all communicate. */
+/**
+ * Removes nodes one by one, those that reach the fewest others first, until the remaining nodes can all communicate.
+ */
 function pruneToSide(nodes: Side, together: CanCommunicate, hears: CanCommunicate): Side {
   const declaredDown = countUnreachable(nodes, together);
   const unheard = hears === together ? declaredDown : countUnreachable(nodes, hears);
@@ -102,7 +104,10 @@ export function hasWitnessVote(engine: Engine, nodes: readonly NodeRun[]): boole
   return counts || reachesWitness(engine, nodes);
 }
 
-/** Returns the node that hosts the server of the witness share, if that is a virtual machine or a name of the cluster itself. */
+/**
+ * Returns the node that hosts the server of the witness share, if that is a virtual machine or a name of the cluster
+ * itself.
+ */
 function hostOfShare({ cluster, resources, localMachines }: Engine, witness: string): NodeRun | undefined {
   const server = serverOfShare(cluster, witness);
   if (!server) return undefined;
@@ -112,8 +117,9 @@ function hostOfShare({ cluster, resources, localMachines }: Engine, witness: str
 }
 
 /**
- * Checks whether any of the nodes can access the witness; false if there is none. Only a disk witness has a copy of the configuration: with
- * another one, a node that has missed a change of the votes cannot form the cluster (*Event ID 1561, Cluster Service Startup*).
+ * Checks whether any of the nodes can access the witness; false if there is none. Only a disk witness has a copy of the
+ * configuration: with another one, a node that has missed a change of the votes cannot form the cluster (*Event ID
+ * 1561, Cluster Service Startup*).
  */
 export function reachesWitness(engine: Engine, nodes: readonly NodeRun[]): boolean {
   const { witness, disk, dynamic } = quorumSetup(engine.cluster);
@@ -148,7 +154,9 @@ function nodeVotes(engine: Engine, nodes: Iterable<NodeRun>): number {
   return sum;
 }
 
-/** Returns the votes of the last count, and how many of them these nodes have, with that of the witness if they get it. */
+/**
+ * Returns the votes of the last count, and how many of them these nodes have, with that of the witness if they get it.
+ */
 export function tallyOf(engine: Engine, nodes: readonly NodeRun[], withWitness = hasWitnessVote(engine, nodes)): Tally {
   const { witness } = quorumSetup(engine.cluster);
   const witnessVotes = witness === undefined ? 0 : votesIn(engine.recorder.state.get('witness', witness, 'votes'));

@@ -67,7 +67,9 @@ function disksOf(engine: Engine, group: GroupRun): readonly DiskPart[] {
   return [...group.part.disks, ...sharedDisksOf(engine, group)];
 }
 
-/** Checks whether a disk or file share of the group is unavailable on every node: free memory would not help the group. */
+/**
+ * Checks whether a disk or file share of the group is unavailable on every node: free memory would not help the group.
+ */
 export function lacksStorage(engine: Engine, group: GroupRun): boolean {
   return hasDiskFaults(engine) && disksOf(engine, group).some((disk) => !isDiskWorking(engine, disk));
 }
@@ -101,7 +103,10 @@ export function lostSharedDisk(engine: Engine, { part, group: { owner } }: Resou
   return part.sharedDisks(engine.cluster).find(isLost);
 }
 
-/** Checks whether files of the virtual machine are on storage that an isolated node cannot use: anything but file shares. */
+/**
+ * Checks whether files of the virtual machine are on storage that an isolated node cannot use: anything but file
+ * shares.
+ */
 export function isOnBlockStorage({ cluster }: Engine, { part }: ResourceRun): boolean {
   if (!part.machine) return false;
   return disksOfMachine(cluster, part.machine).some(
@@ -109,7 +114,9 @@ export function isOnBlockStorage({ cluster }: Engine, { part }: ResourceRun): bo
   );
 }
 
-/** Checks whether a running node can access a disk that is in no group; if all members are paused, one of these counts. */
+/**
+ * Checks whether a running node can access a disk that is in no group; if all members are paused, one of these counts.
+ */
 function isAccessibleOrPaused(engine: Engine, disk: DiskPart): boolean {
   if (isAccessible(engine, disk)) return true;
   return isClusterPaused(engine) && engine.nodeList.some((node) => node.frozen && canUse(engine, node, disk));
@@ -126,14 +133,20 @@ export function haveUngroupedDisksChanged(engine: Engine): boolean {
   return engine.ungroupedDisks.some(({ key, part }) => isAccessible(engine, part) === engine.unavailableDisks.has(key));
 }
 
-/** Checks whether a disk is available: one in a group has to work, and one in no group has to be accessible from a running node. */
+/**
+ * Checks whether a disk is available: one in a group has to work, and one in no group has to be accessible from a
+ * running node.
+ */
 export function isDiskAvailable(engine: Engine, key: string): boolean {
   const disk = diskOf(engine, key);
   const isUngrouped = engine.running && engine.ungroupedDisks.some((one) => one.key === key);
   return isUngrouped ? isAccessibleOrPaused(engine, disk) : isDiskWorking(engine, disk);
 }
 
-/** Checks whether a working disk is online on the node: a Cluster Shared Volume on every member, a disk in a group on the owner. */
+/**
+ * Checks whether a working disk is online on the node: a Cluster Shared Volume on every member, a disk in a group on
+ * the owner.
+ */
 function isOnlineOn(engine: Engine, node: NodeRun, { key, isVolume }: DiskPart): boolean {
   if (isVolume) return isUp(node);
   const part = engine.structure.diskResource(key);
@@ -240,7 +253,10 @@ function missingConfiguration(engine: Engine, part: ResourcePart, node: NodeRun)
   return `its configuration ${configuration.subject.name} is not online on ${node.subject.name}`;
 }
 
-/** Returns why a file or pass-through disk of a virtual machine or configuration is unavailable on the node; undefined if none is. */
+/**
+ * Returns why a file or pass-through disk of a virtual machine or configuration is unavailable on the node; undefined
+ * if none is.
+ */
 export function missingFile(engine: Engine, part: ResourcePart, node: NodeRun): string | undefined {
   // Most virtual machines have all their files on a disk that moves with them.
   const disk = part.filesDisk(engine.cluster);
@@ -269,7 +285,10 @@ export function lostNeed(engine: Engine, { part, state, group: { owner } }: Reso
   return starts ? missingConfiguration(engine, part, owner) : undefined;
 }
 
-/** Checks whether the virtual machine waits for a disk or configuration that is still coming online and that it does not depend on. */
+/**
+ * Checks whether the virtual machine waits for a disk or configuration that is still coming online and that it does not
+ * depend on.
+ */
 export function awaitsNeed(engine: Engine, { part, group: { owner } }: ResourceRun): boolean {
   if (!part.machine || !owner) return false;
   const { disks, configuration } = part.undeclaredNeeds(engine);

@@ -53,13 +53,19 @@ function sayVolumes(engine: Engine, { part }: ResourceRun): string {
   return disks.some((disk) => disk?.values.shared_volume) ? 'Cluster Shared Volume' : 'file share';
 }
 
-/** Returns what a running or starting virtual machine needs and has lost, as the end of a sentence; undefined if there is nothing. */
+/**
+ * Returns what a running or starting virtual machine needs and has lost, as the end of a sentence; undefined if there
+ * is nothing.
+ */
 function lossOf(engine: Engine, resource: ResourceRun): string | undefined {
   if (lostSharedDisk(engine, resource) === undefined) return lostNeed(engine, resource);
   return `its ${sayVolumes(engine, resource)} is unavailable`;
 }
 
-/** Pauses a virtual machine while its storage is unavailable. On an isolated node it stays paused, unless its files are on a file share. */
+/**
+ * Pauses a virtual machine while its storage is unavailable. On an isolated node it stays paused, unless its files are
+ * on a file share.
+ */
 function pauseWithoutStorage(engine: Engine, resource: ResourceRun, loss: string | undefined, cause: number): void {
   if (loss === undefined && resource.group.unmonitored && isOnBlockStorage(engine, resource)) return;
   const what = resource.part.undeclaredNeeds(engine).disks.length > 0 ? 'storage' : sayVolumes(engine, resource);
@@ -67,7 +73,10 @@ function pauseWithoutStorage(engine: Engine, resource: ResourceRun, loss: string
   pauseMachine(engine, resource, loss !== undefined, { cause, why }, turnOffWithoutStorage);
 }
 
-/** Returns the keys of the disks that a resource needs without depending on them; undefined if it needs nothing of that kind. */
+/**
+ * Returns the keys of the disks that a resource needs without depending on them; undefined if it needs nothing of that
+ * kind.
+ */
 function disksToFollow(engine: Engine, { part }: ResourceRun): readonly string[] | undefined {
   const shared = part.sharedDisks(engine.cluster);
   const { disks, configuration } = part.undeclaredNeeds(engine);
@@ -85,7 +94,10 @@ export function endStorageWait(engine: Engine, resource: ResourceRun, cause: num
   engine.affectedGroups.add(resource.group);
 }
 
-/** Turns off a virtual machine that loses its disk while it goes offline: its state cannot be saved any more. One that was restored stays saved. */
+/**
+ * Turns off a virtual machine that loses its disk while it goes offline: its state cannot be saved any more. One that
+ * was restored stays saved.
+ */
 function stopAtOnce(engine: Engine, resource: ResourceRun, cause: number, loss: string | undefined): void {
   if (loss === undefined || resource.saved) return;
   terminate(engine, resource, cause, `${resource.subject.name} stops immediately: ${loss}`);

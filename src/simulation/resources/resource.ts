@@ -7,8 +7,8 @@ import {
   machineOf,
   machineStarts,
   machineStops,
-  offlineTime,
-  onlineTime,
+  offlineTimeOfMachine,
+  saveTime,
   startedState,
 } from '../machines/virtual-machine';
 import type { MachineStop, OfflineAction } from '../machines/virtual-machine';
@@ -196,11 +196,22 @@ export function failResource(
   engine.failures.push({ resource, cause: resource.lastEvent ?? 0 });
 }
 
-/** Terminates the dependents of a resource that has stopped without waiting for them, dependents first. `why` ends a sentence. */
+/**
+ * Terminates the dependents of a resource that has stopped without waiting for them, dependents first. `why` ends a
+ * sentence.
+ */
 export function stopDependents(engine: Engine, resource: ResourceRun, why: string): void {
   const cause = resource.lastEvent ?? 0;
   for (const dependent of dependentsThatStop(resource, isOnline))
     terminate(engine, dependent, cause, `${dependent.subject.name} stops: ${resource.subject.name} ${why}`);
+}
+
+/**
+ * Returns the time in ms that a resource needs to come online; a saved virtual machine needs the time to restore it.
+ */
+function onlineTime({ part, saved }: ResourceRun): number {
+  if (part.machine && saved) return saveTime(part.machine);
+  return part.onlineTime;
 }
 
 /** Begins to bring a resource online on the owner of its group; if something prevents it, it fails at once. */
@@ -237,6 +248,13 @@ export function startOnline(engine: Engine, resource: ResourceRun, reason?: numb
 function offlineActionOf({ part, state, machine }: ResourceRun): OfflineAction | undefined {
   if (state === 'online_pending' || machine?.paused) return part.machine && 'turn_off';
   return part.machine?.values.offline_action;
+}
+
+/**
+ * Returns the time in ms that a resource needs to go offline; for a virtual machine it depends on the offline action.
+ */
+function offlineTime({ part }: ResourceRun, action?: OfflineAction): number {
+  return part.machine && action ? offlineTimeOfMachine(part.machine, action) : (part.resource.values.offline_time ?? 0);
 }
 
 function stopText(resource: ResourceRun): string {
@@ -312,13 +330,18 @@ interface StopOptions {
   readonly end?: (last: number) => void;
 }
 
-/** Ends an active resource at once, because its node or a provider is gone. A failed resource is set offline, and keeps its saved state. */
+/**
+ * Ends an active resource at once, because its node or a provider is gone. A failed resource is set offline, and keeps
+ * its saved state.
+ */
 export function terminate(engine: Engine, resource: ResourceRun, cause: number, text: string | Wording): void {
   if (isActive(resource)) resource.saved = false;
   setStateAndStopGuest(engine, resource, { to: 'offline', cause, text });
 }
 
-/** Turns off a virtual machine that was paused without its storage for too long: it starts again when that is available. */
+/**
+ * Turns off a virtual machine that was paused without its storage for too long: it starts again when that is available.
+ */
 export function turnOffWithoutStorage(engine: Engine, resource: ResourceRun, cause: number, why: string): void {
   terminate(engine, resource, cause, `${resource.subject.name} ${why}`);
   resource.awaitsStorage = true;

@@ -204,7 +204,10 @@ function machineRun(
   };
 }
 
-/** Returns a function that checks whether a host has enough memory for one more virtual machine, called in the order of the file. */
+/**
+ * Returns a function that checks whether a host has enough memory for one more virtual machine, called in the order of
+ * the file.
+ */
 function memoryCheckAtStart(): (host: NodeRun, machine: VirtualMachine) => boolean {
   const free = new Map<NodeRun, number>();
   return (host, machine) => {
@@ -305,7 +308,10 @@ function resourcesOf(structure: Structure, groups: Engine['groups']): Engine['re
   };
 }
 
-/** Creates the run of a cluster. Groups, resources and virtual machines are created on demand, as `contents` describes them. */
+/**
+ * Creates the run of a cluster. Groups, resources and virtual machines are created on demand, as `contents` describes
+ * them.
+ */
 export function buildEngine(cluster: Cluster, shared: SharedByClusters, contents: InitialContents): Engine {
   const { queue, recorder, clock, consequences } = shared;
   const structure = structureOf(cluster);

@@ -110,7 +110,10 @@ function setVotes(engine: Engine, { counted, tally, hasWitness }: StartVotes, se
   if (witness !== undefined) set(subjectOf('witness', witness), 'state', hasWitness ? 'online' : 'failed');
 }
 
-/** Writes the state of the cluster itself before the first event: nodes, networks, storages, votes and disks in no group. */
+/**
+ * Writes the state of the cluster itself before the first event: nodes, networks, storages, votes and disks in no
+ * group.
+ */
 export function writeInitialState(engine: Engine, count: StartVotes, state: MutableClusterState): void {
   const set: Setter = (subject, property, value) => {
     state.set(subject, property, value);
@@ -169,7 +172,10 @@ function guestAt({ resources }: Structure, start: Start, machine: string): Prope
   return properties;
 }
 
-/** Returns the properties of groups and their contents at the start, by kind and key; computed on demand, because most runs need few. */
+/**
+ * Returns the properties of groups and their contents at the start, by kind and key; computed on demand, because most
+ * runs need few.
+ */
 export function propertiesAtStart(structure: Structure, start: Start): Source<Properties> {
   const finders: Partial<Record<SubjectKind, (key: string) => Properties | undefined>> = {
     group: (key) => {

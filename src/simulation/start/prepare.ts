@@ -73,7 +73,10 @@ function offlineEngine(cluster: Cluster, owned: Start['owned'], state: MutableCl
 /** Groups that are started in one slice of some milliseconds. */
 const groupsInSlice = 200;
 
-/** Places groups without a declared owner: on the first preferred owner that can take them, else by the placement policy. */
+/**
+ * Places groups without a declared owner: on the first preferred owner that can take them, else by the placement
+ * policy.
+ */
 function placeGroupsWithoutOwner(engine: Engine): readonly GroupRun[] {
   const rest: GroupRun[] = [];
   for (const part of engine.structure.groups.values()) {
@@ -183,7 +186,9 @@ function membershipEvents(engine: Engine, { tally }: StartVotes, waiting: Start[
     });
 }
 
-/** Returns the keys of unavailable disks: those in no group that no node can access, and all in a pool without quorum. */
+/**
+ * Returns the keys of unavailable disks: those in no group that no node can access, and all in a pool without quorum.
+ */
 function unavailableDisksOf(engine: Engine): readonly string[] {
   const { ungroupedDisks, cluster, structure, faults } = engine;
   const ungrouped = ungroupedDisks.filter(({ part }) => !isAccessible(engine, part)).map(({ key }) => key);
@@ -248,7 +253,10 @@ export function* computeStart(
   };
 }
 
-/** Checks whether the design allows the resource to be online on the node, and resources can start in the order of the file. */
+/**
+ * Checks whether the design allows the resource to be online on the node, and resources can start in the order of the
+ * file.
+ */
 function canStartDirectly(engine: Engine, part: ResourcePart, owner: NodeRun): boolean {
   if (!part.startsOnline) return part.dependents.length === 0;
   if (part.offlineOn.has(owner.node.key)) return false;
@@ -337,7 +345,10 @@ function startGroup(engine: Engine, group: GroupRun): StartProblem | undefined {
   return { ...about, failed: blocked.map(({ resource }) => resource.part.position), text };
 }
 
-/** Starts groups by priority from 2012 on, so that those of lower priority lack memory; reported in the order of the file. */
+/**
+ * Starts groups by priority from 2012 on, so that those of lower priority lack memory; reported in the order of the
+ * file.
+ */
 function startByPriority(engine: Engine, groups: readonly GroupRun[]): readonly StartProblem[] {
   const { profile } = engine.cluster;
   const order = profile.priorities

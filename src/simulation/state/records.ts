@@ -90,7 +90,10 @@ export interface NodeRun extends Load {
   startsPlanned: boolean;
 }
 
-/** A drain: the event that began it, and groups that found no other node, with the event after which they were tried last. */
+/**
+ * A drain: the event that began it, and groups that found no other node, with the event after which they were tried
+ * last.
+ */
 export interface Drain {
   readonly cause: number;
   readonly stuck: Map<GroupRun, number>;
@@ -157,7 +160,10 @@ export interface GroupRun {
   nextPlacement: Task | undefined;
   /** The last report that it stays on its node, so that this is not repeated. */
   lastStay: Stay | undefined;
-  /** Nodes on which it has failed while `outsideChanges` of the engine was `failedOnAsOf`: shows when retries are futile. */
+  /**
+   * Nodes on which it has failed while `outsideChanges` of the engine was `failedOnAsOf`: shows when retries are
+   * futile.
+   */
   failedOn: readonly NodeRun[];
   failedOnAsOf: number;
   /** A failover has selected one of these nodes again. */

@@ -96,7 +96,9 @@ function balanceVolumes(engine: Engine, counts: VolumeCounts, cause: number): vo
   }
 }
 
-/** Moves disks in no group whose owner is gone or can no longer access them, then balances the Cluster Shared Volumes. */
+/**
+ * Moves disks in no group whose owner is gone or can no longer access them, then balances the Cluster Shared Volumes.
+ */
 export function moveUngroupedDisks(engine: Engine, cause: number): void {
   const counts = countVolumes(engine);
   for (const disk of engine.ungroupedDisks) {
@@ -108,7 +110,9 @@ export function moveUngroupedDisks(engine: Engine, cause: number): void {
   balanceVolumes(engine, counts, cause);
 }
 
-/** Plans to move disks in no group after all faults of this instant, so that no disk moves to a node that loses it next. */
+/**
+ * Plans to move disks in no group after all faults of this instant, so that no disk moves to a node that loses it next.
+ */
 export function planUngroupedDiskMoves(engine: Engine, cause: number): void {
   schedule(engine, 0, { class: 'storage' }, () => {
     if (engine.running) moveUngroupedDisks(engine, cause);

@@ -62,7 +62,10 @@ export function poolLossesAtStart(engine: Engine): readonly StartLoss[] {
   });
 }
 
-/** Returns the text of an event about the quorum of a pool. If a pool has none yet when the cluster forms, groups wait for it. */
+/**
+ * Returns the text of an event about the quorum of a pool. If a pool has none yet when the cluster forms, groups wait
+ * for it.
+ */
 function quorumText(engine: Engine, pool: Pool, tally: PoolTally, isLost: boolean): string {
   const { name } = pool.storage;
   const count = sayTally(pool, tally);
@@ -122,8 +125,8 @@ function lossText(engine: Engine, pool: Pool, volumes: readonly Volume[]): strin
 }
 
 /**
- * Records which volumes have all their data. Returns the event if that has changed. What is written while a server is missing makes its
- * copies outdated (rule `repair-first`).
+ * Records which volumes have all their data. Returns the event if that has changed. What is written while a server is
+ * missing makes its copies outdated (rule `repair-first`).
  */
 function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | undefined {
   const { faults, outdatedCopies } = engine;
@@ -148,7 +151,10 @@ function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | unde
   return record(engine, { kind: 'storage', subject, cause, text, details: ruleDetails['repair-first'] });
 }
 
-/** Returns the end of a sentence that names the volumes whose newest data is on servers that are missing; empty if there are none. */
+/**
+ * Returns the end of a sentence that names the volumes whose newest data is on servers that are missing; empty if there
+ * are none.
+ */
 function exceptionText(engine: Engine, pool: Pool, server: ClusterNode): string {
   const left = pool.volumes.filter((volume) => engine.outdatedCopies.has(copyKey(server, volume)));
   const missing = pool.servers.filter((one) => !isServerAvailable(engine, pool, one));
@@ -175,8 +181,8 @@ function repair(engine: Engine, pool: Pool, server: ClusterNode, copies: readonl
 }
 
 /**
- * Repairs outdated copies on servers that have returned, while the pool can provide the volume: they are read from the other servers. An
- * interrupted repair continues later.
+ * Repairs outdated copies on servers that have returned, while the pool can provide the volume: they are read from the
+ * other servers. An interrupted repair continues later.
  */
 function reviewRepairs(engine: Engine, pool: Pool, cause: number): void {
   const { outdatedCopies, poolRepairs, faults } = engine;
@@ -198,7 +204,10 @@ function reviewRepairs(engine: Engine, pool: Pool, cause: number): void {
   }
 }
 
-/** Reviews the quorum of a pool, its volumes and its repairs. Returns the last event after which disks may have failed or returned. */
+/**
+ * Reviews the quorum of a pool, its volumes and its repairs. Returns the last event after which disks may have failed
+ * or returned.
+ */
 export function reviewPool(engine: Engine, pool: Pool, cause: number): number | undefined {
   const quorum = reviewQuorum(engine, pool, cause);
   const hasQuorum = !engine.faults.pools.has(pool.storage.key);

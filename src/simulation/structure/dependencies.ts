@@ -78,7 +78,10 @@ export function placesOf(cluster: Cluster, resource: Resource, disks: DiskParts)
   return fitted(places);
 }
 
-/** Returns the disk of the group that all these files are on, if every node knows it by the same path; undefined if there is none. */
+/**
+ * Returns the disk of the group that all these files are on, if every node knows it by the same path; undefined if
+ * there is none.
+ */
 export function onlyDiskOf(places: readonly FilePlace[], group: string): DiskPart | undefined {
   const [first] = places;
   if (first?.kind !== 'volume' || first.disk.isVolume || first.disk.group !== group) return undefined;
@@ -216,7 +219,10 @@ export function needsFinder(hostsOf: MountHostsOf): (resources: readonly Resourc
   };
 }
 
-/** Returns for each resource the positions of the disks that it is mounted on; undefined if none of the group is mounted on another. */
+/**
+ * Returns for each resource the positions of the disks that it is mounted on; undefined if none of the group is mounted
+ * on another.
+ */
 type MountHostsOf = (resources: readonly Resource[]) => readonly (readonly number[])[] | undefined;
 
 /** Returns the disks on which volumes of a disk are mounted, by its key. */

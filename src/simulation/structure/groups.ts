@@ -108,7 +108,9 @@ export class GroupPart {
   }
 }
 
-/** What a run needs to know about a resource. It is a class so that rarely needed values are only computed on demand. */
+/**
+ * What a run needs to know about a resource. It is a class so that rarely needed values are only computed on demand.
+ */
 export class ResourcePart {
   // Properties that each start and stop reads come first, so that they are close together in memory.
   /** Its dependency expression; names that are not in its group are left out, because Windows does not allow them. */
@@ -124,9 +126,15 @@ export class ResourcePart {
   readonly disk: DiskPart | undefined;
   /** The network of an IP address. */
   readonly network: Network | undefined;
-  /** Virtual machines and configurations that need it without depending on it, in the order of the file. Filled by `undeclaredNeeds`. */
+  /**
+   * Virtual machines and configurations that need it without depending on it, in the order of the file. Filled by
+   * `undeclaredNeeds`.
+   */
   neededBy: readonly ResourcePart[] = none;
-  /** Keys of the nodes where the group runs without this resource: they are not among its possible owners, and `or` allows for that. */
+  /**
+   * Keys of the nodes where the group runs without this resource: they are not among its possible owners, and `or`
+   * allows for that.
+   */
   offlineOn = noNodeKeys;
   /** The number by which the recorder knows the subject. */
   readonly subjectNumber: number;
@@ -202,7 +210,10 @@ export class ResourcePart {
     return this.#files;
   }
 
-  /** Returns the disk of its own group that all its files are on, if it depends on everything it needs; undefined if there is none. */
+  /**
+   * Returns the disk of its own group that all its files are on, if it depends on everything it needs; undefined if
+   * there is none.
+   */
   filesDisk(cluster: Cluster): DiskPart | undefined {
     this.files(cluster);
     return this.#filesDisk;
@@ -291,7 +302,9 @@ function disksOf(parts: readonly ResourcePart[]): readonly DiskPart[] {
   return fitted(disks);
 }
 
-/** Returns the nodes among the possible owners that reach all disks of the group. Reuses an existing array if possible. */
+/**
+ * Returns the nodes among the possible owners that reach all disks of the group. Reuses an existing array if possible.
+ */
 function ownersWithPaths(may: Uint8Array, disks: readonly DiskPart[]): Uint8Array {
   let takers = may;
   for (const { storage } of disks) {
@@ -302,7 +315,10 @@ function ownersWithPaths(may: Uint8Array, disks: readonly DiskPart[]): Uint8Arra
   return takers;
 }
 
-/** Checks whether the resource can never be online on the node: that is not among its possible owners, or not connected to its network. */
+/**
+ * Checks whether the resource can never be online on the node: that is not among its possible owners, or not connected
+ * to its network.
+ */
 function isBarredFrom({ resource, network }: ResourcePart, node: ClusterNode): boolean {
   const owners = resource.values.possible_owners;
   return (
@@ -311,8 +327,8 @@ function isBarredFrom({ resource, network }: ResourcePart, node: ClusterNode): b
 }
 
 /**
- * Returns the resources that stay offline on a node: those that can never be online there, and those that depend on them.
- * "SQL Server Multi-Subnet Clustering" (Microsoft) describes this for IP addresses joined by `or`.
+ * Returns the resources that stay offline on a node: those that can never be online there, and those that depend on
+ * them. "SQL Server Multi-Subnet Clustering" (Microsoft) describes this for IP addresses joined by `or`.
  */
 function offlineOn(parts: readonly ResourcePart[], node: ClusterNode): ReadonlySet<ResourcePart> {
   const offline = new Set(parts.filter((part) => isBarredFrom(part, node)));
@@ -328,8 +344,8 @@ function offlineOn(parts: readonly ResourcePart[], node: ClusterNode): ReadonlyS
 }
 
 /**
- * Finds for each resource on which owners of the group it stays offline. Returns the nodes that cannot own the group because they
- * are not connected to the network of an IP address without an alternative.
+ * Finds for each resource on which owners of the group it stays offline. Returns the nodes that cannot own the group
+ * because they are not connected to the network of an IP address without an alternative.
  */
 function markOfflineResources(
   parts: readonly ResourcePart[],

@@ -62,6 +62,7 @@ function classesFinder(cluster: Cluster): DesignLookups['classesOf'] {
   };
 }
 
+/** Returns the lookups from which the groups of a design are created. */
 function lookupsOf(cluster: Cluster): DesignLookups {
   const nodes = [...byKey(cluster.nodes.all, ({ key }) => key).values()];
   const subjectNumbers = new SubjectNumbers();
@@ -311,7 +312,10 @@ interface MutableWatchers {
   witness: boolean;
 }
 
-/** Returns the names that affect the clustered disks of virtual machines outside any group: hosts, disks, their resources and groups. */
+/**
+ * Returns the names that affect the clustered disks of virtual machines outside any group: hosts, disks, their
+ * resources and groups.
+ */
 function namesAffectingLocalDisks(cluster: Cluster): readonly string[] {
   const outside = cluster.virtualMachines.all.filter(({ group }) => group === '');
   return outside.flatMap((machine) =>
