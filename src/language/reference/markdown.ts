@@ -182,6 +182,7 @@ const syntax = `## Syntax
 - Sizes have a unit (${Object.keys(sizeUnits).join(', ')}; 1KB is 1024 bytes), and so have durations (${Object.keys(durationUnits).join(', ')}) and speeds (${Object.keys(speedUnits).join(', ')}).
 - Comments are \`# …\`, \`// …\` and \`/* … */\`.
 - \`version\` is one of ${versions.join(', ')}. The default is ${defaultVersion}, which also fits Azure Local.
+- There are no loops: declare each virtual machine, or import them. \`defaults { virtual_machine { memory = 4GB } }\` sets what they have in common.
 - Attributes are named after their Windows property: \`failover_threshold\` is _FailoverThreshold_. Other names are in parentheses.
 `;
 
@@ -191,7 +192,7 @@ A \`scenario\` contains lines \`at TIME ACTION\` and \`expect RESULT [TIME]\`.
 
 Results:
 
-- \`NAME STATE [on NODE]\`, where STATE is one of ${code(expectedStates)}
+- \`NAME STATE [on NODE]\`, where STATE is one of ${code(expectedStates)}. \`serving\` means that clients can use it: the guest operating system or application has started.
 - \`NAME owned by NODE\`
 - \`outage of NAME below DURATION\`, \`no outage of NAME\`
 - \`cluster running\`, \`cluster stopped\`
