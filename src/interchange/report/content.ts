@@ -1,17 +1,37 @@
 import { size } from '../../diagram/words';
-import { reasons, sayNotCounted, singlePoints } from '../../analysis';
+import { sayNotCounted, singlePoints } from '../../analysis';
 import type { Failure, Failures } from '../../analysis';
+import { faultAction } from '../../analysis/fault';
+import { benchOf, runOf } from '../../analysis/outcome';
 import type { Cluster } from '../../model/cluster';
 import { isOtherRole } from '../../model/elements';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
-import { nodeMb, sayMemory } from '../../model/memory';
+import { machineOverheadMb, nodeMb, sayMemory } from '../../model/memory';
 import { isConnected } from '../../model/networks';
 import { disksOfMachine } from '../../model/owners';
 import { countOf, listOf } from '../../model/words';
 import type { Diagnostic } from '../diagnostics';
+import { outageSteps } from './outage-steps';
 import { summaryOf } from './summary';
 import type { Summary } from './summary';
-import { isHost, kindWords, lostIn, nameOf, namesOf, pointOf, rangeOf, sayTime, total, usedToday } from './words';
+import {
+  areAlike,
+  countRoles,
+  freeAfter,
+  isHost,
+  kindWords,
+  lostIn,
+  nameOf,
+  namesOf,
+  pointOf,
+  rangeOf,
+  sayTime,
+  tightest,
+  titles,
+  total,
+  usedAfter,
+  whyOut,
+} from './words';
 import type { Point } from './words';
 
 /** A table; `numbers` are the columns that are aligned to the right. */
@@ -19,6 +39,8 @@ export interface Table {
   readonly head: readonly string[];
   readonly numbers: readonly number[];
   readonly rows: readonly (readonly string[])[];
+  /** Number of rows at the end that add up the others. */
+  readonly sums?: number;
 }
 
 export interface Section {
@@ -32,6 +54,8 @@ export interface Section {
 
 /** A report as plain text in parts, which HTML and Markdown both write. */
 export interface Report extends Summary {
+  /** `failover cluster report` */
+  readonly kind: string;
   readonly name: string;
   readonly subtitle: string;
   readonly sections: readonly Section[];
@@ -47,69 +71,100 @@ export interface ReportInput {
 /** Columns for the loss of each host; in larger clusters only the worst case has one. */
 const mostHostColumns = 8;
 
-/** Memory in use on a host after a failure. */
-function usedOn(node: ClusterNode, { free }: Failure): number | undefined {
-  const left = free.find((one) => one.node === node);
-  return left && nodeMb(node) - left.mb;
-}
-
 function capacitySection(cluster: Cluster, failures: Failures, hosts: readonly Failure[]): Section {
-  const say = (mb: number | undefined): string => (mb === undefined ? 'down' : sayMemory(mb));
-  /** A paused host keeps its virtual machines and takes no others. */
-  const sayPaused = (node: ClusterNode, lost?: Failure): string =>
-    lost && nameOf(lost) === node.name ? 'down' : `${sayMemory(usedToday(cluster, failures, node))}, paused`;
+  const nodes = cluster.nodes.all;
+  const least = tightest(hosts);
   const isWide = hosts.length <= mostHostColumns;
-  const columns = isWide ? hosts.map((one) => `Without ${nameOf(one)}`) : ['Worst case'];
-  const rows = cluster.nodes.all.map((node) => {
-    if (node.values.state === 'paused') {
-      const after = isWide ? hosts.map((one) => sayPaused(node, one)) : [sayPaused(node)];
-      return [node.name, sayMemory(nodeMb(node)), sayPaused(node), ...after];
-    }
-    const after = hosts.map((one) => usedOn(node, one));
-    const worst = Math.max(0, ...after.map((mb) => mb ?? 0));
-    return [
+  const cases = [failures.without, ...(isWide || !least ? hosts : [least])];
+  const used = (node: ClusterNode, failure: Failure): number | undefined => usedAfter(cluster, failures, node, failure);
+  const say = (node: ClusterNode, failure: Failure): string => {
+    const mb = used(node, failure);
+    return mb === undefined ? 'down' : `${sayMemory(mb)}${node.values.state === 'paused' ? ', paused' : ''}`;
+  };
+  const worstOn = (node: ClusterNode): readonly string[] => {
+    const [worst] = hosts
+      .map((failure) => ({ failure, mb: used(node, failure) ?? -1 }))
+      .toSorted((one, other) => other.mb - one.mb);
+    if (isWide || !worst) return [];
+    const isMore = worst.mb > (used(node, failures.without) ?? -1);
+    return [say(node, worst.failure), isMore ? nameOf(worst.failure) : ''];
+  };
+  const worst = isWide ? [] : ['Worst case', 'After the loss of'];
+  const sums = (label: string, first: string, mbOf: (failure: Failure) => number): readonly string[] => [
+    label,
+    first,
+    ...cases.map((one) => sayMemory(mbOf(one))),
+    ...worst.map(() => ''),
+  ];
+  const head = ['Host', 'For virtual machines', 'Today', ...cases.slice(1).map((one) => `Without ${nameOf(one)}`)];
+  const rows = [
+    ...nodes.map((node) => [
       node.name,
       sayMemory(nodeMb(node)),
-      say(usedOn(node, failures.without)),
-      ...(isWide ? after.map(say) : [say(worst)]),
-    ];
-  });
-  const spare = hosts.map((one) => ({ lost: nameOf(one), mb: total(one.free.map(({ mb }) => mb)) }));
-  const least = spare.toSorted((one, other) => one.mb - other.mb)[0];
+      ...cases.map((one) => say(node, one)),
+      ...worstOn(node),
+    ]),
+    sums('All hosts', sayMemory(total(nodes.map(nodeMb))), (one) => total(nodes.map((node) => used(node, one) ?? 0))),
+    sums('Free', '', freeAfter),
+  ];
+  const all = [...head, ...worst];
+  const tight = least && !areAlike(hosts, freeAfter) ? ` The least remains free without ${nameOf(least)}.` : '';
   return {
-    title: 'Capacity',
-    lead: `Memory in use on each host, today and after the loss of one host.${least ? ` The least remains free after the loss of ${least.lost}: ${sayMemory(least.mb)} in all.` : ''}${sayNotCounted(cluster)}`,
-    tables: [
-      {
-        head: ['Host', 'For virtual machines', 'Today', ...columns],
-        numbers: [1, 2, ...columns.map((_, index) => index + 3)],
-        rows,
-      },
+    title: titles.capacity,
+    lead: `Memory in use on each host, today and after the loss of one host.${tight}${sayNotCounted(cluster)}`,
+    tables: [{ head: all, numbers: [...all.keys()].slice(1), rows, sums: 2 }],
+    list: [
+      'For virtual machines: the memory of the host, less what it keeps for itself (memory_reserve).',
+      `In use: the memory of each running virtual machine, plus ${sayMemory(machineOverheadMb)} for Hyper-V.`,
     ],
-    list: [],
   };
 }
 
-/** Says why virtual machines stay down, or why an outage lasts so long; empty where the reason is not known. */
-function whyOut(failures: readonly Failure[]): string {
-  const why = failures.find((one) => one.why !== undefined)?.why;
-  if (why) return reasons[why];
-  if (failures.some((one) => isHost(one) && one.bound.length > 0)) return 'nothing else can run it';
-  if (failures.some((one) => lostIn(one).length > 0)) return '';
-  const waited = Math.max(...failures.map(({ waited_ms }) => waited_ms));
-  if (failures.every(({ longest_ms }) => longest_ms === 0)) return '';
-  return waited > 0 ? `waits ${sayTime(waited)} for the host, then starts elsewhere` : 'starts elsewhere';
+function lossOf({ faults }: Failure): string {
+  return listOf(faults.map(({ name }) => name));
+}
+
+/** The failure that keeps the most down, or else has the longest outage. */
+function worstOf(failures: readonly Failure[]): Failure | undefined {
+  return failures.toSorted(
+    (one, other) => lostIn(other).length - lostIn(one).length || other.longest_ms - one.longest_ms,
+  )[0];
 }
 
 function testRow(name: string, failures: readonly Failure[]): readonly string[] {
-  const lost = Math.max(...failures.map((one) => lostIn(one).length));
-  const longest = Math.max(...failures.map(({ longest_ms }) => longest_ms));
-  const outage = longest > 0 ? `up to ${sayTime(longest)}` : 'no outage';
+  const worst = worstOf(failures);
+  const interrupted = rangeOf(failures.map((one) => one.interrupted));
+  const lost = worst ? lostIn(worst).length : 0;
+  if (!worst || lost + worst.longest_ms === 0) return [name, interrupted, 'no outage', ''];
+  const isSame = areAlike(failures, (one) => (lost > 0 ? lostIn(one).length : one.longest_ms));
+  const which = failures.length > 1 && !isSame ? [`worst is ${lossOf(worst)}`] : [];
+  const stay = `${countRoles(lostIn(worst))} ${lost === 1 ? 'stays' : 'stay'} down`;
+  const down = lost > 0 && String(lost) !== interrupted ? [stay] : [];
+  const why = [[...which, ...down].join(', '), whyOut(worst)].filter((part) => part !== '').join(': ');
+  return [name, interrupted, lost > 0 ? 'until repair' : `up to ${sayTime(worst.longest_ms)}`, why];
+}
+
+/** What the longest outage after the loss of one host consists of. */
+function outageSection(cluster: Cluster, hosts: readonly Failure[]): readonly Section[] {
+  const [worst] = hosts.toSorted((one, other) => other.longest_ms - one.longest_ms);
+  if (!worst || worst.longest_ms === 0) return [];
+  const actions = worst.faults.map((fault) => faultAction(fault, 0));
+  const run = runOf(benchOf(cluster), actions);
+  const outage = run.outages.find(
+    ({ subject: { kind }, from_ms, to_ms }) =>
+      (kind === 'virtual_machine' || kind === 'group') && to_ms === from_ms + worst.longest_ms,
+  );
+  if (!outage) return [];
+  const rows = outageSteps(run, outage).map(({ after_ms, text }) => [sayTime(after_ms), text]);
+  const wait =
+    'Windows waits for the host to return, because it may only have lost its network (resiliency_default_period).';
   return [
-    name,
-    rangeOf(failures.map(({ interrupted }) => interrupted)),
-    lost > 0 ? 'until repair' : outage,
-    whyOut(failures),
+    {
+      title: 'Longest failover',
+      lead: `Why ${outage.subject.name} is out of service for ${sayTime(worst.longest_ms)} after the loss of ${nameOf(worst)}. Times above a minute are rounded to 5 s.`,
+      tables: [{ head: ['After', 'Event'], numbers: [], rows }],
+      list: worst.waited_ms > 0 ? [wait] : [],
+    },
   ];
 }
 
@@ -135,12 +190,12 @@ function testsSection({ single, pairs, copied, untested }: Failures, hosts: read
   const both =
     pairs && pairs.length > 1 ? [testRow(`any two hosts at once (${String(pairs.length)} tested)`, pairs)] : [];
   return {
-    title: 'What was tested',
+    title: titles.tests,
     lead: 'Each failure was simulated from the placement today until nothing more changed.',
     tables: [
       {
         head: ['Failure', 'Virtual machines interrupted', 'Out of service', 'Why'],
-        numbers: [1],
+        numbers: [1, 2],
         rows: [...rows, ...both],
       },
     ],
@@ -163,13 +218,14 @@ function pointsSection(points: readonly Point[]): Section {
         ? []
         : [
             {
-              head: ['Element', 'Kind', 'Down', 'Which'],
+              head: ['Element', 'Kind', 'Down', 'Which', 'Why'],
               numbers: [2],
               rows: points.map((one) => [
                 nameOf(one),
                 kindWords[one.faults[0]?.kind ?? 'node'],
                 String(one.lost.length),
                 namesOf(one.lost),
+                one.why,
               ]),
             },
           ],
@@ -185,7 +241,7 @@ function findingsSection(diagnostics: readonly Diagnostic[]): Section {
     code,
   ]);
   return {
-    title: 'Findings',
+    title: titles.findings,
     lead: rows.length > 0 ? 'What the rules found in the design.' : 'The rules found nothing.',
     tables: rows.length > 0 ? [{ head: ['Severity', 'Finding', 'Place', 'Rule'], numbers: [], rows }] : [],
     list: [],
@@ -252,7 +308,6 @@ function assumptionsSection({ without, single, pairs = [] }: Failures): Section 
     tables: [],
     list: [
       ...new Set(named),
-      'Each virtual machine takes 64 MB more of its host than its own memory.',
       'Processor load, storage performance and the path from clients to the virtual machines are not part of the design.',
       'Failures are simulated, not provoked on a real cluster.',
     ],
@@ -265,7 +320,7 @@ function placementSection({ nodes }: Cluster, { hosts }: Failures): Section {
     return [name, String(own.length), namesOf(own)];
   });
   const table = { head: ['Host', 'Virtual machines', 'Which'], numbers: [1], rows };
-  return { title: 'Placement today', lead: '', tables: [table], list: [], hasPicture: true };
+  return { title: titles.placement, lead: '', tables: [table], list: [], hasPicture: true };
 }
 
 /** Answers what a manager, an auditor or a colleague asks about a design: does it survive failures, how much memory is free, what is weak. */
@@ -278,6 +333,7 @@ export function reportOf({ cluster, failures, diagnostics }: ReportInput): Repor
   const spellings = new Map(cluster.nodes.all.map(({ key, name }) => [key, name]));
   const hostOf = ({ name }: VirtualMachine): string => spellings.get(failures.hosts.get(name) ?? '') ?? '';
   return {
+    kind: 'failover cluster report',
     name: cluster.name,
     subtitle: `Windows Server ${cluster.version}, ${countOf(cluster.nodes.all.length, 'host')}`,
     ...summaryOf({ cluster, failures, diagnostics, hosts, points }),
@@ -285,6 +341,7 @@ export function reportOf({ cluster, failures, diagnostics }: ReportInput): Repor
       placementSection(cluster, failures),
       capacitySection(cluster, failures, hosts),
       testsSection(failures, hosts),
+      ...outageSection(cluster, hosts),
       pointsSection(points),
       findingsSection(diagnostics),
       inventorySection(cluster, hostOf),

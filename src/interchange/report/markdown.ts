@@ -1,5 +1,6 @@
 import { plainMarkdown as plain } from '../../model/markdown';
 import type { Report, Section, Table } from './content';
+import type { Figure } from './figures';
 
 function tableLines({ head, numbers, rows }: Table): readonly string[] {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
@@ -9,7 +10,7 @@ function tableLines({ head, numbers, rows }: Table): readonly string[] {
 
 function sectionLines({ title, lead, tables, list }: Section): readonly string[] {
   return [
-    `## ${title}`,
+    `## ${plain(title)}`,
     '',
     ...(lead ? [plain(lead), ''] : []),
     ...tables.flatMap(tableLines),
@@ -17,17 +18,23 @@ function sectionLines({ title, lead, tables, list }: Section): readonly string[]
   ];
 }
 
+function figureLine({ value, label, why }: Figure): string {
+  const figure = `- **${plain(value)}** ${plain(label)}`;
+  if (!why) return figure;
+  return `${figure}. ${plain(why.text)} See [${why.section}](#${why.section.toLowerCase().replaceAll(' ', '-')}).`;
+}
+
 /** Writes a report as Markdown. `origin` says what it was made of and when. */
 export function markdownReport(report: Report, origin: string): string {
-  const { name, subtitle, verdict, sentences, figures, sections } = report;
+  const { kind, name, subtitle, verdict, sentences, figures, sections } = report;
   return [
-    `# ${plain(name)}: failover cluster report`,
+    `# ${plain(name)}: ${kind}`,
     '',
     plain(subtitle),
     '',
     `**${plain(verdict)}.** ${plain(sentences.join(' '))}`.trimEnd(),
     '',
-    ...figures.map(({ value, label }) => `- ${plain(value)} ${plain(label)}`),
+    ...figures.map(figureLine),
     '',
     ...sections.flatMap(sectionLines),
     plain(origin),

@@ -18,11 +18,13 @@ h1.unsound { border-color: var(--bad); }
 h2 { margin: 32px 0 8px; font-size: 16px; line-height: 24px; font-weight: 600; break-after: avoid; }
 p { margin: 0 0 12px; }
 .lead, footer { color: var(--muted); font-size: 12px; line-height: 18px; }
-.figures { display: grid; grid-template-columns: repeat(4, 1fr); margin: 20px 0; border: 1px solid var(--line); border-radius: 8px; }
-.figures div { padding: 10px 16px; }
+.figures { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); margin: 20px 0; border: 1px solid var(--line); border-radius: 8px; }
+.figures div { display: grid; grid-row: span 4; grid-template-rows: subgrid; padding: 10px 14px; overflow-wrap: anywhere; }
 .figures div + div { border-left: 1px solid var(--line); }
 .figures b { display: block; font-size: 16px; line-height: 24px; font-weight: 600; }
-.figures span { color: var(--muted); font-size: 11px; }
+.figures span { font-size: 12px; line-height: 16px; }
+.figures p { margin: 8px 0 6px; color: var(--muted); font-size: 11px; line-height: 16px; }
+.figures a { justify-self: start; color: var(--accent); font-size: 11px; line-height: 16px; }
 .picture { overflow-x: auto; margin: 12px 0; padding: 8px; border-radius: 8px; background: #fff; }
 .picture svg { display: block; min-width: 640px; max-width: 100%; height: auto; margin: auto; }
 summary { margin-bottom: 12px; font-size: 12px; font-weight: 600; cursor: pointer; }
@@ -33,24 +35,33 @@ th, td { padding: 6px 12px 6px 0; border-bottom: 1px solid var(--rule); }
 td { vertical-align: top; overflow-wrap: break-word; }
 td:first-child { font-weight: 600; }
 .number { text-align: right; white-space: nowrap; }
-ul { margin: 0 0 12px; padding-left: 18px; }
-@media (max-width: 1000px) {
+th.number { white-space: normal; }
+.number + :not(.number) { padding-left: 12px; }
+.sum { font-weight: 600; }
+tr:not(.sum):has(+ .sum) td { border-color: var(--muted); }
+ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
+.scroll + ul { margin-top: -8px; color: var(--muted); }
+@media screen and (max-width: 1000px) {
   .layout { grid-template-columns: minmax(0, 880px); padding: 0; }
   nav { display: none; }
   main { padding: 24px; border: 0; }
-  .figures { grid-template-columns: 1fr 1fr; }
-  .figures div:nth-child(odd) { border-left: 0; }
 }
-@page { size: A4; margin: 14mm; }
+@media screen and (max-width: 760px) {
+  header { flex-direction: column; gap: 0; }
+  .figures { grid-auto-flow: row; grid-template-columns: repeat(2, minmax(0, 1fr)); }
+  .figures div:nth-child(odd) { border-left: 0; }
+  .figures div:nth-child(n + 3) { border-top: 1px solid var(--line); }
+}
+@page { size: A4; margin: 14mm; @bottom-right { content: counter(page) " / " counter(pages); color: #616161; font: 10px system-ui, sans-serif; } }
 @media print {
-  :root { color-scheme: light; --text: #3b3b3b; --muted: #616161; --page: #fff; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --bad: #cd3131; }
+  :root { color-scheme: light; --text: #3b3b3b; --muted: #616161; --page: #fff; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --bad: #cd3131; --accent: #005fb8; }
   body { background: none; }
   .layout { display: block; padding: 0; }
   nav { display: none; }
   main { padding: 0; border: 0; }
-  .figures { grid-template-columns: repeat(4, 1fr); }
+  .lead { break-after: avoid; }
   .scroll, .picture { overflow: visible; }
-  .picture svg { min-width: 0; }
+  .picture svg { min-width: 0; max-height: 250mm; }
   thead { display: table-header-group; }
   tr, .picture, .figures { break-inside: avoid; }
   * { print-color-adjust: exact; }

@@ -1,24 +1,10 @@
-import { stoppedMachines } from '../../analysis';
 import type { Failure, Failures } from '../../analysis';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
-import { nodeMb, sayMemory } from '../../model/memory';
-import { countOf, listOf } from '../../model/words';
-import type { Diagnostic } from '../diagnostics';
-import {
-  countRoles,
-  isHost,
-  kindWords,
-  lostIn,
-  memoryOf,
-  mostNames,
-  nameOf,
-  namesOf,
-  rangeOf,
-  sayTime,
-  total,
-  usedToday,
-} from './words';
+import { listOf } from '../../model/words';
+import { figuresOf } from './figures';
+import type { Figure, FiguresInput } from './figures';
+import { countRoles, isHost, kindWords, lostIn, mostNames, nameOf, namesOf, rangeOf, sayTime } from './words';
 import type { Point } from './words';
 
 /** The first lines of a report. */
@@ -26,7 +12,7 @@ export interface Summary {
   readonly isSound: boolean;
   readonly verdict: string;
   readonly sentences: readonly string[];
-  readonly figures: readonly { readonly value: string; readonly label: string }[];
+  readonly figures: readonly Figure[];
 }
 
 /** `1 virtual machine stays down`, `3 to 5 virtual machines stay down` or `up to 5 virtual machines stay down`. */
@@ -83,13 +69,9 @@ function hostSentences(hosts: readonly Failure[], running: number): readonly str
   const longest = Math.max(0, ...hosts.map(({ longest_ms }) => longest_ms));
   const waited = Math.max(0, ...hosts.map(({ waited_ms }) => waited_ms));
   if (longest === 0) return [`${when}, no other virtual machine is interrupted.`, ...unmoved];
+  const wait = waited > 0 ? `, including ${sayTime(waited)} in which Windows waits for the host to return` : '';
   return [
-    `${when}, its ${running > 0 ? 'virtual machines' : 'roles'} are back on the others after ${sayTime(longest)} at most.`,
-    ...(waited > 0
-      ? [
-          `For ${sayTime(waited)} of that, Windows waits for the host to return, because it may only have lost its network (resiliency_default_period).`,
-        ]
-      : []),
+    `${when}, its ${running > 0 ? 'virtual machines' : 'roles'} are back on the others after ${sayTime(longest)} at most${wait}.`,
     ...unmoved,
   ];
 }
@@ -108,9 +90,10 @@ function pointSentence(points: readonly Point[]): readonly string[] {
   const [worst, ...rest] = others;
   const [fault] = worst?.faults ?? [];
   if (!worst || !fault) return [];
-  const more = rest.length > 0 ? `, and there ${rest.length === 1 ? 'is' : 'are'} ${String(rest.length)} more` : '';
+  const what =
+    rest.length > 0 ? `one of ${String(others.length)} single points of failure` : 'a single point of failure';
   return [
-    `The ${kindWords[fault.kind]} ${fault.name} is a single point of failure: without it, ${countRoles(worst.lost)} ${worst.lost.length === 1 ? 'is' : 'are'} down${more}.`,
+    `The ${kindWords[fault.kind]} ${fault.name} is ${what}: without it, ${countRoles(worst.lost)} ${worst.lost.length === 1 ? 'is' : 'are'} down.`,
   ];
 }
 
@@ -127,34 +110,15 @@ function pausedSentence(nodes: readonly ClusterNode[]): readonly string[] {
   return [`${listOf(paused)} ${is} paused and ${takes} no virtual machines until ${it} resumed.`];
 }
 
-/** The least free memory after the loss of one host; if virtual machines stay down, what they need. */
-function reserveFigure(hosts: readonly Failure[], without: Failure): Summary['figures'][number] {
-  const [worst] = hosts.toSorted((one, other) => other.lost.length - one.lost.length);
-  if (worst && worst.lost.length > 0)
-    return { value: memoryOf(worst.lost), label: 'of virtual machines down with one host lost' };
-  const free = [...hosts, without].map((one) => total(one.free.map(({ mb }) => mb)));
-  return { value: sayMemory(Math.min(...free)), label: 'free with one host lost' };
-}
-
 /** What a summary is made of. */
-interface SummaryInput {
-  readonly cluster: Cluster;
-  readonly failures: Failures;
-  readonly diagnostics: readonly Diagnostic[];
-  /** The failures of single hosts. */
-  readonly hosts: readonly Failure[];
+interface SummaryInput extends FiguresInput {
   /** The single points of failure. */
   readonly points: readonly Point[];
 }
 
 /** Writes the verdict, its reasons in a few sentences, and four figures. */
-export function summaryOf({ cluster, failures, diagnostics, hosts, points }: SummaryInput): Summary {
-  const off = stoppedMachines(cluster).length;
-  const nodes = cluster.nodes.all;
-  const machines = cluster.virtualMachines.all.length;
-  const usedMb = total(nodes.map((node) => usedToday(cluster, failures, node)));
-  const count = (severity: Diagnostic['severity']): number =>
-    diagnostics.filter((one) => one.severity === severity).length;
+export function summaryOf(input: SummaryInput): Summary {
+  const { cluster, failures, hosts, points } = input;
   return {
     ...verdictOf(cluster, hosts, failures.without, failures.hosts.size),
     sentences:
@@ -165,16 +129,8 @@ export function summaryOf({ cluster, failures, diagnostics, hosts, points }: Sum
             ...pairSentence(failures.pairs),
             ...pointSentence(points),
             ...lateSentence(failures),
-            ...pausedSentence(nodes),
+            ...pausedSentence(cluster.nodes.all),
           ],
-    figures: [
-      {
-        value: String(machines),
-        label: `virtual ${machines === 1 ? 'machine' : 'machines'}${off > 0 ? `, ${String(off)} of them off` : ''}`,
-      },
-      { value: `${sayMemory(usedMb)} of ${sayMemory(total(nodes.map(nodeMb)))}`, label: 'memory in use' },
-      reserveFigure(hosts, failures.without),
-      { value: countOf(count('error'), 'error'), label: `and ${countOf(count('warning'), 'warning')} in the design` },
-    ],
+    figures: figuresOf(input),
   };
 }

@@ -1,8 +1,9 @@
+import { reasons } from '../../analysis';
 import type { Failure, Failures } from '../../analysis';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group, VirtualMachine } from '../../model/elements';
 import { countOf } from '../../model/words';
-import { machineMb, sayMemory } from '../../model/memory';
+import { machineMb, nodeMb, sayMemory } from '../../model/memory';
 import { sayDuration } from '../../model/duration';
 
 export const kindWords = {
@@ -13,6 +14,14 @@ export const kindWords = {
   witness: 'witness',
   site: 'site',
   rack: 'rack',
+} as const;
+
+/** Titles of the sections that figures lead to. */
+export const titles = {
+  placement: 'Placement today',
+  capacity: 'Capacity',
+  tests: 'What was tested',
+  findings: 'Findings',
 } as const;
 
 /** Names in a row of a table before the rest is only counted. */
@@ -29,6 +38,7 @@ type Role = VirtualMachine | Group;
 /** What a failure keeps down until it is repaired. */
 export interface Point extends Pick<Failure, 'faults'> {
   readonly lost: readonly Role[];
+  readonly why: string;
 }
 
 /** Everything that a failure keeps down, with virtual machines that only one host can run. */
@@ -37,7 +47,16 @@ export function lostIn({ lost, bound, roles }: Failure): readonly Role[] {
 }
 
 export function pointOf(failure: Failure): Point {
-  return { faults: failure.faults, lost: lostIn(failure) };
+  return { faults: failure.faults, lost: lostIn(failure), why: whyOut(failure) };
+}
+
+/** Says why virtual machines stay down, or why an outage lasts so long; empty where the reason is not known. */
+export function whyOut(failure: Failure): string {
+  const { why, bound, longest_ms, waited_ms } = failure;
+  if (why) return reasons[why];
+  if (isHost(failure) && bound.length > 0) return 'nothing else can run it';
+  if (lostIn(failure).length > 0 || longest_ms === 0) return '';
+  return waited_ms > 0 ? `waits ${sayTime(waited_ms)} for the host, then starts elsewhere` : 'starts elsewhere';
 }
 
 /** `3 virtual machines`, or `3 roles` with file servers among them. */
@@ -60,9 +79,33 @@ export function memoryOf(machines: readonly VirtualMachine[]): string {
   return sayMemory(total(machines.map(machineMb)));
 }
 
-/** Memory that the virtual machines on a host take before any failure, MB. */
-export function usedToday({ virtualMachines }: Cluster, { hosts }: Failures, { key }: ClusterNode): number {
-  return total(virtualMachines.all.filter(({ name }) => hosts.get(name) === key).map(machineMb));
+/** Memory in use on a host after a failure, MB; undefined if it is down. */
+export function usedAfter(
+  { virtualMachines }: Cluster,
+  { hosts }: Failures,
+  node: ClusterNode,
+  failure: Failure,
+): number | undefined {
+  const left = failure.free.find((one) => one.node === node);
+  if (left) return nodeMb(node) - left.mb;
+  if (node.values.state !== 'paused' || nameOf(failure) === node.name) return undefined;
+  // A paused host keeps its virtual machines and takes no others.
+  return total(virtualMachines.all.filter(({ name }) => hosts.get(name) === node.key).map(machineMb));
+}
+
+/** Free memory of all hosts that are up after a failure, MB. */
+export function freeAfter({ free }: Failure): number {
+  return total(free.map(({ mb }) => mb));
+}
+
+/** Checks whether several failures all have the same figure, so that none of them is the worst. */
+export function areAlike(failures: readonly Failure[], figureOf: (failure: Failure) => number): boolean {
+  return failures.length > 1 && new Set(failures.map(figureOf)).size === 1;
+}
+
+/** The failure that leaves the least free memory. */
+export function tightest(failures: readonly Failure[]): Failure | undefined {
+  return failures.toSorted((one, other) => freeAfter(one) - freeAfter(other))[0];
 }
 
 /** `3` or `3 to 5`. */

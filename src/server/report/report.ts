@@ -1,6 +1,7 @@
 import { failuresOf, lateFindings } from '../../analysis';
 import type { Failures, Progress } from '../../analysis';
 import { faultKinds } from '../../analysis/fault-kinds';
+import { placementIn } from '../../diagram/layout/placement';
 import { diagnosticsOf } from '../../interchange/diagnostics';
 import type { FileDiagnostics } from '../../interchange/diagnostics';
 import { reportOf } from '../../interchange/report/content';
@@ -42,6 +43,19 @@ export function* simulateForReport(
   return { cluster, failures, files: diagnosticsOf(documents, [...found, ...late]) };
 }
 
+/** Four hosts in a row, px: with more, their names cannot be read on a page. */
+const widestPicture = 1200;
+
+function onPage(layout: LayoutService): LayoutService {
+  return {
+    ...layout,
+    layOut: async (scene) => {
+      const picture = await layout.layOut(scene);
+      return picture.width > widestPicture ? placementIn(picture, widestPicture) : picture;
+    },
+  };
+}
+
 /** Creates the report of a design. */
 export async function writeReport(
   { cluster, failures, files, origin }: ReportSource,
@@ -53,6 +67,6 @@ export async function writeReport(
   );
   const report = reportOf({ cluster, failures, diagnostics });
   if (format === 'markdown') return markdownReport(report, origin);
-  const { drawing } = await drawingOf(cluster, 'placement', layout);
+  const { drawing } = await drawingOf(cluster, 'placement', onPage(layout));
   return htmlReport(report, drawing, origin);
 }

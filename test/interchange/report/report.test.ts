@@ -18,6 +18,12 @@ function designOf(hosts: number, memory: readonly string[]): string {
   return [headOf({ nodes: hosts, version: '2022' }), ...groups].join('\n');
 }
 
+function withLargeHost(hosts: number): string {
+  return designOf(hosts, ['4GB']).replace(/(node "HV-02" \{[^}]*?)32GB/, '$164GB');
+}
+
+const noDisk = 'a necessary disk or file is unavailable';
+
 const localMachine = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';
 
 function reported(design: string): Report {
@@ -53,8 +59,7 @@ describe('the report of a design', () => {
       'why a failover takes minutes',
       designOf(2, ['4GB', '4GB']),
       [
-        'When one of the 2 hosts fails, its virtual machines are back on the others after 5 min 30 s at most.',
-        'For 4 min of that, Windows waits for the host to return, because it may only have lost its network (resiliency_default_period).',
+        'When one of the 2 hosts fails, its virtual machines are back on the others after 5 min 30 s at most, including 4 min in which Windows waits for the host to return.',
       ],
     ],
     [
@@ -97,10 +102,91 @@ describe('the report of a design', () => {
     expect(`${String(value)} ${String(label)}`).toBe(figure);
   });
 
+  it.each<readonly [string, string, number, string, string]>([
+    ['hosts', designOf(3, ['4GB', '4GB']), 0, '2 run on 2 hosts, 1 on each.', 'Placement today'],
+    ['too large', designOf(2, ['4GB', '40GB']), 0, '1 runs on 1 host. 1 cannot start at once.', 'Placement today'],
+    [
+      'sum',
+      designOf(2, ['4GB']),
+      1,
+      'The running virtual machines, plus 64 MB for each. Of 64 GB installed, the hosts keep 4 GB.',
+      'Capacity',
+    ],
+    [
+      'largest host',
+      withLargeHost(3),
+      2,
+      'Worst case: without HV-02, the remaining 2 have 60 GB, and 4.1 GB are in use.',
+      'Capacity',
+    ],
+    [
+      'many hosts',
+      withLargeHost(9),
+      2,
+      'Worst case: without HV-02, the remaining 8 have 240 GB, and 4.1 GB are in use.',
+      'Capacity',
+    ],
+    ['one host', designOf(1, ['4GB']), 2, 'Worst case: without HV-01, no host can take virtual machines.', 'Capacity'],
+    [
+      'equal hosts',
+      designOf(2, ['4GB']),
+      2,
+      'Without any one host, the remaining host has 30 GB, and 4.1 GB are in use.',
+      'Capacity',
+    ],
+    ['no host', 'cluster "C" { version = "2022" }', 2, 'No host is up.', 'Capacity'],
+    [
+      'too little',
+      designOf(2, ['20GB', '20GB']),
+      2,
+      'Worst case: without HV-01, VM1 stays down: no node has enough free memory.',
+      'What was tested',
+    ],
+    ['no findings', designOf(2, ['4GB']), 3, 'No rule found a problem.', 'Findings'],
+  ])('says how a figure comes about: %s', (_, design, position, text, section) => {
+    expect(reported(design).figures[position]?.why).toEqual({ text, section });
+  });
+
+  it('leads from each figure to its section', () => {
+    const report = reported(designOf(2, ['4GB']));
+    const html = htmlReport(report, undefined, '');
+    const links = [...html.matchAll(/<a href="#(s\d)">See ([^<]+)</g)];
+    expect(links).toHaveLength(4);
+    for (const [, id = '', title = ''] of links) expect(html).toContain(`<h2 id="${id}">${id.slice(1)} ${title}</h2>`);
+    expect(markdownReport(report, '')).toContain('See [Placement today](#placement-today).');
+  });
+
+  it.each<readonly [string, string, readonly string[]]>([
+    [
+      'few hosts',
+      withLargeHost(2),
+      ['HV-01|30 GB|4.1 GB|down|4.1 GB', 'All hosts|92 GB|4.1 GB|4.1 GB|4.1 GB', 'Free||87.9 GB|57.9 GB|25.9 GB'],
+    ],
+    ['many hosts', withLargeHost(9), ['HV-02|62 GB|0 MB|down|4.1 GB|HV-01', 'Free||297.9 GB|235.9 GB||']],
+  ])('adds up the memory of %s', (_, design, rows) => {
+    expect(rowsOf(reported(design), 'Capacity').map((row) => row.join('|'))).toEqual(expect.arrayContaining([...rows]));
+  });
+
+  it('says what the longest failover consists of', () => {
+    expect(rowsOf(reported(designOf(2, ['4GB'])), 'Longest failover')).toEqual([
+      ['10 s', 'HV-01 missed 10 heartbeats and is removed from the cluster membership'],
+      ['4 min 10 s', 'The resiliency period of VM1 on HV-01 ends'],
+      ['4 min 30 s', 'VM1 is online on HV-02'],
+      ['5 min 30 s', 'VM1 has booted and is available'],
+    ]);
+  });
+
+  it.each<readonly [string, readonly string[], string]>([
+    ['one is worst', ['28GB', '28GB', '4GB', '4GB', '4GB'], 'worst is HV-01 and HV-02: no node has enough free memory'],
+    ['all are alike', ['20GB', '4GB', '20GB', '20GB'], '1 virtual machine stays down: no node has enough free memory'],
+  ])('says what two hosts keep down: %s', (_, memory, why) => {
+    expect(rowsOf(reported(designOf(memory.length, memory)), 'What was tested').at(-1)?.[3]).toBe(why);
+  });
+
   it.each<readonly [string, readonly (readonly string[])[]]>([
     ['hyper-converged', []],
     ['stretched-sites', []],
-    ['node-in-reserve', [['SAN1', 'storage', '3', 'RECORDS-01, IMAGING-01, LAB-01']]],
+    ['node-in-reserve', [['SAN1', 'storage', '3', 'RECORDS-01, IMAGING-01, LAB-01', noDisk]]],
   ])('has the same single points of failure in both tables: %s', (name, points) => {
     const report = reported(readFileSync(`examples/${name}.hacluster`, 'utf8'));
     expect(rowsOf(report, 'Single points of failure')).toEqual(points);
@@ -112,7 +198,7 @@ describe('the report of a design', () => {
 
   it('lists a storage as single point of failure, and not its disks', () => {
     expect(rowsOf(reported(designOf(3, ['4GB', '4GB'])), 'Single points of failure')).toEqual([
-      ['SAN', 'storage', '2', 'VM1, VM2'],
+      ['SAN', 'storage', '2', 'VM1, VM2', noDisk],
     ]);
   });
 
@@ -124,8 +210,8 @@ group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  g
     expect(report.verdict).toBe('C does not survive the loss of HV-01');
     expect(report.sentences).toContain('Files stays down until the host is repaired.');
     expect(rowsOf(report, 'Single points of failure')).toEqual([
-      ['HV-01', 'host', '1', 'Files'],
-      ['SAN', 'storage', '2', 'VM1, Files'],
+      ['HV-01', 'host', '1', 'Files', ''],
+      ['SAN', 'storage', '2', 'VM1, Files', noDisk],
     ]);
     expect(rowsOf(report, 'Inventory')).toContainEqual(['Files', 'HV-01', 'medium']);
   });
@@ -136,7 +222,7 @@ group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  g
       'a file server without its storage',
       'disk Data { storage = SAN  volume "E:" }\ngroup Files { owner = HV-01  physical_disk Data  file_server FS { depends_on = Data } }',
       'storage SAN',
-      '',
+      '1 role stays down',
     ],
   ])('gives only reasons that it knows: %s', (_, text, failure, why) => {
     const rows = rowsOf(reported(`${designOf(3, [])}\n${text}`), 'What was tested');
