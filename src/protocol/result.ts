@@ -1,4 +1,5 @@
 import type { Assumption } from '../simulation/rules';
+import type { ReportOptions } from './report';
 import type { CandidateRow, ExpectationRow, RunParams } from './run';
 
 /**
@@ -73,8 +74,8 @@ export type ResultResult = ResultView | null;
 export type SavingsParams = RunParams;
 export type SavingsResult = readonly SavingRow[] | null;
 
-/** `hacluster/resultReport`: the result as a Markdown document, including the suggested changes. */
-export type ResultReportParams = RunParams;
+/** `hacluster/resultReport`: the result as a report, including the suggested changes. */
+export type ResultReportParams = RunParams & ReportOptions;
 export type ResultReportResult = string | null;
 
 /** `hacluster/savingChange`: the files of the design with one of the suggested changes. */

@@ -1,10 +1,13 @@
 // The page with the result of a run: what was lost, and what would have helped.
 import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
 import { pick, runCommand } from './driver/commands.mjs';
 import { designFile } from './driver/design.mjs';
 import { openFile } from './driver/editor.mjs';
 import { drawn } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
+import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
 const name = 'node-in-reserve.hacluster';
@@ -40,6 +43,15 @@ describe('the result of a run', () => {
     await page.locator('.tab.active', { hasText: title }).waitFor();
     await page.locator('.monaco-diff-editor .view-line', { hasText: 'RESERVE' }).first().waitFor();
     await screenshot(page, 'result change');
+  });
+
+  it('saves the result as a report', async () => {
+    const { page, folder } = window();
+    await frame.getByRole('button', { name: 'Save the result as a report' }).click();
+    await page.locator('.quick-input-widget input.input').waitFor();
+    await page.keyboard.press('Enter');
+    const file = path.join(folder, 'node-in-reserve-result.html');
+    await until('the report', () => existsSync(file) && readFileSync(file, 'utf8').includes('1 Outages</h2>'));
   });
 
   it('leads back to the run', async () => {

@@ -70,11 +70,10 @@ function figureTree({ value, label, why }: Figure, sections: readonly Section[])
 export function htmlReport(report: Report, picture: Tree | undefined, origin: string): string {
   const { kind, name, subtitle, isSound, verdict, sentences, figures, sections } = report;
   const body = h('div', { class: 'layout' }, [
-    h(
-      'nav',
-      { 'aria-label': 'Contents' },
-      sections.map(({ title }, index) => h('a', { href: `#s${String(index + 1)}` }, [title])),
-    ),
+    h('nav', { 'aria-label': 'Contents' }, [
+      ...sections.map(({ title }, index) => h('a', { href: `#s${String(index + 1)}` }, [title])),
+      '',
+    ]),
     h('main', {}, [
       h('header', {}, [h('div', {}, [`${capitalised(kind)} `, h('b', {}, [name])]), h('div', {}, [subtitle])]),
       h('h1', { class: isSound ? undefined : 'unsound' }, [verdict]),

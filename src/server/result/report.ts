@@ -1,41 +1,62 @@
-import { plainMarkdown as plain } from '../../model/markdown';
+import type { Report, Section, Table } from '../../interchange/report/content';
+import { htmlReport } from '../../interchange/report/html';
+import { markdownReport } from '../../interchange/report/markdown';
+import type { ReportOptions } from '../../protocol/report';
 import type { ResultView, SavingRow } from '../../protocol/result';
 
-function table(head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
-  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-  return [line(head), line(head.map(() => '---')), ...rows.map((row) => line(row.map(plain))), ''];
+/** A section with one table; none if it has no rows. */
+function section(title: string, table: Table, list: readonly string[] = []): readonly Section[] {
+  return table.rows.length > 0 ? [{ title, lead: '', tables: [table], list }] : [];
 }
 
-/** Returns the result of a run as a Markdown document. `savings` is undefined if no suggestions were computed. */
-export function resultReport(result: ResultView, savings: readonly SavingRow[] | undefined): string {
-  const { scenario, subtitle, verdict, figures, outages, expectations, wait, assumptions } = result;
-  const lines = [
-    `# ${plain(scenario)}`,
-    '',
-    plain(subtitle),
-    '',
-    `**${plain(verdict.title)}.** ${plain(verdict.sentence)}`,
-    '',
-    ...figures.map(({ value, label }) => `- ${plain(value)} ${plain(label)}`),
-    '',
+function sectionsOf(result: ResultView, savings: readonly SavingRow[]): readonly Section[] {
+  const { outages, unlisted, expectations, wait, assumptions } = result;
+  const assumed = assumptions.map(({ text, page }) => `${text} (manual: ${page})`);
+  return [
+    ...section(
+      'Outages',
+      {
+        head: ['Name', 'Memory', 'Outage', 'Result'],
+        numbers: [1, 2],
+        rows: outages.map(({ name, memory, total, why }) => [name, memory, total, why]),
+      },
+      unlisted > 0 ? [`Not listed: ${String(unlisted)} more with an outage.`] : [],
+    ),
+    ...section('Expectations', {
+      head: ['Expected', 'Verdict', 'Found'],
+      numbers: [],
+      rows: expectations.map(({ text, state, detail }) => [text, state, detail]),
+    }),
+    ...section(wait?.title ?? '', {
+      head: ['Node', 'Reason', 'Free'],
+      numbers: [2],
+      rows: wait?.candidates.map(({ node, rule, free }) => [node, rule, free ?? '–']) ?? [],
+    }),
+    ...section('Changes that prevent the outage', {
+      head: ['Change', 'Line', 'Cost', 'Outcome'],
+      numbers: [],
+      rows: savings.map(({ title, line, cost, outcome }) => [title, line ?? '', cost, outcome]),
+    }),
+    ...(assumed.length > 0 ? [{ title: 'Assumptions', lead: '', tables: [], list: assumed }] : []),
   ];
-  if (outages.length > 0) {
-    const rows = outages.map(({ name, memory, total, why }) => [name, memory, total, why]);
-    lines.push('## Outages', '', ...table(['Name', 'Memory', 'Outage', 'Result'], rows));
-  }
-  if (expectations.length > 0) {
-    const rows = expectations.map(({ text, state, detail }) => [text, state, detail]);
-    lines.push('## Expectations', '', ...table(['Expected', 'Verdict', 'Found'], rows));
-  }
-  if (wait) {
-    const rows = wait.candidates.map(({ node, rule, free }) => [node, rule, free ?? '–']);
-    lines.push(`## ${plain(wait.title)}`, '', ...table(['Node', 'Reason', 'Free'], rows));
-  }
-  if (savings && savings.length > 0) {
-    const rows = savings.map(({ title, line, cost, outcome }) => [title, line ?? '', cost, outcome]);
-    lines.push('## Changes that prevent the outage', '', ...table(['Change', 'Line', 'Cost', 'Outcome'], rows));
-  }
-  if (assumptions.length > 0)
-    lines.push('## Assumptions', '', ...assumptions.map(({ text, page }) => `- ${plain(text)} (manual: ${page})`));
-  return `${lines.join('\n').trimEnd()}\n`;
+}
+
+/** Writes the result of a run like the report of a design. `savings` is undefined if no suggestions were computed. */
+export function resultReport(
+  result: ResultView,
+  savings: readonly SavingRow[] | undefined,
+  { format, origin }: ReportOptions,
+): string {
+  const { scenario, subtitle, verdict, figures } = result;
+  const report: Report = {
+    kind: 'simulation report',
+    name: scenario,
+    subtitle,
+    isSound: verdict.good,
+    verdict: verdict.title,
+    sentences: [verdict.sentence],
+    figures,
+    sections: sectionsOf(result, savings ?? []),
+  };
+  return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, undefined, origin);
 }

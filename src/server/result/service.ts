@@ -69,7 +69,7 @@ export function createResults(simulations: Simulations): Results {
       const running = shown(params);
       if (!running) return null;
       const found = await savingsOf(running);
-      return resultReport(viewOf(running), found?.map(savingRow));
+      return resultReport(viewOf(running), found?.map(savingRow), params);
     },
     savings: async (params) => {
       const running = shown(params);

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ResultView } from '../../../src/protocol/result';
 import { inputOfScenario } from '../../../src/run/input';
+import { reportStyle } from '../../../src/interchange/report/style';
 import { resultReport } from '../../../src/server/result/report';
 import { resultOf } from '../../../src/server/result/result';
 import { partsOf } from '../../../src/server/result/waits';
@@ -36,6 +37,8 @@ const pair = (inside: string, run: string): string =>
 const database = (quorum: string): string =>
   `guest_cluster SQL { members = [A, B]  ${quorum}  group DB { owner = A  generic_service Engine } }`;
 const witness = 'quorum { witness = "\\\\DC\\SQL" }';
+
+const markdown = { format: 'markdown', origin: '' } as const;
 
 describe('the result of a run', () => {
   it.each<readonly [string, string, boolean, string, string]>([
@@ -168,16 +171,24 @@ describe('the result of a run', () => {
       `${two}\n${machineGroup({ name: 'VM1', group: 'owner = HV-01' })}\nscenario "S" { at 0s fail node HV-01 }`,
     );
     expect(result.assumptions.map(({ page }) => page)).toContain('simulation.md#node-failure');
-    expect(resultReport(result, undefined)).toMatch(
+    expect(resultReport(result, undefined, markdown)).toMatch(
       /## Assumptions\n\n- Missed .+ \(manual: simulation\.md#node-failure\)\n/,
     );
+  });
+
+  it('as a page closes its contents if there are none', () => {
+    const result = { ...resultFor(`${two}\nscenario "S" { at 0s fail node HV-01 }`), assumptions: [] };
+    expect(resultReport(result, undefined, { format: 'html', origin: '' })).toContain('"Contents"></nav>');
   });
 
   it('as a report escapes what names could mean in Markdown', () => {
     const name = 'A | <b>*x*</b> [l](u)';
     const text = `${two}\n${machineGroup({ name: 'VM1', group: 'owner = HV-01' })}\nscenario "${name}" { at 0s fail node HV-01 }`;
-    const report = resultReport(resultFor(text), undefined);
-    expect(report.split('\n')[0]).toBe('# A \\| \\<b\\>\\*x\\*\\</b\\> \\[l\\]\\(u\\)');
+    const report = resultReport(resultFor(text), undefined, markdown);
+    expect(report.split('\n')[0]).toBe('# A \\| \\<b\\>\\*x\\*\\</b\\> \\[l\\]\\(u\\): simulation report');
     expect(report).toContain('| VM1 | 4 GB | 1 min 26.5 s | moved to HV-02 |');
+    const page = resultReport(resultFor(text), undefined, { format: 'html', origin: '' });
+    expect(page).toContain('Simulation report <b>A | &lt;b&gt;*x*&lt;/b&gt; [l](u)</b>');
+    expect(page).toContain(reportStyle);
   });
 });

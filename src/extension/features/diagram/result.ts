@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { methods } from '../../../protocol/server';
 import { UserError } from '../../infrastructure/boundary';
 import { editorOf } from '../../infrastructure/designs';
+import { askForReportFile, reportOptions, saveReportFile } from '../../infrastructure/reports';
 import type { Services } from '../../infrastructure/services';
 
 /** URI scheme of the read-only documents that show a suggested change. */
@@ -13,7 +14,7 @@ export interface ResultDocuments {
   showSaving(uri: vscode.Uri, run: string, saving: number, title: string): Promise<void>;
   /** The same for a suggestion that frees memory after the failure of a node. */
   showWay(uri: vscode.Uri, node: string, way: number, title: string): Promise<void>;
-  /** Opens the result as an untitled Markdown document. */
+  /** Saves the result as a report. */
   report(uri: vscode.Uri, run: string): Promise<void>;
   dispose(): void;
 }
@@ -22,7 +23,7 @@ const changed = 'The design has changed. Check the suggested changes again.';
 const over = 'This simulation is over. Run it again to see its result.';
 
 /** Creates the provider of these documents. */
-export function createResultDocuments({ server }: Pick<Services, 'server'>): ResultDocuments {
+export function createResultDocuments({ server, version }: Pick<Services, 'server' | 'version'>): ResultDocuments {
   const texts = new Map<string, string>();
   const provider = vscode.workspace.registerTextDocumentContentProvider(scheme, {
     provideTextDocumentContent: (address) => texts.get(address.toString()) ?? '',
@@ -58,10 +59,12 @@ export function createResultDocuments({ server }: Pick<Services, 'server'>): Res
       await compare(uri, title, files);
     },
     report: async (uri, run) => {
-      const content = await server.request(methods.resultReport, { uri: uri.toString(), run });
-      if (content === null) throw new UserError(over);
-      const document = await vscode.workspace.openTextDocument({ language: 'markdown', content });
-      await vscode.window.showTextDocument(document);
+      const target = await askForReportFile(uri, 'result');
+      if (!target) return;
+      const params = { uri: uri.toString(), run, ...reportOptions(target, version) };
+      const text = await server.request(methods.resultReport, params);
+      if (text === null) throw new UserError(over);
+      await saveReportFile(target, text);
     },
     dispose: () => {
       provider.dispose();
