@@ -105,6 +105,8 @@ export interface ToleranceDetails {
   /** `HV-01 fails: ERP1 waits for memory` */
   readonly title: string;
   readonly sentences: readonly string[];
+  /** What the outage consists of: events, and their time since it began, `4:10`. */
+  readonly steps: readonly { readonly time: string; readonly text: string }[];
   /** Actions that simulate it. */
   readonly actions: readonly string[];
   /** The text of a scenario that tests it. */

@@ -103,6 +103,15 @@ describe('the table of failures', () => {
     expect(details.sets).toEqual(['HV-01', 'SAN', 'Big disk']);
   });
 
+  it.each<readonly [string, string, readonly string[]]>([
+    ['HV-02', 'Second', ['Second has booted and is available']],
+    ['HV-02', 'Big', []],
+    ['HV-01', 'Big', []],
+  ])('lists the steps of an outage that ends: %s and %s', async (row, column, last) => {
+    const { steps } = await detailsOf(await verified(), row, column);
+    expect(steps.slice(-1).map(({ text }) => text)).toEqual(last);
+  });
+
   it.each([
     ['HV-01', 'Big', 'Big', false],
     ['HV-02', 'Second', 'Second', true],

@@ -42,6 +42,15 @@ function Selected({ state, send }: Omit<SideProps, 'table'>): VNode {
               Save as scenario
             </Button>
           </div>
+          {known.steps.length > 0 && (
+            <ol class="outage" aria-label="Why so long">
+              {known.steps.map(({ time, text }, index) => (
+                <li key={index}>
+                  <b>{time}</b> <span>{text}</span>
+                </li>
+              ))}
+            </ol>
+          )}
         </>
       ) : (
         <p class="quiet">Simulating…</p>

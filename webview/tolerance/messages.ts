@@ -38,6 +38,7 @@ const isTable: Guard<ToleranceTable> = isObject({
 
 const isDetails: Guard<ToleranceDetails> = isObject({
   ...{ title: isText, sentences: isList(isText), actions: isList(isText), scenario: isText },
+  steps: isList(isObject({ time: isText, text: isText })),
   links: isLinks,
   ...{ machine: isText, sets: isList(isText) },
 });

@@ -1,5 +1,6 @@
 import { explainFailure, reasons, smallestSets } from '../../analysis';
 import type { FailureEffects, Fault, Question } from '../../analysis';
+import { outageSteps } from '../../interchange/report/outage-steps';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
@@ -14,7 +15,7 @@ import { linksTo } from '../verification/begun';
 import type { LineOf } from '../verification/begun';
 import { toneOf } from './grouping';
 import type { Results } from './table';
-import { sentenceOf } from './words';
+import { clock, sentenceOf } from './words';
 
 /** Most nodes whose free memory is listed, and most sets of failures. */
 const most = { nodes: 6, sets: 8 } as const;
@@ -47,9 +48,21 @@ function ownerIn(run: Run, { group }: VirtualMachine, { groups }: Cluster): stri
   return typeof owner === 'string' ? owner : undefined;
 }
 
+/** What the longest outage of a virtual machine consists of. */
+function stepsOf(run: Run, { name }: VirtualMachine, outage_ms: number): ToleranceDetails['steps'] {
+  const outage = run.outages.find(
+    ({ subject, from_ms, to_ms }) =>
+      subject.kind === 'virtual_machine' && subject.name === name && to_ms === from_ms + outage_ms,
+  );
+  return outage ? outageSteps(run, outage).map(({ after_ms, text }) => ({ time: clock(after_ms), text })) : [];
+}
+
 /** What the simulation shows about a virtual machine after some failures. */
-function explain(cluster: Cluster, faults: readonly Fault[], machine: VirtualMachine): readonly string[] {
-  const { run, lost, hasPlacement } = explainFailure(cluster, faults);
+function explain(
+  cluster: Cluster,
+  { run, lost, hasPlacement }: ReturnType<typeof explainFailure>,
+  machine: VirtualMachine,
+): readonly string[] {
   const own = lost.find(({ counted }) => counted.machine === machine);
   const owner = ownerIn(run, machine, cluster);
   if (!own) return owner === undefined ? [] : [`It runs on ${owner} afterwards.`];
@@ -128,9 +141,11 @@ export function detailsOf(
     const element = declared(cluster, fault);
     return element ? [[`${fault.kind} ${fault.name}`, element] as const] : [];
   });
+  const simulated = explainFailure(cluster, faults);
   return {
     title: `${what}: ${fate}`,
-    sentences: explain(cluster, faults, machine),
+    sentences: explain(cluster, simulated, machine),
+    steps: effect && effect.why === undefined ? stepsOf(simulated.run, machine, effect.outage_ms) : [],
     actions: faults.map(actionOf),
     scenario: scenarioOf(cluster, faults, machine, effect?.outage_ms),
     links: linksTo(lineOf, [...elements, [`group ${group.name}`, group]]),

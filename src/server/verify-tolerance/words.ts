@@ -68,13 +68,23 @@ function titleOf(
   return `Survives ${numbers[smallest.faults.length - 1] ?? ''}, but not the loss of ${listOf(names)} together`;
 }
 
+/** Names the longest outage, so that its cell can be found. */
+function longestText({ faults, machines }: Question, found: readonly FailureEffects[]): string {
+  let longest = { outage_ms: 0, machine: -1, set: found[0]?.faults ?? [] };
+  for (const { faults: set, effects } of found)
+    for (const { outage_ms, machine } of effects)
+      if (outage_ms > longest.outage_ms) longest = { outage_ms, machine, set };
+  const name = machines[longest.machine]?.machine.name;
+  if (name === undefined) return 'No virtual machine is interrupted.';
+  const lost = longest.set.flatMap((one) => faults[one]?.name ?? []);
+  const when = lost.length > 0 ? `after the loss of ${listOf(lost)}` : 'without a failure';
+  return `The longest outage takes ${clock(longest.outage_ms)} minutes: ${name} ${when}.`;
+}
+
 function textOf(question: Question, found: readonly FailureEffects[]): string {
   if (found.length === 0) return '';
   const failing = found.filter(keepsDown);
-  if (failing.length === 0) {
-    const longest = Math.max(0, ...found.map(({ effects }) => Math.max(0, ...effects.map((one) => one.outage_ms))));
-    return longest === 0 ? 'No virtual machine is interrupted.' : `The longest outage takes ${clock(longest)} minutes.`;
-  }
+  if (failing.length === 0) return longestText(question, found);
   const parts = [...new Set(question.faults.map(({ kind }) => kind))].flatMap((kind) => {
     const isOf = ({ faults }: FailureEffects): boolean =>
       faults.length === 1 && question.faults[faults[0] ?? -1]?.kind === kind;
