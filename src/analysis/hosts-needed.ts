@@ -1,5 +1,5 @@
 import type { Cluster } from '../model/cluster';
-import { machineMb, mbPerGb, sayMemory } from '../model/memory';
+import { machineMb, machineOverheadMb, mbPerGb, sayMemory } from '../model/memory';
 import { startingMachines } from '../model/start';
 import { poolsOf, unsuitable } from '../model/pools';
 import { quorumSetup } from '../model/quorum';
@@ -111,7 +111,8 @@ export function whyNotFewer(
   if (volumes !== undefined) return volumes;
   const total = sizes.reduce((sum, one) => sum + one, 0);
   const have = `${countOf(left, 'remaining host')} would have ${sayMemory(left * hostMb)} for virtual machines`;
-  if (left * hostMb < total) return `${have}, and ${sayMemory(total)} are needed.`;
+  const counted = `A host has ${sayMemory(hostMb)} without its memory_reserve; each virtual machine needs ${sayMemory(machineOverheadMb)} more for Hyper-V.`;
+  if (left * hostMb < total) return `${have}, and ${sayMemory(total)} are needed. ${counted}`;
   const together = pieces.map(({ needsMb }) => ({ needsMb, classes: [] }));
   return fitOn(together, left, hostMb)
     ? `${countOf(left, 'remaining host')} would have to run groups of the same anti-affinity class together.`

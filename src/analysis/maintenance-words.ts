@@ -1,7 +1,9 @@
 import { fabricBlocks } from '../language/schema/fabric';
 import type { Cluster } from '../model/cluster';
+import { machineMb, mbPerGb, sayMemory } from '../model/memory';
 import { carriesHeartbeats } from '../model/networks';
 import { countOf, listOf } from '../model/words';
+import { timings } from '../simulation/rules';
 import { saySeconds } from './availability';
 import type { Interruption, Maintenance, MaintenanceStep } from './maintenance';
 import { reasons as whyDown } from './reasons';
@@ -49,6 +51,32 @@ export function whyInterrupted({ profile }: Cluster, why: Interruption['why']): 
 export function migrationSpeed({ networks }: Cluster): number {
   const speeds = networks.all.filter(carriesHeartbeats).map(({ values: { speed } }) => speed);
   return speeds.length > 0 ? Math.max(...speeds) : fabricBlocks.network.attributes.speed.default;
+}
+
+function sayRate(mbPerSecond: number): string {
+  return `${String(Number((mbPerGb / mbPerSecond).toPrecision(3)))} s for each GB`;
+}
+
+/** Says how fast live migrations are: `12.3 s for each GB`. */
+export function sayLiveRate(cluster: Cluster): string {
+  const megabitsPerGigabit = 1000;
+  return sayRate((timings.liveRate * migrationSpeed(cluster)) / megabitsPerGigabit / (1 + timings.liveDirty));
+}
+
+export const savedRate = `Saving and restoring take ${sayRate(timings.saveRate / 2)}.`;
+
+/** Says how much memory virtual machines take on their hosts. */
+export function sayMoved({ virtualMachines }: Cluster, moves: MaintenanceStep['moves']): string {
+  const machines = moves.flatMap(({ machine }) => virtualMachines.get(machine.toLowerCase()) ?? []);
+  return sayMemory(machines.reduce((sum, machine) => sum + machineMb(machine), 0));
+}
+
+/** Says why the hosts are in this order; undefined if the user has chosen it. */
+export function sayOrder({ orderedBy, steps }: Maintenance): string | undefined {
+  if (orderedBy === 'request' || steps.length < 2) return undefined;
+  return orderedBy === 'file'
+    ? 'The hosts are in the order of the design.'
+    : 'Hosts with the fewest groups of high priority come first.';
 }
 
 /** Groups in a sentence about displaced ones: a list of hundreds would not be read. */

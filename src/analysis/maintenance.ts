@@ -68,6 +68,8 @@ export interface Interruption {
 }
 
 export interface Maintenance {
+  /** What has decided the order: the request, the groups of high priority, or the file if all hosts have as many of them. */
+  readonly orderedBy: 'request' | 'priority' | 'file';
   readonly steps: readonly MaintenanceStep[];
   /** In the order of the file; a virtual machine has an entry for each reason. */
   readonly interrupted: readonly Interruption[];
@@ -83,17 +85,18 @@ function hostsInOrder(
   { groups, nodes }: Cluster,
   order: MaintenanceRequest['order'],
   start: ClusterState,
-): readonly ClusterNode[] {
-  if (order) return order.flatMap((name) => nodes.get(name.toLowerCase()) ?? []);
+): Pick<Maintenance, 'orderedBy'> & { readonly hosts: readonly ClusterNode[] } {
+  if (order) return { orderedBy: 'request', hosts: order.flatMap((name) => nodes.get(name.toLowerCase()) ?? []) };
   const important = new Map<unknown, number>();
   for (const { name, values } of groups.all) {
     const owner = start.get('group', name, 'owner');
     if (values.priority === 'high') important.set(owner, (important.get(owner) ?? 0) + 1);
   }
   const countOn = ({ name }: ClusterNode): number => important.get(name) ?? 0;
-  return nodes.all
+  const hosts = nodes.all
     .filter(({ values }) => values.state === 'up')
     .toSorted((one, other) => countOn(one) - countOn(other));
+  return { orderedBy: new Set(hosts.map(countOn)).size > 1 ? 'priority' : 'file', hosts };
 }
 
 /** Adds how long groups are not online from a time on, ms, by name. */
@@ -241,7 +244,7 @@ export function* planMaintenance(
   const bench = benchOf(cluster);
   const atRest = runOf(bench, []);
   const start = endState(atRest);
-  const hosts = hostsInOrder(cluster, order, start);
+  const { hosts, orderedBy } = hostsInOrder(cluster, order, start);
   const secondHosts = yield* reporting(secondHostsIn(bench, atRest), { done: 0, total: hosts.length });
   const steps: MaintenanceStep[] = [];
   const actions: TimedAction[] = [];
@@ -284,5 +287,5 @@ export function* planMaintenance(
     const host = now.state.get('group', group, 'owner');
     return typeof host === 'string' && host !== start.get('group', group, 'owner') ? [{ group, host }] : [];
   });
-  return { steps, interrupted, interruptedGroups, displaced, actions };
+  return { orderedBy, steps, interrupted, interruptedGroups, displaced, actions };
 }

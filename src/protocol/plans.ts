@@ -141,6 +141,8 @@ export interface MaintenanceView extends PlanAnswer {
   readonly start: string;
   /** Whether virtual machines return to their host. */
   readonly returns: boolean;
+  /** Why the hosts are in this order; null if the user has chosen it. */
+  readonly order: string | null;
   /** Hosts that are not updated. */
   readonly left: readonly string[];
   readonly steps: readonly MaintenanceStepView[];

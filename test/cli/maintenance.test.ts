@@ -35,6 +35,25 @@ describe('hacluster maintenance', () => {
     expect(await run(['test', planned])).toMatchObject({ status: 0 });
   });
 
+  it.each<readonly [string, string, string]>([
+    ['the time of a drain', design, 'Drain, 50 s: 1 virtual machine (4.1 GB live)'],
+    ['the speed of live migrations', design, 'a network of 1Gbps and take 12.3 s for each GB.'],
+    [
+      'an interruption',
+      design.replace('owner', 'priority = low  owner'),
+      'Saving and restoring take 25.6 s for each GB.',
+    ],
+    ['the order', design, 'The hosts are in the order of the design.'],
+    [
+      'another order',
+      design.replace('owner', 'priority = high  owner'),
+      'Hosts with the fewest groups of high priority come first.',
+    ],
+  ])('explains %s', async (_, text, said) => {
+    const { stdout } = await run(['maintenance', put(folder, 'explained.hacluster', text)]);
+    expect(stdout).toContain(said);
+  });
+
   it('says what a second failure would do, and why', async () => {
     const witness = 'quorum { witness = "\\\\\\\\FILES\\\\Witness" } }';
     const full = design.replace('}', witness).replace('4GB', '20GB').replaceAll('"VM"', '"VM 1"');

@@ -72,7 +72,7 @@ describe.skipIf(!hasBrowser)('the planning pages in a browser (needs test/workbe
     await page.goto(`${served.address}/?theme=${theme}&view=${view}`);
     await page.waitForFunction(() => window.sent.length > 0);
     await answer(page, {}, view);
-    await page.getByText(view === 'capacity' ? 'Which hosts do the VMs need?' : 'One host at a time.').waitFor();
+    await page.getByText(view === 'capacity' ? 'Which hosts do the VMs need?' : 'all others move live.').waitFor();
     return page;
   };
 

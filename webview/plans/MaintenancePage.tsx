@@ -286,7 +286,10 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
       <TimeLine {...plan} shown={shown} />
       {length}
       <h2 class="heading">
-        Steps <span class="quiet">One host at a time. Marked VMs are interrupted, all others move live.</span>
+        Steps{' '}
+        <span class="quiet">
+          {plan.order ?? 'One host at a time.'} Marked VMs are interrupted, all others move live.
+        </span>
       </h2>
       {plan.left.length > 0 && (
         <p>

@@ -9,6 +9,7 @@ import {
   whyInterrupted,
 } from '../../analysis';
 import type { Interruption, Maintenance, MaintenanceMove, MaintenanceStep } from '../../analysis';
+import { savedRate, sayLiveRate, sayMoved, sayOrder } from '../../analysis/maintenance-words';
 import { writeSpeed } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { countOf, listOf } from '../../model/words';
@@ -37,13 +38,23 @@ function warning(risk: MaintenanceStep['risk']): string {
   return risk ? `. No reserve: ${sayRisk(risk, 'virtual machine')}` : '';
 }
 
-function stepLines(step: MaintenanceStep, { drains }: Cluster['profile']): readonly string[] {
+/** The memory behind the time of a drain: ` (152 GB live, 8 GB saved)`. */
+function loadText(cluster: Cluster, moves: readonly MaintenanceMove[]): string {
+  const parts = (['live', 'saved'] as const).flatMap((mode) => {
+    const own = moves.filter((move) => move.mode === mode);
+    return own.length > 0 ? [`${sayMoved(cluster, own)} ${mode}`] : [];
+  });
+  return parts.length > 0 ? ` (${parts.join(', ')})` : '';
+}
+
+function stepLines(step: MaintenanceStep, cluster: Cluster): readonly string[] {
+  const { drains } = cluster.profile;
   const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, moves, atShutdown, preempted, stoppedFirst } =
     step;
   const off = offMeanwhile(step);
   return [
     `${host}: from ${say(from_ms)} to ${say(to_ms)}`,
-    `  Drain, ${say(drained_ms - from_ms)}: ${countOf(moves.length, 'virtual machine')}`,
+    `  Drain, ${say(drained_ms - from_ms)}: ${countOf(moves.length, 'virtual machine')}${loadText(cluster, moves)}`,
     ...(stoppedFirst.length > 0 ? [`    Stop first, to free memory: ${listOf(stoppedFirst)}`] : []),
     ...targetLines(moves),
     ...targetLines(atShutdown, ` when ${host} shuts down`),
@@ -86,15 +97,18 @@ function groupLines(groups: Maintenance['interruptedGroups']): readonly string[]
 export function maintenanceText(plan: Maintenance, cluster: Cluster): string {
   const { steps, interrupted } = plan;
   const end = say(steps.at(-1)?.to_ms ?? 0);
+  const order = sayOrder(plan);
+  const isSaved = steps.some(({ moves, stuck }) => stuck.length > 0 || moves.some(({ mode }) => mode === 'saved'));
   const leftOut = sayLeftOut(cluster, plan);
   const displaced = sayDisplaced(plan);
   const speed = writeSpeed(migrationSpeed(cluster));
   return [
-    ...steps.flatMap((step) => stepLines(step, cluster.profile)),
+    ...steps.flatMap((step) => stepLines(step, cluster)),
     '',
     steps.length === 1
       ? `The host is updated after ${end}.`
       : `All ${String(steps.length)} hosts are updated after ${end}. ${sayPhases(plan)}`,
+    ...(order === undefined ? [] : [`${order} Use --order to change this.`]),
     ...(leftOut === undefined ? [] : [leftOut]),
     ...(displaced === undefined ? [] : [displaced]),
     ...interruptedLines(cluster, interrupted, 'stuck'),
@@ -102,7 +116,8 @@ export function maintenanceText(plan: Maintenance, cluster: Cluster): string {
     ...interruptedLines(cluster, interrupted, 'saved'),
     ...groupLines(plan.interruptedGroups),
     ...(interrupted.length === 0 ? ['No virtual machine is interrupted.'] : []),
-    `Assumed: live migrations share a network of ${speed}. Set speed in a network block to change this.`,
+    `Assumed: live migrations share a network of ${speed} and take ${sayLiveRate(cluster)}. Set speed in a network block to change this.`,
+    ...(isSaved ? [savedRate] : []),
     '',
   ].join('\n');
 }

@@ -231,9 +231,10 @@ export function* replacedPart(
   const [now, then] = found;
   const [before, after] = [now?.more ?? 0, then?.more ?? 0];
   const gained = after - before;
+  const isLimit = then?.limit?.after.some(({ key }) => key === host.key) === true;
   const detail =
     gained === 0
-      ? 'The new host changes nothing.'
+      ? `The new host changes nothing${isLimit ? ': it can fail itself' : ''}.`
       : `${figureOf(Math.abs(gained), 'VM')} of ${sayMemory(request.vmMemory / bytesPerMb)} ${gained > 0 ? 'more' : 'fewer'} than today, ${hostsFail(request.failures)}.`;
   return {
     part: 'replaced',
@@ -282,7 +283,7 @@ export function hostsPart(cluster: Cluster, values: PlanValues): CapacityHosts |
     const count = memory === newMemory ? hosts : needed(memory)?.count;
     if (count === undefined) return { memory, hosts: null, free: null };
     const all = (count - failures) * usableMb(memory);
-    const why = `${figureOf(count - failures, 'remaining host')} ${count - failures === 1 ? 'has' : 'have'} ${sayMemory(all)} for VMs, and ${sayMemory(total)} are in use.`;
+    const why = `${figureOf(count - failures, 'remaining host')} ${count - failures === 1 ? 'has' : 'have'} ${sayMemory(all)} for VMs, and ${sayMemory(total)} are in use. Each host keeps ${sayMemory(reserveGb(largest) * mbPerGb)} for itself.`;
     return { memory, hosts: count, free: { text: sayMemory(all - total), why } };
   });
   const running = figureOf(startedMachines(cluster).length, 'running VM');

@@ -8,6 +8,7 @@ import {
   whyInterrupted,
 } from '../../analysis';
 import type { Interruption, Maintenance, MaintenanceMove, MaintenanceRequest, MaintenanceStep } from '../../analysis';
+import { savedRate, sayLiveRate, sayMoved, sayOrder } from '../../analysis/maintenance-words';
 import { setAttribute } from '../../checks/edits/attribute';
 import { edited } from '../../checks/fix';
 import { writeSpeed } from '../../language/schema/units';
@@ -15,7 +16,6 @@ import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
 import type { Design } from '../../model/design';
 import { sayDuration } from '../../model/duration';
-import { machineMb, sayMemory } from '../../model/memory';
 import { countOf, listOf } from '../../model/words';
 import type { Verdict } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList, PlanValues } from '../../protocol/plans';
@@ -89,17 +89,22 @@ function stepTimes(
   const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, moves, atShutdown, movedFirst } = step;
   const speed = `a network of ${String(migrationSpeed(cluster) / megabitsPerGigabit)} Gbit/s`;
   const live = moves.filter(({ mode }) => mode === 'live');
-  const slowest = live.toSorted((one, other) => other.ms - one.ms)[0];
   const saved = [...moves, ...atShutdown].filter(({ mode }) => mode === 'saved').map(({ machine }) => machine);
   const named = (label: string, all: readonly string[]): readonly string[] =>
     all.length === 0 ? [] : [`${label}: ${all.length > 3 ? countOf(all.length, 'VM') : listOf(all)}.`];
   const whyDrain = [
     ...named('Stopped first', step.stoppedFirst),
-    ...(slowest
-      ? [`Live migrations over ${speed}: ${countOf(live.length, 'VM')}, up to ${say(slowest.ms)} each.`]
+    ...(live.length > 0
+      ? [
+          `Live migrations over ${speed}: ${countOf(live.length, 'VM')} with ${sayMoved(cluster, live)}, at ${sayLiveRate(cluster)}.`,
+        ]
       : []),
-    ...named('Saved and restored on another host', saved),
+    ...named(
+      live.length > 0 ? 'Meanwhile saved and restored on another host' : 'Saved and restored on another host',
+      saved,
+    ),
     ...named('Saved until the host is back', offMeanwhile(step)),
+    ...(saved.length > 0 ? [savedRate] : []),
   ];
   const boot = cluster.nodes.get(host.toLowerCase())?.values.boot_time ?? 0;
   const moveBack = cluster.profile.drains || movedFirst.length > 0;
@@ -121,23 +126,19 @@ function stepTimes(
 function stepView(cluster: Cluster, start: string, step: MaintenanceStep): MaintenanceStepView {
   const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, risk } = step;
   const moves = [...step.moves, ...step.atShutdown];
-  const memory = moves.reduce((sum, { machine }) => {
-    const found = cluster.virtualMachines.get(machine.toLowerCase());
-    return sum + (found ? machineMb(found) : 0);
-  }, 0);
   return {
     ...{ host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms },
     stopFirst: namesOf(step.stoppedFirst),
     preempted: namesOf(step.preempted),
     stuck: namesOf(offMeanwhile(step)),
     when: span(start, from_ms, to_ms),
-    load: moves.length === 0 ? 'no VMs' : `${countOf(moves.length, 'VM')}, ${sayMemory(memory)}`,
+    load: moves.length === 0 ? 'no VMs' : `${countOf(moves.length, 'VM')}, ${sayMoved(cluster, moves)}`,
     ...stepTimes(cluster, step),
     targets: targetsOf(moves),
     risk: risk
       ? {
           until_ms: risk.until_ms,
-          text: `No reserve: ${sayRisk(risk, 'VM')}.`,
+          text: `No reserve for ${say(risk.until_ms - from_ms)}: ${sayRisk(risk, 'VM')}.`,
         }
       : null,
   };
@@ -206,7 +207,11 @@ export function maintenanceView(cluster: Cluster, plan: Maintenance, values: Pla
     const own = interrupted.filter((one) => one.why === why);
     const machines = own.map(({ machine: name, ms, during }) => {
       const parts = during.map((one) => `${say(one.ms)} during the maintenance of ${one.host}`);
-      return { name, ms, why: `${listOf(parts)}.` };
+      const rate =
+        why === 'saved'
+          ? ` ${savedRate}${cluster.profile.drains ? ' That happens on the way out and on the way back.' : ''}`
+          : '';
+      return { name, ms, why: `${listOf(parts)}.${rate}` };
     });
     return own.length === 0
       ? []
@@ -228,6 +233,7 @@ export function maintenanceView(cluster: Cluster, plan: Maintenance, values: Pla
     speed: cluster.networks.all.length === 0 ? null : migrationSpeed(cluster) / megabitsPerGigabit,
     start,
     returns: cluster.profile.drains || steps.some(({ movedFirst }) => movedFirst.length > 0),
+    order: sayOrder(plan) ?? null,
     left: cluster.nodes.all.map(({ name }) => name).filter((name) => !planned.has(name)),
     steps: steps.map((step) => stepView(cluster, start, step)),
     ticks: ticksOf(start, steps.at(-1)?.to_ms ?? 0),
