@@ -37,6 +37,23 @@ describe('planning capacity', () => {
   });
 });
 
+describe('saving a report', () => {
+  const window = useWindow();
+
+  it('writes a page whose figures say why', async () => {
+    const { page, folder } = window();
+    await openFile(page, name);
+    await runCommand(page, 'HA Cluster: Save Report…');
+    await page.locator('.quick-input-title', { hasText: 'Save Report' }).waitFor();
+    await page.keyboard.press('Enter');
+    const file = path.join(folder, 'three-node-lab-report.html');
+    await until(
+      'the report',
+      () => existsSync(file) && readFileSync(file, 'utf8').includes('Without any one host, the remaining 2'),
+    );
+  });
+});
+
 describe('planning maintenance', () => {
   const window = useWindow();
   /** @type {import('playwright-core').FrameLocator} */

@@ -3,10 +3,11 @@ import assert from 'node:assert/strict';
 import { runCommand } from './driver/commands.mjs';
 import { debug, sessionEnded, showRun, standing } from './driver/debugging.mjs';
 import { designFile } from './driver/design.mjs';
-import { focusEditor, openFile } from './driver/editor.mjs';
+import { focusEditor, openFile, problems } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
 import { drawn } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
+import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
 const name = 'node-in-reserve.hacluster';
@@ -14,6 +15,32 @@ const name = 'node-in-reserve.hacluster';
 /** @param {import('playwright-core').FrameLocator} frame @param {string} failure @param {string} result */
 const cellOf = (frame, failure, result) =>
   frame.locator('tbody tr', { has: frame.locator('th', { hasText: failure }) }).locator('td', { hasText: result });
+
+describe('finding single points of failure', () => {
+  const window = useWindow();
+
+  it('notes the storage in the design', async () => {
+    const { page } = window();
+    await openFile(page, name);
+    await until(
+      'the note',
+      () => problems(page),
+      (all) => all.some((one) => one.includes('SAN1 is a single point of failure')),
+    );
+  });
+
+  it('lists them, and says what an outage consists of', async () => {
+    const { page } = window();
+    await focusEditor(page, name);
+    await runCommand(page, 'HA Cluster: Find Single Points of Failure');
+    const frame = panel(page);
+    await frame.locator('.facts summary', { hasText: 'SAN1' }).click();
+    await frame.getByText(/^After its loss, .* is down: a necessary disk/).waitFor();
+    await cellOf(frame, 'WARD-1', '1:').first().click();
+    await frame.getByRole('list', { name: 'Why so long' }).getByText('has booted').waitFor();
+    await screenshot(page, 'tolerance outage');
+  });
+});
 
 describe('verifying the failure tolerance', () => {
   const window = useWindow();

@@ -23,6 +23,8 @@ export const commands = {
   moveGroup: 'hacluster.moveGroup',
   verifyMoves: 'hacluster.verifyMoves',
   verifyTolerance: 'hacluster.verifyTolerance',
+  findSinglePoints: 'hacluster.findSinglePoints',
+  estimateAvailability: 'hacluster.estimateAvailability',
   planCapacity: 'hacluster.planCapacity',
   planMaintenance: 'hacluster.planMaintenance',
   why: 'hacluster.why',
