@@ -5,6 +5,7 @@ import type { Document } from '../language/document';
 import { writeSize } from '../language/schema/units';
 import type { Cluster } from '../model/cluster';
 import { createDesignReader } from '../model/design';
+import type { DesignReader } from '../model/design';
 import type { ClusterNode, Group } from '../model/elements';
 import { bytesPerMb, machineMb, machineOverheadMb, nodeMb, sayMemory } from '../model/memory';
 import { nodesThatCanTake, startingMachines } from '../model/start';
@@ -187,20 +188,22 @@ type Tried = Pick<Capacity, 'limit'> & { readonly count: number };
 
 /**
  * Finds out how many more virtual machines of a size can be added so that all still run after the loss of any `failures` hosts. They have no
- * disks, so any host can run them. Each number is tried by simulation.
+ * disks, so any host can run them. Each number is tried by simulation. A `reader` that has read a similar design saves time.
  */
 export function* capacity(
   documents: readonly Document[],
   { failures, vmMemory }: CapacityRequest,
+  reader: DesignReader = createDesignReader(),
 ): Generator<Progress, Capacity, undefined> {
-  const reader = createDesignReader();
   const { cluster } = reader.read(documents);
-  const atRest = stateAtRest(runOf(benchOf(cluster), []));
+  const asItIs = benchOfAll(cluster);
+  const atRest = stateAtRest(runOf(asItIs, []));
   const standing = standingOf(cluster, ownersIn(atRest));
   const up = standing.hosts.filter(({ node }) => node.values.state === 'up');
   const needsMb = vmMemory / bytesPerMb + machineOverheadMb;
   const most = Math.max(0, mostMachines - cluster.virtualMachines.all.length);
-  const losses = firstOf(setsOf(faultsOf(cluster, ['node']), Math.min(failures, up.length)), mostPlanned);
+  const allLosses = setsOf(faultsOf(cluster, ['node']), Math.min(failures, up.length));
+  const losses = firstOf(allLosses, most === 0 ? 0 : mostPlanned);
   const { bound, all } = spreads(standing, { needsMb, most, losses });
   const total = 2 * sum(Array.from({ length: failures + 1 }, (_, size) => countOfSets(up.length, size)));
   let done = 0;
@@ -209,7 +212,7 @@ export function* capacity(
   function* tried({ hosts, safe }: Spread, least: number): Generator<Progress, Tried, undefined> {
     let limit: Limit | undefined;
     let full: Limit | undefined;
-    const benches = new Map<number, Bench>();
+    const benches = new Map([[0, asItIs]]);
     const further = createDocument('', furtherMachines(cluster, hosts, vmMemory));
     const end = further.positionAt(further.length);
     const benchWith = (count: number): Bench => {
@@ -272,7 +275,7 @@ export function* capacity(
     // Groups without an owner have made place for them, so the bound was too low.
     const added = hosts.slice(0, count);
     const design = [...documents, createDocument('', furtherMachines(cluster, added, vmMemory))];
-    const rest = yield* capacity(design, { failures, vmMemory });
+    const rest = yield* capacity(design, { failures, vmMemory }, reader);
     return { ...rest, more: count + (rest.more ?? 0), bound: count + rest.bound, hosts: [...added, ...rest.hosts] };
   }
   return { more: count < 0 ? undefined : count, bound, limit, hosts: hosts.slice(0, Math.max(0, count) + 1) };

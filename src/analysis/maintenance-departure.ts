@@ -174,6 +174,23 @@ function stopFirst(bench: Bench, { earlier, from_ms }: Situation, stoppedFirst: 
   return { actions, stoppedFirst, movedFirst: [], end_ms: stopped_ms + pause_ms };
 }
 
+const owned = new WeakMap<ClusterState, ReadonlyMap<unknown, readonly Group[]>>();
+
+/** The groups of a host, in the order of the file. Most hosts find the cluster in the same state, so it is read once. */
+function groupsOn({ groups }: Cluster, state: ClusterState, host: ClusterNode): readonly Group[] {
+  const known = owned.get(state);
+  if (known) return known.get(host.name) ?? [];
+  const byOwner = new Map<unknown, Group[]>();
+  for (const group of groups.all) {
+    const owner = state.get('group', group.name, 'owner');
+    const own = byOwner.get(owner);
+    if (own) own.push(group);
+    else byOwner.set(owner, [group]);
+  }
+  owned.set(state, byOwner);
+  return byOwner.get(host.name) ?? [];
+}
+
 function leaveAfter(
   bench: Bench,
   { from_ms, state }: Situation,
@@ -185,9 +202,7 @@ function leaveAfter(
   const verb = cluster.profile.drains ? 'drain' : 'stop';
   const begun = [...prepared, plannedAction(drain_ms, `${verb} node ${writeName(host.name)}`)];
   const drain = runOf(bench, begun);
-  const own = cluster.groups.all.filter(
-    (group) => state.get('group', group.name, 'owner') === host.name && !stoppedFirst.includes(group),
-  );
+  const own = groupsOn(cluster, state, host).filter((group) => !stoppedFirst.includes(group));
   const moves = movesIn(state, drain, from_ms, own);
   const moved = new Set(moves.map(({ machine }) => machine));
   const staying = namesIn(own).filter((name) => runs(state, name) && !moved.has(name));

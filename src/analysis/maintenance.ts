@@ -1,11 +1,11 @@
 import { writeName } from '../language/tokens';
 import type { Cluster } from '../model/cluster';
-import type { ClusterNode } from '../model/elements';
+import type { ClusterNode, Group } from '../model/elements';
 import { machinesOf } from '../model/owners';
 import type { TimedAction } from '../run/input';
 import { endState } from '../run/state';
 import type { ClusterState } from '../run/state';
-import type { Run } from '../run/trace';
+import type { Run, Subject } from '../run/trace';
 import type { Fault } from './fault';
 import {
   leave,
@@ -195,7 +195,12 @@ function nextAfter(
 ): Situation {
   const state = endState(run);
   const from_ms = to_ms + pause_ms;
-  const isAsAtStart = groups.all.every(
+  // Both states come from the same start, so only groups that one of the runs has changed can differ.
+  const [now, before] = [state, start].map((one) => one.changedSince?.(run.initial));
+  const declared = ({ kind, name }: Subject): readonly Group[] | Group =>
+    (kind === 'group' ? groups.get(name.toLowerCase()) : undefined) ?? [];
+  const changed = now && before ? [...now, ...before].flatMap(declared) : groups.all;
+  const isAsAtStart = changed.every(
     ({ name }) => state.get('group', name, 'owner') === start.get('group', name, 'owner'),
   );
   // With every group back on its node, the next host finds everything as the first one did.

@@ -19,8 +19,8 @@ import { createDocument } from '../../language/document';
 import type { Document } from '../../language/document';
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
-import { readDesign } from '../../model/design';
-import type { Design } from '../../model/design';
+import { createDesignReader } from '../../model/design';
+import type { Design, DesignReader } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, mbPerGb, nodeMb, sayMemory } from '../../model/memory';
 import { listOf } from '../../model/words';
@@ -137,6 +137,7 @@ export function* morePart(
   values: PlanValues,
   capacityOf: CapacityOf,
   startAllIn: StartAll = (failures) => startAll(design.documents, design.cluster, failures),
+  reader: DesignReader = createDesignReader(),
 ): Work<CapacityMore> {
   const { cluster } = design;
   const request = requestOf(cluster, values);
@@ -145,7 +146,7 @@ export function* morePart(
   const started = found.more === undefined ? undefined : yield* startAllIn(request.failures);
   const after = found.limit?.after ?? [];
   const { documents } = withMachines(design, found.hosts.slice(0, more), request.vmMemory);
-  const loads = loadsAfter(cluster, readDesign(documents).cluster, after);
+  const loads = loadsAfter(cluster, more === 0 ? cluster : reader.read(documents).cluster, after);
   const shown = loads
     .toSorted((one, other) => one.freeMb - other.freeMb)
     .slice(0, most.bars)

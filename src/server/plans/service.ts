@@ -1,5 +1,7 @@
 import { capacity, planMaintenance, startAll } from '../../analysis';
 import type { AllStarted, Capacity, Maintenance, Progress } from '../../analysis';
+import { createDesignReader } from '../../model/design';
+import type { DesignReader } from '../../model/design';
 import type {
   PlanActionParams,
   PlanActionResult,
@@ -52,6 +54,13 @@ export function createPlans(workspace: Workspace, report: (progress: PlanProgres
   const maintenances = createMemory<Maintenance>();
   const newest = new Map<string, PlanParams>();
 
+  // Variants of a design differ in a few declarations, and one reader converts only those again.
+  const readers = new WeakMap<Analysis, DesignReader>();
+  const readerOf = (analysis: Analysis): DesignReader => {
+    const reader = readers.get(analysis) ?? createDesignReader();
+    readers.set(analysis, reader);
+    return reader;
+  };
   const read = async (uri: string): Promise<Analysis | { readonly refused: string }> => {
     await workspace.ready(uri);
     const open = workspace.get(uri);
@@ -66,7 +75,7 @@ export function createPlans(workspace: Workspace, report: (progress: PlanProgres
     (analysis: Analysis): CapacityOf =>
     ({ name, documents }, request) =>
       capacities(analysis, `${name}, ${String(request.failures)}, ${String(request.vmMemory)}`, () =>
-        capacity(documents, request),
+        capacity(documents, request, readerOf(analysis)),
       );
   const maintenanceOf = (analysis: Analysis, values: PlanValues): Work<Maintenance> => {
     const { order, updateMinutes, speed } = values;
@@ -78,8 +87,12 @@ export function createPlans(workspace: Workspace, report: (progress: PlanProgres
     const { design } = analysis;
     switch (part) {
       case 'more':
-        return yield* morePart(design, values, capacityIn(analysis), (failures) =>
-          starts(analysis, String(failures), () => startAll(design.documents, design.cluster, failures)),
+        return yield* morePart(
+          design,
+          values,
+          capacityIn(analysis),
+          (failures) => starts(analysis, String(failures), () => startAll(design.documents, design.cluster, failures)),
+          readerOf(analysis),
         );
       case 'replaced':
         return yield* replacedPart(design, values, capacityIn(analysis));
