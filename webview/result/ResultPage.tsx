@@ -79,8 +79,8 @@ export function ResultPage(props: ResultPageProps): VNode {
           </div>
         </header>
         <dl class="figures">
-          {figures.map(({ value, label }) => (
-            <div key={label}>
+          {figures.map(({ value, label, why }) => (
+            <div key={label} title={why}>
               <dd>{value}</dd>
               <dt>{label}</dt>
             </div>

@@ -23,7 +23,7 @@ const isOutage: Guard<ResultOutage> = isObject({
 export const isResultView: Guard<ResultView> = isObject({
   ...{ run: isText, session: isText, scenario: isText, subtitle: isText },
   verdict: isObject({ good: isBoolean, title: isText, sentence: isText }),
-  figures: isList(isObject({ value: isText, label: isText })),
+  figures: isList(isObject({ value: isText, label: isText, why: isText })),
   ...{ end_ms: isNumber, folds: isList(isNumber) },
   outages: isList(isOutage),
   ...{ unharmed: isNumber, unlisted: isNumber },

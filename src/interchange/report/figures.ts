@@ -10,8 +10,10 @@ import { areAlike, freeAfter, memoryOf, nameOf, rangeOf, tightest, titles, total
 export interface Figure {
   readonly value: string;
   readonly label: string;
-  /** How it comes about, and the title of the section with the details. */
-  readonly why?: { readonly text: string; readonly section: string };
+  /** How it comes about. */
+  readonly why: string;
+  /** Title of the section with the details. */
+  readonly section?: string;
 }
 
 /** What the figures are made of. */
@@ -42,7 +44,8 @@ function machinesFigure({ cluster, failures }: FiguresInput): Figure {
   return {
     value: String(all),
     label: `virtual ${all === 1 ? 'machine' : 'machines'}${off > 0 ? `, ${String(off)} of them off` : ''}`,
-    why: { text: `${running > 0 ? where : 'None runs.'}${rest}`, section: titles.placement },
+    why: `${running > 0 ? where : 'None runs.'}${rest}`,
+    section: titles.placement,
   };
 }
 
@@ -55,7 +58,8 @@ function memoryFigure({ cluster, failures }: FiguresInput): Figure {
   return {
     value: sayMemory(used),
     label: `of ${sayMemory(usable)} in use`,
-    why: { text, section: titles.capacity },
+    why: text,
+    section: titles.capacity,
   };
 }
 
@@ -68,7 +72,8 @@ function reserveFigure({ hosts }: FiguresInput): Figure {
     return {
       value: memoryOf(worst.lost),
       label: 'of virtual machines down with one host lost',
-      why: { text: `Worst case: without ${nameOf(worst)}, ${down}: ${whyOut(worst)}.`, section: titles.tests },
+      why: `Worst case: without ${nameOf(worst)}, ${down}: ${whyOut(worst)}.`,
+      section: titles.tests,
     };
   }
   const least = tightest(hosts);
@@ -80,7 +85,7 @@ function reserveFigure({ hosts }: FiguresInput): Figure {
   const have = `${others} ${sayMemory(usable)}, and ${sayMemory(usable - free)} are in use`;
   const when = isAny ? 'Without any one host' : `Worst case: without ${least ? nameOf(least) : ''}`;
   const text = least ? `${when}, ${left.length > 0 ? have : 'no host can take virtual machines'}.` : 'No host is up.';
-  return { value: sayMemory(free), label: 'free with one host lost', why: { text, section: titles.capacity } };
+  return { value: sayMemory(free), label: 'free with one host lost', why: text, section: titles.capacity };
 }
 
 function findingsFigure({ diagnostics }: FiguresInput): Figure {
@@ -94,7 +99,8 @@ function findingsFigure({ diagnostics }: FiguresInput): Figure {
   return {
     value: countOf(errors.length, 'error'),
     label: `and ${countOf(warnings.length, 'warning')}`,
-    why: { text: found + rest, section: titles.findings },
+    why: found + rest,
+    section: titles.findings,
   };
 }
 

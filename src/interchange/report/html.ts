@@ -54,12 +54,13 @@ function withUnits(text: string): string {
   return text.replace(/(?<=\d) (?=[GM]B)/g, '\u00a0');
 }
 
-function figureTree({ value, label, why }: Figure, sections: readonly Section[]): Tree {
-  const number = String(sections.findIndex(({ title }) => title === why?.section) + 1);
+function figureTree({ value, label, why, section }: Figure, sections: readonly Section[]): Tree {
+  const number = String(sections.findIndex(({ title }) => title === section) + 1);
   return h('div', {}, [
     h('b', {}, [value]),
     h('span', {}, [label]),
-    ...(why ? [h('p', {}, [withUnits(why.text)]), h('a', { href: `#s${number}` }, [`See ${why.section}`])] : []),
+    h('p', {}, [withUnits(why)]),
+    ...(section === undefined ? [] : [h('a', { href: `#s${number}` }, [`See ${section}`])]),
   ]);
 }
 

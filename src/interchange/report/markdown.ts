@@ -18,10 +18,9 @@ function sectionLines({ title, lead, tables, list }: Section): readonly string[]
   ];
 }
 
-function figureLine({ value, label, why }: Figure): string {
-  const figure = `- **${plain(value)}** ${plain(label)}`;
-  if (!why) return figure;
-  return `${figure}. ${plain(why.text)} See [${why.section}](#${why.section.toLowerCase().replaceAll(' ', '-')}).`;
+function figureLine({ value, label, why, section }: Figure): string {
+  const link = section === undefined ? '' : ` See [${section}](#${section.toLowerCase().replaceAll(' ', '-')}).`;
+  return `- **${plain(value)}** ${plain(label)}. ${plain(why)}${link}`;
 }
 
 /** Writes a report as Markdown. `origin` says what it was made of and when. */

@@ -1,7 +1,7 @@
 import type { Place } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';
 import { sayMoment } from '../../model/duration';
-import { countOf } from '../../model/words';
+import { countOf, listOf } from '../../model/words';
 import type { ResultView } from '../../protocol/result';
 import type { ExpectationRow } from '../../protocol/run';
 import { candidatesOf } from '../../run/placements';
@@ -18,29 +18,53 @@ import { verdictOf } from './verdict';
 /** Kinds of events that show that the cluster reacts to a failure. */
 const reactions: ReadonlySet<TraceEvent['kind']> = new Set(['membership', 'quorum', 'placement']);
 
-/**
- * Returns the time from the first action to the first reaction of the cluster, in ms; undefined if there was no
- * reaction.
- */
-function reactionOf({ events }: Run): number | undefined {
+/** Guest clusters and NLB clusters have heartbeats of their own. */
+function isInGuests({ subject }: TraceEvent): boolean {
+  return subject.cluster !== undefined || subject.kind === 'guest_cluster' || subject.kind === 'nlb_cluster';
+}
+
+/** The time from the first action to the first reaction of the host cluster or, if it has none, of a cluster in its virtual machines. */
+function reactionFigure({ events }: Run): ResultView['figures'][number] {
+  const label = 'until the failure was detected';
   const action = events.find(({ kind }) => kind === 'action');
-  const first = action && events.find(({ kind, id }) => id > action.id && reactions.has(kind));
-  return action && first && first.time_ms - action.time_ms;
+  const all = action ? events.filter(({ kind, id }) => id > action.id && reactions.has(kind)) : [];
+  const first = all.find((event) => !isInGuests(event)) ?? all[0];
+  if (!action || !first) return { value: '–', label, why: 'No membership changed, and no group was placed.' };
+  return { value: sayMoment(first.time_ms - action.time_ms), label, why: `${first.text}.` };
+}
+
+/** Names in the reason for a figure. */
+const mostNames = 3;
+
+function named(names: readonly string[], count: number): string {
+  const first = names.slice(0, mostNames);
+  return `${listOf(count > first.length ? [...first, `${String(count - first.length)} more`] : first)}.`;
 }
 
 function figuresOf(cluster: Cluster, run: Run, table: OutageTable): ResultView['figures'] {
   const [longest] = table.rows;
-  const reaction = reactionOf(run);
   const machines = cluster.virtualMachines.all.length;
-  const down = table.down.filter(({ kind }) => kind === 'virtual_machine');
+  const machinesIn = (rows: OutageTable['rows']): readonly string[] =>
+    rows.filter(({ kind }) => kind === 'virtual_machine').map(({ name }) => name);
+  const down = machinesIn(table.down);
+  const { harmed } = table;
   return [
-    { value: String(table.harmed), label: `of ${countOf(machines, 'VM')} had an outage` },
-    { value: longest?.total ?? 'none', label: longest ? `longest, ${longest.name}` : 'longest outage' },
     {
-      value: reaction === undefined ? '–' : sayMoment(reaction),
-      label: 'until the failure was detected',
+      value: String(harmed),
+      label: `of ${countOf(machines, 'VM')} had an outage`,
+      why: harmed > 0 ? named(machinesIn(table.rows), harmed) : 'No running VM was interrupted.',
     },
-    { value: String(down.length), label: 'VMs down at the end' },
+    {
+      value: longest?.total ?? 'none',
+      label: longest ? `longest, ${longest.name}` : 'longest outage',
+      why: longest ? `${longest.name}: ${longest.why || 'not available to clients'}.` : 'Nothing was interrupted.',
+    },
+    reactionFigure(run),
+    {
+      value: String(down.length),
+      label: 'VMs down at the end',
+      why: down.length > 0 ? named(down, down.length) : 'Every VM that should run is running.',
+    },
   ];
 }
 

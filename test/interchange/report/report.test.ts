@@ -144,7 +144,7 @@ describe('the report of a design', () => {
     ],
     ['no findings', designOf(2, ['4GB']), 3, 'No rule found a problem.', 'Findings'],
   ])('says how a figure comes about: %s', (_, design, position, text, section) => {
-    expect(reported(design).figures[position]?.why).toEqual({ text, section });
+    expect(reported(design).figures[position]).toMatchObject({ why: text, section });
   });
 
   it('leads from each figure to its section', () => {

@@ -152,6 +152,23 @@ describe('the result of a run', () => {
     expect(figures.map(({ value }) => value)).toContain('1');
   });
 
+  it.each([
+    ['the hosts, although an NLB cluster is faster', 'fail node HV-01', '10.0 s', /^HV-01 missed 10 heartbeats/],
+    ['an NLB cluster if the hosts do not react', 'offline group A', '5.0 s', /^NLB cluster Farm converges/],
+    ['nobody', 'pause node HV-01', '–', /^No membership changed/],
+  ])('counts the time until a failure is detected by %s', (_, action, value, why) => {
+    const { figures } = resultFor(pair('nlb_cluster Farm { members = [A, B] }', `at 0s ${action}`));
+    expect(figures[2]).toMatchObject({ value, why: expect.stringMatching(why) as string });
+  });
+
+  it.each([
+    ['fail node HV-01', ['ERP.', 'ERP.']],
+    ['pause node HV-01', ['No running VM was interrupted.', 'Every VM that should run is running.']],
+  ])('names the virtual machines behind its figures: %s', (action, expected) => {
+    const { figures } = resultFor(`${crowded}\nscenario "S" { at 0s ${action} }`);
+    expect([figures[0]?.why, figures[3]?.why]).toEqual(expected);
+  });
+
   it('property: the parts of an outage follow on each other and cover it', () => {
     const time = fc.nat(1000);
     const window = fc.tuple(time, fc.nat(1000)).map(([from_ms, length]) => ({ from_ms, to_ms: from_ms + length + 1 }));
