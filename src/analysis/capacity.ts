@@ -82,7 +82,7 @@ export function sayLimit({ why, after, machine, needsMb, largestFreeMb, hosts }:
 export function sayWhyNotMore({ more, bound, limit }: Capacity): string {
   if (!limit) return 'A cluster can have 8,000 virtual machines.';
   const isOpen = more !== undefined && more > 0 && more < bound && limit.why === 'memory';
-  return `${sayLimit(limit)}${isOpen ? ` Distributed otherwise, up to ${String(bound)} may fit.` : ''}`;
+  return `${sayLimit(limit)}${isOpen ? ` Distributed otherwise, up to ${String(bound)} may fit: no more fit into the memory that is free after the worst loss.` : ''}`;
 }
 
 function sum(numbers: readonly number[]): number {

@@ -119,6 +119,13 @@ export function whyNotFewer(
     : `${have}, but not enough in one piece for each.`;
 }
 
+/** Says that smaller hosts would do, and why: `count` of them share what the design runs. Memory in MB. */
+export function saySmallerHosts(cluster: Cluster, count: number, hostMb: number, reserveMb: number): string {
+  const total = memoryInUse(cluster).reduce((sum, one) => sum + one, 0);
+  const have = `${countOf(count, 'host')} would have ${sayMemory(count * (hostMb - reserveMb))} for ${sayMemory(total)}`;
+  return `${sayMemory(hostMb)} in each would be enough if the virtual machines are well distributed: ${have}.`;
+}
+
 /**
  * The least memory for virtual machines, in whole GB as MB, with which `count` hosts run everything the design runs. `mostMb` has to be enough.
  */

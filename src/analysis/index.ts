@@ -13,7 +13,7 @@ export { explainFailure, failureEffects, questionOf, smallestSets } from './fail
 export type { Effect, EffectsRequest, FailureEffects, Question } from './failure-effects';
 export type { Fault } from './fault';
 export { furtherMachines, loadsAfter } from './further-machines';
-export { hostsNeeded, memoryInUse, smallestHostMb, whyNotFewer } from './hosts-needed';
+export { hostsNeeded, memoryInUse, saySmallerHosts, smallestHostMb, whyNotFewer } from './hosts-needed';
 export type { HostsNeeded } from './hosts-needed';
 export type { FaultKind } from './fault-kinds';
 export { planMaintenance } from './maintenance';

@@ -56,7 +56,7 @@ describe('hacluster capacity', () => {
       'that another distribution may take more',
       readFileSync('examples/hyper-converged.hacluster', 'utf8'),
       [],
-      /^43 more [^]*^Why not 44\? .* Distributed otherwise, up to 44 may fit\.$/m,
+      /^43 more [^]*^Why not 44\? .* Distributed otherwise, up to 44 may fit: no more fit into the memory that is free after the worst loss\.$/m,
     ],
     [
       'first whether the hosts are enough',

@@ -3,6 +3,7 @@ import {
   hostsNeeded,
   largestHost,
   sayGrowing,
+  saySmallerHosts,
   smallestHostMb,
   startAll,
   startedMachines,
@@ -36,6 +37,8 @@ export interface CapacityAnswers {
   readonly whyNotFewer: string | undefined;
   /** The least memory of each host with which as many would do; undefined if there is no such number. */
   readonly smallestMb: number | undefined;
+  /** The same as a sentence; undefined if the hosts cannot be smaller. */
+  readonly smaller: string | undefined;
   /** Number of virtual machines that run. */
   readonly running: number;
   /** Undefined if none is stopped, or the design needs more memory already. */
@@ -104,6 +107,8 @@ function answers({ documents, cluster }: Design, call: CapacityCall, tell: Tell)
   const reserveMb = largest.values.memory_reserve / bytesPerMb;
   const usableMb = Math.floor(hostMb - reserveMb);
   const needed = hostsNeeded(cluster, usableMb, request.failures);
+  const left = (needed?.count ?? 0) - request.failures;
+  const smallestMb = needed && smallestHostMb(cluster, left, usableMb) + reserveMb;
   const now = capacityOf(documents);
   const all = startAll(documents, cluster, request.failures);
   const up = cluster.nodes.all.filter(({ values }) => values.state === 'up');
@@ -120,7 +125,11 @@ function answers({ documents, cluster }: Design, call: CapacityCall, tell: Tell)
     hostMb,
     hostsNeeded: needed,
     whyNotFewer: whyNotFewer(cluster, usableMb, request.failures, needed),
-    smallestMb: needed && smallestHostMb(cluster, needed.count - request.failures, usableMb) + reserveMb,
+    smallestMb,
+    smaller:
+      smallestMb !== undefined && smallestMb < hostMb
+        ? saySmallerHosts(cluster, left, smallestMb, reserveMb)
+        : undefined,
     running: startedMachines(cluster).length,
     started: now.more === undefined ? undefined : finish(all, 'losses simulated', tell),
     growing: sayGrowing(cluster),

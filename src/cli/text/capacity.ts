@@ -52,7 +52,7 @@ function enoughText({ now, up, hostsNeeded, hostMb, failures, running }: Capacit
 }
 
 function hostsText(answers: CapacityAnswers): string {
-  const { now, hostMb, hostsNeeded, whyNotFewer = '', smallestMb = hostMb, failures, running, growing } = answers;
+  const { now, hostMb, hostsNeeded, whyNotFewer = '', failures, running, growing } = answers;
   const what = countOf(running, 'running virtual machine');
   if (hostsNeeded === undefined)
     return `No cluster of hosts with ${sayMemory(hostMb)} can run the ${what} ${failed(failures)}. ${whyNotFewer}${growing}`;
@@ -60,10 +60,7 @@ function hostsText(answers: CapacityAnswers): string {
   const reserve = failures > 0 ? `, ${String(failures)} of them as reserve` : '';
   // The simulated cluster does not always find the best distribution.
   const isSure = now.more !== undefined;
-  const smaller =
-    isSure && smallestMb < hostMb
-      ? ` ${sayMemory(smallestMb)} in each would be enough if they are well distributed.`
-      : '';
+  const smaller = isSure && answers.smaller !== undefined ? ` ${answers.smaller}` : '';
   const fewer = whyNotFewer === '' ? '' : `\nWhy not ${String(count - 1)}? ${whyNotFewer}`;
   return `The ${what} ${running === 1 ? 'needs' : 'need'} at least ${countOf(count, 'host')} with ${sayMemory(hostMb)}${reserve}.${smaller}${growing}${fewer}`;
 }

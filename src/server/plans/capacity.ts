@@ -6,6 +6,7 @@ import {
   memoryInUse,
   sayAllStarted,
   sayNotCounted,
+  saySmallerHosts,
   sayWhyNotMore,
   smallestHostMb,
   startAll,
@@ -305,7 +306,7 @@ export function hostsPart(cluster: Cluster, values: PlanValues): CapacityHosts |
     verdict: {
       state: 'online',
       title: `${figureOf(hosts, 'host')} with ${sayMemory(newMemory * mbPerGb)}`,
-      detail: `${needs} ${reserve}${smallest < newMemory ? ` ${sayMemory(smallest * mbPerGb)} in each would be enough if the VMs are well distributed.` : ''}`,
+      detail: `${needs} ${reserve}${smallest < newMemory ? ` ${saySmallerHosts(cluster, left, smallest * mbPerGb, reserveGb(largest) * mbPerGb)}` : ''}`,
     },
     why: why === undefined ? null : { question: `Why not ${String(hosts - 1)}?`, text: why },
     newMemory,
