@@ -62,31 +62,35 @@ export class PlacementHistory {
 }
 
 /** A value for a node in one decision; `node` is its position. */
-interface Of<T> {
+export interface ForNode<T> {
   readonly node: number;
   readonly value: T;
 }
 
-/** What a decision adds to the history, so that every candidate and the reason for its rejection can be computed. */
-export interface PlacementRecord {
-  readonly history: PlacementHistory;
-  /** Number of the decision. */
-  readonly decision: number;
+/** The part of a decision that depends on the group. With the state of the nodes, it explains every candidate. */
+export interface Decision {
   readonly trigger: Trigger;
   /** Position of the selected node; -1 if there is none. */
   readonly chosen: number;
   /** Keys of the possible owners, and of nodes without a network or virtual switch of its virtual machines. */
   readonly owners: { readonly keys: ReadonlySet<string>; readonly unplugged: ReadonlySet<string> };
   /** Nodes rejected for this group in particular: no path, no network, or tried already. */
-  readonly barred: readonly Of<Rejection>[];
-  /** Nodes with a group of the same anti-affinity class, if that counts. */
-  readonly apart: readonly number[];
+  readonly rejected: readonly ForNode<Rejection>[];
+  /** Positions of the nodes with a group of the same anti-affinity class, if that counts. */
+  readonly withRival: readonly number[];
   /** Memory in MB that the group needs; undefined if memory does not count. */
   readonly neededMb: number | undefined;
-  /** Memory that the group has reserved already, by node. */
-  readonly booked: readonly Of<number>[];
   /** Why nodes that could have taken the group were rejected. */
   readonly others: 'ranked_lower' | 'threshold';
+}
+
+/** A decision in an event, and where to find the state of the nodes at that time. */
+export interface PlacementRecord extends Decision {
+  readonly history: PlacementHistory;
+  /** Number of the decision in the history. */
+  readonly number: number;
+  /** Memory in MB that the group itself had reserved, by node. */
+  readonly reserved: readonly ForNode<number>[];
 }
 
 interface Verdict {
@@ -95,25 +99,23 @@ interface Verdict {
   readonly free_mb?: number;
 }
 
-function verdictOn(record: PlacementRecord, key: string, node: number): Verdict {
-  const { exclusion, uncommittedMb } = record.history.at(node, record.decision);
-  if (exclusion !== undefined) return { rejection: exclusion };
-  if (!record.owners.keys.has(key)) return { rejection: 'not_possible_owner' };
-  if (record.owners.unplugged.has(key)) return { rejection: 'no_network' };
-  const bar = record.barred.find((one) => one.node === node);
-  if (bar) return { rejection: bar.value };
-  const apart = record.apart.includes(node) ? 'affinity' : undefined;
-  const { neededMb: needed_mb } = record;
-  if (needed_mb === undefined) return { rejection: apart };
-  const own = record.booked.find((one) => one.node === node)?.value ?? 0;
-  const free_mb = uncommittedMb + own;
-  return { rejection: needed_mb > free_mb ? 'memory' : apart, needed_mb, free_mb };
+/** Returns why a node that takes groups cannot take this one. `free_mb` is the memory that the group can use there. */
+export function verdictOn(decision: Decision, key: string, position: number, free_mb: number): Verdict {
+  if (!decision.owners.keys.has(key)) return { rejection: 'not_possible_owner' };
+  if (decision.owners.unplugged.has(key)) return { rejection: 'no_network' };
+  const rejected = decision.rejected.find(({ node }) => node === position);
+  if (rejected) return { rejection: rejected.value };
+  const affinity = decision.withRival.includes(position) ? 'affinity' : undefined;
+  const { neededMb: needed_mb } = decision;
+  if (needed_mb === undefined) return { rejection: affinity };
+  return { rejection: needed_mb > free_mb ? 'memory' : affinity, needed_mb, free_mb };
 }
 
-/** Returns why a node, by its position, cannot take the group; undefined if it can. */
-export function rejectionOf(record: PlacementRecord, node: number): Rejection | undefined {
-  const one = record.history.nodes[node];
-  return one ? verdictOn(record, one.key, node).rejection : 'down';
+function recordedVerdict(record: PlacementRecord, key: string, position: number): Verdict {
+  const { exclusion, uncommittedMb } = record.history.at(position, record.number);
+  if (exclusion !== undefined) return { rejection: exclusion };
+  const reservedMb = record.reserved.find(({ node }) => node === position)?.value ?? 0;
+  return verdictOn(record, key, position, uncommittedMb + reservedMb);
 }
 
 function candidateOf(
@@ -121,7 +123,7 @@ function candidateOf(
   { name, key }: PlacementHistory['nodes'][number],
   node: number,
 ): Candidate {
-  const { rejection, ...memory } = verdictOn(record, key, node);
+  const { rejection, ...memory } = recordedVerdict(record, key, node);
   const chosen = node === record.chosen;
   const rejected_by = rejection ?? record.others;
   const figures = record.others === 'threshold' ? {} : memory;

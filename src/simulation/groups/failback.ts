@@ -1,9 +1,9 @@
 /** Failback: groups return to a more preferred owner, now or when their failback window opens. */
 import type { Network } from '../../model/elements';
-import { canOwnAndAccess } from '../placement/placement';
 import { destinationOf, neededMb, untilFailbackWindow } from '../questions/groups';
 import { hasNetwork } from '../questions/networks';
 import { availableMb, isUp, takesGroups } from '../questions/nodes';
+import { canOwnAndAccess } from '../questions/obstacles';
 import { fileSharesOf } from '../questions/storage';
 import type { Engine } from '../state/engine';
 import { cancel } from '../state/planning';

@@ -1,9 +1,8 @@
 /** Failover: groups that have failed, or whose node is gone, move to another node. */
 import { sayDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
-import { rejectionOf } from '../../run/placements';
 import type { Trigger } from '../../run/placements';
-import { beyondThreshold, canOwnAndAccess, place, recordPlacement } from '../placement/placement';
+import { beyondThreshold, place, recordPlacement, rejectionOf } from '../placement/placement';
 import type { Placement } from '../placement/placement';
 import { placeOrPreempt, sayPreempted } from '../placement/preemption';
 import { drawbackOf } from '../placement/preferences';
@@ -16,6 +15,7 @@ import {
   startsByItself,
 } from '../questions/groups';
 import { availableMb, isUp, takesGroups } from '../questions/nodes';
+import { canOwnAndAccess } from '../questions/obstacles';
 import { lacksPool } from '../questions/storage';
 import { keepFailed, terminate } from '../resources/resource';
 import { isNever, timings } from '../rules';
@@ -101,7 +101,7 @@ export function failOver(engine: Engine, group: GroupRun, trigger: Trigger, caus
   const { target, preempted } = placement;
   if (!target) {
     const text = staysText(group, 'no other node can host it');
-    const all = placement.record.history.nodes.map((_, node) => rejectionOf(placement.record, node));
+    const all = engine.nodeList.map((node) => rejectionOf(group, placement, node));
     const rule = all.includes('not_possible_owner') ? ('possible-owners-only' as const) : undefined;
     const event = recordStay(engine, group, { ...placement, rule }, cause, text);
     return { moves: false, thresholdReached: false, placement, event };

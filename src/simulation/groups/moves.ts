@@ -4,9 +4,8 @@
  */
 import { isConnected } from '../../model/networks';
 import { missingSwitch } from '../../model/switches';
-import { rejectionOf } from '../../run/placements';
 import type { Rejection } from '../../run/trace';
-import { place, recordPlacement } from '../placement/placement';
+import { place, recordPlacement, rejectionOf } from '../placement/placement';
 import type { Placement } from '../placement/placement';
 import { placeOrPreempt, sayPreempted } from '../placement/preemption';
 import { drawbackOf, newRivalOn } from '../placement/preferences';
@@ -105,9 +104,7 @@ function unpluggedText({ cluster }: Engine, { resources }: GroupRun, { node }: N
 /** Returns why the placement has not selected the named node, or any. */
 function whyNot(engine: Engine, group: GroupRun, placement: Placement, target: NodeRun | undefined): string {
   if (!target) return 'no other node can host it';
-  const { record: decision } = placement;
-  const position = decision.history.nodes.findIndex(({ key }) => key === target.node.key);
-  const reason = rejectionOf(decision, position) ?? 'ranked_lower';
+  const reason = rejectionOf(group, placement, target) ?? 'ranked_lower';
   const missing = reason === 'no_network' ? unpluggedText(engine, group, target) : undefined;
   const why = missing === undefined ? reasons[reason] : `it ${missing}`;
   return `${target.subject.name} cannot host the group because ${why}`;

@@ -1,9 +1,10 @@
 /** The restart policy of a failed resource: restarts on its node, then a failover of its group, then retries. */
 import { sayDuration } from '../../model/duration';
-import { canOwnAndAccess, couldEverHost, place, recordPlacement } from '../placement/placement';
+import { couldEverHost, place, recordPlacement } from '../placement/placement';
 import { groupsToPreempt, mayFit, mayPreempt, sayPreempted } from '../placement/preemption';
 import { claimedMb, hasReachedFailoverThreshold, isActive } from '../questions/groups';
 import { availableMb, isOnExcludedNode } from '../questions/nodes';
+import { canOwnAndAccess } from '../questions/obstacles';
 import { giveUp, reserveMemoryAgain, terminate, tryAgain } from '../resources/resource';
 import { isNever } from '../rules';
 import type { Engine, Failure } from '../state/engine';
@@ -182,10 +183,10 @@ function preemptOnOwner(engine: Engine, { group, part }: ResourceRun, cause: num
   const mayGo =
     part.resource.values.restart_action === 'restart_and_fail_over' && !hasReachedFailoverThreshold(engine, group);
   if (placement.target && mayGo) return false;
-  const chosen = { ...placement.record, chosen: owner.position };
+  const decision = { ...placement.decision, chosen: owner.position };
   const text = `Group ${group.subject.name} stays on ${owner.subject.name}${sayPreempted(preempted)}`;
-  const decision = { ...placement, record: chosen, rule: 'preempt-lowest-first' } as const;
-  preemptGroups(engine, preempted, group, recordPlacement(engine, group, decision, { cause, text }));
+  const staying = { ...placement, decision, rule: 'preempt-lowest-first' } as const;
+  preemptGroups(engine, preempted, group, recordPlacement(engine, group, staying, { cause, text }));
   return true;
 }
 

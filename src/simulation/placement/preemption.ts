@@ -128,10 +128,10 @@ function cheapest(engine: Engine, group: GroupRun, preemptions: readonly Preempt
  */
 function withPreempted(
   { lackingMemory, conflict }: Placement,
-  { record, target, rule }: Pick<Placement, 'record' | 'target' | 'rule'>,
+  { decision, target, rule }: Pick<Placement, 'decision' | 'target' | 'rule'>,
   preempted: readonly GroupRun[],
 ): PlacementWithPreempted {
-  return { record, target, rule, lackingMemory, conflict, preempted };
+  return { decision, target, rule, lackingMemory, conflict, preempted };
 }
 
 /**
@@ -159,8 +159,8 @@ export function placeOrPreempt(engine: Engine, group: GroupRun, request: Placeme
   );
   if (!preemption) return withPreempted(placement, placement, noGroups);
   const { node, preempted } = preemption;
-  const record = { ...placement.record, chosen: node.position };
-  return withPreempted(placement, { record, target: node, rule: 'preempt-lowest-first' }, preempted);
+  const decision = { ...placement.decision, chosen: node.position };
+  return withPreempted(placement, { decision, target: node, rule: 'preempt-lowest-first' }, preempted);
 }
 
 /** Returns the end of a sentence that names the preempted groups; empty if there are none. */

@@ -4,7 +4,7 @@ import type { PlacementPolicy } from '../../model/profile';
 import { faultDomainOf, siteOf } from '../../model/sites';
 import type { Trigger } from '../../run/placements';
 import type { Rejection } from '../../run/trace';
-import { destinationOf, givenUpResources } from '../questions/groups';
+import { destinationOf, givenUpResources, isAntiAffinityEnforced } from '../questions/groups';
 import { lostProtectedNetwork } from '../questions/networks';
 import { availableMb, isUp, nodesAfter } from '../questions/nodes';
 import type { RuleId } from '../rules';
@@ -197,14 +197,6 @@ function rivalOn(engine: Engine, { part }: GroupRun, node: NodeRun): GroupRun | 
 export function newRivalOn(engine: Engine, group: GroupRun, node: NodeRun): GroupRun | undefined {
   const rival = rivalOn(engine, group, node);
   return rival && group.owner && rivalOn(engine, group, group.owner) ? undefined : rival;
-}
-
-/**
- * Checks whether anti-affinity is enforced: groups of one class stay offline rather than share a node (*Cluster
- * affinity*).
- */
-export function isAntiAffinityEnforced({ cluster }: Engine): boolean {
-  return cluster.settings?.values.cluster_enforced_anti_affinity ?? false;
 }
 
 /** Checks whether enforced anti-affinity keeps the group from starting on its owner. */

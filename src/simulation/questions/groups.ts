@@ -116,6 +116,14 @@ export function hasReachedFailoverThreshold({ now, formedAt = 0 }: Engine, { par
   return oldest !== undefined && oldest >= Math.max(now - failoverPeriod, formedAt);
 }
 
+/**
+ * Checks whether anti-affinity is enforced: groups of one class stay offline rather than share a node (*Cluster
+ * affinity*).
+ */
+export function isAntiAffinityEnforced({ cluster }: Engine): boolean {
+  return cluster.settings?.values.cluster_enforced_anti_affinity ?? false;
+}
+
 /** Checks whether a resource of the group is online or pending. */
 export function hasActiveResources({ resources }: GroupRun): boolean {
   for (const resource of resources) if (isActive(resource)) return true;

@@ -1,17 +1,100 @@
 /**
- * Questions about starts and moves: what prevents a resource from coming online on a node, or a virtual machine from
- * moving there live.
+ * Questions about starts and moves: what prevents a node from taking a group, a resource from coming online there, or
+ * a virtual machine from moving there live.
  */
 import { processorDifference } from '../../model/processors';
-import type { DetailValue } from '../../run/trace';
+import type { ForNode } from '../../run/placements';
+import type { DetailValue, Rejection } from '../../run/trace';
 import { ruleDetails } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import type { ResourcePart } from '../structure/groups';
-import { usedMb } from './groups';
+import { isAntiAffinityEnforced, neededMb, usedMb } from './groups';
 import { clientLoss, inContact } from './networks';
-import { freeMb } from './nodes';
-import { canUse, hasPath, missingFile } from './storage';
+import { availableMb, freeMb, haveLostContact, isUp, takesGroups } from './nodes';
+import { canUse, hasPath, missingFile, restrictedShares } from './storage';
+
+/** Checks whether a possible owner has a path to all disks of the group. */
+function reachesDisks(engine: Engine, { part }: GroupRun, node: NodeRun): boolean {
+  if (engine.faults.paths.size === 0) return part.mayTake[node.position] === 1;
+  return part.disks.every((disk) => hasPath(engine, node, disk));
+}
+
+/**
+ * Checks whether the node is a possible owner of the group and can access its disks and the file shares of its virtual
+ * machines.
+ */
+export function canOwnAndAccess(engine: Engine, group: GroupRun, node: NodeRun): boolean {
+  if (group.part.mayOwn[node.position] !== 1 || !reachesDisks(engine, group, node)) return false;
+  return restrictedShares(engine, group).every((share) => hasPath(engine, node, share));
+}
+
+/** Returns why a possible owner cannot take the group, whatever its memory; undefined if it can. */
+function rejectionFor(
+  engine: Engine,
+  group: GroupRun,
+  node: NodeRun,
+  tried: readonly NodeRun[],
+): Rejection | undefined {
+  const { owner } = group;
+  // The node does not answer, even before the membership is decided.
+  if (owner && isUp(owner) && haveLostContact(engine, owner, node)) return 'isolated';
+  if (!reachesDisks(engine, group, node)) return 'no_path';
+  return tried.includes(node) ? 'already_tried' : undefined;
+}
+
+/** The possible owners of a group that take groups now, by what prevents them from taking this one. */
+export interface Candidates {
+  /** Nothing does. */
+  readonly able: readonly NodeRun[];
+  readonly lackingMemory: readonly NodeRun[];
+  /** Only a group of the same anti-affinity class does. */
+  readonly withRival: readonly NodeRun[];
+  /** No contact, no path, or tried already. */
+  readonly rejected: readonly ForNode<Rejection>[];
+}
+
+/**
+ * Returns which nodes can take the group, and why the others cannot. `rivals` are the nodes with a group of the same
+ * anti-affinity class. Memory only counts from 2012 on.
+ */
+export function candidatesFor(
+  engine: Engine,
+  group: GroupRun,
+  rivals: ReadonlySet<NodeRun>,
+  tried: readonly NodeRun[],
+): Candidates {
+  const countsMemory = engine.cluster.profile.placement === 'ranked';
+  const able: NodeRun[] = [];
+  const lackingMemory: NodeRun[] = [];
+  const withRival: NodeRun[] = [];
+  const rejected: ForNode<Rejection>[] = [];
+  for (const node of engine.nodeList) {
+    if (!takesGroups(node) || group.part.mayOwn[node.position] !== 1) continue;
+    const rejection = rejectionFor(engine, group, node, tried);
+    const hasMemory = !countsMemory || neededMb(group) <= availableMb(group, node);
+    const hasRival = rivals.size > 0 && rivals.has(node);
+    if (rejection !== undefined) rejected.push({ node: node.position, value: rejection });
+    else if (hasMemory) (hasRival ? withRival : able).push(node);
+    else if (!hasRival || !isAntiAffinityEnforced(engine)) lackingMemory.push(node);
+  }
+  return { able, lackingMemory, withRival, rejected };
+}
+
+/** Rejects the candidates that cannot access the file shares of the group's virtual machines. */
+export function reachingShares(engine: Engine, group: GroupRun, candidates: Candidates): Candidates {
+  const shares = restrictedShares(engine, group);
+  if (shares.length === 0) return candidates;
+  const { able, lackingMemory, withRival, rejected } = candidates;
+  const hasPaths = (node: NodeRun): boolean => shares.every((share) => hasPath(engine, node, share));
+  const withoutPath = [...able, ...lackingMemory, ...withRival].filter((node) => !hasPaths(node));
+  return {
+    able: able.filter(hasPaths),
+    lackingMemory: lackingMemory.filter(hasPaths),
+    withRival: withRival.filter(hasPaths),
+    rejected: [...rejected, ...withoutPath.map(({ position }) => ({ node: position, value: 'no_path' as const }))],
+  };
+}
 
 /** Why a resource cannot come online on a node, with figures if there are any. */
 export interface Obstacle {

@@ -4,13 +4,12 @@
  */
 import type { Cluster } from '../../model/cluster';
 import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
-import { rejectionOf } from '../../run/placements';
 import { Present } from '../../run/state';
 import type { MutableClusterState } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { ResourceState } from '../../run/trace';
 import { consequences } from '../consequences';
-import { place } from '../placement/placement';
+import { place, rejectionOf } from '../placement/placement';
 import { nodeListOf } from '../placement/preferences';
 import { updateReservation } from '../placement/reservations';
 import { hasProvidersOnline, staysOffline } from '../questions/groups';
@@ -83,12 +82,14 @@ function placeGroupsWithoutOwner(engine: Engine): readonly GroupRun[] {
     if (part.owner < 0) rest.push(engine.groups.of(part));
   }
   for (const group of rest) {
-    const [first] = nodeListOf(engine, group);
-    const { target, conflict, record } = place(engine, group, { trigger: 'start' });
+    const nodes = nodeListOf(engine, group);
+    const placement = place(engine, group, { trigger: 'start' });
+    const { target, conflict } = placement;
     group.hasAffinityConflict = conflict && !target;
     // With sites, the policy may select another node.
-    const preferred = target && group.part.preferred.find((node) => rejectionOf(record, node) === undefined);
-    group.owner = engine.nodeList[preferred ?? -1] ?? target ?? first;
+    const isPreferred = (node: NodeRun): boolean =>
+      group.part.preferred.includes(node.position) && rejectionOf(group, placement, node) === undefined;
+    group.owner = target ? (nodes.find(isPreferred) ?? target) : nodes[0];
     group.owner?.groups.add(group);
     updateReservation(group);
   }

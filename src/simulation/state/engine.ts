@@ -116,10 +116,8 @@ export class Engine {
   readonly returningGroups = new Map<GroupRun, { readonly node: NodeRun; readonly cause: number }>();
 
   // Placement.
-  /** The state of the nodes at each decision, from which its candidates are computed when they are read. */
+  /** The state of the nodes at each recorded decision, from which its candidates are computed when they are read. */
   readonly placementHistory: PlacementHistory;
-  /** The nodes that took groups at the last decision. */
-  availableNodes: readonly NodeRun[];
 
   // Storage and networks.
   readonly faults: Faults;
@@ -164,7 +162,6 @@ export class Engine {
     this.faults = setup.faults;
     this.coreOwner = setup.coreOwner;
     this.placementHistory = new PlacementHistory(this.nodeList);
-    this.availableNodes = this.nodeList;
     this.#clock = setup.clock;
   }
 

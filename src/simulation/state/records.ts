@@ -70,7 +70,7 @@ export interface NodeRun extends Load {
   /** Increases with every change of its groups; `preemptable` is valid while it stays the same. */
   revision: number;
   preemptable: PreemptableGroups | undefined;
-  /** What the last placement saw: its unreserved memory in MB, and why it took no groups. */
+  /** Its last entry in the placement history: its unreserved memory in MB, and why it took no groups. */
   lastUncommittedMb: number;
   lastExclusion: Rejection | undefined;
 
