@@ -198,7 +198,7 @@ function isAvailableTo(engine: Engine, part: ResourcePart, provider: ResourcePar
 function hasDisk(engine: Engine, disk: DiskPart, part: ResourcePart, node: NodeRun): boolean {
   if (disk.isVolume) return isAccessible(engine, disk);
   if (!canUse(engine, node, disk)) return false;
-  if (disk.isShare || !part.undeclaredNeeds(engine).disks.includes(disk)) return true;
+  if (disk.isShare || !part.undeclaredNeeds.disks.includes(disk)) return true;
   const resource = engine.structure.diskResource(disk.key);
   if (resource) return isAvailableTo(engine, part, resource, node, isOrComesOnline);
   const ungrouped = engine.ungroupedDisks.find(({ key }) => key === disk.key);
@@ -248,7 +248,7 @@ function missingAt(engine: Engine, place: FilePlace, part: ResourcePart, node: N
 
 /** Returns why a virtual machine cannot access its configuration, if it does not depend on it. */
 function missingConfiguration(engine: Engine, part: ResourcePart, node: NodeRun): string | undefined {
-  const { configuration } = part.undeclaredNeeds(engine);
+  const { configuration } = part.undeclaredNeeds;
   if (!configuration || isAvailableTo(engine, part, configuration, node, isOrComesOnline)) return undefined;
   return `its configuration ${configuration.subject.name} is not online on ${node.subject.name}`;
 }
@@ -276,7 +276,7 @@ export function missingFile(engine: Engine, part: ResourcePart, node: NodeRun): 
 export function lostNeed(engine: Engine, { part, state, group: { owner } }: ResourceRun): string | undefined {
   const starts = state === 'online_pending';
   if (!owner || (!starts && !part.machine)) return undefined;
-  for (const disk of part.undeclaredNeeds(engine).disks) {
+  for (const disk of part.undeclaredNeeds.disks) {
     if (!canUse(engine, owner, disk)) return `its disk ${nameOf(disk)} is unavailable`;
     const resource = engine.structure.diskResource(disk.key);
     if (resource && !isAvailableTo(engine, part, resource, owner, starts ? isOrComesOnline : isOnline))
@@ -291,7 +291,7 @@ export function lostNeed(engine: Engine, { part, state, group: { owner } }: Reso
  */
 export function awaitsNeed(engine: Engine, { part, group: { owner } }: ResourceRun): boolean {
   if (!part.machine || !owner) return false;
-  const { disks, configuration } = part.undeclaredNeeds(engine);
+  const { disks, configuration } = part.undeclaredNeeds;
   const needs = [...disks.map(({ key }) => engine.structure.diskResource(key)), configuration];
   return needs.some((need) => need !== undefined && !isAvailableTo(engine, part, need, owner, isOnline));
 }

@@ -68,7 +68,7 @@ function lossOf(engine: Engine, resource: ResourceRun): string | undefined {
  */
 function pauseWithoutStorage(engine: Engine, resource: ResourceRun, loss: string | undefined, cause: number): void {
   if (loss === undefined && resource.group.unmonitored && isOnBlockStorage(engine, resource)) return;
-  const what = resource.part.undeclaredNeeds(engine).disks.length > 0 ? 'storage' : sayVolumes(engine, resource);
+  const what = resource.part.undeclaredNeeds.disks.length > 0 ? 'storage' : sayVolumes(engine, resource);
   const why = loss ?? `its ${what} is available again`;
   pauseMachine(engine, resource, loss !== undefined, { cause, why }, turnOffWithoutStorage);
 }
@@ -79,7 +79,7 @@ function pauseWithoutStorage(engine: Engine, resource: ResourceRun, loss: string
  */
 function disksToFollow(engine: Engine, { part }: ResourceRun): readonly string[] | undefined {
   const shared = part.sharedDisks(engine.cluster);
-  const { disks, configuration } = part.undeclaredNeeds(engine);
+  const { disks, configuration } = part.undeclaredNeeds;
   if (disks.length > 0) return [...shared, ...disks.map(({ key }) => key)];
   return shared.length > 0 || configuration ? shared : undefined;
 }

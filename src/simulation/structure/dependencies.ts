@@ -10,9 +10,8 @@ import { filesOf } from '../../model/owners';
 import { hiddenFrom, hostVolumeOf, resolveInGroup, sharedVolumePath } from '../../model/paths';
 import { shareOfPath } from '../../model/shares';
 import type { Dependency } from '../../model/values';
-import type { Engine } from '../state/engine';
 import type { ResourcePart } from './groups';
-import type { DiskPart, DiskParts } from './structure';
+import type { DiskPart, DiskParts, Structure } from './structure';
 
 /**
  * Where a file or pass-through disk of a resource is, by design: on a local drive of some nodes, on a volume that is
@@ -282,15 +281,15 @@ export function isAny<T>(
 }
 
 /** What a virtual machine or configuration needs and should depend on, but does not. */
-export interface MissingDependencies {
+export interface UndeclaredNeeds {
   /** Disks with its files, except for Cluster Shared Volumes and file shares. */
   readonly disks: readonly DiskPart[];
   /** The configuration that it names. */
   readonly configuration: ResourcePart | undefined;
 }
 
-/** Most resources miss nothing. */
-export const nothingMissing: MissingDependencies = { disks: [], configuration: undefined };
+/** Most resources depend on everything they need. */
+export const noUndeclaredNeeds: UndeclaredNeeds = { disks: [], configuration: undefined };
 
 /** Checks whether the expression needs the resource at this position, without an alternative. */
 function requires(need: Need, position: number): boolean {
@@ -328,8 +327,9 @@ export function dependsOnAll(part: ResourcePart, disk: DiskPart): boolean {
   return reliesOnDisk(part, disk) && reliesOnConfiguration(part);
 }
 
-/** Returns what the resource needs without depending on it, and notes that there (`neededBy`). */
-export function missingDependencies({ cluster, structure }: Engine, part: ResourcePart): MissingDependencies {
+/** Finds what the resource needs without depending on it, and notes that on both sides. */
+export function linkUndeclaredNeeds(cluster: Cluster, structure: Structure, part: ResourcePart): void {
+  if (part.filesDisk(cluster)) return;
   const disks = new Set<DiskPart>();
   for (const place of part.files(cluster)) {
     if (place.kind !== 'volume' && place.kind !== 'passthrough') continue;
@@ -337,10 +337,10 @@ export function missingDependencies({ cluster, structure }: Engine, part: Resour
     if (!disk.isVolume && !disk.isShare && !reliesOnDisk(part, disk)) disks.add(disk);
   }
   const named = reliesOnConfiguration(part) ? undefined : part.machine?.values.configuration;
-  const configuration = structure.resources.get(named?.key ?? '');
-  const isThere = configuration !== undefined && isConfiguration(configuration.resource);
-  if (disks.size === 0 && !isThere) return nothingMissing;
-  for (const { key } of disks) structure.diskResource(key)?.addUser(part);
-  if (isThere) configuration.addUser(part);
-  return { disks: [...disks], configuration: isThere ? configuration : undefined };
+  const found = structure.resources.get(named?.key ?? '');
+  const configuration = found && isConfiguration(found.resource) ? found : undefined;
+  if (disks.size === 0 && !configuration) return;
+  part.undeclaredNeeds = { disks: [...disks], configuration };
+  for (const provider of [...[...disks].map(({ key }) => structure.diskResource(key)), configuration])
+    if (provider) provider.neededBy = [...provider.neededBy, part];
 }

@@ -16,10 +16,9 @@ import type { SubjectNumbers } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { Subject } from '../../run/trace';
 import { priorities, timings } from '../rules';
-import type { Engine } from '../state/engine';
 import type { TaskRank } from '../state/planning';
-import { dependsOnAll, isSatisfied, missingDependencies, nothingMissing, onlyDiskOf, placesOf } from './dependencies';
-import type { FilePlace, MissingDependencies, Need, Needs } from './dependencies';
+import { dependsOnAll, isSatisfied, noUndeclaredNeeds, onlyDiskOf, placesOf } from './dependencies';
+import type { FilePlace, Need, Needs, UndeclaredNeeds } from './dependencies';
 import type { DiskPart, DiskParts, MachinePart } from './structure';
 
 const none: readonly never[] = [];
@@ -126,10 +125,9 @@ export class ResourcePart {
   readonly disk: DiskPart | undefined;
   /** The network of an IP address. */
   readonly network: Network | undefined;
-  /**
-   * Virtual machines and configurations that need it without depending on it, in the order of the file. Filled by
-   * `undeclaredNeeds`.
-   */
+  /** What it needs without depending on it. Set by `linkUndeclaredNeeds` while the structure is computed. */
+  undeclaredNeeds: UndeclaredNeeds = noUndeclaredNeeds;
+  /** The reverse: virtual machines and configurations that need it in this way, in the order of the file. */
   neededBy: readonly ResourcePart[] = none;
   /**
    * Keys of the nodes where the group runs without this resource: they are not among its possible owners, and `or`
@@ -148,7 +146,6 @@ export class ResourcePart {
   readonly pendingLimit: number;
   #filesDisk: DiskPart | undefined;
   #files: readonly FilePlace[] | undefined;
-  #missing: MissingDependencies | undefined;
   readonly group: GroupPart;
   readonly resource: Resource;
   /** Position in the file, from 0. */
@@ -217,20 +214,6 @@ export class ResourcePart {
   filesDisk(cluster: Cluster): DiskPart | undefined {
     this.files(cluster);
     return this.#filesDisk;
-  }
-
-  /** Returns what it needs without depending on it. The first call adds it to `neededBy` of these resources. */
-  undeclaredNeeds(engine: Engine): MissingDependencies {
-    this.#missing ??= this.filesDisk(engine.cluster) ? nothingMissing : missingDependencies(engine, this);
-    return this.#missing;
-  }
-
-  /** Adds a resource that needs this one without depending on it. */
-  addUser(user: ResourcePart): void {
-    const users = [...this.neededBy, user];
-    this.neededBy = users.sort(
-      (one, other) => one.group.position - other.group.position || one.position - other.position,
-    );
   }
 }
 
@@ -319,7 +302,7 @@ function ownersWithPaths(may: Uint8Array, disks: readonly DiskPart[]): Uint8Arra
  * Checks whether the resource can never be online on the node: that is not among its possible owners, or not connected
  * to its network.
  */
-function isBarredFrom({ resource, network }: ResourcePart, node: ClusterNode): boolean {
+function canNeverRunOn({ resource, network }: ResourcePart, node: ClusterNode): boolean {
   const owners = resource.values.possible_owners;
   return (
     (owners?.every(({ key }) => key !== node.key) ?? false) || (network !== undefined && !isConnected(node, network))
@@ -331,7 +314,7 @@ function isBarredFrom({ resource, network }: ResourcePart, node: ClusterNode): b
  * them. "SQL Server Multi-Subnet Clustering" (Microsoft) describes this for IP addresses joined by `or`.
  */
 function offlineOn(parts: readonly ResourcePart[], node: ClusterNode): ReadonlySet<ResourcePart> {
-  const offline = new Set(parts.filter((part) => isBarredFrom(part, node)));
+  const offline = new Set(parts.filter((part) => canNeverRunOn(part, node)));
   const canRun = (part: ResourcePart): boolean => !offline.has(part);
   // The loop also visits the resources that it adds.
   for (const { dependents } of offline) {

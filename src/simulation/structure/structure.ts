@@ -16,7 +16,7 @@ import type { Ref } from '../../model/values';
 import { SubjectNumbers } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { Subject } from '../../run/trace';
-import { mountHostsFinder, needsFinder } from './dependencies';
+import { linkUndeclaredNeeds, mountHostsFinder, needsFinder } from './dependencies';
 import { GroupPart, ownersFinder } from './groups';
 import type { DesignLookups, ResourcePart } from './groups';
 
@@ -286,6 +286,10 @@ export function* structureInSlices(cluster: Cluster): Generator<undefined, Struc
     hasRestrictedShares: cluster.storages.all.some(({ values }) => values.kind === 'smb' && values.nodes !== undefined),
     failsBackTo: failsBackTo(groups.values()),
   };
+  for (const { parts, position } of groups.values()) {
+    for (const part of parts) linkUndeclaredNeeds(cluster, structure, part);
+    if (position % groupsInSlice === groupsInSlice - 1) yield;
+  }
   known.set(cluster, structure);
   return structure;
 }
