@@ -7,11 +7,12 @@
  * - a resource: `handleFailures` restarts it, or fails its group over → `advanceGroups` moves and starts the group
  * - a node: its resources stop (`failNode`) → `contactChanged` → `votesChanged` → `membershipChanged` → `advanceGroups`
  * - a network: `networkChanged` → `contactChanged` if it carries heartbeats; `leaveLostNetwork` for virtual machines
- * - the witness: `storageChanged` → `votesChanged`
+ * - the witness: `storageChanged` → `witnessChanged` → `votesChanged`
  *
  * A new reaction is one more call: in a row of the table, in `advanceGroups` if it follows a new state of a resource or
  * group, or in `retryWaitingGroups` if it waits for memory or a node. For a new row, add it to `Consequences`
- * (state/planning.ts) and call it where the change is recorded.
+ * (state/planning.ts) and call it where the change is recorded. For a new step of `react`, declare its list with
+ * `#workList` (state/engine.ts).
  */
 import { groupsToReconnect, leaveLostNetwork, reviewMachineNetworks } from './cluster/client-networks';
 import { continueDrains, continueReturns, groupsStuckInDrains, retryDrain } from './cluster/drain';
@@ -103,6 +104,11 @@ export const consequences: Consequences = {
   /** A node has failed, or nodes have lost or regained contact: they are removed after missed heartbeats, or join. */
   contactChanged: reviewContact,
 
+  /** The members have lost or regained the witness, for whatever reason. Votes are counted afterwards. */
+  witnessChanged(engine, cause) {
+    engine.poolsChanged = cause;
+  },
+
   /** Votes may have changed: they are counted, and the cluster stops without quorum or forms with it. */
   votesChanged: countVotesNow,
 
@@ -184,7 +190,7 @@ export function reactToTask(engine: Engine): void {
 
 /** Lets everything in one cluster react, in this order, until nothing more happens at this instant. */
 function react(engine: Engine): void {
-  if (hasNothingToReactTo(engine)) return;
+  if (!engine.hasWork) return;
   do {
     // An application has failed: its virtual machine is restarted or moved, if it is monitored.
     watchFailedWorkloads(engine);
@@ -210,23 +216,6 @@ function react(engine: Engine): void {
   retryWaitingGroups(engine);
   for (const group of affected) if (group.failbackDueAfter !== undefined) failBackIfDue(engine, group);
   if (engine.failures.length > 0 || engine.affectedGroups.size > 0) react(engine);
-}
-
-/**
- * Checks whether `react` can be skipped. A new list that one of its steps reads must be counted here, unless a group is
- * affected whenever the list grows.
- */
-function hasNothingToReactTo(engine: Engine): boolean {
-  const entries =
-    engine.failures.length +
-    engine.affectedGroups.size +
-    engine.failedWorkloads.length +
-    engine.nodesReadyForStarts.length +
-    engine.queuedMigrations.size +
-    engine.drainingNodes.size +
-    engine.stoppingNodes.size +
-    engine.shutdowns.size;
-  return entries === 0 && engine.retryWaitingAfter === undefined;
 }
 
 /** A group or one of its resources has changed: affected groups take their next steps, in the order of placement. */

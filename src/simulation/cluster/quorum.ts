@@ -306,7 +306,7 @@ function recordWitness(engine: Engine, cause: number): number | undefined {
   if (to === 'online') engine.witnessLostAt = undefined;
   const text = `The witness ${witness} is ${to === 'online' ? 'available again' : 'unavailable'}`;
   const event = recordState(engine, 'quorum', subjectOf('witness', witness), to, cause, text);
-  engine.poolsChanged = event;
+  engine.consequences.witnessChanged(engine, event, to === 'online');
   return event;
 }
 

@@ -245,6 +245,5 @@ function applyRestartPolicy(engine: Engine, { resource, cause }: Failure): void 
 export function handleFailures(engine: Engine): void {
   const { failures } = engine;
   if (failures.length === 0) return;
-  engine.failures = [];
-  for (const failure of failures) applyRestartPolicy(engine, failure);
+  for (const failure of failures.splice(0)) applyRestartPolicy(engine, failure);
 }

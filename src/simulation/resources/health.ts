@@ -149,8 +149,7 @@ function isCheckedNow({ now }: Engine, { healthCheck }: ResourceRun): boolean {
 export function followNeededResources(engine: Engine): void {
   const { changedProviders } = engine;
   if (changedProviders.length === 0) return;
-  engine.changedProviders = [];
-  for (const { part, lastEvent } of changedProviders) {
+  for (const { part, lastEvent } of changedProviders.splice(0)) {
     for (const user of part.neededBy) {
       const resource = engine.groups.of(user.group).resources[user.position];
       if (resource?.state === 'offline_pending' && part.disk)
@@ -307,8 +306,7 @@ export function failWorkload(engine: Engine, run: WorkloadRun, cause: number): v
 export function watchFailedWorkloads(engine: Engine): void {
   const { failedWorkloads } = engine;
   if (failedWorkloads.length === 0) return;
-  engine.failedWorkloads = [];
-  for (const { run, cause } of failedWorkloads) {
+  for (const { run, cause } of failedWorkloads.splice(0)) {
     const resource = resourceOf(engine, run);
     if (!resource || !isDetectable(engine, run, resource)) continue;
     cancel(run.healthCheck);

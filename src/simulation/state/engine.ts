@@ -45,17 +45,20 @@ export class Engine {
   guests: NestedClusters<GuestRun> = createNestedClusters([], noNestedCluster);
   nlbClusters: NestedClusters<NlbRun> = createNestedClusters([], noNestedCluster);
 
+  /** The lists declared with `#workList`. */
+  readonly #workLists: WorkList[] = [];
+
   // Marks: a change sets one, and the function named here reads and clears it after the task (consequences.ts).
   /** Groups that may have a next step. For `advanceGroups`. */
-  readonly affectedGroups = new AffectedGroups();
+  readonly affectedGroups = this.#workList(new AffectedGroups());
   /** Resources that have failed. For `handleFailures`. */
-  failures: Failure[] = [];
+  readonly failures = this.#workList<Failure[]>([]);
   /** Applications that have failed. For `watchFailedWorkloads`. */
-  failedWorkloads: FailedWorkload[] = [];
+  readonly failedWorkloads = this.#workList<FailedWorkload[]>([]);
   /** Changed resources that others need without depending on them. For `followNeededResources`. */
-  changedProviders: ResourceRun[] = [];
+  readonly changedProviders = this.#workList<ResourceRun[]>([]);
   /** Nodes on which another virtual machine may start. For `startNextMachines`. */
-  readonly nodesReadyForStarts: NodeRun[] = [];
+  readonly nodesReadyForStarts = this.#workList<NodeRun[]>([]);
   /** Event after which memory, a node or storage may be available. For `retryWaitingGroups`. */
   retryWaitingAfter: number | undefined = undefined;
   /** Event after which a Storage Spaces Direct pool may have lost or regained nodes. For `followPools`. */
@@ -83,13 +86,13 @@ export class Engine {
   /** The task of `noteVoteChange` is planned. Groups take no steps before it. */
   voteCountPlanned = false;
 
-  // Nodes on which an operation is in progress; `react` continues it after each task.
-  readonly drainingNodes = new Set<NodeRun>();
+  // Nodes on which an operation is in progress.
+  readonly drainingNodes = this.#workList(new Set<NodeRun>());
   /** Nodes whose cluster service is being stopped cleanly. */
-  readonly stoppingNodes = new Set<NodeRun>();
+  readonly stoppingNodes = this.#workList(new Set<NodeRun>());
   /** Nodes whose stop waits until the membership is known, with the event that said so. */
   postponedStops = new Map<NodeRun, number>();
-  readonly shutdowns = new Map<NodeRun, Shutdown>();
+  readonly shutdowns = this.#workList(new Map<NodeRun, Shutdown>());
   /** Quarantined nodes whose groups are being moved away. */
   readonly evacuatingNodes = new Set<NodeRun>();
 
@@ -103,7 +106,7 @@ export class Engine {
   /** One of their virtual machines has no memory beside the others (`lacksMemory` of its resource). */
   readonly groupsLackingMemory = new Set<GroupRun>();
   /** Their live migration has not started (`live`); in the order of the queue. */
-  readonly queuedMigrations = new Set<GroupRun>();
+  readonly queuedMigrations = this.#workList(new Set<GroupRun>());
   /** Their live migration has started (`live`). */
   readonly activeMigrations = new Set<GroupRun>();
 
@@ -169,7 +172,24 @@ export class Engine {
   get now(): number {
     return this.#clock.now_ms;
   }
+
+  /** Whether `react` in consequences.ts has anything to do. */
+  get hasWork(): boolean {
+    for (const list of this.#workLists) if (('size' in list ? list.size : list.length) > 0) return true;
+    return this.retryWaitingAfter !== undefined;
+  }
+
+  /**
+   * Declares a work list: while it has entries, `react` runs after every task. Other lists are only read when `react`
+   * runs for another reason.
+   */
+  #workList<T extends WorkList>(list: T): T {
+    this.#workLists.push(list);
+    return list;
+  }
 }
+
+type WorkList = { readonly size: number } | readonly unknown[];
 
 /** Adds an event at the current time; returns its id. `draft.sets` are the changes of the state that users see. */
 export function record(engine: Engine, draft: EventDraft): number {

@@ -84,6 +84,7 @@ export interface Consequences {
   readonly networkChanged: (engine: Engine, cause: number, carriesHeartbeats: boolean) => void;
   readonly networkAvailable: (engine: Engine, node: NodeRun, network: Network, cause: number) => void;
   readonly contactChanged: ClusterReaction;
+  readonly witnessChanged: (engine: Engine, cause: number, isAvailable: boolean) => void;
   readonly votesChanged: ClusterReaction;
   readonly membershipChanged: ClusterReaction;
   readonly clusterStopped: ClusterReaction;
