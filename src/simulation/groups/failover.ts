@@ -14,7 +14,7 @@ import {
   neededMb,
   startsByItself,
 } from '../questions/groups';
-import { availableMb, isUp, takesGroups } from '../questions/nodes';
+import { availableMb, isUp, takesGroups, withNode } from '../questions/nodes';
 import { canOwnAndAccess } from '../questions/obstacles';
 import { lacksPool } from '../questions/storage';
 import { keepFailed, terminate } from '../resources/resource';
@@ -24,6 +24,7 @@ import type { Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
+import { noteFailover } from './futile-retries';
 import { cancelLiveMigration } from './live-migration';
 import { beginMove, endMove, markStranded } from './ownership';
 import { applyNoAutoStart, preemptGroups, queueGroup, restartOnOwner } from './waiting';
@@ -114,7 +115,7 @@ export function failOver(engine: Engine, group: GroupRun, trigger: Trigger, caus
     text: failoverText(engine, group, target, preempted),
   });
   preemptGroups(engine, preempted, group, event);
-  if (group.failedOnAsOf === engine.outsideChanges && group.failedOn.includes(target)) group.returnsToFailed = true;
+  noteFailover(engine, group, target);
   markTried(group, target);
   beginMove(engine, group, target, event, startsWithCluster ? 'placement' : 'failure');
   return { moves: true, thresholdReached: false, placement, event };
@@ -291,10 +292,4 @@ function terminateReady(engine: Engine, { resources }: GroupRun, cause: number):
 /** Remembers that the group has tried a node in this chain of attempts. */
 export function markTried(group: GroupRun, node: NodeRun): void {
   group.tried = withNode(group.tried, node);
-}
-
-/** Returns the nodes and one more, each once. */
-export function withNode(nodes: readonly NodeRun[], node: NodeRun): readonly NodeRun[] {
-  if (nodes.length === 0) return [node];
-  return nodes.includes(node) ? nodes : [...nodes, node];
 }

@@ -1,7 +1,6 @@
 /** The restart policy of a failed resource: restarts on its node, then a failover of its group, then retries. */
-import { sayDuration } from '../../model/duration';
-import { couldEverHost, place, recordPlacement } from '../placement/placement';
-import { groupsToPreempt, mayFit, mayPreempt, sayPreempted } from '../placement/preemption';
+import { place, recordPlacement } from '../placement/placement';
+import { groupsToPreempt, mayPreempt, sayPreempted } from '../placement/preemption';
 import { claimedMb, hasReachedFailoverThreshold, isActive } from '../questions/groups';
 import { availableMb, isOnExcludedNode } from '../questions/nodes';
 import { canOwnAndAccess } from '../questions/obstacles';
@@ -9,23 +8,17 @@ import { giveUp, reserveMemoryAgain, terminate, tryAgain } from '../resources/re
 import { isNever } from '../rules';
 import type { Engine, Failure } from '../state/engine';
 import { cancel } from '../state/planning';
-import type { Repetition, Task, TaskRank } from '../state/planning';
+import type { Task, TaskRank } from '../state/planning';
 import { noNodes } from '../state/records';
-import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { failOver, markTried, withNode } from './failover';
+import type { GroupRun, ResourceRun } from '../state/records';
+import { failOver, markTried } from './failover';
 import type { Failover } from './failover';
+import { endlessRestart, noteFailedSeries, noteFailure, noteIgnoredNodes } from './futile-retries';
 import { cancelLiveMigration } from './live-migration';
 import { preemptGroups, queueGroup } from './waiting';
 
 function retryRank({ group, part }: ResourceRun): TaskRank {
   return { class: 'timer', group: group.part.position, resource: part.position };
-}
-
-/** Describes restarts that never reach the threshold and never succeed: they would repeat indefinitely. */
-function endlessRestart(engine: Engine, { wasOnline, subject }: ResourceRun): Repetition | undefined {
-  const { outsideChanges } = engine;
-  if (wasOnline) return undefined;
-  return { text: `${subject.name} is restarted repeatedly`, settled: () => engine.outsideChanges === outsideChanges };
 }
 
 /**
@@ -44,13 +37,14 @@ function restartInPlace(engine: Engine, resource: ResourceRun, cause: number): b
   const { group, part } = resource;
   const { restart_threshold, restart_period, restart_delay } = part.resource.values;
   const { restarts } = resource;
-  const isSecond = restarts.length > 0;
-  const isApart = forgetBefore(restarts, engine.now - restart_period);
+  const wasRestarted = restarts.length > 0;
+  const hasOutlastedPeriod = forgetBefore(restarts, engine.now - restart_period);
   if (restarts.length >= restart_threshold) return false;
   // Endless restarts need some time, or the run would never leave this instant.
   const shortest = Math.max(restart_delay, 1);
   const isNeverReached = restart_threshold * shortest > restart_period;
-  const repetition = isApart || (isNeverReached && isSecond) ? endlessRestart(engine, resource) : undefined;
+  const repetition =
+    hasOutlastedPeriod || (isNeverReached && wasRestarted) ? endlessRestart(engine, resource) : undefined;
   restarts.push(engine.now);
   resource.halted = 'restarts';
   reserveMemoryAgain(group);
@@ -68,86 +62,21 @@ export function resumeRetry(engine: Engine, resource: ResourceRun, { time_ms, ru
   resource.retry = engine.queue.add(Math.max(time_ms, engine.now), retryRank(resource), run, repetition);
 }
 
-/**
- * Remembers that the group has failed on its owner. This is valid until something outside the group changes; memory
- * may become available at any time.
- */
-function countAttempt(engine: Engine, { group, lacksMemory }: ResourceRun): void {
-  if (group.failedOnAsOf !== engine.outsideChanges) {
-    group.failedOn = noNodes;
-    group.returnsToFailed = false;
-    for (const one of group.resources) {
-      one.seriesFailedOn = noNodes;
-      one.failedSeries = 0;
-    }
-  }
-  group.failedOnAsOf = engine.outsideChanges;
-  if (group.owner && !lacksMemory) group.failedOn = withNode(group.failedOn, group.owner);
-}
-
-/** Checks whether there is another node where the group has not failed yet and that could take it. */
-function hasUntriedNode(engine: Engine, { group, part }: ResourceRun): boolean {
-  if (part.resource.values.restart_action !== 'restart_and_fail_over' || group.returnsToFailed) return false;
-  if (group.part.failoverThreshold === 0) return false;
-  return engine.nodeList.some(
-    (node) =>
-      node !== group.owner &&
-      !group.failedOn.includes(node) &&
-      couldEverHost(engine, group, node) &&
-      mayFit(engine, group, node),
-  );
-}
-
-/**
- * Checks whether the resource has failed for so long that the group could have reached its failover threshold twice:
- * the remaining nodes are always full when the group needs one.
- */
-function areOtherNodesFull({ group, part, failedSeries }: ResourceRun): boolean {
-  const series = Math.ceil(group.part.failoverPeriod / part.resource.values.retry_period_on_failure);
-  return failedSeries > 2 * (series + 1);
-}
-
-/**
- * Remembers the nodes that the placement policy ignores: it always leads the group back to a node where it has failed,
- * although others have enough memory.
- */
-function excludeIgnoredNodes(engine: Engine, group: GroupRun, target: NodeRun): void {
-  if (!group.resources.some(({ seriesFailedOn }) => seriesFailedOn.includes(target))) return;
-  for (const node of engine.nodeList)
-    if (node !== target && mayFit(engine, group, node)) group.failedOn = withNode(group.failedOn, node);
-}
-
-/**
- * Plans the next series of attempts after the retry period of the resource. The retry counts as a repetition once a
- * series has had the same result and nothing can change the next one.
- */
+/** Plans the next series of attempts after the retry period of the resource. */
 function planRetry(engine: Engine, resource: ResourceRun, cause: number): void {
-  const { part, group, subject } = resource;
-  const period = part.resource.values.retry_period_on_failure;
+  const period = resource.part.resource.values.retry_period_on_failure;
   if (isNever(period)) return;
-  const { outsideChanges } = engine;
-  const { owner } = group;
-  const same = owner !== undefined && resource.seriesFailedOn.includes(owner);
-  if (owner) resource.seriesFailedOn = withNode(resource.seriesFailedOn, owner);
-  resource.failedSeries += 1;
-  const rank = retryRank(resource);
-  const text = `${subject.name} is restarted every ${sayDuration(period)}`;
+  const retry = (): void => {
+    resource.restarts.length = 0;
+    resource.retries += 1;
+    resource.group.tried = noNodes;
+    tryAgain(engine, resource, cause);
+  };
   resource.retry = engine.queue.add(
     engine.now + period,
-    rank,
-    () => {
-      resource.restarts.length = 0;
-      resource.retries += 1;
-      group.tried = noNodes;
-      tryAgain(engine, resource, cause);
-    },
-    {
-      text,
-      settled: () =>
-        same &&
-        engine.outsideChanges === outsideChanges &&
-        (areOtherNodesFull(resource) || !hasUntriedNode(engine, resource)),
-    },
+    retryRank(resource),
+    retry,
+    noteFailedSeries(engine, resource),
   );
 }
 
@@ -163,8 +92,8 @@ export function retryLater(engine: Engine, resource: ResourceRun, cause: number)
  */
 function mustWaitForNode(engine: Engine, group: GroupRun, { placement, thresholdReached }: Failover): boolean {
   if (!engine.cluster.profile.queuesGroups || thresholdReached || group.resources.some(isActive)) return false;
-  const isOpen = group.failedOn.some((node) => canOwnAndAccess(engine, group, node));
-  return !isOpen && (placement.lackingMemory.length > 0 || placement.conflict);
+  const canReturn = group.failedOn.some((node) => canOwnAndAccess(engine, group, node));
+  return !canReturn && (placement.lackingMemory.length > 0 || placement.conflict);
 }
 
 /**
@@ -180,9 +109,9 @@ function preemptOnOwner(engine: Engine, { group, part }: ResourceRun, cause: num
   if (!preempted) return false;
   markTried(group, owner);
   const placement = place(engine, group, { trigger: 'resource failure' });
-  const mayGo =
+  const mayFailOver =
     part.resource.values.restart_action === 'restart_and_fail_over' && !hasReachedFailoverThreshold(engine, group);
-  if (placement.target && mayGo) return false;
+  if (placement.target && mayFailOver) return false;
   const decision = { ...placement.decision, chosen: owner.position };
   const text = `Group ${group.subject.name} stays on ${owner.subject.name}${sayPreempted(preempted)}`;
   const staying = { ...placement, decision, rule: 'preempt-lowest-first' } as const;
@@ -202,7 +131,7 @@ function failOverOrRetry(engine: Engine, resource: ResourceRun, cause: number): 
   }
   const failover = failOver(engine, group, 'resource failure', cause);
   const { target } = failover.placement;
-  if (failover.moves && target) excludeIgnoredNodes(engine, group, target);
+  if (failover.moves && target) noteIgnoredNodes(engine, group, target);
   if (failover.moves) return;
   if (mustWaitForNode(engine, group, failover)) queueGroup(engine, group, failover.event, failover.placement.conflict);
   else retryLater(engine, resource, failover.event);
@@ -230,7 +159,7 @@ function applyRestartPolicy(engine: Engine, { resource, cause }: Failure): void 
     giveUp(engine, resource, cause);
     return;
   }
-  countAttempt(engine, resource);
+  noteFailure(engine, resource);
   if (restartInPlace(engine, resource, cause)) return;
   if (!resource.lacksMemory || !engine.cluster.profile.queuesGroups) {
     failOverOrRetry(engine, resource, cause);

@@ -26,6 +26,12 @@ export function nodesAfter(nodes: readonly NodeRun[], node: NodeRun | undefined)
   return [...nodes.slice(next), ...nodes.slice(0, next)];
 }
 
+/** Returns the nodes and one more, each once. */
+export function withNode(nodes: readonly NodeRun[], node: NodeRun): readonly NodeRun[] {
+  if (nodes.length === 0) return [node];
+  return nodes.includes(node) ? nodes : [...nodes, node];
+}
+
 /** Checks whether the node has power again and its cluster service has yet to start. */
 export function isBooting({ bootEnd }: NodeRun): boolean {
   return bootEnd !== undefined && !bootEnd.cancelled;

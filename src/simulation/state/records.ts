@@ -160,10 +160,9 @@ export interface GroupRun {
   nextPlacement: Task | undefined;
   /** The last report that it stays on its node, so that this is not repeated. */
   lastStay: Stay | undefined;
-  /**
-   * Nodes on which it has failed while `outsideChanges` of the engine was `failedOnAsOf`: shows when retries are
-   * futile.
-   */
+
+  // Whether retries are futile (groups/futile-retries.ts).
+  /** Nodes on which it has failed while `outsideChanges` of the engine was `failedOnAsOf`. */
   failedOn: readonly NodeRun[];
   failedOnAsOf: number;
   /** A failover has selected one of these nodes again. */
