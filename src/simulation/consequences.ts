@@ -47,12 +47,17 @@ import {
   startNextMachines,
 } from './groups/steps';
 import { leaveUnsuitableOwner, moveToFreeMemory, placeWaitingGroups } from './groups/waiting';
-import { followVirtualMachines, reportAvailability } from './guests/guest-cluster';
+import {
+  followVirtualMachines,
+  replacePausedMembers,
+  reportAvailability,
+  reviewPausedCluster,
+} from './guests/guest-cluster';
 import { followHostNetworks, followHostPaths } from './guests/host-faults';
 import { followNlbCluster } from './guests/nlb-cluster';
 import { followLocalDisks, followLocalNetworks } from './machines/unclustered';
 import { sortForPlacement } from './questions/groups';
-import { hasPendingMembershipChange } from './questions/nodes';
+import { hasPendingMembershipChange, isClusterPaused } from './questions/nodes';
 import { haveUngroupedDisksChanged } from './questions/storage';
 import { checkAddresses, checkDiskUsers, followNeededResources, watchFailedWorkloads } from './resources/health';
 import type { Engine, GuestRun } from './state/engine';
@@ -110,7 +115,13 @@ export const consequences: Consequences = {
   },
 
   /** Votes may have changed: they are counted, and the cluster stops without quorum or forms with it. */
-  votesChanged: countVotesNow,
+  votesChanged(engine, cause) {
+    if (engine.running && isClusterPaused(engine)) replacePausedMembers(engine, cause);
+    else countVotesNow(engine, cause);
+  },
+
+  /** Storage, a network or the witness has changed while all members of a guest cluster are paused. */
+  changedWhilePaused: reviewPausedCluster,
 
   /** Groups may have lost their node, or find one now: a node has left, joined or was resumed, or a pool is back. */
   membershipChanged(engine, cause) {

@@ -3,7 +3,6 @@
  * one.
  */
 import type { VirtualMachine } from '../../model/elements';
-import { detectionTime, heartbeatBetween } from '../../model/heartbeats';
 import { quorumSetup, serverOfShare } from '../../model/quorum';
 import { listOf } from '../../model/words';
 import type { Setting } from '../../run/recorder';
@@ -32,7 +31,7 @@ import { noteMembershipChange, noteVoteChange, schedule } from '../state/plannin
 import type { NodeRun } from '../state/records';
 import { setUngroupedDisksOnline } from '../storage/disks';
 import { reviewPool } from '../storage/pools';
-import { addToMembership, dropMember, goDown, removeMember, terminateRunningGroups } from './node-changes';
+import { addToMembership, dropMember, goDown, terminateRunningGroups } from './node-changes';
 
 function changesAnything(engine: Engine, settings: readonly Setting[]): boolean {
   return settings.some(
@@ -139,54 +138,12 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
 }
 
 /**
- * Forms the cluster without its paused members, if all remaining members are paused and nodes that have returned have
- * a majority without them: they wait until enough heartbeats are missed.
- */
-function replacePausedMembers(engine: Engine, cause: number): void {
-  const forming = formingSide(engine, undefined);
-  if (!forming) return;
-  const paused = engine.nodeList.filter(({ member, frozen }) => member && frozen);
-  const missedAt = paused.flatMap(({ node, silentSince }) => {
-    const since = silentSince ?? engine.now;
-    return forming.nodes.map((other) => since + detectionTime(heartbeatBetween(engine.cluster, node, other.node)));
-  });
-  const wait = Math.max(...missedAt) - engine.now;
-  if (wait > 0) {
-    schedule(engine, wait, { class: 'membership' }, () => {
-      if (isClusterPaused(engine)) noteVoteChange(engine, cause);
-    });
-    return;
-  }
-  let last = cause;
-  for (const node of paused) {
-    const text = `${node.subject.name} is removed from the cluster membership: it was paused for too long`;
-    last = removeMember(engine, node, last, text, { rule: 'frozen-node' });
-  }
-  stopCluster(engine, last, [tallyOf(engine, [], false)]);
-}
-
-/**
- * Reviews a cluster whose remaining members are all paused: a waiting node may have a majority without them. Called
- * when the last member is paused, and when the witness or a network has changed.
- */
-export function reviewPausedCluster(engine: Engine, cause: number): void {
-  if (!isClusterPaused(engine)) return;
-  schedule(engine, 0, { class: 'quorum' }, () => {
-    if (isClusterPaused(engine)) replacePausedMembers(engine, cause);
-  });
-}
-
-/**
  * Compares the remaining votes with the last count, then counts again. A failed member counts until it is removed,
  * unless no member runs.
  */
 export function countVotesNow(engine: Engine, cause: number): void {
   if (!engine.running) {
     formCluster(engine, cause);
-    return;
-  }
-  if (isClusterPaused(engine)) {
-    replacePausedMembers(engine, cause);
     return;
   }
   const witnessUsers = membersUp(engine);
@@ -211,14 +168,14 @@ function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonl
     (node) => waitsToJoin(node) && (forced !== undefined || mayBeMember(engine, node)),
   );
   const { sides } = divideIntoSides(waiting, (left, right) => inContact(engine, left, right));
-  return { sides: sides, ...arbitrate(engine, sides) };
+  return { sides, ...arbitrate(engine, sides) };
 }
 
 /**
  * Returns the nodes that can form the cluster: a side with a majority of the votes last counted, or the side of the
  * node that is forced to start.
  */
-function formingSide(engine: Engine, forced: NodeRun | undefined): FormingSide | undefined {
+export function formingSide(engine: Engine, forced: NodeRun | undefined): FormingSide | undefined {
   const { sides, winner, tallies } = waitingSides(engine, forced);
   const own = forced && sides.find((side) => side.includes(forced));
   const nodes = own ?? winner;
@@ -297,8 +254,8 @@ function hasJustLost({ nodeList, lostContacts, now }: Engine): boolean {
   );
 }
 
-/** Records whether voting nodes can access the witness, if that has changed; returns the event. */
-function recordWitness(engine: Engine, cause: number): number | undefined {
+/** Records whether the members can access the witness, if that has changed and one runs. Returns the event. */
+export function recordWitness(engine: Engine, cause: number): number | undefined {
   const { witness } = quorumSetup(engine.cluster);
   if (witness === undefined || !engine.running || isClusterPaused(engine)) return undefined;
   const to = reachesWitness(engine, membersUp(engine)) ? 'online' : 'failed';
@@ -314,7 +271,7 @@ function recordWitness(engine: Engine, cause: number): number | undefined {
  * Counts votes after the witness has failed or returned. If members are lost at the same instant, votes are counted
  * together with theirs: that is one loss.
  */
-function countWithWitness(engine: Engine, cause: number): void {
+export function countWithWitness(engine: Engine, cause: number): void {
   const isLost = !reachesWitness(engine, membersUp(engine));
   schedule(engine, 0, { class: 'quorum' }, () => {
     if (engine.running && isLost && hasJustLost(engine)) engine.witnessLostAt = engine.now;
@@ -326,17 +283,7 @@ function countWithWitness(engine: Engine, cause: number): void {
 export function reviewWitness(engine: Engine, cause: number): void {
   const event = recordWitness(engine, cause);
   if (event !== undefined || !engine.running) countWithWitness(engine, event ?? cause);
-  else reviewPausedCluster(engine, cause);
-}
-
-/**
- * Checks the witness after all members were paused: only now its state is noticed, and a loss that no node could count.
- */
-export function reviewWitnessAfterPause(engine: Engine, cause: number): void {
-  const isUncounted = engine.witnessLostAt !== undefined;
-  engine.witnessLostAt = undefined;
-  const event = recordWitness(engine, cause);
-  if (event !== undefined || isUncounted) countWithWitness(engine, event ?? cause);
+  else if (isClusterPaused(engine)) engine.consequences.changedWhilePaused(engine, cause);
 }
 
 /**

@@ -1,17 +1,25 @@
-/** Guest clusters: their nodes follow their virtual machines. */
+/**
+ * Guest clusters: their nodes follow their virtual machines, as in the table `follow`.
+ *
+ * A node is paused (`frozen`) while its virtual machine is saved or paused. To the other members that looks like a
+ * failure. If it resumes before they have missed enough heartbeats, it keeps its groups; otherwise it rejoins. While
+ * all members are paused, none detects anything: the first that resumes catches up, unless nodes that wait to join have
+ * formed the cluster without them.
+ */
 import type { GuestCluster } from '../../model/elements';
+import { detectionTime, heartbeatBetween } from '../../model/heartbeats';
 import { shouldRun } from '../../model/owners';
 import { quorumSetup } from '../../model/quorum';
 import type { ClusterState } from '../../run/state';
 import type { GuestClusterState, Subject } from '../../run/trace';
 import { followQuorumDisk } from '../cluster/membership';
-import { goDown, setNodeState, stopHeartbeats } from '../cluster/node-changes';
-import { reviewPausedCluster, reviewWitnessAfterPause } from '../cluster/quorum';
+import { goDown, removeMember, setNodeState, stopHeartbeats } from '../cluster/node-changes';
+import { countWithWitness, formingSide, recordWitness, stopCluster } from '../cluster/quorum';
 import { failNode, repairNode, stopNode } from '../cluster/start-and-stop';
 import { resumeRetry } from '../groups/restart-policy';
 import { startsByItself } from '../questions/groups';
 import { hasPendingMembershipChange, isClusterPaused, isFailedMember, isUp } from '../questions/nodes';
-import { wouldBreakQuorum } from '../questions/quorum';
+import { tallyOf, wouldBreakQuorum } from '../questions/quorum';
 import { isDiskWorking } from '../questions/storage';
 import { atNextHealthCheck, checkResource } from '../resources/health';
 import { failResource, resumeResource } from '../resources/resource';
@@ -76,27 +84,64 @@ const pauseMember: Follow = ({ engine }, member, cause) => {
   reviewPausedCluster(engine, event);
 };
 
-/** Restarts the detection of lost contacts after all nodes were paused: no node has counted heartbeats meanwhile. */
-function restartDetection(engine: Engine): void {
-  for (const node of engine.nodeList) if (isFailedMember(node)) node.silentSince = engine.now;
-  for (const [key, { detected }] of engine.lostContacts) if (!detected) engine.lostContacts.delete(key);
+/** Checks at this instant whether waiting nodes can replace the members, if all of these are paused. */
+export function reviewPausedCluster(engine: Engine, cause: number): void {
+  if (!isClusterPaused(engine)) return;
+  schedule(engine, 0, { class: 'quorum' }, () => {
+    if (isClusterPaused(engine)) replacePausedMembers(engine, cause);
+  });
+}
+
+/**
+ * Lets waiting nodes form the cluster while all members are paused, if they have a majority without them. They first
+ * wait until enough heartbeats are missed.
+ */
+export function replacePausedMembers(engine: Engine, cause: number): void {
+  const forming = formingSide(engine, undefined);
+  if (!forming) return;
+  const paused = engine.nodeList.filter(({ member, frozen }) => member && frozen);
+  const missedAt = paused.flatMap(({ node, silentSince }) => {
+    const since = silentSince ?? engine.now;
+    return forming.nodes.map((other) => since + detectionTime(heartbeatBetween(engine.cluster, node, other.node)));
+  });
+  const wait = Math.max(...missedAt) - engine.now;
+  if (wait > 0) {
+    schedule(engine, wait, { class: 'membership' }, () => {
+      if (isClusterPaused(engine)) noteVoteChange(engine, cause);
+    });
+    return;
+  }
+  let last = cause;
+  for (const node of paused) {
+    const text = `${node.subject.name} is removed from the cluster membership: it was paused for too long`;
+    last = removeMember(engine, node, last, text, { rule: 'frozen-node' });
+  }
+  // The stop lets the waiting nodes form the cluster.
+  stopCluster(engine, last, [tallyOf(engine, [], false)]);
 }
 
 /** Returns the last event about the disk with this name. */
-function lastOfDisk({ recorder }: Engine, disk: string | undefined): number | null {
+function lastEventOfDisk({ recorder }: Engine, disk: string | undefined): number | null {
   return recorder.log.lastAbout(({ kind, name }) => kind === 'disk' && name === disk);
 }
 
 /**
- * Checks the witness after all nodes were paused, since the event `since`, once every node that resumes at this instant
- * is back.
+ * Catches up after all members were paused since the event `since`: missed heartbeats count from now on, and the
+ * witness is checked once every node that resumes at this instant is back.
  */
-function checkWitnessAfterPause(engine: Engine, since: number, cause: number): void {
+function catchUp(engine: Engine, since: number, cause: number): void {
+  for (const node of engine.nodeList) if (isFailedMember(node)) node.silentSince = engine.now;
+  for (const [key, { detected }] of engine.lostContacts) if (!detected) engine.lostContacts.delete(key);
   const { witness } = quorumSetup(engine.cluster);
   if (witness === undefined) return;
   schedule(engine, 0, { class: 'quorum' }, () => {
-    const change = lastOfDisk(engine, witness) ?? 0;
-    reviewWitnessAfterPause(engine, change > since ? change : cause);
+    const diskEvent = lastEventOfDisk(engine, witness) ?? 0;
+    const change = diskEvent > since ? diskEvent : cause;
+    // The witness may have been lost just as the members were paused: no node has counted that.
+    const isUncounted = engine.witnessLostAt !== undefined;
+    engine.witnessLostAt = undefined;
+    const event = recordWitness(engine, change);
+    if (event !== undefined || isUncounted) countWithWitness(engine, event ?? change);
     followQuorumDisk(engine, cause);
   });
 }
@@ -105,7 +150,7 @@ function checkWitnessAfterPause(engine: Engine, since: number, cause: number): v
 function checkAfterPause(engine: Engine, resource: ResourceRun, cause: number): void {
   const { disk } = resource.part;
   const isLost = disk !== undefined && !isDiskWorking(engine, disk);
-  const loss = isLost ? lastOfDisk(engine, disk.subject?.name) : null;
+  const loss = isLost ? lastEventOfDisk(engine, disk.subject?.name) : null;
   checkResource(engine, resource, loss ?? cause);
   if (!resource.broken) return;
   atNextHealthCheck(engine, resource, () => {
@@ -123,10 +168,7 @@ function resumeMember(engine: Engine, node: NodeRun, { online, wanted, retries }
   node.service = 'running';
   const text = `${node.subject.name} resumes before the other members declare it down`;
   const event = setNodeState(engine, node, 'up', cause, text);
-  if (isFirst) {
-    restartDetection(engine);
-    checkWitnessAfterPause(engine, since, event);
-  }
+  if (isFirst) catchUp(engine, since, event);
   noteContactChange(engine, event);
   for (const group of node.groups) {
     group.stranded = false;
@@ -135,9 +177,9 @@ function resumeMember(engine: Engine, node: NodeRun, { online, wanted, retries }
   }
   // Its groups have not ended: those that do not start automatically need no order.
   for (const resource of wanted) if (!startsByItself(engine, resource.group)) resource.wanted = true;
-  const goingOn = online.filter(({ group }) => group.owner === node);
-  for (const resource of goingOn) resumeResource(engine, resource, event);
-  for (const resource of goingOn) checkAfterPause(engine, resource, event);
+  const resuming = online.filter(({ group }) => group.owner === node);
+  for (const resource of resuming) resumeResource(engine, resource, event);
+  for (const resource of resuming) checkAfterPause(engine, resource, event);
   for (const { resource, retry } of retries) if (resource.group.owner === node) resumeRetry(engine, resource, retry);
 }
 

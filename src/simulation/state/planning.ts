@@ -86,6 +86,7 @@ export interface Consequences {
   readonly contactChanged: ClusterReaction;
   readonly witnessChanged: (engine: Engine, cause: number, isAvailable: boolean) => void;
   readonly votesChanged: ClusterReaction;
+  readonly changedWhilePaused: ClusterReaction;
   readonly membershipChanged: ClusterReaction;
   readonly clusterStopped: ClusterReaction;
   readonly nodeStateChanged: (engine: Engine, node: NodeRun, cause: number, state: NodeState) => void;
