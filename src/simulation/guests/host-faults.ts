@@ -212,7 +212,10 @@ function disksThroughHost({ disks, storages }: Cluster): readonly Disk[] {
  * Returns the paths that members of a guest cluster lack because their hosts do, as keys of faults. `reaches` returns
  * whether the host of a member has a path to the disk.
  */
-export function lostPaths(model: Cluster, reaches: (member: string, disk: Disk) => boolean): ReadonlySet<string> {
+export function pathsLostWithHosts(
+  model: Cluster,
+  reaches: (member: string, disk: Disk) => boolean,
+): ReadonlySet<string> {
   const lost = new Set<string>();
   for (const disk of disksThroughHost(model)) {
     for (const { key } of model.nodes.all)
@@ -269,7 +272,7 @@ export function followHostPaths(host: Engine, guest: GuestRun): void {
   const { engine, members, someHostsLackPaths } = guest;
   const { paths } = engine.faults;
   if (!someHostsLackPaths && host.faults.paths.size + paths.size === 0) return;
-  const lost = lostPaths(engine.cluster, (key, disk) => {
+  const lost = pathsLostWithHosts(engine.cluster, (key, disk) => {
     const member = members.find(({ node }) => node.node.key === key);
     const on = member && hostOf(host, member.machine);
     return on === undefined || hasPath(host, on, diskOf(host, disk.key));

@@ -28,7 +28,7 @@ export interface GroupStart {
 /** What an engine is created with; read when a group or virtual machine is first needed. */
 export interface InitialContents {
   groupStart(part: GroupPart): GroupStart;
-  /** Returns the groups of each node, in the order of the file, by the key of the node. */
+  /** The groups of each node, in the order of the file, by the key of the node. */
   readonly owned: ReadonlyMap<string, readonly GroupPart[]>;
   /** Memory that the groups of each node have reserved. */
   readonly loads: ReadonlyMap<string, Load>;

@@ -1,35 +1,33 @@
 /**
- * Computes the start of a cluster, once for all runs: what runs where, and what cannot run. It tries the start on an
- * engine that is then discarded.
+ * Computes the start of a design, which is the same for all its runs: first the host cluster, then each guest cluster.
+ * The start of a cluster is tried on an engine that is then discarded.
  */
 import type { Cluster } from '../../model/cluster';
+import type { GuestCluster, VirtualMachine } from '../../model/elements';
+import { guestModel } from '../../model/guest-model';
+import { reaches } from '../../model/owners';
 import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
-import { Present } from '../../run/state';
-import type { MutableClusterState } from '../../run/state';
+import { finished } from '../../model/slices';
+import { writeGuest } from '../../run/recorder';
+import { Present, emptyState } from '../../run/state';
+import type { MutableClusterState, Properties, Source } from '../../run/state';
 import { subjectOf } from '../../run/trace';
-import type { ResourceState } from '../../run/trace';
 import { consequences } from '../consequences';
-import { place, rejectionOf } from '../placement/placement';
-import { nodeListOf } from '../placement/preferences';
-import { updateReservation } from '../placement/reservations';
-import { hasProvidersOnline, staysOffline } from '../questions/groups';
-import { isUp, uncommittedMb } from '../questions/nodes';
-import { obstacleOf } from '../questions/obstacles';
-import type { Obstacle } from '../questions/obstacles';
+import { guestClusterState } from '../guests/guest-cluster';
+import { doSomeHostsLackPaths, pathsLostWithHosts } from '../guests/host-faults';
 import { hasWitnessVote, mayBeMember, voters } from '../questions/quorum';
-import { canUse, isAccessible, isDiskWorking, missingFile } from '../questions/storage';
+import { isAccessible, isDiskWorking } from '../questions/storage';
 import type { Engine } from '../state/engine';
-import type { GroupRun, Load, NodeRun, ResourceRun } from '../state/records';
+import type { Load, NodeRun } from '../state/records';
 import { assignUngroupedDisks } from '../storage/disks';
 import { poolLossesAtStart } from '../storage/pools';
-import type { GroupPart, ResourcePart } from '../structure/groups';
-import { structureInSlices, structureOf } from '../structure/structure';
-import type { Structure } from '../structure/structure';
+import type { GroupPart } from '../structure/groups';
+import { structureInSlices, structureOf, watchersByName } from '../structure/structure';
+import type { Structure, Watchers } from '../structure/structure';
 import { buildEngine, createShared } from './create-engine';
-import { writeInitialState } from './initial-state';
-import type { GroupStart, Start, StartProblem, StartVotes } from './initial-state';
-
-const allOffline: readonly ResourceState[] = [];
+import { propertiesAtStart, writeGroups, writeInitialState } from './initial-state';
+import type { Start, StartVotes } from './initial-state';
+import { allOffline, groupsInSlice, startGroups } from './prepare-groups';
 
 const none: ReadonlySet<string> = new Set();
 
@@ -58,7 +56,7 @@ function loadsOf({ nodes, groups }: Structure): ReadonlyMap<string, Load> {
   );
 }
 
-/** Creates a run in which every group is on its declared owner and nothing is online yet. */
+/** Creates the trial engine: every group is on its declared owner and nothing is online yet. */
 function offlineEngine(cluster: Cluster, owned: Start['owned'], state: MutableClusterState): Engine {
   const structure = structureOf(cluster);
   return buildEngine(cluster, createShared(new Present(state, structure.subjectNumbers), consequences), {
@@ -67,78 +65,6 @@ function offlineEngine(cluster: Cluster, owned: Start['owned'], state: MutableCl
     loads: loadsOf(structure),
     serves: () => false,
   });
-}
-
-/** Groups that are started in one slice of some milliseconds. */
-const groupsInSlice = 200;
-
-/**
- * Places groups without a declared owner: on the first preferred owner that can take them, else by the placement
- * policy.
- */
-function placeGroupsWithoutOwner(engine: Engine): readonly GroupRun[] {
-  const rest: GroupRun[] = [];
-  for (const part of engine.structure.groups.values()) {
-    if (part.owner < 0) rest.push(engine.groups.of(part));
-  }
-  for (const group of rest) {
-    const nodes = nodeListOf(engine, group);
-    const placement = place(engine, group, { trigger: 'start' });
-    const { target, conflict } = placement;
-    group.hasAffinityConflict = conflict && !target;
-    // With sites, the policy may select another node.
-    const isPreferred = (node: NodeRun): boolean =>
-      group.part.preferred.includes(node.position) && rejectionOf(group, placement, node) === undefined;
-    group.owner = target ? (nodes.find(isPreferred) ?? target) : nodes[0];
-    group.owner?.groups.add(group);
-    updateReservation(group);
-  }
-  return rest;
-}
-
-interface StartedGroups {
-  readonly problems: readonly StartProblem[];
-  readonly checked: readonly GroupRun[];
-}
-
-/** Starts everything; returns what cannot run, and the groups that were checked one by one. */
-function* startGroups(engine: Engine): Generator<undefined, StartedGroups> {
-  const checked: GroupRun[] = [];
-  const plain: GroupPart[] = [];
-  for (const part of engine.structure.groups.values()) {
-    if (part.position % groupsInSlice === groupsInSlice - 1) yield;
-    const owner = engine.nodeList[part.owner];
-    if (owner && isUnobstructed(engine, part, owner)) plain.push(part);
-    else checked.push(engine.groups.of(part));
-  }
-  const problems = startByPriority(engine, checked);
-  for (const { owner, startsWithMb } of plain) {
-    const node = engine.nodeList[owner];
-    if (node) node.usedMb += startsWithMb;
-  }
-  return { problems, checked };
-}
-
-function startOf({ owner, resources }: GroupRun): GroupStart {
-  return { owner: owner?.node, states: resources.map(({ state }) => state), stranded: !owner || !isUp(owner) };
-}
-
-/** Returns the start of each group: as found if it was checked, otherwise online. */
-function groupStarts(engine: Engine, checked: Iterable<GroupRun>): Pick<Start, 'groupStart' | 'stranded'> {
-  const { structure, nodeList, running } = engine;
-  const up = nodeList.map(isUp);
-  const found = new Map<GroupPart, GroupStart>();
-  for (const group of checked) found.set(group.part, startOf(group));
-  const isStranded = (part: GroupPart): boolean => found.get(part)?.stranded ?? up[part.owner] !== true;
-  return {
-    groupStart: (part) => {
-      const known = found.get(part);
-      if (known) return known;
-      const states = running ? part.parts.map((one) => (one.startsOnline ? 'online' : 'offline')) : allOffline;
-      return { owner: structure.nodes[part.owner], states, stranded: isStranded(part) };
-    },
-    stranded: [...structure.groups.values()].filter(isStranded),
-  };
 }
 
 /** Counts the votes at the start. If no node is up, all nodes count: the cluster last ran with all of them. */
@@ -151,7 +77,7 @@ function countAtStart(engine: Engine, members: readonly NodeRun[]): StartVotes {
   const total = [...counted.nodes.values()].reduce((sum, votes) => sum + votes, counted.witness);
   const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
   const present = held + (hasWitness ? counted.witness : 0);
-  return { counted, tally: { votes: total, present, needed: neededOf(total) }, hasWitness: hasWitness };
+  return { counted, tally: { votes: total, present, needed: neededOf(total) }, hasWitness };
 }
 
 /**
@@ -198,45 +124,45 @@ function unavailableDisksOf(engine: Engine): readonly string[] {
   return [...new Set([...ungrouped, ...lost.map(({ key }) => key)])];
 }
 
-/**
- * Computes the start of a cluster, in slices, and writes the state of the cluster itself. Groups without any obstacle
- * are not checked one by one: that is nearly all of a large design. A guest cluster passes the paths that its members
- * lack, and what the pools of its host cannot provide.
- */
-export function* computeStart(
-  cluster: Cluster,
-  state: MutableClusterState,
-  lostPaths: Start['lostPaths'] = none,
-  host?: Pick<Start, 'lostPools' | 'lostVolumes'>,
-): Generator<undefined, Start> {
+/** Decides which nodes are members, and whether they have quorum. */
+function startMembership(engine: Engine): { readonly votes: StartVotes; readonly waiting: Start['waiting'] } {
+  const up = voters(engine);
+  const members = up.filter((node) => mayBeMember(engine, node));
+  const votes = countAtStart(engine, members);
+  engine.running = members.length > 0 && votes.tally.present >= votes.tally.needed;
+  return { votes, waiting: markWaitingNodes(engine, up, members) };
+}
+
+/** What a guest cluster lacks because its hosts do. */
+type HostLosses = Pick<Start, 'lostPaths' | 'lostPools' | 'lostVolumes'>;
+
+/** Computes the start of a cluster in slices, and writes the state of the cluster itself. `host` is for a guest. */
+function* computeStart(cluster: Cluster, state: MutableClusterState, host?: HostLosses): Generator<undefined, Start> {
   const structure = yield* structureInSlices(cluster);
   const declared = ownedBy(structure, ({ owner }) => owner);
   const engine = offlineEngine(cluster, declared, state);
+  const lostPaths = host?.lostPaths ?? none;
   for (const path of lostPaths) engine.faults.paths.add(path);
   if (structure.groups.size >= groupsInSlice) yield;
-  const up = voters(engine);
-  const members = up.filter((node) => mayBeMember(engine, node));
-  const count = countAtStart(engine, members);
-  engine.running = members.length > 0 && count.tally.present >= count.tally.needed;
-  const waiting = markWaitingNodes(engine, up, members);
+
+  const { votes, waiting } = startMembership(engine);
+
+  // Only the host cluster keeps its pools: they may have quorum again when the run of a guest cluster is created.
   const losses = host || !engine.running ? [] : poolLossesAtStart(engine);
-  const { lostPools, lostVolumes } = host ?? {
-    lostPools: new Set(losses.flatMap(({ pool }) => pool ?? [])),
-    lostVolumes: new Set(losses.flatMap(({ volumes }) => volumes)),
-  };
-  for (const pool of lostPools) engine.faults.pools.add(pool);
-  for (const disk of lostVolumes) engine.faults.volumes.add(disk);
+  const lostPools = new Set(losses.flatMap(({ pool }) => pool ?? []));
+  const lostVolumes = new Set(losses.flatMap(({ volumes }) => volumes));
+  for (const pool of host?.lostPools ?? lostPools) engine.faults.pools.add(pool);
+  for (const disk of host?.lostVolumes ?? lostVolumes) engine.faults.volumes.add(disk);
   assignUngroupedDisks(engine);
-  const rest = placeGroupsWithoutOwner(engine);
-  const { problems, checked } = engine.running ? yield* startGroups(engine) : { problems: [], checked: [] };
-  writeInitialState(engine, count, state);
-  const owners = new Map(rest.map(({ part, owner }) => [part, owner?.position ?? -1]));
+
+  const { selectedOwners, ...groups } = yield* startGroups(engine);
+  writeInitialState(engine, votes, state);
   return {
     running: engine.running,
     waiting,
-    initialEvents: [...membershipEvents(engine, count, waiting), ...losses.map(({ event }) => event)],
-    ...groupStarts(engine, [...rest, ...checked]),
-    owned: rest.length === 0 ? declared : ownedBy(structure, (part) => owners.get(part) ?? part.owner),
+    initialEvents: [...membershipEvents(engine, votes, waiting), ...losses.map(({ event }) => event)],
+    ...groups,
+    owned: selectedOwners.size === 0 ? declared : ownedBy(structure, (part) => selectedOwners.get(part) ?? part.owner),
     loads: new Map(
       engine.nodeList.map(({ node, committedMb, usedMb, byPriority }) => [
         node.key,
@@ -247,116 +173,63 @@ export function* computeStart(
     diskOwners: engine.ungroupedDisks.map(({ owner }) => owner?.node),
     unavailableDisks: engine.running ? unavailableDisksOf(engine) : [],
     lostPaths,
-    // Only the host cluster keeps its pools: they may have quorum again when the run of a guest cluster is created.
-    lostPools: host ? none : lostPools,
-    lostVolumes: host ? none : lostVolumes,
-    problems,
+    lostPools,
+    lostVolumes,
   };
 }
 
-/**
- * Checks whether the design allows the resource to be online on the node, and resources can start in the order of the
- * file.
- */
-function canStartDirectly(engine: Engine, part: ResourcePart, owner: NodeRun): boolean {
-  if (!part.startsOnline) return part.dependents.length === 0;
-  if (part.offlineOn.has(owner.node.key)) return false;
-  for (const provider of part.providers) if (provider >= part.position) return false;
-  if (part.disk && !canUse(engine, owner, part.disk)) return false;
-  return missingFile(engine, part, owner) === undefined;
+/** The start of a guest cluster; `model` describes it as a cluster of its own. */
+export interface GuestStart {
+  readonly guest: GuestCluster;
+  readonly model: Cluster;
+  readonly start: Start;
+  readonly someHostsLackPaths: boolean;
 }
 
-/**
- * Checks whether everything of the group can be online on its owner without simulating its start: all groups of the
- * node have enough memory, and there is no other obstacle.
- */
-function isUnobstructed(engine: Engine, group: GroupPart, owner: NodeRun): boolean {
-  if (!isUp(owner) || uncommittedMb(owner) < 0 || group.mayOwn[owner.position] !== 1) return false;
-  for (const part of group.parts) if (!canStartDirectly(engine, part, owner)) return false;
-  return true;
+/** The start of a design: the host cluster, the guest clusters in its virtual machines, and their state. */
+export interface DesignStart {
+  readonly initial: MutableClusterState;
+  readonly host: Start;
+  readonly guests: readonly GuestStart[];
+  readonly watchers: ReadonlyMap<string, Watchers>;
 }
 
-interface Blocked {
-  readonly resource: ResourceRun;
-  readonly obstacle: Obstacle;
+/** Computes the start of a guest cluster from that of its virtual machines, and adds its state to `initial`. */
+function computeGuestStart(
+  host: Cluster,
+  guest: GuestCluster,
+  initial: MutableClusterState,
+  { lostPools, lostVolumes }: Start,
+): GuestStart {
+  const runs = ({ name }: VirtualMachine): boolean => initial.get('virtual_machine', name, 'state') === 'serving';
+  const model = guestModel(host, guest, runs);
+  const state = writeGuest(guest.name, initial);
+  const lost = pathsLostWithHosts(model, (member, disk) => {
+    const machine = host.virtualMachines.get(member);
+    const on = machine?.group ? initial.get('group', machine.group, 'owner') : machine?.values.host?.key;
+    const node = typeof on === 'string' ? host.nodes.get(on.toLowerCase()) : undefined;
+    return node === undefined || reaches(node, host.storages.get(disk.values.storage?.key));
+  });
+  const start = finished(computeStart(model, state, { lostPaths: lost, lostPools, lostVolumes }));
+  writeGroups(structureOf(model), start, state);
+  initial.set(subjectOf('guest_cluster', guest.name), 'state', guestClusterState(guest, initial));
+  return { guest, model, start, someHostsLackPaths: doSomeHostsLackPaths(host, model) };
 }
 
-/** Takes virtual machines offline that need a resource which cannot run, without depending on it. */
-function stopMachinesWithoutFiles(engine: Engine, group: GroupRun, owner: NodeRun): readonly Blocked[] {
-  const blocked: Blocked[] = [];
-  for (const resource of group.machines) {
-    const text = resource.state === 'online' ? missingFile(engine, resource.part, owner) : undefined;
-    if (text === undefined) continue;
-    resource.state = 'offline';
-    blocked.push({ resource, obstacle: { reason: 'file', text } });
+/** Guest clusters whose start is computed in one slice of some milliseconds. */
+const guestsInSlice = 16;
+
+/** Computes the start of a design, in slices. */
+export function* computeDesignStart(cluster: Cluster): Generator<undefined, DesignStart> {
+  // Groups are not read before their start is computed.
+  let properties: Source<Properties> | undefined = undefined;
+  const initial = emptyState((kind, key) => properties?.(kind, key));
+  const host = yield* computeStart(cluster, initial);
+  properties = propertiesAtStart(structureOf(cluster), host);
+  const guests: GuestStart[] = [];
+  for (const [count, guest] of cluster.guestClusters.all.entries()) {
+    guests.push(computeGuestStart(cluster, guest, initial, host));
+    if (count % guestsInSlice === guestsInSlice - 1) yield;
   }
-  if (blocked.length > 0) updateReservation(group);
-  return blocked;
-}
-
-/** Brings everything of the group online that can be; returns the others and their obstacles. */
-function startResources(engine: Engine, group: GroupRun, owner: NodeRun): readonly Blocked[] {
-  const blocked: Blocked[] = [];
-  const open = new Set(group.resources.filter((resource) => resource.wanted && !staysOffline(resource)));
-  for (let next = [...open].find(hasProvidersOnline); next; next = [...open].find(hasProvidersOnline)) {
-    open.delete(next);
-    const obstacle = obstacleOf(engine, next, owner);
-    if (obstacle) blocked.push({ resource: next, obstacle });
-    else next.state = 'online';
-    // Resources that need it without depending on it cannot come online either.
-    if (obstacle && !next.part.machine) next.wanted = false;
-    updateReservation(group);
-  }
-  return blocked.length === 0 ? blocked : [...blocked, ...stopMachinesWithoutFiles(engine, group, owner)];
-}
-
-/** Obstacles that may not exist on another node: from 2012 on the group waits for one. */
-const obstaclesOfOneNode: ReadonlySet<Obstacle['reason']> = new Set<Obstacle['reason']>([
-  'memory',
-  'no_path',
-  'not_possible_owner',
-]);
-
-/** Starts the group on its owner; returns the problem if not all of it can run. */
-function startGroup(engine: Engine, group: GroupRun): StartProblem | undefined {
-  const { owner, resources, part } = group;
-  const where = owner?.subject.name ?? 'any node';
-  const wanted = resources.filter((resource) => resource.wanted);
-  if (wanted.length === 0) return undefined;
-  const waits = engine.cluster.profile.queuesGroups;
-  const about = { group: part.position, key: part.group.key, conflict: false };
-  if (!owner || !isUp(owner)) {
-    const roots = wanted.filter(({ part: own }) => own.providers.length === 0).map(({ part: own }) => own.position);
-    const text = `${group.subject.name} cannot run on ${where}, which is down`;
-    return { ...about, failed: waits ? [] : roots, text };
-  }
-  if (group.hasAffinityConflict) {
-    const text = `${group.subject.name} cannot start on ${where}, where a group of its anti-affinity class runs`;
-    return { ...about, failed: [], conflict: true, text };
-  }
-  const blocked = startResources(engine, group, owner);
-  const first = blocked[0];
-  if (!first) return undefined;
-  const text = `${first.resource.subject.name} cannot start on ${where}: ${first.obstacle.text}`;
-  if (waits && obstaclesOfOneNode.has(first.obstacle.reason)) {
-    for (const resource of resources) resource.state = 'offline';
-    updateReservation(group);
-    return { ...about, failed: [], text };
-  }
-  return { ...about, failed: blocked.map(({ resource }) => resource.part.position), text };
-}
-
-/**
- * Starts groups by priority from 2012 on, so that those of lower priority lack memory; reported in the order of the
- * file.
- */
-function startByPriority(engine: Engine, groups: readonly GroupRun[]): readonly StartProblem[] {
-  const { profile } = engine.cluster;
-  const order = profile.priorities
-    ? groups.toSorted((left, right) => right.part.priority - left.part.priority)
-    : groups;
-  return order
-    .map((group) => startGroup(engine, group))
-    .filter((one) => one !== undefined)
-    .toSorted((left, right) => left.group - right.group);
+  return { initial, host, guests, watchers: watchersByName(cluster) };
 }

@@ -1,24 +1,20 @@
 /**
- * Starts a run from the start that was computed for its design: the host cluster, and the clusters in its virtual
- * machines.
+ * Starts a run from the start that was computed for its design (prepare.ts): creates the engine of the host cluster,
+ * reports at 0 ms what should run and does not, and connects the clusters in its virtual machines.
  */
 import type { Cluster } from '../../model/cluster';
-import type { GuestCluster, VirtualMachine } from '../../model/elements';
-import { guestModel } from '../../model/guest-model';
-import { reaches } from '../../model/owners';
+import type { VirtualMachine } from '../../model/elements';
 import { finished } from '../../model/slices';
-import { recordGuest, writeGuest } from '../../run/recorder';
+import { recordGuest } from '../../run/recorder';
 import type { EventDraft, OnEvent, Setting } from '../../run/recorder';
-import { Present, at, emptyState } from '../../run/state';
-import type { ClusterState, MutableClusterState, Properties, Source } from '../../run/state';
+import { Present, at } from '../../run/state';
+import type { ClusterState } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { Subject } from '../../run/trace';
 import { consequences } from '../consequences';
 import { placeStrandedGroups } from '../groups/failover';
 import { retryLater } from '../groups/restart-policy';
 import { placeWaitingGroups, waitingSettings } from '../groups/waiting';
-import { guestClusterState } from '../guests/guest-cluster';
-import { doSomeHostsLackPaths, lostPaths } from '../guests/host-faults';
 import { nlbRun, nlbSettings } from '../guests/nlb-cluster';
 import { reportMissingMemory } from '../machines/unclustered';
 import { updateReservation } from '../placement/reservations';
@@ -29,13 +25,14 @@ import type { Engine, GuestRun } from '../state/engine';
 import { schedule } from '../state/planning';
 import type { TaskQueue } from '../state/planning';
 import type { GroupRun } from '../state/records';
-import { structureOf, watchersByName } from '../structure/structure';
+import { structureOf } from '../structure/structure';
 import type { Watchers } from '../structure/structure';
 import { buildEngine, createShared } from './create-engine';
-import { propertiesAtStart, writeGroups } from './initial-state';
 import type { InitialContents, SharedByClusters, Start, StartProblem } from './initial-state';
-import { computeStart } from './prepare';
+import { computeDesignStart } from './prepare';
+import type { DesignStart, GuestStart } from './prepare';
 
+/** Copies the membership, the owners of disks and the faults from the start. */
 function applyStart(engine: Engine, start: Start): void {
   engine.running = start.running;
   for (const position of start.waiting) {
@@ -68,7 +65,7 @@ function problemEvent(group: GroupRun, { failed, text }: StartProblem): EventDra
   return { ...draft, from, to: 'failed', sets: [{ subject, property: 'state', value: 'failed' }, ...settings] };
 }
 
-/** Reports at 0 ms what should run and does not: from 2012 on it waits, in earlier versions it has failed. */
+/** Reports at 0 ms what should run and does not: the group waits for a node, or resources have failed. */
 function reportProblem(engine: Engine, problem: StartProblem): void {
   const group = engine.groups.get(problem.key);
   if (!group) return;
@@ -88,7 +85,7 @@ function reportProblem(engine: Engine, problem: StartProblem): void {
   group.state = derivedState(group.resources, group.owner?.node);
 }
 
-/** Looks for other nodes for these groups at once: no later event would do so. */
+/** Looks for other nodes for groups with problems at once: no later event would do so. */
 function placeAtOnce(engine: Engine): void {
   schedule(engine, 0, { class: 'resource' }, () => {
     if (!engine.running) return;
@@ -113,56 +110,16 @@ function startCluster(
   return engine;
 }
 
-interface GuestStart {
-  readonly guest: GuestCluster;
-  readonly model: Cluster;
-  readonly start: Start;
-  readonly someHostsLackPaths: boolean;
-}
-
-/** The start of the whole run: the host cluster, the guest clusters in its virtual machines, and their state. */
-interface WholeStart {
-  readonly initial: MutableClusterState;
-  readonly host: Start;
-  readonly guests: readonly GuestStart[];
-  readonly watchers: ReadonlyMap<string, Watchers>;
-  /** Whether a virtual machine outside any group should run and its host cannot access its disks. */
-  readonly lacksDisks: boolean;
-  /** States of finished runs, reset to the start. */
-  readonly reusableStates: Present[];
-}
-
-function computeGuestStart(
-  host: Cluster,
-  guest: GuestCluster,
-  initial: MutableClusterState,
-  lacking: Pick<Start, 'lostPools' | 'lostVolumes'>,
-): GuestStart {
-  const isUp = ({ name }: VirtualMachine): boolean => initial.get('virtual_machine', name, 'state') === 'serving';
-  const model = guestModel(host, guest, isUp);
-  const state = writeGuest(guest.name, initial);
-  const lost = lostPaths(model, (member, disk) => {
-    const machine = host.virtualMachines.get(member);
-    const on = machine?.group ? initial.get('group', machine.group, 'owner') : machine?.values.host?.key;
-    const node = typeof on === 'string' ? host.nodes.get(on.toLowerCase()) : undefined;
-    return node === undefined || reaches(node, host.storages.get(disk.values.storage?.key));
-  });
-  const start = finished(computeStart(model, state, lost, lacking));
-  writeGroups(structureOf(model), start, state);
-  initial.set(subjectOf('guest_cluster', guest.name), 'state', guestClusterState(guest, initial));
-  return { guest, model, start, someHostsLackPaths: doSomeHostsLackPaths(host, model) };
-}
-
 /** Returns the queue of the whole run for a guest cluster, which is reviewed after each of its tasks. */
 function queueOfGuest(queue: TaskQueue, markAffected: () => void): TaskQueue {
   return {
     ...queue,
     add: (time_ms, rank, run, repetition) => {
-      const runAndTouch = (): void => {
+      const markAndRun = (): void => {
         markAffected();
         run();
       };
-      return queue.add(time_ms, rank, runAndTouch, repetition);
+      return queue.add(time_ms, rank, markAndRun, repetition);
     },
   };
 }
@@ -194,60 +151,70 @@ export interface StartedRun {
   readonly end: () => void;
 }
 
-/** Creates the whole run at 0 ms. Only the nodes are created at once; everything else when it is first needed. */
-function createRun(
-  { initial, host, guests, watchers, lacksDisks, reusableStates }: WholeStart,
-  cluster: Cluster,
-): StartedRun {
+/** What all runs of a design start from. */
+interface Prepared extends DesignStart {
+  /** Whether a virtual machine outside any group should run and its host cannot access its disks. */
+  readonly lacksDisks: boolean;
+  /** States of finished runs, reset to the start. */
+  readonly reusableStates: Present[];
+}
+
+/** Marks what has to be reviewed after the task, just before an event about a watched subject is added. */
+function markWatchers(engine: Engine, { guests, nlbClusters, locals, witness }: Watchers): void {
+  if (locals) engine.localDisksMoved = engine.recorder.log.length + 1;
+  if (witness) engine.witnessServerChanged = true;
+  for (const position of guests) engine.guests.markAffected(position);
+  for (const position of nlbClusters) engine.nlbClusters.markAffected(position);
+}
+
+/** Adds the guest clusters and NLB clusters. Each is created when it is first needed, or now if it has a problem. */
+function addNestedClusters(engine: Engine, { initial, guests }: Prepared, shared: SharedByClusters): void {
   const serves = ({ name }: VirtualMachine): boolean => initial.get('virtual_machine', name, 'state') === 'serving';
-  // Events at the start of the host cluster affect no guest yet.
-  let engine: Engine | undefined = undefined;
-  const markAffected = ({ guests: inside, nlbClusters, locals, witness }: Watchers): void => {
-    // It is called before the event is added.
-    if (engine && locals) engine.localDisksMoved = engine.recorder.log.length + 1;
-    if (engine && witness) engine.witnessServerChanged = true;
-    for (const position of inside) engine?.guests.markAffected(position);
-    for (const position of nlbClusters) engine?.nlbClusters.markAffected(position);
-  };
+  engine.guests = createNestedClusters(guests, (guest, position) => startGuest(engine, guest, position, shared));
+  engine.nlbClusters = createNestedClusters(engine.cluster.nlbClusters.all, (nlb, position) =>
+    nlbRun(engine, nlb, position, serves),
+  );
+  for (const [position, { start }] of guests.entries()) {
+    if (start.problems.length + start.initialEvents.length > 0) engine.guests.markAffected(position);
+  }
+  // Taking them creates them, and that reports their problems.
+  engine.guests.takeAffected();
+}
+
+/** Plans checks at 0 ms that no event would lead to: of the witness share, and of disks outside any group. */
+function planFirstChecks(engine: Engine, { watchers, lacksDisks }: Prepared): void {
+  if ([...watchers.values()].some(({ witness }) => witness)) {
+    schedule(engine, 0, { class: 'quorum' }, () => {
+      engine.witnessServerChanged = true;
+    });
+  }
+  if (lacksDisks) {
+    schedule(engine, 0, { class: 'resource' }, () => {
+      engine.localDisksMoved = 0;
+    });
+  }
+}
+
+/** Creates the whole run at 0 ms. Only the nodes are created at once; everything else when it is first needed. */
+function createRun(prepared: Prepared, cluster: Cluster): StartedRun {
+  const { initial, host, watchers, reusableStates } = prepared;
+  // Events at the start of the host cluster mark nothing yet.
+  let isStarted = false;
   const onEventOf = ({ name }: Subject): OnEvent => {
     const found = watchers.get(name);
-    return (
-      found &&
-      ((): void => {
-        markAffected(found);
-      })
-    );
+    if (!found) return undefined;
+    return () => {
+      if (isStarted) markWatchers(engine, found);
+    };
   };
   const present = reusableStates.pop() ?? new Present(initial, structureOf(cluster).subjectNumbers);
   const shared = createShared(present, consequences, watchers.size > 0 ? onEventOf : undefined);
-  const run = startCluster(
-    cluster,
-    host,
-    shared,
-    ({ subjectNumber }) => present.valueOf(subjectNumber, at.state) === 'serving',
-  );
-  engine = run;
-  run.guests = createNestedClusters(guests, (guest, position) => startGuest(run, guest, position, shared));
-  run.nlbClusters = createNestedClusters(cluster.nlbClusters.all, (nlb, position) =>
-    nlbRun(run, nlb, position, serves),
-  );
-  // Guest clusters report their problems at the start.
-  for (const [position, { start }] of guests.entries()) {
-    if (start.problems.length + start.initialEvents.length > 0) run.guests.markAffected(position);
-  }
-  run.guests.takeAffected();
-  // The witness share may be on a virtual machine that does not run at the start.
-  if ([...watchers.values()].some(({ witness }) => witness)) {
-    schedule(run, 0, { class: 'quorum' }, () => {
-      run.witnessServerChanged = true;
-    });
-  }
-  // Virtual machines may lack their disks at the start.
-  if (lacksDisks) {
-    schedule(run, 0, { class: 'resource' }, () => {
-      run.localDisksMoved = 0;
-    });
-  }
+  const serves: InitialContents['serves'] = ({ subjectNumber }) =>
+    present.valueOf(subjectNumber, at.state) === 'serving';
+  const engine = startCluster(cluster, host, shared, serves);
+  isStarted = true;
+  addNestedClusters(engine, prepared, shared);
+  planFirstChecks(engine, prepared);
   const setTime = (time_ms: number): void => {
     shared.clock.now_ms = time_ms;
   };
@@ -255,43 +222,31 @@ function createRun(
     present.takeBack(shared.recorder.log);
     reusableStates.push(present);
   };
-  return { engine: run, initial, setTime, end };
+  return { engine, initial, setTime, end };
 }
 
-/** Guest clusters whose start is computed in one slice of some milliseconds. */
-const guestsInSlice = 16;
-
-function* computeWholeStart(cluster: Cluster): Generator<undefined, WholeStart> {
-  // Groups are not read before their start is computed.
-  let properties: Source<Properties> | undefined = undefined;
-  const initial = emptyState((kind, key) => properties?.(kind, key));
-  const host = yield* computeStart(cluster, initial);
-  properties = propertiesAtStart(structureOf(cluster), host);
-  const guests: GuestStart[] = [];
-  for (const [count, guest] of cluster.guestClusters.all.entries()) {
-    guests.push(computeGuestStart(cluster, guest, initial, host));
-    if (count % guestsInSlice === guestsInSlice - 1) yield;
-  }
-  const start = { initial, host, guests, watchers: watchersByName(cluster), lacksDisks: false, reusableStates: [] };
-  const { engine } = createRun(start, cluster);
+/** Computes the start of a design, and what only a first run can show. */
+function* prepare(cluster: Cluster): Generator<undefined, Prepared> {
+  const prepared = { ...(yield* computeDesignStart(cluster)), lacksDisks: false, reusableStates: [] };
+  const { engine } = createRun(prepared, cluster);
   for (const nlb of engine.nlbClusters.all()) {
-    for (const { subject, property, value } of nlbSettings(engine, nlb)) initial.set(subject, property, value);
+    for (const { subject, property, value } of nlbSettings(engine, nlb)) prepared.initial.set(subject, property, value);
   }
   const lacksDisks = engine.localMachines.some((local) => local.active && lostLocalDisk(engine, local) !== undefined);
-  return { ...start, lacksDisks };
+  return { ...prepared, lacksDisks };
 }
 
-const known = new WeakMap<Cluster, WholeStart>();
+const known = new WeakMap<Cluster, Prepared>();
 
 /** Computations of starts in progress: another caller for the same start continues them. */
-const underWay = new WeakMap<Cluster, Generator<undefined, WholeStart>>();
+const underWay = new WeakMap<Cluster, Generator<undefined, Prepared>>();
 
 /** Returns the start of a design, computed once. */
-function* wholeStart(cluster: Cluster): Generator<undefined, WholeStart> {
+function* prepareOnce(cluster: Cluster): Generator<undefined, Prepared> {
   for (;;) {
     const found = known.get(cluster);
     if (found) return found;
-    const work = underWay.get(cluster) ?? computeWholeStart(cluster);
+    const work = underWay.get(cluster) ?? prepare(cluster);
     // Not kept while it runs: an error ends the computation for good.
     underWay.delete(cluster);
     const slice = work.next();
@@ -309,7 +264,7 @@ function* wholeStart(cluster: Cluster): Generator<undefined, WholeStart> {
  * NLB clusters in its virtual machines. What all runs of a design share is computed once.
  */
 export function* startInSlices(cluster: Cluster): Generator<undefined, StartedRun> {
-  return createRun(yield* wholeStart(cluster), cluster);
+  return createRun(yield* prepareOnce(cluster), cluster);
 }
 
 /** Starts a run at once. */
