@@ -166,8 +166,8 @@ export function isOutOfReach(cluster: Cluster, state: ClusterState, subject: Sub
 /** Checks whether a subject is in service. A virtual machine that is paused without its storage, or that clients cannot reach, is not. */
 export function isInService(cluster: Cluster, state: ClusterState, subject: Subject): boolean {
   const machine = machineSubject(cluster, subject);
-  const seen = machine && state.get('virtual_machine', machine.name, 'state');
-  if (seen === 'stopped' || seen === 'cut_off' || isOutOfReach(cluster, state, subject)) return false;
+  const machineState = machine && state.get('virtual_machine', machine.name, 'state');
+  if (machineState === 'stopped' || machineState === 'cut_off' || isOutOfReach(cluster, state, subject)) return false;
   return isIn(cluster, state, subject, inService[subject.kind] ?? 'online');
 }
 

@@ -59,7 +59,7 @@ type SetFault = (engine: Engine, key: string, failed: boolean, cause: number) =>
 /**
  * When an action is carried out among those of one instant, wherever it is written.
  * - `fault`: a fault or repair of hardware. These come first: for the cluster they are one event.
- * - `reconnection`: a repair after which nodes may communicate again. They join before any order is carried out.
+ * - `reconnection`: like `fault`, but nodes may communicate again. They join before any order is carried out.
  * - `order`: everything else.
  */
 type Timing = 'fault' | 'reconnection' | 'order';

@@ -4,6 +4,7 @@
  *
  * After a failure of …
  * - a disk, storage or path: `storageChanged` → its resource fails at the next health check → as for a resource
+ * - a CSV or file share: `storageChanged` → its virtual machines are paused, or fail before 2016
  * - a resource: `handleFailures` restarts it, or fails its group over → `advanceGroups` moves and starts the group
  * - a node: its resources stop (`failNode`) → `contactChanged` → `votesChanged` → `membershipChanged` → `advanceGroups`
  * - a network: `networkChanged` → `contactChanged` if it carries heartbeats; `leaveLostNetwork` for virtual machines

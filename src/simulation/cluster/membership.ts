@@ -158,12 +158,12 @@ function ruleOf(race: boolean, pruned: boolean): RuleId {
  * Resolves a partition: one side continues, and the nodes of the others lose their membership. Returns the last event.
  */
 function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): number | 'stopped' | undefined {
-  const together = (left: NodeRun, right: NodeRun): boolean =>
+  const areTogether = (left: NodeRun, right: NodeRun): boolean =>
     engine.lostContacts.get(pairKey(left, right))?.detected !== true;
-  const hears = (left: NodeRun, right: NodeRun): boolean =>
+  const answers = (left: NodeRun, right: NodeRun): boolean =>
     isUp(left) && isUp(right) && !haveLostContact(engine, left, right);
   const members = voters(engine);
-  const { sides, pruned } = divideIntoSides(members, together, hears);
+  const { sides, pruned } = divideIntoSides(members, areTogether, answers);
   if (sides.length < 2) return undefined;
   const { winner: majority, tallies, race } = arbitrate(engine, sides);
   const forced = engine.forcedQuorum ? sides.find((side) => side.some((node) => node === engine.coreOwner)) : undefined;
@@ -172,7 +172,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
     stopCluster(engine, cause, [...tallies.values()]);
     return 'stopped';
   }
-  const staying = withAllConnected(winner, members, together);
+  const staying = withAllConnected(winner, members, areTogether);
   const others = listOf(staying.map(({ subject }) => subject.name));
   let last: number | undefined;
   for (const side of sides) {
@@ -184,7 +184,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
         last = declareDown(engine, node, heartbeat, cause, details);
         continue;
       }
-      const someOf = staying.some((one) => hears(node, one)) ? 'all of ' : '';
+      const someOf = staying.some((one) => answers(node, one)) ? 'all of ' : '';
       const text = missedText(
         engine,
         node,

@@ -185,17 +185,17 @@ export function endLostContact(engine: Engine, key: string): void {
  * Returns since when no remaining member can communicate with a failed node, in ms: it may have lost its networks
  * before, or only reached nodes that failed with it.
  */
-function unheardSince(engine: Engine, node: NodeRun, died: number): number {
+function unreachableSince(engine: Engine, node: NodeRun, failedAt: number): number {
   const contacts = membersUp(engine).map((other) => engine.lostContacts.get(pairKey(node, other)));
-  if (contacts.length === 0) return died;
-  return Math.max(...contacts.map((contact) => (!contact || contact.detected ? died : contact.since)));
+  if (contacts.length === 0) return failedAt;
+  return Math.max(...contacts.map((contact) => (!contact || contact.detected ? failedAt : contact.since)));
 }
 
-/** Stops the heartbeats of a member, and notes since when it is missed, with nodes that only it could still reach. */
+/** Stops the heartbeats of a member, and updates since when the others have missed each failed member. */
 export function stopHeartbeats(engine: Engine, failed: NodeRun, cause: number): void {
   failed.silentSince = engine.now;
   for (const node of engine.nodeList)
-    if (node.silentSince !== undefined) node.silentSince = unheardSince(engine, node, node.silentSince);
+    if (node.silentSince !== undefined) node.silentSince = unreachableSince(engine, node, node.silentSince);
   noteContactChange(engine, cause);
 }
 

@@ -125,13 +125,13 @@ function sayNetworkChange(
   wereParted: boolean,
 ): string {
   const alone = membersAt(lost, () => true);
-  const apart = parted.map(
+  const partitioned = parted.map(
     ({ left, right }) =>
       `${namesOf(guest, left)} cannot communicate with ${namesOf(guest, right)}: their hosts are in different partitions`,
   );
   const clientless = new Set([...guest.engine.faults.withoutClients].filter((key) => !alone.has(key)));
   const cutOff = `${namesOf(guest, clientless)} cannot reach clients and file shares: the host has no working client network`;
-  const all = [...sayDisconnected(guest, lost), ...apart, ...(clientless.size > 0 ? [cutOff] : [])];
+  const all = [...sayDisconnected(guest, lost), ...partitioned, ...(clientless.size > 0 ? [cutOff] : [])];
   if (all.length > 0) return all.join('; ');
   return wereParted
     ? 'The hosts of all members can communicate again'
@@ -174,12 +174,12 @@ export function followHostNetworks(host: Engine, guest: GuestRun): void {
   faults.withoutClients.clear();
   for (const key of clientless) faults.withoutClients.add(key);
   faults.partitions = splits;
-  const hearsOthers = ({ left, right }: Partition): boolean => ![...left, ...right].some((key) => alone.has(key));
+  const haveNetworks = ({ left, right }: Partition): boolean => ![...left, ...right].some((key) => alone.has(key));
   const event = record(guest.engine, {
     kind: 'network',
     subject: subjectOf('cluster', guest.guest.name),
     cause: lastMoveAfter(host, guest, host.networksChanged),
-    text: sayNetworkChange(guest, lost, splits.filter(hearsOthers), wereParted),
+    text: sayNetworkChange(guest, lost, splits.filter(haveNetworks), wereParted),
     details: { rule },
   });
   guest.engine.consequences.networkChanged(guest.engine, event, true);

@@ -49,19 +49,20 @@ function addToPriority(node: NodeRun | undefined, priority: number, committedMb:
  */
 export function updateReservation(group: GroupRun): void {
   const { owner, move, live, reservation } = group;
-  const way = move?.target ?? live?.target;
-  const target = way === owner ? undefined : way;
+  const destination = move?.target ?? live?.target;
+  const target = destination === owner ? undefined : destination;
   const needed = computeNeededMb(group);
   const gone = givenUpResources(group);
   group.hasGivenUpResources = gone.size > 0;
   const idle = computeIdleMb(group, gone);
-  const awaited = group.queued ? 0 : needed;
+  const targetCommitted = group.queued ? 0 : needed;
   const used = usedMb(group);
   // A group that has gone offline during a move needs no more memory on its owner.
   const committed = group.queued || (target && move && used === 0) ? 0 : needed - idle;
-  const copied = live ? used : 0;
+  const targetUsed = live ? used : 0;
   // Memory that is reserved and not used yet belongs to virtual machines that are about to start.
   const toStart = committed > used ? countToStart(group) : 0;
+  // On the nodes, the old values are replaced by the new ones.
   if (reservation.owner !== owner || reservation.machinesToStart !== toStart) {
     if (reservation.owner) reservation.owner.machinesToStart -= reservation.machinesToStart;
     if (owner) owner.machinesToStart += toStart;
@@ -73,24 +74,27 @@ export function updateReservation(group: GroupRun): void {
     addToPriority(owner, group.part.priority, committed);
     if (owner) owner.revision += 1;
   }
-  if ((reservation.target ?? target) && (reservation.target !== target || reservation.targetCommittedMb !== awaited)) {
+  if (
+    (reservation.target ?? target) &&
+    (reservation.target !== target || reservation.targetCommittedMb !== targetCommitted)
+  ) {
     addToPriority(reservation.target, group.part.priority, -reservation.targetCommittedMb);
-    addToPriority(target, group.part.priority, awaited);
+    addToPriority(target, group.part.priority, targetCommitted);
     if (reservation.target) reservation.target.revision += 1;
     if (target) target.revision += 1;
   }
   subtract(reservation.owner, reservation.committedMb, reservation.usedMb);
   subtract(reservation.target, reservation.targetCommittedMb, reservation.targetUsedMb);
   add(owner, committed, used);
-  add(target, awaited, copied);
+  add(target, targetCommitted, targetUsed);
   reservation.owner = owner;
   reservation.target = target;
   reservation.neededMb = needed;
   reservation.idleMb = idle;
   reservation.committedMb = committed;
-  reservation.targetCommittedMb = awaited;
+  reservation.targetCommittedMb = targetCommitted;
   reservation.usedMb = used;
-  reservation.targetUsedMb = copied;
+  reservation.targetUsedMb = targetUsed;
   reservation.revision += 1;
 }
 

@@ -215,8 +215,8 @@ interface LiveObstacle {
 }
 
 /**
- * Returns why virtual machines cannot keep running when they move to another node, regardless of memory: processors
- * of another manufacturer, or an unavailable file or disk; undefined if they can.
+ * Returns why virtual machines cannot keep running when they move to another node, regardless of memory: unsuitable
+ * processors, or an unavailable file or disk; undefined if they can.
  */
 export function hostObstacle(engine: Engine, group: GroupRun, from: NodeRun, to: NodeRun): LiveObstacle | undefined {
   for (const { part } of group.machines) {

@@ -23,14 +23,16 @@ interface Division {
 type CanCommunicate = (left: NodeRun, right: NodeRun) => boolean;
 
 /** Counts for each node how many of the others it cannot reach. */
-function countUnreachable(nodes: Side, together: CanCommunicate): Map<NodeRun, number> {
-  return new Map(nodes.map((node) => [node, nodes.filter((other) => other !== node && !together(node, other)).length]));
+function countUnreachable(nodes: Side, areTogether: CanCommunicate): Map<NodeRun, number> {
+  return new Map(
+    nodes.map((node) => [node, nodes.filter((other) => other !== node && !areTogether(node, other)).length]),
+  );
 }
 
 /** Removes a node from these counts. */
-function removeFromCounts(declaredDown: Map<NodeRun, number>, removed: NodeRun, together: CanCommunicate): void {
+function removeFromCounts(declaredDown: Map<NodeRun, number>, removed: NodeRun, areTogether: CanCommunicate): void {
   declaredDown.delete(removed);
-  for (const [node, count] of declaredDown) if (!together(node, removed)) declaredDown.set(node, count - 1);
+  for (const [node, count] of declaredDown) if (!areTogether(node, removed)) declaredDown.set(node, count - 1);
 }
 
 /**
@@ -39,23 +41,29 @@ function removeFromCounts(declaredDown: Map<NodeRun, number>, removed: NodeRun, 
  */
 function leastConnected(
   declaredDown: ReadonlyMap<NodeRun, number>,
-  unheard: ReadonlyMap<NodeRun, number>,
+  unreachable: ReadonlyMap<NodeRun, number>,
 ): NodeRun | undefined {
-  const apart = [...declaredDown].filter(([, missed]) => missed > 0);
+  const candidates = [...declaredDown].filter(([, missed]) => missed > 0);
   const order = ([left, leftMissed]: [NodeRun, number], [right, rightMissed]: [NodeRun, number]): number =>
-    (unheard.get(right) ?? 0) - (unheard.get(left) ?? 0) || rightMissed - leftMissed || right.node.id - left.node.id;
-  return apart.toSorted(order)[0]?.[0];
+    (unreachable.get(right) ?? 0) - (unreachable.get(left) ?? 0) ||
+    rightMissed - leftMissed ||
+    right.node.id - left.node.id;
+  return candidates.toSorted(order)[0]?.[0];
 }
 
 /**
  * Removes nodes one by one, those that reach the fewest others first, until the remaining nodes can all communicate.
  */
-function pruneToSide(nodes: Side, together: CanCommunicate, hears: CanCommunicate): Side {
-  const declaredDown = countUnreachable(nodes, together);
-  const unheard = hears === together ? declaredDown : countUnreachable(nodes, hears);
-  for (let removed = leastConnected(declaredDown, unheard); removed; removed = leastConnected(declaredDown, unheard)) {
-    removeFromCounts(declaredDown, removed, together);
-    if (unheard !== declaredDown) removeFromCounts(unheard, removed, hears);
+function pruneToSide(nodes: Side, areTogether: CanCommunicate, answers: CanCommunicate): Side {
+  const declaredDown = countUnreachable(nodes, areTogether);
+  const unreachable = answers === areTogether ? declaredDown : countUnreachable(nodes, answers);
+  for (
+    let removed = leastConnected(declaredDown, unreachable);
+    removed;
+    removed = leastConnected(declaredDown, unreachable)
+  ) {
+    removeFromCounts(declaredDown, removed, areTogether);
+    if (unreachable !== declaredDown) removeFromCounts(unreachable, removed, answers);
   }
   return [...declaredDown.keys()];
 }
@@ -63,29 +71,29 @@ function pruneToSide(nodes: Side, together: CanCommunicate, hears: CanCommunicat
 /**
  * Adds all nodes that can communicate with the whole side: a node that could be on either side stays with the winner.
  */
-export function withAllConnected(side: Side, nodes: Side, together: CanCommunicate): Side {
+export function withAllConnected(side: Side, nodes: Side, areTogether: CanCommunicate): Side {
   const whole = [...side];
-  for (const node of nodes) if (!whole.includes(node) && whole.every((one) => together(one, node))) whole.push(node);
+  for (const node of nodes) if (!whole.includes(node) && whole.every((one) => areTogether(one, node))) whole.push(node);
   return whole;
 }
 
 /**
  * Divides nodes into sides in which all can communicate, as a regroup does (rule `regroup-keeps-who-hears-most`).
- * `together` says which pairs have not declared each other down, `hears` which of these still answer. Time: at worst
+ * `areTogether` says which pairs have not declared each other down, `answers` which of these still answer. Time: at worst
  * cubic in the number of nodes, and only after a loss of contact.
  */
-export function divideIntoSides(nodes: Side, together: CanCommunicate, hears = together): Division {
+export function divideIntoSides(nodes: Side, areTogether: CanCommunicate, answers = areTogether): Division {
   const sides: Side[] = [];
   let rest = nodes;
   while (rest.length > 0) {
-    const side = new Set(pruneToSide(rest, together, hears));
+    const side = new Set(pruneToSide(rest, areTogether, answers));
     sides.push([...side]);
     rest = rest.filter((node) => !side.has(node));
   }
   const pruned = sides.some((side, index) =>
-    sides.slice(index + 1).some((other) => other.some((node) => side.some((one) => together(one, node)))),
+    sides.slice(index + 1).some((other) => other.some((node) => side.some((one) => areTogether(one, node)))),
   );
-  return { sides: sides, pruned };
+  return { sides, pruned };
 }
 
 /** How many votes there are, are present and are needed. */

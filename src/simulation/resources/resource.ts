@@ -48,13 +48,13 @@ function setDiskState(engine: Engine, resource: ResourceRun, to: number): void {
   recorder.set(disk.subjectNumber, at.state, isDiskWorking(engine, disk) ? to : recorder.wordOf('failed'));
 }
 
-/** Records a new state of a resource; `seen` is the new state of its virtual machine for users, if that changes. */
+/** Records a new state of a resource; `machineState` is the new state of its virtual machine for users, if that changes. */
 function setState(
   engine: Engine,
   resource: ResourceRun,
   { to, cause, text, details }: Transition,
   machine?: MachineRun,
-  seen?: WorkloadState,
+  machineState?: WorkloadState,
 ): number {
   const { group, state: from } = resource;
   const { recorder, now } = engine;
@@ -83,7 +83,7 @@ function setState(
   recorder.set(subjectNumber, at.state, after);
   recorder.set(subjectNumber, at.on, isActive(resource) && node !== unsaid ? node : noValue);
   setDiskState(engine, resource, after);
-  if (machine && seen) recorder.set(machine.subjectNumber, at.state, recorder.wordOf(seen));
+  if (machine && machineState) recorder.set(machine.subjectNumber, at.state, recorder.wordOf(machineState));
   resource.lastEvent = id;
   engine.affectedGroups.add(group);
   if (resource.part.neededBy.length > 0) engine.changedProviders.push(resource);
@@ -141,8 +141,8 @@ export function comeOnline(engine: Engine, resource: ResourceRun, cause: number)
   resource.saved = false;
   resource.retries = 0;
   resource.onlineSince = engine.now;
-  const seen = machine && startedState(engine, machine, restored);
-  const id = setState(engine, resource, { to: 'online', cause, text: isNowOnline }, machine, seen);
+  const machineState = machine && startedState(engine, machine, restored);
+  const id = setState(engine, resource, { to: 'online', cause, text: isNowOnline }, machine, machineState);
   if (machine) machineStarts(engine, machine, restored, id);
 }
 

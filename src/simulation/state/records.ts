@@ -123,6 +123,8 @@ export interface GroupRun {
   machines: readonly ResourceRun[];
   /** A node that is gone stays the owner until another one takes the group. */
   owner: NodeRun | undefined;
+  /** Position of its owner at the start of the run; -1 if there is none. */
+  readonly firstOwner: number;
   /** Its last reported state. */
   state: GroupState;
   /** The event that its next steps name as their cause. */
@@ -186,8 +188,6 @@ export interface GroupRun {
   isAffected: boolean;
   /** It was affected since the states of groups were last reported. */
   isUnreported: boolean;
-  /** Position of its owner at the start of the run; -1 if there is none. */
-  readonly firstOwner: number;
   hasLeftFirstOwner: boolean;
 }
 
