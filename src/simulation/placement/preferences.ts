@@ -5,7 +5,7 @@ import { faultDomainOf, siteOf } from '../../model/sites';
 import type { Trigger } from '../../run/placements';
 import type { Rejection } from '../../run/trace';
 import { destinationOf, givenUpResources, isAntiAffinityEnforced } from '../questions/groups';
-import { lostProtectedNetwork } from '../questions/networks';
+import { hasNetworkFaults, lostProtectedNetwork } from '../questions/networks';
 import { availableMb, isUp, nodesAfter } from '../questions/nodes';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
@@ -255,7 +255,7 @@ interface Drawback {
   readonly text: string;
 }
 
-/** Returns why a group avoids a node that could take it; undefined if it does not. New reasons belong here. */
+/** Returns why a group avoids a node that could take it; undefined if it does not. */
 export function drawbackOf(engine: Engine, { machines }: GroupRun, node: NodeRun): Drawback | undefined {
   const lost = lostProtectedNetwork(engine, machines, node);
   if (!lost) return undefined;
@@ -271,6 +271,8 @@ export function avoidedNodes(
   group: GroupRun,
   nodes: readonly NodeRun[],
 ): ReadonlyMap<NodeRun, Drawback> {
+  // Every drawback needs a network fault, and this is asked for each placement.
+  if (!hasNetworkFaults(engine)) return noDrawbacks;
   let avoided: Map<NodeRun, Drawback> | undefined;
   for (const node of nodes) {
     const drawback = drawbackOf(engine, group, node);

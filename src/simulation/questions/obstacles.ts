@@ -11,7 +11,7 @@ import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import type { ResourcePart } from '../structure/groups';
 import { isAntiAffinityEnforced, neededMb, usedMb } from './groups';
 import { clientLoss, inContact } from './networks';
-import { availableMb, freeMb, haveLostContact, isUp, takesGroups } from './nodes';
+import { availableMb, freeMb, haveLostContact, isUp, takesGroups, uncommittedMb } from './nodes';
 import { canUse, hasPath, missingFile, restrictedShares } from './storage';
 
 /** Checks whether a possible owner has a path to all disks of the group. */
@@ -65,14 +65,28 @@ export function candidatesFor(
   tried: readonly NodeRun[],
 ): Candidates {
   const countsMemory = engine.cluster.profile.placement === 'ranked';
+  const needed = neededMb(group);
+  const { mayOwn, mayTake } = group.part;
+  const isUsual = engine.faults.paths.size === 0 && engine.lostContacts.size === 0 && rivals.size === 0;
   const able: NodeRun[] = [];
   const lackingMemory: NodeRun[] = [];
   const withRival: NodeRun[] = [];
   const rejected: ForNode<Rejection>[] = [];
   for (const node of engine.nodeList) {
-    if (!takesGroups(node) || group.part.mayOwn[node.position] !== 1) continue;
+    if (!takesGroups(node)) continue;
+    // A shortcut for nearly every node of a large design.
+    if (
+      isUsual &&
+      mayTake[node.position] === 1 &&
+      needed <= uncommittedMb(node) &&
+      (tried.length === 0 || !tried.includes(node))
+    ) {
+      able.push(node);
+      continue;
+    }
+    if (mayOwn[node.position] !== 1) continue;
     const rejection = rejectionFor(engine, group, node, tried);
-    const hasMemory = !countsMemory || neededMb(group) <= availableMb(group, node);
+    const hasMemory = !countsMemory || needed <= availableMb(group, node);
     const hasRival = rivals.size > 0 && rivals.has(node);
     if (rejection !== undefined) rejected.push({ node: node.position, value: rejection });
     else if (hasMemory) (hasRival ? withRival : able).push(node);

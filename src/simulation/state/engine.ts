@@ -175,7 +175,9 @@ export class Engine {
 
   /** Whether `react` in consequences.ts has anything to do. */
   get hasWork(): boolean {
-    for (const list of this.#workLists) if (('size' in list ? list.size : list.length) > 0) return true;
+    // Most tasks affect a group.
+    if (this.affectedGroups.size > 0) return true;
+    for (const list of this.#workLists) if ((Array.isArray(list) ? list.length : list.size) > 0) return true;
     return this.retryWaitingAfter !== undefined;
   }
 
@@ -189,7 +191,7 @@ export class Engine {
   }
 }
 
-type WorkList = { readonly size: number } | readonly unknown[];
+type WorkList = { readonly size: number } | unknown[];
 
 /** Adds an event at the current time; returns its id. `draft.sets` are the changes of the state that users see. */
 export function record(engine: Engine, draft: EventDraft): number {
