@@ -79,8 +79,8 @@ export function withAllConnected(side: Side, nodes: Side, areTogether: CanCommun
 
 /**
  * Divides nodes into sides in which all can communicate, as a regroup does (rule `regroup-keeps-who-hears-most`).
- * `areTogether` says which pairs have not declared each other down, `answers` which of these still answer. Time: at worst
- * cubic in the number of nodes, and only after a loss of contact.
+ * `areTogether` says which pairs have not declared each other down, `answers` which of these still answer. Time: at
+ * worst cubic in the number of nodes, and only after a loss of contact.
  */
 export function divideIntoSides(nodes: Side, areTogether: CanCommunicate, answers = areTogether): Division {
   const sides: Side[] = [];

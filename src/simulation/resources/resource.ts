@@ -48,7 +48,7 @@ function setDiskState(engine: Engine, resource: ResourceRun, to: number): void {
   recorder.set(disk.subjectNumber, at.state, isDiskWorking(engine, disk) ? to : recorder.wordOf('failed'));
 }
 
-/** Records a new state of a resource; `machineState` is the new state of its virtual machine for users, if that changes. */
+/** Records a new state of a resource; `machineState` is that of its virtual machine, if it changes. */
 function setState(
   engine: Engine,
   resource: ResourceRun,
