@@ -47,6 +47,17 @@ const returns: readonly Example[] = [
     ],
   },
   {
+    says: 'a pause ends the return of a group that is still leaving',
+    design: designOf({ version: '2022', nodes: 2, quorum: share, groups: groups.slice(0, 1) }),
+    lines: [
+      'at 0s drain node HV-01',
+      'at 5s resume node HV-01 failback',
+      'at 10s pause node HV-01',
+      'at 15s resume node HV-01',
+      'expect V online on HV-02',
+    ],
+  },
+  {
     says: 'a group that is still leaving arrives first, then returns; one that waits for its turn stays',
     design: designOf({
       version: '2022',

@@ -371,3 +371,8 @@ describe('a group that has used up its failovers and whose node is gone', () => 
     expect(events.filter(({ kind, text }) => kind === 'placement' && text.includes('stays'))).toHaveLength(1);
   });
 });
+
+it('names the node on which a group stays and preempts another', () => {
+  const { events } = runOf(clusterOf(beside('high')), ['1m start virtual_machine W']);
+  expect(events.find(({ text }) => text === 'Group K stays on HV-01 and preempts L')?.node).toBe('HV-01');
+});

@@ -114,7 +114,7 @@ function preemptOnOwner(engine: Engine, { group, part }: ResourceRun, cause: num
   if (placement.target && mayFailOver) return false;
   const decision = { ...placement.decision, chosen: owner.position };
   const text = `Group ${group.subject.name} stays on ${owner.subject.name}${sayPreempted(preempted)}`;
-  const staying = { ...placement, decision, rule: 'preempt-lowest-first' } as const;
+  const staying = { ...placement, decision, target: owner, rule: 'preempt-lowest-first' } as const;
   preemptGroups(engine, preempted, group, recordPlacement(engine, group, staying, { cause, text }));
   return true;
 }

@@ -116,7 +116,7 @@ export class Engine {
   /** They could not fail back to these preferred owners, and try again with `retryWaitingGroups`. */
   readonly blockedFailbacks = new Map<GroupRun, readonly NodeRun[]>();
   /** They return to a node that was drained and resumed with failback. */
-  readonly returningGroups = new Map<GroupRun, { readonly node: NodeRun; readonly cause: number }>();
+  readonly returningGroups = this.#workList(new Map<GroupRun, { readonly node: NodeRun; readonly cause: number }>());
 
   // Placement.
   /** The state of the nodes at each recorded decision, from which its candidates are computed when they are read. */
