@@ -140,6 +140,11 @@ export const consequences: Consequences = {
     engine.retryWaitingAfter = cause;
   },
 
+  /** A group without a node has waited long enough: for its node to return, for a preferred owner, or for its failover period. */
+  waitEnded(engine) {
+    if (engine.running) placeStrandedGroups(engine);
+  },
+
   /** The cluster has lost quorum and stopped. */
   clusterStopped: stopPostponedNodes,
 

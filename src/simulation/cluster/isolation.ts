@@ -6,7 +6,7 @@ import { clusterBlocks } from '../../language/schema/cluster';
 import { sayDuration } from '../../model/duration';
 import { countOf, listOf } from '../../model/words';
 import type { Setting } from '../../run/recorder';
-import { placeStrandedGroups, terminateGroup } from '../groups/failover';
+import { terminateGroup } from '../groups/failover';
 import { cancelLiveMigration } from '../groups/live-migration';
 import { machineOf, pauseMachine } from '../machines/virtual-machine';
 import { inFileOrder } from '../questions/groups';
@@ -77,7 +77,7 @@ function endResiliencyPeriod(engine: Engine, node: NodeRun, groups: readonly Gro
   }
   // Other hosts may have failed at the same instant: all groups are placed together, by priority.
   schedule(engine, 0, afterGroups(engine), () => {
-    if (engine.running) placeStrandedGroups(engine);
+    engine.consequences.waitEnded(engine);
   });
 }
 

@@ -1,4 +1,7 @@
-/** Failover: groups that have failed, or whose node is gone, move to another node. */
+/**
+ * Failover: a group that has failed moves to another node (`failOver`). One whose node is gone is stranded (`terminateGroup`) until
+ * `placeStrandedGroups` finds it a node, which it also does for all groups when the cluster forms again.
+ */
 import { sayDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import type { Trigger } from '../../run/placements';
@@ -187,7 +190,7 @@ function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
   cancel(group.nextPlacement);
   group.nextPlacement = schedule(engine, left, { class: 'timer', group: group.part.position }, () => {
     group.nextPlacement = undefined;
-    if (engine.running && group.stranded && group.ownerWaitStart === engine.formedAt) placeStrandedGroups(engine);
+    if (group.stranded && group.ownerWaitStart === engine.formedAt) engine.consequences.waitEnded(engine);
   });
   return true;
 }
@@ -208,7 +211,7 @@ function placeAgainLater(engine: Engine, group: GroupRun, cause: number): void {
   const delay = (Math.floor(left / period) + 1) * period;
   group.nextPlacement = schedule(engine, delay, { class: 'timer', group: group.part.position }, () => {
     group.nextPlacement = undefined;
-    if (engine.running && group.stranded) placeStrandedGroups(engine);
+    if (group.stranded) engine.consequences.waitEnded(engine);
   });
 }
 

@@ -88,6 +88,7 @@ export interface Consequences {
   readonly votesChanged: ClusterReaction;
   readonly changedWhilePaused: ClusterReaction;
   readonly membershipChanged: ClusterReaction;
+  readonly waitEnded: (engine: Engine) => void;
   readonly clusterStopped: ClusterReaction;
   readonly nodeStateChanged: (engine: Engine, node: NodeRun, cause: number, state: NodeState) => void;
   readonly memberAdded: NodeReaction;

@@ -1,6 +1,6 @@
 /**
  * `Structure`: what all runs of a design share, computed once. It has a `…Part` for each group, resource, disk, virtual
- * machine and application.
+ * machine and application. `watchersByName` says which guest clusters follow the events of each of them.
  */
 import { affinityRulesOf, antiAffinityClassesOf } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
