@@ -4,7 +4,7 @@ import { ofEach } from '../model/each';
 import { finished } from '../model/slices';
 import { askedOf } from './asked';
 import { leavesUnclear } from './codes';
-import { checkedOf } from './incremental/checked';
+import { checkedInSlices, checkedOf, declarationsInSlice } from './incremental/checked';
 import { checkDeclaration, checkWhole, isPart, listFindings } from './incremental/findings';
 import type { FindingsOfRules } from './incremental/findings';
 import type { DeclarationRule } from './rule';
@@ -17,9 +17,6 @@ import { suppressionsIn } from './shown/suppression';
 /** A check in slices of a few milliseconds. */
 export type Slices = Generator<undefined, readonly Finding[], undefined>;
 
-/** Number of declarations in a slice; takes a few milliseconds. */
-const declarationsInSlice = 100;
-
 /**
  * Checks a design once. To check successive versions of a design, use the faster checker in `incremental/checker.ts`,
  * which finds the same.
@@ -31,7 +28,7 @@ export function checkDesign(design: Design): readonly Finding[] {
 /** The same in slices. */
 export function* checkInSlices(design: Design): Slices {
   if (isPart(design)) return yield* checkPart(design);
-  const checked = checkedOf(design);
+  const checked = yield* checkedInSlices(design);
   const inDeclarations: FindingsOfRules[] = [];
   for (const [index, bound] of design.bound.entries()) {
     if (index % declarationsInSlice === 0) yield;
