@@ -119,7 +119,7 @@ export const groupBlocks = {
         since: '2016',
         property: 'ResiliencyPeriod',
         defaultText: 'resiliency_default_period of the cluster',
-        doc: 'How long the group can stay on an isolated node before it fails over.',
+        doc: 'How long a group with virtual machines can stay on an isolated node before it fails over.',
         source: sources.computeResiliency,
       },
       preferred_site: {
