@@ -122,7 +122,7 @@ export function whyNotFewer(
 /** Says that smaller hosts would do, and why: `count` of them share what the design runs. Memory in MB. */
 export function saySmallerHosts(cluster: Cluster, count: number, hostMb: number, reserveMb: number): string {
   const total = memoryInUse(cluster).reduce((sum, one) => sum + one, 0);
-  const have = `${countOf(count, 'host')} would have ${sayMemory(count * (hostMb - reserveMb))} for ${sayMemory(total)}`;
+  const have = `${countOf(count, 'remaining host')} would have ${sayMemory(count * (hostMb - reserveMb))} for ${sayMemory(total)}`;
   return `${sayMemory(hostMb)} in each would be enough if the virtual machines are well distributed: ${have}.`;
 }
 

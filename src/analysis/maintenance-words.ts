@@ -1,6 +1,6 @@
 import { fabricBlocks } from '../language/schema/fabric';
 import type { Cluster } from '../model/cluster';
-import { machineMb, mbPerGb, sayMemory } from '../model/memory';
+import { bytesPerMb, mbPerGb, sayMemory } from '../model/memory';
 import { carriesHeartbeats } from '../model/networks';
 import { countOf, listOf } from '../model/words';
 import { timings } from '../simulation/rules';
@@ -63,12 +63,12 @@ export function sayLiveRate(cluster: Cluster): string {
   return sayRate((timings.liveRate * migrationSpeed(cluster)) / megabitsPerGigabit / (1 + timings.liveDirty));
 }
 
-export const savedRate = `Saving and restoring take ${sayRate(timings.saveRate / 2)}.`;
+export const savedRate = `Saving and restoring take ${sayRate(timings.saveRate / 2)}, unless offline_action or offline_time is set.`;
 
-/** Says how much memory virtual machines take on their hosts. */
+/** Says how much memory these moves transfer. */
 export function sayMoved({ virtualMachines }: Cluster, moves: MaintenanceStep['moves']): string {
   const machines = moves.flatMap(({ machine }) => virtualMachines.get(machine.toLowerCase()) ?? []);
-  return sayMemory(machines.reduce((sum, machine) => sum + machineMb(machine), 0));
+  return sayMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
 }
 
 /** Says why the hosts are in this order; undefined if the user has chosen it. */

@@ -36,12 +36,12 @@ describe('hacluster maintenance', () => {
   });
 
   it.each<readonly [string, string, string]>([
-    ['the time of a drain', design, 'Drain, 50 s: 1 virtual machine (4.1 GB live)'],
+    ['the time of a drain', design, 'Drain, 50 s: 1 virtual machine (4 GB live)'],
     ['the speed of live migrations', design, 'a network of 1Gbps and take 12.3 s for each GB.'],
     [
       'an interruption',
       design.replace('owner', 'priority = low  owner'),
-      'Saving and restoring take 25.6 s for each GB.',
+      'Saving and restoring take 25.6 s for each GB, unless',
     ],
     ['the order', design, 'The hosts are in the order of the design.'],
     [

@@ -60,7 +60,7 @@ describe('the answers of Plan Capacity', () => {
       'larger ones',
       { newMemory: 64 },
       '2 hosts with 64 GB',
-      /39 GB in each would be enough if the virtual machines are well distributed: 1 host would have 37 GB for 36\.2 GB\.$/,
+      /39 GB in each would be enough if the virtual machines are well distributed: 1 remaining host would have 37 GB for 36\.2 GB\.$/,
     ],
     ['too small', { newMemory: 8 }, 'Larger hosts are needed', /need 36\.2 GB/],
   ])('counts the hosts that are needed: %s', (_, values, title, detail) => {

@@ -105,7 +105,7 @@ function capacitySection(cluster: Cluster, failures: Failures, hosts: readonly F
       ...worstOn(node),
     ]),
     sums('All hosts', sayMemory(total(nodes.map(nodeMb))), (one) => total(nodes.map((node) => used(node, one) ?? 0))),
-    sums('Free', '', freeAfter),
+    sums(nodes.every(({ values }) => values.state === 'up') ? 'Free' : 'Free on hosts that are up', '', freeAfter),
   ];
   const all = [...head, ...worst];
   const tight = least && !areAlike(hosts, freeAfter) ? ` The least remains free without ${nameOf(least)}.` : '';

@@ -99,10 +99,7 @@ function stepTimes(
           `Live migrations over ${speed}: ${countOf(live.length, 'VM')} with ${sayMoved(cluster, live)}, at ${sayLiveRate(cluster)}.`,
         ]
       : []),
-    ...named(
-      live.length > 0 ? 'Meanwhile saved and restored on another host' : 'Saved and restored on another host',
-      saved,
-    ),
+    ...named('Saved and restored on another host', saved),
     ...named('Saved until the host is back', offMeanwhile(step)),
     ...(saved.length > 0 ? [savedRate] : []),
   ];

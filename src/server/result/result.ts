@@ -6,6 +6,7 @@ import type { ResultView } from '../../protocol/result';
 import type { ExpectationRow } from '../../protocol/run';
 import { candidatesOf } from '../../run/placements';
 import { endState } from '../../run/state';
+import { causesOf } from '../../run/trace';
 import type { TraceEvent, Run } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
 import { candidateRows } from '../run-view/candidates';
@@ -27,9 +28,12 @@ function isInGuests({ subject }: TraceEvent): boolean {
 function reactionFigure({ events }: Run): ResultView['figures'][number] {
   const label = 'until the failure was detected';
   const action = events.find(({ kind }) => kind === 'action');
-  const all = action ? events.filter(({ kind, id }) => id > action.id && reactions.has(kind)) : [];
-  const first = all.find((event) => !isInGuests(event)) ?? all[0];
-  if (!action || !first) return { value: '–', label, why: 'No membership changed, and no group was placed.' };
+  if (!action) return { value: '–', label, why: 'The scenario has no action.' };
+  const all = events.filter(({ kind, id }) => id > action.id && reactions.has(kind));
+  const isOfHosts = (event: TraceEvent): boolean =>
+    !isInGuests(event) && causesOf(events, event).at(-1)?.time_ms === action.time_ms;
+  const first = all.find(isOfHosts) ?? all[0];
+  if (!first) return { value: '–', label, why: 'No membership changed, and no group was placed.' };
   return { value: sayMoment(first.time_ms - action.time_ms), label, why: `${first.text}.` };
 }
 

@@ -263,7 +263,7 @@ export function recordWitness(engine: Engine, cause: number): number | undefined
   if (to === 'online') engine.witnessLostAt = undefined;
   const text = `The witness ${witness} is ${to === 'online' ? 'available again' : 'unavailable'}`;
   const event = recordState(engine, 'quorum', subjectOf('witness', witness), to, cause, text);
-  engine.consequences.witnessChanged(engine, event, to === 'online');
+  engine.consequences.witnessChanged(engine, event);
   return event;
 }
 

@@ -84,7 +84,7 @@ export interface Consequences {
   readonly networkChanged: (engine: Engine, cause: number, carriesHeartbeats: boolean) => void;
   readonly networkAvailable: (engine: Engine, node: NodeRun, network: Network, cause: number) => void;
   readonly contactChanged: ClusterReaction;
-  readonly witnessChanged: (engine: Engine, cause: number, isAvailable: boolean) => void;
+  readonly witnessChanged: ClusterReaction;
   readonly votesChanged: ClusterReaction;
   readonly changedWhilePaused: ClusterReaction;
   readonly membershipChanged: ClusterReaction;

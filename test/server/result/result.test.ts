@@ -155,6 +155,7 @@ describe('the result of a run', () => {
   it.each([
     ['the hosts, although an NLB cluster is faster', 'fail node HV-01', '10.0 s', /^HV-01 missed 10 heartbeats/],
     ['an NLB cluster if the hosts do not react', 'offline group A', '5.0 s', /^NLB cluster Farm converges/],
+    ['an NLB cluster before a later move', 'offline group A\n at 1h move group B', '5.0 s', /^NLB cluster Farm/],
     ['nobody', 'pause node HV-01', '–', /^No membership changed/],
   ])('counts the time until a failure is detected by %s', (_, action, value, why) => {
     const { figures } = resultFor(pair('nlb_cluster Farm { members = [A, B] }', `at 0s ${action}`));
