@@ -43,7 +43,7 @@ const kinds = [
 /** Asked while a design opens, once in so many ms. */
 const askedEvery_ms = 25;
 
-/** Run in the server's process before the server: answers how much of the heap is used. */
+/** Run in the server's process before the server: answers how much of the heap is used. It delays the start. */
 const probe = `process.on('message', () => { globalThis.gc(); process.send({ heap: process.memoryUsage().heapUsed }); });`;
 
 /** The server in a process of its own, and its client. */
@@ -58,8 +58,9 @@ interface Served {
   stop(): void;
 }
 
-async function startServer(script: string): Promise<Served> {
-  const flags = ['--expose-gc', `--import=data:text/javascript,${encodeURIComponent(probe)}`];
+const withProbe = ['--expose-gc', `--import=data:text/javascript,${encodeURIComponent(probe)}`];
+
+async function startServer(script: string, flags: readonly string[] = []): Promise<Served> {
   const child = spawn(process.execPath, [...flags, script, '--stdio'], { stdio: ['pipe', 'pipe', 'inherit', 'ipc'] });
   if (!child.stdin || !child.stdout) throw new Error('The server has no pipes.');
   const connection = createProtocolConnection(
@@ -123,7 +124,7 @@ export async function measureServing(
   const script = join(bundles, 'server.js');
   const text = generateDesign(nodes, machines);
   const opening = await measureOpening(script, text);
-  const large = await startServer(script);
+  const large = await startServer(script, withProbe);
   await large.open(text);
   const typing = await measureTyping(large, '', text);
   const asking = await measureAsking(large.connection, text);
