@@ -176,7 +176,7 @@ export const rules = {
   },
   'affinity-rules': {
     section: 'Placement',
-    text: 'Affinity rules only influence which node the cluster selects: one on which they hold, if possible. Failback ignores them. A rule of the kind different_node works like an anti-affinity class.',
+    text: 'Affinity rules only influence which node the cluster selects: one on which they hold, if possible. Failback ignores them, except for different_node, which works like an anti-affinity class.',
     source: sources.affinityRules,
   },
   'preempt-lowest-first': {
