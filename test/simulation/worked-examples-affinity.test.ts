@@ -157,3 +157,16 @@ it('keeps a group from failing back to a group from which a rule separates it, a
     'Group L does not fail back: it is to be kept apart from K, which is on HV-01 or moving there',
   );
 });
+
+it('starts a group only when a preempted one of its enforced class is offline', () => {
+  const inClass = 'anti_affinity_class_names = ["x"]';
+  const groups = [
+    machineGroup({ name: 'K', group: 'owner = HV-01  priority = high', memory: '12GB' }),
+    machineGroup({ name: 'L', group: `owner = HV-01  priority = high  ${inClass}`, memory: '1GB' }),
+    machineGroup({ name: 'M', group: `owner = HV-02  ${inClass}`, memory: '20GB' }),
+  ];
+  const head = headOf({ version: '2012', nodes: 2, cluster: 'cluster_enforced_anti_affinity = true' });
+  const { events } = runOf(clusterOf([head, ...groups].join('\n')), ['0s fail node HV-01']);
+  const expected = ['M is offline on HV-02', 'L is online on HV-02'];
+  expect(events.map(({ text }) => text).filter((text) => expected.includes(text))).toEqual(expected);
+});

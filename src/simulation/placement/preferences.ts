@@ -4,7 +4,7 @@ import type { PlacementPolicy } from '../../model/profile';
 import { faultDomainOf, siteOf } from '../../model/sites';
 import type { Trigger } from '../../run/placements';
 import type { Rejection } from '../../run/trace';
-import { destinationOf, givenUpResources, isAntiAffinityEnforced } from '../questions/groups';
+import { destinationOf, givenUpResources, isActive, isAntiAffinityEnforced } from '../questions/groups';
 import { hasNetworkFaults, lostProtectedNetwork } from '../questions/networks';
 import { availableMb, isUp, nodesAfter } from '../questions/nodes';
 import type { RuleId } from '../rules';
@@ -170,7 +170,11 @@ export function nodesOfRivals(engine: Engine, group: GroupRun): ReadonlySet<Node
   for (const rivals of group.part.antiAffinityClasses) {
     for (const key of rivals) {
       const rival = key === group.part.group.key ? undefined : engine.groups.get(key);
-      if (!rival || !countsForAffinity(rival)) continue;
+      if (!rival) continue;
+      // A preempted group keeps others of its class off the node until it is offline.
+      if (rival.queued && rival.owner && isAntiAffinityEnforced(engine) && rival.resources.some(isActive))
+        nodes.add(rival.owner);
+      if (!countsForAffinity(rival)) continue;
       if (rival.owner) nodes.add(rival.owner);
       const target = rival.move?.target ?? rival.live?.target;
       if (target) nodes.add(target);
