@@ -1,9 +1,9 @@
 import { stoppedMachines } from '../../analysis';
-import type { Failure, Failures } from '../../analysis';
-import type { Cluster } from '../../model/cluster';
+import type { Failure } from '../../analysis';
 import { bytesPerMb, machineOverheadMb, nodeMb, sayMemory } from '../../model/memory';
 import { countOf, listOf } from '../../model/words';
 import type { Diagnostic } from '../diagnostics';
+import type { ReportInput } from './content';
 import { areAlike, freeAfter, memoryOf, nameOf, rangeOf, tightest, titles, total, usedAfter, whyOut } from './words';
 
 /** A number at the top of a report. */
@@ -17,10 +17,7 @@ export interface Figure {
 }
 
 /** What the figures are made of. */
-export interface FiguresInput {
-  readonly cluster: Cluster;
-  readonly failures: Failures;
-  readonly diagnostics: readonly Diagnostic[];
+export interface FiguresInput extends ReportInput {
   /** The failures of single hosts. */
   readonly hosts: readonly Failure[];
 }
