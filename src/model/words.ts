@@ -47,6 +47,12 @@ export function listOf(words: readonly string[], joint: 'and' | 'or' = 'and'): s
   return `${words.slice(0, -1).join(', ')} ${joint} ${words.at(-1) ?? ''}`;
 }
 
+/** Lists at most `most` words and counts the others: `A, B and 3 more`. `count`: their number, if `words` are only the first. */
+export function shortListOf(words: readonly string[], most: number, count = words.length): string {
+  const first = words.slice(0, most);
+  return listOf(count > first.length ? [...first, `${String(count - first.length)} more`] : first);
+}
+
 /** Returns `1 node` or `2 nodes`. */
 export function countOf(count: number, singular: string, plural = `${singular}s`): string {
   return `${String(count)} ${count === 1 ? singular : plural}`;

@@ -1,7 +1,7 @@
 import type { Place } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';
 import { sayMoment } from '../../model/duration';
-import { countOf, listOf } from '../../model/words';
+import { countOf, shortListOf } from '../../model/words';
 import type { ResultView } from '../../protocol/result';
 import type { ExpectationRow } from '../../protocol/run';
 import { candidatesOf } from '../../run/placements';
@@ -40,11 +40,6 @@ function reactionFigure({ events }: Run): ResultView['figures'][number] {
 /** Names in the reason for a figure. */
 const mostNames = 3;
 
-function named(names: readonly string[], count: number): string {
-  const first = names.slice(0, mostNames);
-  return `${listOf(count > first.length ? [...first, `${String(count - first.length)} more`] : first)}.`;
-}
-
 function figuresOf(cluster: Cluster, run: Run, table: OutageTable): ResultView['figures'] {
   const [longest] = table.rows;
   const machines = cluster.virtualMachines.all.length;
@@ -56,7 +51,7 @@ function figuresOf(cluster: Cluster, run: Run, table: OutageTable): ResultView['
     {
       value: String(harmed),
       label: `of ${countOf(machines, 'VM')} had an outage`,
-      why: harmed > 0 ? named(machinesIn(table.rows), harmed) : 'No running VM was interrupted.',
+      why: harmed > 0 ? `${shortListOf(machinesIn(table.rows), mostNames, harmed)}.` : 'No running VM was interrupted.',
     },
     {
       value: longest?.total ?? 'none',
@@ -67,7 +62,7 @@ function figuresOf(cluster: Cluster, run: Run, table: OutageTable): ResultView['
     {
       value: String(down.length),
       label: 'VMs down at the end',
-      why: down.length > 0 ? named(down, down.length) : 'Every VM that should run is running.',
+      why: down.length > 0 ? `${shortListOf(down, mostNames)}.` : 'Every VM that should run is running.',
     },
   ];
 }

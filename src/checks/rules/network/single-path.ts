@@ -1,5 +1,5 @@
 import type { ClusterNode, Network } from '../../../model/elements';
-import { listOf } from '../../../model/words';
+import { shortListOf } from '../../../model/words';
 import { linksOf } from '../../scope/cluster-networks';
 import type { DesignRule } from '../../rule';
 import { mayMissSome } from '../../names/unread';
@@ -29,6 +29,5 @@ const mostShown = 4;
 
 function shown(nodes: readonly ClusterNode[]): string {
   const names = nodes.map(({ name }) => name);
-  const more = names.length - mostShown;
-  return listOf(more > 0 ? [...names.slice(0, mostShown), `${String(more)} more`] : names);
+  return shortListOf(names, mostShown);
 }
