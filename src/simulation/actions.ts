@@ -35,7 +35,7 @@ import {
 import { drainNlbHost } from './guests/nlb-cluster';
 import { orderLocalMachine } from './machines/unclustered';
 import type { LocalOrder } from './machines/unclustered';
-import { failWorkload, repairWorkload } from './resources/health';
+import { failWorkload, repairWorkload } from './resources/application-monitoring';
 import { record, recordRefusal } from './state/engine';
 import type { Engine } from './state/engine';
 import { schedule } from './state/planning';

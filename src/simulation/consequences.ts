@@ -18,11 +18,10 @@
 import { groupsToReconnect, leaveLostNetwork, reviewMachineNetworks } from './cluster/client-networks';
 import { continueDrains, continueReturns, groupsStuckInDrains, retryDrain } from './cluster/drain';
 import { recordNetworks } from './cluster/faults';
-import { monitorGroupsAgain } from './cluster/isolation';
 import { balanceAfterJoin } from './cluster/load-balancing';
 import { followQuorumDisk, joinCluster, reviewContact } from './cluster/membership';
-import { continueEvacuations, evacuate } from './cluster/quarantine';
 import { countVotesNow, followWitnessShare, reviewWitness } from './cluster/quorum';
+import { continueEvacuations, evacuate, monitorGroupsAgain } from './cluster/resiliency';
 import { continueShutdowns, stopEmptyNodes, stopPostponedNodes, switchOffHosts } from './cluster/start-and-stop';
 import {
   failBackIfDue,
@@ -31,7 +30,6 @@ import {
   failBackTo,
   retryBlockedFailbacks,
 } from './groups/failback';
-import { placeStrandedGroups } from './groups/failover';
 import {
   cancelInterruptedMigration,
   cancelMigrationsOnLostNetwork,
@@ -47,6 +45,7 @@ import {
   startDependentGroups,
   startNextMachines,
 } from './groups/steps';
+import { placeStrandedGroups } from './groups/stranded';
 import { leaveUnsuitableOwner, moveToFreeMemory, placeWaitingGroups } from './groups/waiting';
 import {
   followVirtualMachines,
@@ -60,7 +59,8 @@ import { followLocalDisks, followLocalNetworks } from './machines/unclustered';
 import { sortForPlacement } from './questions/groups';
 import { hasPendingMembershipChange, isClusterPaused } from './questions/nodes';
 import { haveUngroupedDisksChanged } from './questions/storage';
-import { checkAddresses, checkDiskUsers, followNeededResources, watchFailedWorkloads } from './resources/health';
+import { watchFailedWorkloads } from './resources/application-monitoring';
+import { checkAddresses, checkDiskUsers, followNeededResources } from './resources/health';
 import type { Engine, GuestRun } from './state/engine';
 import { noteContactChange, noteMembershipChange } from './state/planning';
 import type { Consequences } from './state/planning';

@@ -21,7 +21,6 @@ import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
-import { keepUnmonitored, loseMembership } from './isolation';
 import {
   addToMembership,
   dropMember,
@@ -30,8 +29,8 @@ import {
   removeMember,
   terminateRunningGroups,
 } from './node-changes';
-import { isDueForQuarantine, keepInQuarantine, quarantine } from './quarantine';
 import { formCluster, reportWaiting, stopCluster } from './quorum';
+import { isDueForQuarantine, keepInQuarantine, keepUnmonitored, loseMembership, quarantine } from './resiliency';
 
 /**
  * Checks whether the others count the node as a member that does not answer; a node that is back and waits to join

@@ -4,8 +4,8 @@
  */
 import type { Setting } from '../../run/recorder';
 import type { DetailValue, NodeState } from '../../run/trace';
-import { terminateGroup } from '../groups/failover';
 import { cancelIncomingMoves } from '../groups/live-migration';
+import { terminateGroup } from '../groups/stranded';
 import { stopLocalMachine } from '../machines/unclustered';
 import { isActive } from '../questions/groups';
 import { membersUp, pairKey, quarantineThreshold } from '../questions/nodes';

@@ -12,11 +12,10 @@ import type { Engine } from '../state/engine';
 import { cancel, noteContactChange, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import { beginDrain, continueDrains } from './drain';
-import { resilientGroups } from './isolation';
 import { joinCluster } from './membership';
 import { dropMember, goDown, refuseOnNode, setNodeState, setStopping, stopHeartbeats } from './node-changes';
-import { clearQuarantine, endQuarantine, isDueForQuarantine, quarantine } from './quarantine';
 import { formCluster, recount } from './quorum';
+import { clearQuarantine, endQuarantine, isDueForQuarantine, quarantine, resilientGroups } from './resiliency';
 
 /** Switches the node off: what runs there ends now; the others notice by missed heartbeats. */
 export function failNode(engine: Engine, node: NodeRun, cause: number, how = 'loses power'): void {

@@ -22,12 +22,14 @@ import type { Load, NodeRun } from '../state/records';
 import { assignUngroupedDisks } from '../storage/disks';
 import { poolLossesAtStart } from '../storage/pools';
 import type { GroupPart } from '../structure/groups';
-import { structureInSlices, structureOf, watchersByName } from '../structure/structure';
-import type { Structure, Watchers } from '../structure/structure';
+import { structureInSlices, structureOf } from '../structure/structure';
+import type { Structure } from '../structure/structure';
 import { buildEngine, createShared } from './create-engine';
 import { propertiesAtStart, writeGroups, writeInitialState } from './initial-state';
 import type { Start, StartVotes } from './initial-state';
 import { allOffline, groupsInSlice, startGroups } from './prepare-groups';
+import { watchersByName } from './watchers';
+import type { Watchers } from './watchers';
 
 const none: ReadonlySet<string> = new Set();
 

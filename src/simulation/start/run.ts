@@ -12,8 +12,8 @@ import type { ClusterState } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { Subject } from '../../run/trace';
 import { consequences } from '../consequences';
-import { placeStrandedGroups } from '../groups/failover';
 import { retryLater } from '../groups/restart-policy';
+import { placeStrandedGroups } from '../groups/stranded';
 import { placeWaitingGroups, waitingSettings } from '../groups/waiting';
 import { nlbRun, nlbSettings } from '../guests/nlb-cluster';
 import { reportMissingMemory } from '../machines/unclustered';
@@ -26,11 +26,11 @@ import { schedule } from '../state/planning';
 import type { TaskQueue } from '../state/planning';
 import type { GroupRun } from '../state/records';
 import { structureOf } from '../structure/structure';
-import type { Watchers } from '../structure/structure';
 import { buildEngine, createShared } from './create-engine';
 import type { InitialContents, SharedByClusters, Start, StartProblem } from './initial-state';
 import { computeDesignStart } from './prepare';
 import type { DesignStart, GuestStart } from './prepare';
+import { markWatchers } from './watchers';
 
 /** Copies the membership, the owners of disks and the faults from the start. */
 function applyStart(engine: Engine, start: Start): void {
@@ -157,14 +157,6 @@ interface Prepared extends DesignStart {
   readonly lacksDisks: boolean;
   /** States of finished runs, reset to the start. */
   readonly reusableStates: Present[];
-}
-
-/** Marks what has to be reviewed after the task, just before an event about a watched subject is added. */
-function markWatchers(engine: Engine, { guests, nlbClusters, locals, witness }: Watchers): void {
-  if (locals) engine.localDisksMoved = engine.recorder.log.length + 1;
-  if (witness) engine.witnessServerChanged = true;
-  for (const position of guests) engine.guests.markAffected(position);
-  for (const position of nlbClusters) engine.nlbClusters.markAffected(position);
 }
 
 /** Adds the guest clusters and NLB clusters. Each is created when it is first needed, or now if it has a problem. */

@@ -143,7 +143,7 @@ export class Engine {
 
   /**
    * Counts actions, and changes of nodes, networks and storage. While it stays the same, retrying a failed resource
-   * has the same result each time, and the run can end (groups/futile-retries.ts).
+   * has the same result each time, and the run can end (groups/restart-policy.ts).
    */
   outsideChanges = 0;
   readonly #clock: EngineSetup['clock'];

@@ -37,7 +37,7 @@ export interface NodeRun extends Load {
   /** A guest node that is paused with its virtual machine, and resumes if that does soon enough. */
   frozen: boolean;
 
-  // Membership (cluster/membership.ts, isolation.ts and quarantine.ts).
+  // Membership (cluster/membership.ts, resiliency.ts).
   /** A failed node stays a member until the others have missed enough heartbeats. */
   member: boolean;
   /** It is a member, or was one when the cluster stopped. */
@@ -137,7 +137,7 @@ export interface GroupRun {
   move: Move | undefined;
   live: LiveMigration | undefined;
 
-  // Why it does not run (groups/waiting.ts, failover.ts).
+  // Why it does not run (groups/waiting.ts, stranded.ts).
   /** Its owner is gone, and no other node has taken it yet. */
   stranded: boolean;
   /** It waits until a node can take it. It can be stranded, too. */
@@ -163,7 +163,7 @@ export interface GroupRun {
   /** The last report that it stays on its node, so that this is not repeated. */
   lastStay: Stay | undefined;
 
-  // Whether retries are futile (groups/futile-retries.ts).
+  // Whether retries are futile (groups/restart-policy.ts).
   /** Nodes on which it has failed while `outsideChanges` of the engine was `failedOnAsOf`. */
   failedOn: readonly NodeRun[];
   failedOnAsOf: number;

@@ -1,18 +1,16 @@
 /**
  * `Structure`: what all runs of a design share, computed once. It has a `…Part` for each group, resource, disk, virtual
- * machine and application. `watchersByName` says which guest clusters follow the events of each of them.
+ * machine and application.
  */
 import { affinityRulesOf, antiAffinityClassesOf } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Quorum, Storage, VirtualMachine, Workload } from '../../model/elements';
+import type { ClusterNode, Storage, VirtualMachine, Workload } from '../../model/elements';
 import { guestDisks } from '../../model/guest-model';
-import { disksOfMachine, reaches } from '../../model/owners';
+import { reaches } from '../../model/owners';
 import { poolsOf } from '../../model/pools';
 import type { Pool } from '../../model/pools';
-import { serverOfShare } from '../../model/quorum';
 import { isShare } from '../../model/shares';
 import { finished } from '../../model/slices';
-import type { Ref } from '../../model/values';
 import { SubjectNumbers } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { Subject } from '../../run/trace';
@@ -297,77 +295,4 @@ export function* structureInSlices(cluster: Cluster): Generator<undefined, Struc
 /** Returns what all runs over a design share, computed at once. */
 export function structureOf(cluster: Cluster): Structure {
   return known.get(cluster) ?? finished(structureInSlices(cluster));
-}
-
-/** What has to be reviewed after an event about a subject: guest clusters and NLB clusters by position, and more. */
-export interface Watchers {
-  readonly guests: readonly number[];
-  readonly nlbClusters: readonly number[];
-  /** Whether it can affect the disks of virtual machines outside any group. */
-  readonly locals: boolean;
-  /** Whether the witness share of the host cluster is on it. */
-  readonly witness: boolean;
-}
-
-interface MutableWatchers {
-  readonly guests: number[];
-  readonly nlbClusters: number[];
-  locals: boolean;
-  witness: boolean;
-}
-
-/**
- * Returns the names that affect the clustered disks of virtual machines outside any group: hosts, disks, their
- * resources and groups.
- */
-function namesAffectingLocalDisks(cluster: Cluster): readonly string[] {
-  const outside = cluster.virtualMachines.all.filter(({ group }) => group === '');
-  return outside.flatMap((machine) =>
-    disksOfMachine(cluster, machine).flatMap((disk) => {
-      const resource = cluster.diskResources.get(disk.key);
-      if (!resource && !disk.values.shared_volume) return [];
-      const all = [disk, resource, cluster.groups.get(resource?.group), cluster.nodes.get(machine.values.host?.key)];
-      return all.flatMap((one) => (one ? [one.name] : []));
-    }),
-  );
-}
-
-/**
- * Returns the watchers by the name of the subject. Guest clusters and NLB clusters watch their virtual machines, and
- * the groups and applications of these.
- */
-export function watchersByName(cluster: Cluster): ReadonlyMap<string, Watchers> {
-  const names = new Map<string, MutableWatchers>();
-  const positionsOf = (name: string): MutableWatchers => {
-    const found = names.get(name) ?? { guests: [], nlbClusters: [], locals: false, witness: false };
-    names.set(name, found);
-    return found;
-  };
-  const add = (name: string, kind: 'guests' | 'nlbClusters', position: number): void => {
-    const found = positionsOf(name);
-    if (found[kind].at(-1) !== position) found[kind].push(position);
-  };
-  const addMembers = (members: readonly Ref[] | undefined, kind: 'guests' | 'nlbClusters', position: number): void => {
-    for (const { key } of members ?? []) {
-      const machine = cluster.virtualMachines.get(key);
-      if (!machine) continue;
-      const group = cluster.groups.get(machine.group);
-      const all = [machine, ...(group ? [group] : []), ...machine.workloads];
-      for (const { name } of all) add(name, kind, position);
-    }
-  };
-  for (const [position, { values }] of cluster.guestClusters.all.entries())
-    addMembers(values.members, 'guests', position);
-  for (const [position, { values }] of cluster.nlbClusters.all.entries())
-    addMembers(values.members, 'nlbClusters', position);
-  const serverOf = (quorum: Quorum | undefined): string | undefined =>
-    quorum?.values.witness && serverOfShare(cluster, quorum.values.witness.text)?.name;
-  const server = serverOf(cluster.quorum);
-  if (server !== undefined) positionsOf(server).witness = true;
-  for (const [position, { quorum }] of cluster.guestClusters.all.entries()) {
-    const name = serverOf(quorum);
-    if (name !== undefined) add(name, 'guests', position);
-  }
-  for (const name of namesAffectingLocalDisks(cluster)) positionsOf(name).locals = true;
-  return names;
 }

@@ -1,0 +1,192 @@
+/**
+ * A group is stranded while it has no running owner: its node has left the cluster (`terminateGroup`), or the cluster has
+ * just formed again. `placeStrandedGroups` starts it on its owner, lets it wait for a preferred owner, or fails it over.
+ */
+import { sayDuration } from '../../model/duration';
+import type { Wording } from '../../run/event-log';
+import { place, recordPlacement } from '../placement/placement';
+import { drawbackOf } from '../placement/preferences';
+import { hasNoActiveDependents, inPlacementOrder, isActive, neededMb } from '../questions/groups';
+import { availableMb, isUp, takesGroups } from '../questions/nodes';
+import { canOwnAndAccess } from '../questions/obstacles';
+import { lacksPool } from '../questions/storage';
+import { keepFailed, terminate } from '../resources/resource';
+import { isNever, timings } from '../rules';
+import { record } from '../state/engine';
+import type { Engine } from '../state/engine';
+import { cancel, schedule } from '../state/planning';
+import { noNodes } from '../state/records';
+import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
+import { failOver } from './failover';
+import type { Failover } from './failover';
+import { cancelLiveMigration } from './live-migration';
+import { beginMove, endMove, markStranded } from './ownership';
+import { applyNoAutoStart, queueGroup, restartOnOwner } from './waiting';
+
+const stopsWithNode: Wording = ({ subject, node }) => `${subject.name} stops on ${node ?? 'its node'}`;
+
+/** Ends everything of the group that runs on its node, dependents first, and marks it as stranded. */
+export function terminateGroup(engine: Engine, group: GroupRun, cause: number): void {
+  if (group.live) cancelLiveMigration(engine, group, cause);
+  if (group.move) endMove(group);
+  group.stopsWithNode = false;
+  markStranded(engine, group);
+  group.startsWithCluster = false;
+  // A new chain of attempts begins.
+  group.tried = noNodes;
+  group.cause = cause;
+  engine.affectedGroups.add(group);
+  for (const resource of group.resources) cancel(resource.retry);
+  // A waiting group has gone offline in order, and starts once there is enough memory.
+  if (!group.queued) applyNoAutoStart(engine, group);
+  while (terminateReady(engine, group, cause));
+}
+
+/**
+ * Ends the resources that no active resource depends on, or all of them if there are none. Returns false if nothing is
+ * active any more.
+ */
+function terminateReady(engine: Engine, { resources }: GroupRun, cause: number): boolean {
+  let active = 0;
+  let ready: ResourceRun[] | undefined;
+  for (let position = resources.length - 1; position >= 0; position -= 1) {
+    const resource = resources[position];
+    if (!resource || !isActive(resource)) continue;
+    active += 1;
+    if (!hasNoActiveDependents(resource)) continue;
+    if (ready) ready.push(resource);
+    else ready = [resource];
+  }
+  if (active === 0) return false;
+  const ending = ready ?? resources.filter(isActive).reverse();
+  for (const resource of ending) terminate(engine, resource, cause, stopsWithNode);
+  return ending.length < active;
+}
+
+/**
+ * Handles a group whose node is gone and that no other node can take: from 2012 on it waits, in earlier versions it
+ * fails.
+ */
+function queueOrFail(engine: Engine, group: GroupRun, { event, placement, thresholdReached }: Failover): void {
+  if (!group.resources.some(({ wanted }) => wanted)) return;
+  if (engine.cluster.profile.queuesGroups && !thresholdReached) {
+    queueGroup(engine, group, event, placement.conflict);
+    return;
+  }
+  for (const resource of group.resources) {
+    if (!resource.wanted || resource.state === 'failed' || resource.part.providers.length > 0) continue;
+    keepFailed(
+      engine,
+      resource,
+      event,
+      `${resource.subject.name} fails: its group ${thresholdReached ? 'has reached its failover threshold' : 'has no node to run on'}`,
+    );
+  }
+}
+
+/** Returns the node that a group waits for when the cluster forms: its most preferred owner, else its last owner. */
+function awaitedOwner(engine: Engine, { part, owner }: GroupRun): NodeRun | undefined {
+  const [first] = part.group.values.preferred_owners ?? [];
+  return first === undefined ? owner : engine.nodes.get(first.key);
+}
+
+/**
+ * Returns the node on which a group starts after the cluster has formed again, if that is not its last owner: the
+ * first more preferred owner that can take it.
+ */
+function preferredStart(engine: Engine, group: GroupRun): NodeRun | undefined {
+  const { startsWithCluster, owner, part } = group;
+  if (!startsWithCluster || !owner) return undefined;
+  for (const position of part.preferred) {
+    const node = engine.nodeList[position];
+    if (node === owner) return undefined;
+    const isFit = node && takesGroups(node) && canOwnAndAccess(engine, group, node) && !drawbackOf(engine, group, node);
+    if (isFit && neededMb(group) <= availableMb(group, node)) return node;
+  }
+  return undefined;
+}
+
+/**
+ * Lets a group wait for its preferred owner after the cluster has formed, and reports that once. Returns whether it
+ * still waits.
+ */
+function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
+  if (engine.formedAt === undefined || !group.startsWithCluster) return false;
+  const left = engine.formedAt + engine.cluster.profile.groupWaitDelay - engine.now;
+  if (left <= 0) return false;
+  const node = awaitedOwner(engine, group);
+  if (!node || isUp(node) || !group.resources.some(({ wanted }) => wanted)) return false;
+  if (group.ownerWaitStart === engine.formedAt)
+    return group.nextPlacement !== undefined && !group.nextPlacement.cancelled;
+  group.ownerWaitStart = engine.formedAt;
+  const event = record(engine, {
+    kind: 'group',
+    subject: group.subject,
+    cause,
+    text: `Group ${group.subject.name} waits up to ${sayDuration(left)} for ${node.subject.name}`,
+  });
+  group.cause = event;
+  cancel(group.nextPlacement);
+  group.nextPlacement = schedule(engine, left, { class: 'timer', group: group.part.position }, () => {
+    group.nextPlacement = undefined;
+    if (group.stranded && group.ownerWaitStart === engine.formedAt) engine.consequences.waitEnded(engine);
+  });
+  return true;
+}
+
+/**
+ * Plans to place a group again that has reached its failover threshold: at its first retry at which an earlier
+ * failover no longer counts.
+ */
+function placeAgainLater(engine: Engine, group: GroupRun, cause: number): void {
+  const { failoverPeriod, failoverThreshold } = group.part;
+  const counted = group.failovers.at(-failoverThreshold);
+  const root = group.resources.find(({ wanted, part }) => wanted && part.providers.length === 0);
+  const period = root?.part.resource.values.retry_period_on_failure ?? timings.never;
+  const isPlanned = group.nextPlacement !== undefined && !group.nextPlacement.cancelled;
+  if (isPlanned || failoverThreshold === 0 || counted === undefined || isNever(period)) return;
+  group.cause = cause;
+  const left = Math.max(0, counted + failoverPeriod - engine.now);
+  const delay = (Math.floor(left / period) + 1) * period;
+  group.nextPlacement = schedule(engine, delay, { class: 'timer', group: group.part.position }, () => {
+    group.nextPlacement = undefined;
+    if (group.stranded) engine.consequences.waitEnded(engine);
+  });
+}
+
+/** Starts the group on a preferred owner after the cluster has formed again. This is not a failover. */
+function startOnPreferred(engine: Engine, group: GroupRun, home: NodeRun, cause: number): void {
+  const text = `Group ${group.subject.name} starts on ${home.subject.name}, a more preferred owner`;
+  const placement = place(engine, group, { trigger: 'start', named: home });
+  cancel(group.nextPlacement);
+  beginMove(engine, group, home, recordPlacement(engine, group, placement, { cause, text }));
+}
+
+/**
+ * Places groups whose owner has left the membership: they fail over, wait or fail. Groups whose owner is back come
+ * online there again. Without `event`, the cause is the last event of each group.
+ */
+export function placeStrandedGroups(engine: Engine, event?: number): void {
+  for (const group of engine.strandedGroups) if (!group.stranded) engine.strandedGroups.delete(group);
+  for (const group of inPlacementOrder(engine, engine.strandedGroups)) {
+    if (!group.stranded || group.move || group.queued || group.unmonitored) continue;
+    const cause = event ?? group.cause;
+    if (cause === null) continue;
+    if (group.startsWithCluster && lacksPool(engine, group)) continue;
+    if (waitForOwner(engine, group, cause)) continue;
+    const home = preferredStart(engine, group);
+    if (home) {
+      startOnPreferred(engine, group, home, cause);
+      continue;
+    }
+    if (group.owner && isUp(group.owner)) {
+      restartOnOwner(engine, group, cause);
+      continue;
+    }
+    if (group.owner?.member) continue;
+    const failover = failOver(engine, group, 'node failure', cause);
+    if (failover.moves) cancel(group.nextPlacement);
+    else queueOrFail(engine, group, failover);
+    if (failover.thresholdReached) placeAgainLater(engine, group, failover.event);
+  }
+}

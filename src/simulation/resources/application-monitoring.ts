@@ -1,0 +1,117 @@
+/**
+ * Application monitoring: an application (`workload`) in a virtual machine fails or is repaired. If it is monitored, the
+ * next health check lets the resource of the virtual machine fail.
+ */
+import { isAtLeast } from '../../language/schema/version';
+import { at } from '../../run/state';
+import type { DetailValue } from '../../run/trace';
+import { isWorking, workloadFails, workloadServes } from '../machines/virtual-machine';
+import { firstWithApplicationMonitoring } from '../rules';
+import { recordRefusal } from '../state/engine';
+import type { Engine } from '../state/engine';
+import { cancel, rankOf } from '../state/planning';
+import type { ResourceRun, WorkloadRun } from '../state/records';
+import { nextHealthCheck } from './health';
+import { failResource } from './resource';
+
+/**
+ * Who notices a failed application: no one, an administrator by an alert, the cluster, or the cluster once it
+ * monitors the virtual machine again.
+ */
+type Detection = 'unnoticed' | 'alert' | 'embedded_failure' | 'unmonitored';
+
+function detectionOf(engine: Engine, { workload }: WorkloadRun, resource: ResourceRun | undefined): Detection {
+  if (!workload.values.monitored) return 'unnoticed';
+  const acts = isAtLeast(engine.cluster.version, firstWithApplicationMonitoring);
+  if (!acts || resource?.state !== 'online') return 'alert';
+  return resource.group.unmonitored ? 'unmonitored' : 'embedded_failure';
+}
+
+/** Returns the resource of the virtual machine that an application runs in; undefined if that is not clustered. */
+function resourceOf({ cluster, resources }: Engine, { workload }: WorkloadRun): ResourceRun | undefined {
+  return resources.get(cluster.workloads.get(workload.key)?.machine ?? '');
+}
+
+/** Returns which guest cluster and NLB clusters of the virtual machine do not notice either. */
+function othersUnaware(engine: Engine, { machineName }: WorkloadRun): string {
+  const guests = engine.guests
+    .all()
+    .filter(({ members }) => members.some((member) => member.machine.subject.name === machineName))
+    .map(
+      ({ guest }) => `; it is not a resource of guest cluster ${guest.name}, which does not detect the failure either`,
+    );
+  const nlbClusters = engine.nlbClusters
+    .all()
+    .filter(({ hosts }) => hosts.some((host) => host.machine.subject.name === machineName && host.state === 'serving'))
+    .map(({ nlb }) => `; NLB cluster ${nlb.name} keeps sending it requests`);
+  return [...guests, ...nlbClusters].join('');
+}
+
+function failureText(engine: Engine, run: WorkloadRun, detection: Detection): string {
+  const fails = `${run.subject.name} fails in ${run.machineName}`;
+  switch (detection) {
+    case 'unnoticed':
+      return `${fails}, which keeps running: the application is not monitored, so the host cluster does not detect the failure${othersUnaware(engine, run)}`;
+    case 'alert':
+      return `${fails}; an alert is raised, but the cluster takes no action`;
+    case 'embedded_failure':
+      return `${fails}; the cluster monitors it and treats this as a failure of ${run.machineName}`;
+    case 'unmonitored':
+      return `${fails}, which keeps running: the failure is not detected until ${run.machineName} is monitored again`;
+  }
+}
+
+function detailsOf(run: WorkloadRun, detection: Detection): Readonly<Record<string, DetailValue>> {
+  const alert = `${run.subject.name} has failed in ${run.machineName}`;
+  const noticed = detection === 'alert' || detection === 'embedded_failure';
+  return { noticed, ...(detection === 'alert' ? { alert } : {}) };
+}
+
+/**
+ * Lets the application fail. If it is monitored, the resource of its virtual machine fails from 2012 on, in earlier
+ * versions there is only an alert; otherwise no one notices.
+ */
+export function failWorkload(engine: Engine, run: WorkloadRun, cause: number): void {
+  if (!isWorking(engine, run)) {
+    const text = `${run.subject.name} is not running, so it cannot fail`;
+    recordRefusal(engine, { kind: 'workload', subject: run.subject, cause, text });
+    return;
+  }
+  const detection = detectionOf(engine, run, resourceOf(engine, run));
+  const text = failureText(engine, run, detection);
+  const event = workloadFails(engine, run, { cause, text, details: detailsOf(run, detection) });
+  engine.failedWorkloads.push({ run, cause: event });
+}
+
+/**
+ * Plans the health checks that detect failed applications in running virtual machines, if the cluster monitors them:
+ * after the failure, and after the virtual machine was saved, paused or unmonitored.
+ */
+export function watchFailedWorkloads(engine: Engine): void {
+  const { failedWorkloads } = engine;
+  if (failedWorkloads.length === 0) return;
+  for (const { run, cause } of failedWorkloads.splice(0)) {
+    const resource = resourceOf(engine, run);
+    if (!resource || !isDetectable(engine, run, resource)) continue;
+    cancel(run.healthCheck);
+    run.healthCheck = engine.queue.add(nextHealthCheck(engine, resource), rankOf(resource), () => {
+      // The application may have been repaired, or the virtual machine may be isolated.
+      if (!isDetectable(engine, run, resource)) return;
+      const rule = 'polls-from-online' as const;
+      failResource(engine, resource, cause, `its application ${run.subject.name} has failed`, { rule });
+    });
+  }
+}
+
+/** Checks whether the application has failed in a running virtual machine and the cluster can detect that. */
+function isDetectable(engine: Engine, run: WorkloadRun, resource: ResourceRun): boolean {
+  const hasFailed = engine.recorder.valueOf(run.subjectNumber, at.state) === 'failed';
+  return hasFailed && detectionOf(engine, run, resource) === 'embedded_failure';
+}
+
+/** Repairs the application; it is available again if its virtual machine is. */
+export function repairWorkload(engine: Engine, run: WorkloadRun, cause: number): void {
+  run.failed = false;
+  cancel(run.healthCheck);
+  if (engine.machines.get(run.machineName.toLowerCase())?.condition === 'serving') workloadServes(engine, run, cause);
+}
