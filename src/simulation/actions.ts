@@ -9,10 +9,10 @@ import { subjectOf } from '../run/trace';
 import type { Subject } from '../run/trace';
 import { drainNode, pauseNode, resumeNode } from './cluster/drain';
 import {
+  disconnectAllNetworks,
   healPartition,
-  isolateNode,
   partitionNodes,
-  rejoinNode,
+  reconnectAllNetworks,
   setDiskFault,
   setDomainFault,
   setLinkFault,
@@ -35,7 +35,7 @@ import {
 import { drainNlbHost } from './guests/nlb-cluster';
 import { orderLocalMachine } from './machines/unclustered';
 import type { LocalOrder } from './machines/unclustered';
-import { failWorkload, repairWorkload } from './resources/application-monitoring';
+import { failWorkload, repairWorkload } from './resources/health';
 import { record, recordRefusal } from './state/engine';
 import type { Engine } from './state/engine';
 import { schedule } from './state/planning';
@@ -67,8 +67,8 @@ type Timing = 'fault' | 'reconnection' | 'order';
 const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'fail node': ['fault', onNode((engine, node, cause) => failNode(engine, node, cause))],
   'repair node': ['fault', onNode(repairNode)],
-  'isolate node': ['fault', onNode(isolateNode)],
-  'rejoin node': ['reconnection', onNode(rejoinNode)],
+  'isolate node': ['fault', onNode(disconnectAllNetworks)],
+  'rejoin node': ['reconnection', onNode(reconnectAllNetworks)],
   'stop node': ['order', onNode(stopNode)],
   'start node': ['order', onNode(startNode)],
   'shutdown node': ['order', onNode((engine, node, cause) => shutDownHost(engine, node, false, cause))],
@@ -177,18 +177,18 @@ function engineWith(engine: Engine, has: (one: Engine) => boolean): Engine | und
 function onGroup(change: Change<GroupRun>): Handler {
   return ({ engine, phrase, cause }) => {
     const key = keyOf(phrase, 'GROUP');
-    const owner = engineWith(engine, ({ groups }) => groups.has(key));
-    const group = owner?.groups.get(key);
-    if (owner && group) change(owner, group, cause, phrase);
+    const cluster = engineWith(engine, ({ groups }) => groups.has(key));
+    const group = cluster?.groups.get(key);
+    if (cluster && group) change(cluster, group, cause, phrase);
   };
 }
 
 function onResource(change: Change<ResourceRun>): Handler {
   return ({ engine, phrase, cause }) => {
     const key = keyOf(phrase, 'RESOURCE');
-    const owner = engineWith(engine, ({ resources }) => resources.has(key));
-    const resource = owner?.resources.get(key);
-    if (owner && resource) change(owner, resource, cause, phrase);
+    const cluster = engineWith(engine, ({ resources }) => resources.has(key));
+    const resource = cluster?.resources.get(key);
+    if (cluster && resource) change(cluster, resource, cause, phrase);
   };
 }
 

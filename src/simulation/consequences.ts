@@ -8,7 +8,7 @@
  * - a resource: `handleFailures` restarts it, or fails its group over → `advanceGroups` moves and starts the group
  * - a node: its resources stop (`failNode`) → `contactChanged` → `votesChanged` → `membershipChanged` → `advanceGroups`
  * - a network: `networkChanged` → `contactChanged` if it carries heartbeats; `leaveLostNetwork` for virtual machines
- * - the witness: `storageChanged` → `witnessChanged` → `votesChanged`
+ * - the witness: `storageChanged` → `reviewWitness` → `votesChanged`; pools follow with `witnessChanged`
  *
  * A new reaction is one more call: in a row of the table, in `advanceGroups` if it follows a new state of a resource or
  * group, or in `retryWaitingGroups` if it waits for memory or a node. For a new row, add it to `Consequences`
@@ -36,7 +36,6 @@ import {
   shareBandwidth,
   startQueuedMigrations,
 } from './groups/live-migration';
-import { redirectMove } from './groups/moves';
 import { handleFailures } from './groups/restart-policy';
 import {
   advanceMove,
@@ -45,7 +44,7 @@ import {
   startDependentGroups,
   startNextMachines,
 } from './groups/steps';
-import { placeStrandedGroups } from './groups/stranded';
+import { placeStrandedGroups, redirectMove } from './groups/stranded';
 import { leaveUnsuitableOwner, moveToFreeMemory, placeWaitingGroups } from './groups/waiting';
 import {
   followVirtualMachines,
@@ -59,8 +58,8 @@ import { followLocalDisks, followLocalNetworks } from './machines/unclustered';
 import { sortForPlacement } from './questions/groups';
 import { hasPendingMembershipChange, isClusterPaused } from './questions/nodes';
 import { haveUngroupedDisksChanged } from './questions/storage';
-import { watchFailedWorkloads } from './resources/application-monitoring';
-import { checkAddresses, checkDiskUsers, followNeededResources } from './resources/health';
+import { checkAddresses, watchFailedWorkloads } from './resources/health';
+import { checkDiskUsers, followNeededResources } from './resources/storage-loss';
 import type { Engine, GuestRun } from './state/engine';
 import { noteContactChange, noteMembershipChange } from './state/planning';
 import type { Consequences } from './state/planning';
@@ -262,7 +261,7 @@ function retryWaitingGroups(engine: Engine): void {
   moveToFreeMemory(engine, retryWaitingAfter);
   placeWaitingGroups(engine, retryWaitingAfter, {
     groups: new Set([...groupsStuckInDrains(engine), ...groupsToReconnect(engine)]),
-    leave: (group) => {
+    tryToMove: (group) => {
       retryDrain(engine, group, retryWaitingAfter);
       leaveLostNetwork(engine, group, retryWaitingAfter);
     },

@@ -35,7 +35,8 @@ function* runTasks(
 ): Generator<RunProgress, { readonly bounded: boolean }> {
   let tasks = 0;
   for (let task = engine.queue.peek(); task; task = engine.queue.peek()) {
-    if (until === undefined ? task.repetition && onlyRepetitionsLeft(engine) : task.time_ms > until) break;
+    if (until !== undefined && task.time_ms > until) break;
+    if (until === undefined && task.repetition && onlyRepetitionsLeft(engine)) break;
     if (engine.recorder.log.length >= events) return { bounded: true };
     engine.queue.next();
     setTime(task.time_ms);

@@ -182,6 +182,7 @@ export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): 
       ? place(engine, group, { trigger: 'best possible', suits, tried: [owner] })
       : undefined;
   const target = placement?.target;
+  // `place` only prefers nodes that suit.
   if (!network || !placement || !target || !suits(target)) {
     const why = whyItStays(engine, group, placement);
     if (network && lacking.length === 0) reportStay(engine, group, network, cause, why);

@@ -101,7 +101,7 @@ export function setLinkFault(engine: Engine, node: NodeRun, network: string, fai
 }
 
 /** Disconnects the node from every cluster network. */
-export function isolateNode(engine: Engine, node: NodeRun, cause: number): void {
+export function disconnectAllNetworks(engine: Engine, node: NodeRun, cause: number): void {
   const { withoutNetworks } = engine.faults;
   if (withoutNetworks.has(node.node.key)) {
     refuseOnNode(engine, node, cause, 'has already lost its cluster networks');
@@ -112,7 +112,7 @@ export function isolateNode(engine: Engine, node: NodeRun, cause: number): void 
 }
 
 /** Connects the node to every cluster network again, including those it was disconnected from by name. */
-export function rejoinNode(engine: Engine, node: NodeRun, cause: number): void {
+export function reconnectAllNetworks(engine: Engine, node: NodeRun, cause: number): void {
   const { withoutNetworks, links } = engine.faults;
   const lost = heartbeatNetworks(engine.cluster, node.node)
     .map((network) => linkKey(node.node.key, network))
@@ -197,12 +197,12 @@ export function setWitnessFault(engine: Engine, failed: boolean, cause: number):
     setDiskFault(engine, disk, failed, cause);
     return;
   }
-  const isSo = engine.faults.witness === failed;
+  const isUnchanged = engine.faults.witness === failed;
   engine.faults.witness = failed;
-  if (!isSo) {
+  if (!isUnchanged) {
     const subject = subjectOf('witness', witness);
     const text = `The witness ${witness} is ${failed ? 'unavailable' : 'available again'}`;
-    // Otherwise the members notice it.
+    // In a running cluster, `reviewWitness` records the new state of the witness.
     const event = engine.running
       ? cause
       : recordState(engine, 'quorum', subject, failed ? 'failed' : 'online', cause, text);

@@ -157,6 +157,7 @@ function ruleOf(race: boolean, pruned: boolean): RuleId {
  * Resolves a partition: one side continues, and the nodes of the others lose their membership. Returns the last event.
  */
 function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): number | 'stopped' | undefined {
+  // Nodes are on one side until they have declared each other down, even if they no longer answer.
   const areTogether = (left: NodeRun, right: NodeRun): boolean =>
     engine.lostContacts.get(pairKey(left, right))?.detected !== true;
   const answers = (left: NodeRun, right: NodeRun): boolean =>

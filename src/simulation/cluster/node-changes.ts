@@ -191,7 +191,10 @@ function unreachableSince(engine: Engine, node: NodeRun, failedAt: number): numb
   return Math.max(...contacts.map((contact) => (!contact || contact.detected ? failedAt : contact.since)));
 }
 
-/** Stops the heartbeats of a member, and updates since when the others have missed each failed member. */
+/**
+ * Stops the heartbeats of a member, and updates since when the others have missed each failed member: its removal from
+ * the membership is timed from then.
+ */
 export function stopHeartbeats(engine: Engine, failed: NodeRun, cause: number): void {
   failed.silentSince = engine.now;
   for (const node of engine.nodeList)

@@ -1,6 +1,6 @@
 /**
- * Quorum: the votes of nodes and witness are counted, and the cluster stops without a majority and forms again with
- * one.
+ * Quorum: the votes of nodes and witness are counted, again whenever one of them is lost or returns. The cluster stops
+ * without a majority and forms again with one.
  */
 import type { VirtualMachine } from '../../model/elements';
 import { quorumSetup, serverOfShare } from '../../model/quorum';
@@ -74,13 +74,14 @@ export function recount(engine: Engine, cause: number, before: Tally): void {
   const sets = [...votesSettings(engine, counted), ...tallySettings(engine, tally)];
   if (!changesAnything(engine, sets)) return;
   const rule: RuleId = 'vote-highest-number';
-  const chance = counted.victim === undefined ? {} : { rule };
+  // `victim`: a node that loses its vote to make their number odd. Windows picks it at random.
+  const assumption = counted.victim === undefined ? {} : { rule };
   record(engine, {
     kind: 'quorum',
     subject: subjectOf('cluster', engine.cluster.name),
     cause,
     text: recountText(engine, before, tally),
-    details: { votes: before.votes, present: before.present, needed: before.needed, ...chance },
+    details: { votes: before.votes, present: before.present, needed: before.needed, ...assumption },
     sets,
   });
 }
@@ -309,7 +310,8 @@ export function followWitnessShare(host: Engine, voter: Engine): void {
   const server = witness === undefined || disk !== undefined ? undefined : serverOfShare(host.cluster, witness);
   if (!server) return;
   const [serves, event] = shareServerState(host, server);
-  if (voter.faults.witnessServer !== serves) return;
+  const wasServing = !voter.faults.witnessServer;
+  if (serves === wasServing) return;
   voter.faults.witnessServer = !serves;
   reviewWitness(voter, event ?? 0);
 }

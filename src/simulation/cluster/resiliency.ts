@@ -14,7 +14,7 @@ import { place, recordPlacement } from '../placement/placement';
 import { inFileOrder, inPlacementOrder, isActive, latestEventOf } from '../questions/groups';
 import { inContact } from '../questions/networks';
 import { isBooting, quarantineThreshold } from '../questions/nodes';
-import { hostObstacle } from '../questions/obstacles';
+import { obstacleBesidesMemory } from '../questions/obstacles';
 import type { Tally } from '../questions/quorum';
 import { isOnBlockStorage, lostNeed, lostSharedDisk } from '../questions/storage';
 import { giveUp, reserveMemoryAgain, turnOffWithoutStorage } from '../resources/resource';
@@ -292,9 +292,10 @@ export function keepInQuarantine(engine: Engine, node: NodeRun, cause: number): 
  */
 function moveOffQuarantined(engine: Engine, group: GroupRun, node: NodeRun, cause: number): void {
   const suits = (other: NodeRun): boolean =>
-    inContact(engine, node, other) && hostObstacle(engine, group, node, other) === undefined;
+    inContact(engine, node, other) && obstacleBesidesMemory(engine, group, node, other) === undefined;
   const placement = canMoveLive(engine, group) ? place(engine, group, { trigger: 'best possible', suits }) : undefined;
   const target = placement?.target;
+  // `place` only prefers nodes that suit.
   if (placement && target && suits(target)) {
     const text = `Group ${group.subject.name} moves to another node: ${node.subject.name} is quarantined`;
     beginLiveMigration(engine, group, target, recordPlacement(engine, group, placement, { cause, text }));

@@ -1,7 +1,7 @@
 /** Hosts and their cluster services: power loss, start, stop and shutdown. */
 import { quorumSetup } from '../../model/quorum';
 import { cancelIncomingMoves } from '../groups/live-migration';
-import { moveGroupsOffStoppingNode } from '../groups/moves';
+import { moveGroupsOffStoppingNode } from '../groups/stranded';
 import { saveWithHost, startLocalMachine } from '../machines/unclustered';
 import { isActive } from '../questions/groups';
 import { hasPendingMembershipChange, isBooting, isUp, membersUp, takesGroups } from '../questions/nodes';

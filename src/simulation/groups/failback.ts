@@ -46,8 +46,8 @@ function failBack(engine: Engine, group: GroupRun, better: readonly NodeRun[], c
   const because = Math.max(cause, to.lastEvent ?? 0);
   moveGroup(engine, group, failbackOrder(group, to), because);
   if (group.live) group.live.failbackDueAfter = because;
-  const closed = target ? better.slice(0, better.indexOf(target)) : better;
-  if (closed.length > 0) engine.blockedFailbacks.set(group, closed);
+  const unavailable = target ? better.slice(0, better.indexOf(target)) : better;
+  if (unavailable.length > 0) engine.blockedFailbacks.set(group, unavailable);
   else engine.blockedFailbacks.delete(group);
 }
 
@@ -144,7 +144,7 @@ export function retryBlockedFailbacks(engine: Engine, cause: number): void {
     if (group.queued || group.failbackPlanned || group.failbackDueAfter !== undefined) continue;
     const better = betterOwners(engine, group);
     if (better.length === 0) engine.blockedFailbacks.delete(group);
-    else if (group.move ?? group.live ?? better.some((node) => canTake(group, node)))
+    else if (group.move || group.live || better.some((node) => canTake(group, node)))
       planFailback(engine, group, cause);
   }
 }

@@ -8,12 +8,13 @@ import type { Trigger } from '../../run/placements';
 import { beyondThreshold, recordPlacement, rejectionOf } from '../placement/placement';
 import type { Placement } from '../placement/placement';
 import { placeOrPreempt, sayPreempted } from '../placement/preemption';
+import { updateReservation } from '../placement/reservations';
 import { hasReachedFailoverThreshold, startsByItself } from '../questions/groups';
 import { withNode } from '../questions/nodes';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
 import { beginMove } from './ownership';
-import { applyNoAutoStart, preemptGroups } from './waiting';
+import { preemptGroups } from './waiting';
 
 function staysText(group: GroupRun, why: string): string {
   const owner = group.owner ? ` on ${group.owner.subject.name}` : '';
@@ -57,6 +58,13 @@ function stayAtThreshold(engine: Engine, group: GroupRun, trigger: Trigger, caus
   const rule = trigger === 'node failure' ? ('crash-counts' as const) : undefined;
   const placement = { ...beyondThreshold(engine, group, trigger), rule };
   return { moves: false, thresholdReached: true, placement, event: recordStay(engine, group, placement, cause, text) };
+}
+
+/** Leaves a group offline until it is ordered online, if it does not start automatically. */
+export function applyNoAutoStart(engine: Engine, group: GroupRun): void {
+  if (startsByItself(engine, group)) return;
+  for (const resource of group.resources) resource.wanted = false;
+  updateReservation(group);
 }
 
 const failsOverTo: Wording = ({ subject, node }) => `Group ${subject.name} fails over to ${node ?? ''}`;

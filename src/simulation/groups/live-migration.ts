@@ -6,8 +6,8 @@ import { updateReservation } from '../placement/reservations';
 import { isActive, untilFailbackWindow } from '../questions/groups';
 import { inContact, linkBetween } from '../questions/networks';
 import { isUp, takesGroups } from '../questions/nodes';
-import { hostObstacle } from '../questions/obstacles';
-import { followMachineStorage } from '../resources/health';
+import { obstacleBesidesMemory } from '../questions/obstacles';
+import { followMachineStorage } from '../resources/storage-loss';
 import { ruleDetails, timings } from '../rules';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
@@ -61,7 +61,7 @@ export function whyNotLive({ cluster }: Engine, { resources }: GroupRun): string
 function obstacleBetween(engine: Engine, group: GroupRun, source: NodeRun, target: NodeRun): string | undefined {
   if (!inContact(engine, source, target))
     return `${source.subject.name} cannot communicate with ${target.subject.name}`;
-  return hostObstacle(engine, group, source, target)?.text;
+  return obstacleBesidesMemory(engine, group, source, target)?.text;
 }
 
 /** Gives the group to the target once its memory is copied, if that is still possible. */

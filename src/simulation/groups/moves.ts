@@ -1,34 +1,24 @@
 /**
- * Moves without a failure: on order, for a drain, a failback or load balancing, because the owner is stopped, or
- * because the target of a move is gone.
+ * A requested move, by an administrator or for a drain, a failback or load balancing: it is planned, then refused with a
+ * reason or begun.
  */
 import { isConnected } from '../../model/networks';
 import { missingSwitch } from '../../model/switches';
 import type { Rejection } from '../../run/trace';
+import { newRivalOn } from '../placement/affinity';
 import { place, recordPlacement, rejectionOf } from '../placement/placement';
 import type { Placement } from '../placement/placement';
-import { placeOrPreempt, sayPreempted } from '../placement/preemption';
-import { drawbackOf, newRivalOn } from '../placement/preferences';
-import { inPlacementOrder } from '../questions/groups';
-import { inContact } from '../questions/networks';
-import { exclusionOf, hasLostAllContact, isUp } from '../questions/nodes';
+import { drawbackOf, inContact } from '../questions/networks';
+import { hasLostAllContact, isUp } from '../questions/nodes';
 import { addressObstacle, liveObstacle, suitsProcessors } from '../questions/obstacles';
-import { giveUp } from '../resources/resource';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { cancel, noteMembershipChange } from '../state/planning';
+import { cancel } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, NodeRun } from '../state/records';
-import {
-  beginLiveMigration,
-  canMoveLive,
-  cancelLiveMigration,
-  hasFreeMigrationSlot,
-  whyNotLive,
-} from './live-migration';
-import { beginMove, endMove, forgetAttempts, markStranded } from './ownership';
-import { retryLater } from './restart-policy';
-import { preemptGroups, queueGroup, stopWaiting, stopWithNode } from './waiting';
+import { beginLiveMigration, canMoveLive, hasFreeMigrationSlot, whyNotLive } from './live-migration';
+import { beginMove } from './ownership';
+import { stopWaiting } from './waiting';
 
 /** A request to move a group, by an administrator or by the cluster. */
 export interface MoveOrder {
@@ -207,73 +197,5 @@ export function moveGroup(engine: Engine, group: GroupRun, order: MoveOrder, cau
   cancel(group.nextPlacement);
   group.tried = noNodes;
   if (live) beginLiveMigration(engine, group, target, event);
-  else beginMove(engine, group, target, event, order.target && 'order');
-}
-
-/** Moves the groups of a node whose cluster service is being stopped; those that no node can take go offline. */
-export function moveGroupsOffStoppingNode(engine: Engine, node: NodeRun, cause: number): void {
-  for (const group of inPlacementOrder(engine, node.groups)) {
-    if (group.move) continue;
-    if (group.live) cancelLiveMigration(engine, group, cause);
-    if (group.queued) {
-      engine.retryWaitingAfter = cause;
-      continue;
-    }
-    group.tried = noNodes;
-    const suits = (other: NodeRun): boolean => suitsProcessors(group, node, other);
-    const { preempted, ...placement } = placeOrPreempt(engine, group, { trigger: 'node failure', suits });
-    if (!placement.target) {
-      stopWithNode(engine, group, placement, cause);
-      continue;
-    }
-    const text = `Group ${group.subject.name} moves to ${placement.target.subject.name}${sayPreempted(preempted)}: its node is being stopped`;
-    const event = recordPlacement(engine, group, placement, { cause, text });
-    preemptGroups(engine, preempted, group, event);
-    beginMove(engine, group, placement.target, event);
-  }
-}
-
-/**
- * Redirects a group whose target has left the membership, was paused or is being stopped. While a failed target is
- * still a member, the group waits for it.
- */
-export function redirectMove(engine: Engine, group: GroupRun): void {
-  if (!group.move) return;
-  const { target, reason } = group.move;
-  if (target.member && !target.paused && !target.stopping && !target.shuttingDown) return;
-  endMove(group);
-  if (group.owner && !isUp(group.owner)) {
-    markStranded(engine, group);
-    noteMembershipChange(engine, target.lastEvent ?? group.cause ?? 0);
-    return;
-  }
-  group.tried = group.tried.filter((node) => node !== target);
-  const placement = placeOrPreempt(engine, group, { trigger: 'best possible' });
-  const { preempted } = placement;
-  const goes = placement.target ? `moves to ${placement.target.subject.name}${sayPreempted(preempted)}` : 'stays';
-  const why = target.stopping || target.shuttingDown ? 'being stopped' : (exclusionOf(target) ?? 'down');
-  const text = `Group ${group.subject.name} ${goes}: ${target.subject.name} is ${why}`;
-  const cause = target.lastEvent ?? group.cause ?? 0;
-  const event = recordPlacement(engine, group, placement, { cause, text });
-  group.cause = event;
-  preemptGroups(engine, preempted, group, event);
-  const next = placement.target;
-  // It stays on its owner: resources that failed on the way are started from scratch.
-  if (next && next === group.owner) {
-    group.stranded = false;
-    forgetAttempts(group);
-  } else if (next) beginMove(engine, group, next, event, reason);
-  else if (group.owner?.stopping) stopWithNode(engine, group, placement, event);
-  else if (group.owner && isUp(group.owner) && placement.lackingMemory.includes(group.owner))
-    queueGroup(engine, group, event);
-  else retryFailed(engine, group, event);
-}
-
-/** Retries failed resources whose group was to fail over and stays. */
-function retryFailed(engine: Engine, { resources }: GroupRun, cause: number): void {
-  for (const resource of resources) {
-    if (!resource.wanted || resource.state !== 'failed') continue;
-    if (resource.part.resource.values.restart_action === 'none') giveUp(engine, resource, cause);
-    else retryLater(engine, resource, cause);
-  }
+  else beginMove(engine, group, target, event, order.target ? 'order' : 'placement');
 }

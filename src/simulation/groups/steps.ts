@@ -21,8 +21,8 @@ import {
   staysOffline,
 } from '../questions/groups';
 import { isOnExcludedNode, isUp } from '../questions/nodes';
-import { endStorageWait } from '../resources/health';
 import { startOffline, startOnline, terminate } from '../resources/resource';
+import { endStorageWait } from '../resources/storage-loss';
 import { ruleDetails, timings } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';

@@ -1,27 +1,31 @@
 /**
- * A group is stranded while it has no running owner: its node has left the cluster (`terminateGroup`), or the cluster has
- * just formed again. `placeStrandedGroups` starts it on its owner, lets it wait for a preferred owner, or fails it over.
+ * Groups that lose their node. A group is stranded while it has no running owner: its node has left the cluster
+ * (`terminateGroup`), or the cluster has just formed again. `placeStrandedGroups` starts it on its owner, lets it wait
+ * for a preferred owner, or fails it over. If the owner is stopped in order, or the target of a move is lost, the group
+ * looks for another node at once.
  */
 import { sayDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import { place, recordPlacement } from '../placement/placement';
-import { drawbackOf } from '../placement/preferences';
+import { placeOrPreempt, sayPreempted } from '../placement/preemption';
 import { hasNoActiveDependents, inPlacementOrder, isActive, neededMb } from '../questions/groups';
-import { availableMb, isUp, takesGroups } from '../questions/nodes';
-import { canOwnAndAccess } from '../questions/obstacles';
+import { drawbackOf } from '../questions/networks';
+import { availableMb, exclusionOf, isUp, takesGroups } from '../questions/nodes';
+import { canOwnAndAccess, suitsProcessors } from '../questions/obstacles';
 import { lacksPool } from '../questions/storage';
-import { keepFailed, terminate } from '../resources/resource';
+import { giveUp, keepFailed, terminate } from '../resources/resource';
 import { isNever, timings } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { cancel, schedule } from '../state/planning';
+import { cancel, noteMembershipChange, schedule } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { failOver } from './failover';
+import { applyNoAutoStart, failOver } from './failover';
 import type { Failover } from './failover';
 import { cancelLiveMigration } from './live-migration';
-import { beginMove, endMove, markStranded } from './ownership';
-import { applyNoAutoStart, queueGroup, restartOnOwner } from './waiting';
+import { beginMove, endMove, forgetAttempts, markStranded } from './ownership';
+import { retryLater } from './restart-policy';
+import { preemptGroups, queueGroup, restartOnOwner, stopWithNode } from './waiting';
 
 const stopsWithNode: Wording = ({ subject, node }) => `${subject.name} stops on ${node ?? 'its node'}`;
 
@@ -172,6 +176,7 @@ export function placeStrandedGroups(engine: Engine, event?: number): void {
     if (!group.stranded || group.move || group.queued || group.unmonitored) continue;
     const cause = event ?? group.cause;
     if (cause === null) continue;
+    // It is placed when the pool is back (`membershipChanged`).
     if (group.startsWithCluster && lacksPool(engine, group)) continue;
     if (waitForOwner(engine, group, cause)) continue;
     const home = preferredStart(engine, group);
@@ -188,5 +193,73 @@ export function placeStrandedGroups(engine: Engine, event?: number): void {
     if (failover.moves) cancel(group.nextPlacement);
     else queueOrFail(engine, group, failover);
     if (failover.thresholdReached) placeAgainLater(engine, group, failover.event);
+  }
+}
+
+/** Moves the groups of a node whose cluster service is being stopped; those that no node can take go offline. */
+export function moveGroupsOffStoppingNode(engine: Engine, node: NodeRun, cause: number): void {
+  for (const group of inPlacementOrder(engine, node.groups)) {
+    if (group.move) continue;
+    if (group.live) cancelLiveMigration(engine, group, cause);
+    if (group.queued) {
+      engine.retryWaitingAfter = cause;
+      continue;
+    }
+    group.tried = noNodes;
+    const suits = (other: NodeRun): boolean => suitsProcessors(group, node, other);
+    const { preempted, ...placement } = placeOrPreempt(engine, group, { trigger: 'node failure', suits });
+    if (!placement.target) {
+      stopWithNode(engine, group, placement, cause);
+      continue;
+    }
+    const text = `Group ${group.subject.name} moves to ${placement.target.subject.name}${sayPreempted(preempted)}: its node is being stopped`;
+    const event = recordPlacement(engine, group, placement, { cause, text });
+    preemptGroups(engine, preempted, group, event);
+    beginMove(engine, group, placement.target, event);
+  }
+}
+
+/**
+ * Redirects a group whose target has left the membership, was paused or is being stopped. While a failed target is
+ * still a member, the group waits for it.
+ */
+export function redirectMove(engine: Engine, group: GroupRun): void {
+  if (!group.move) return;
+  const { target, reason } = group.move;
+  if (target.member && !target.paused && !target.stopping && !target.shuttingDown) return;
+  endMove(group);
+  if (group.owner && !isUp(group.owner)) {
+    markStranded(engine, group);
+    noteMembershipChange(engine, target.lastEvent ?? group.cause ?? 0);
+    return;
+  }
+  group.tried = group.tried.filter((node) => node !== target);
+  const placement = placeOrPreempt(engine, group, { trigger: 'best possible' });
+  const { preempted } = placement;
+  const goes = placement.target ? `moves to ${placement.target.subject.name}${sayPreempted(preempted)}` : 'stays';
+  const why = target.stopping || target.shuttingDown ? 'being stopped' : (exclusionOf(target) ?? 'down');
+  const text = `Group ${group.subject.name} ${goes}: ${target.subject.name} is ${why}`;
+  const cause = target.lastEvent ?? group.cause ?? 0;
+  const event = recordPlacement(engine, group, placement, { cause, text });
+  group.cause = event;
+  preemptGroups(engine, preempted, group, event);
+  const next = placement.target;
+  // It stays on its owner: resources that failed on the way are started from scratch.
+  if (next && next === group.owner) {
+    group.stranded = false;
+    forgetAttempts(group);
+  } else if (next) beginMove(engine, group, next, event, reason);
+  else if (group.owner?.stopping) stopWithNode(engine, group, placement, event);
+  else if (group.owner && isUp(group.owner) && placement.lackingMemory.includes(group.owner))
+    queueGroup(engine, group, event);
+  else retryFailed(engine, group, event);
+}
+
+/** Retries failed resources whose group was to fail over and stays. */
+function retryFailed(engine: Engine, { resources }: GroupRun, cause: number): void {
+  for (const resource of resources) {
+    if (!resource.wanted || resource.state !== 'failed') continue;
+    if (resource.part.resource.values.restart_action === 'none') giveUp(engine, resource, cause);
+    else retryLater(engine, resource, cause);
   }
 }

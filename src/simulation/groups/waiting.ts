@@ -5,10 +5,10 @@
 import { listOf } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import type { Status } from '../../run/trace';
-import { couldEverHost, place, recordPlacement } from '../placement/placement';
+import { newRivalOn, violatesAntiAffinity } from '../placement/affinity';
+import { bestNodeOf, couldEverHost, place, recordPlacement } from '../placement/placement';
 import type { Placement } from '../placement/placement';
 import { groupsStillLeaving, isPromised, placeOrPreempt } from '../placement/preemption';
-import { bestNodeOf, drawbackOf, newRivalOn, violatesAntiAffinity } from '../placement/preferences';
 import { updateReservation } from '../placement/reservations';
 import {
   claimedMb,
@@ -17,9 +17,9 @@ import {
   isActive,
   latestEventOf,
   neededMb,
-  startsByItself,
   waitsForMemory,
 } from '../questions/groups';
+import { drawbackOf } from '../questions/networks';
 import { availableMb, freeMb, isFailedMember, isUp, uncommittedMb } from '../questions/nodes';
 import { restrictedShares } from '../questions/storage';
 import { terminate, tryAgain } from '../resources/resource';
@@ -99,13 +99,6 @@ export function stopWaiting(group: GroupRun): readonly Setting[] {
   group.hasAffinityConflict = false;
   updateReservation(group);
   return settings;
-}
-
-/** Leaves a group offline until it is ordered online, if it does not start automatically. */
-export function applyNoAutoStart(engine: Engine, group: GroupRun): void {
-  if (startsByItself(engine, group)) return;
-  for (const resource of group.resources) resource.wanted = false;
-  updateReservation(group);
 }
 
 /**
@@ -243,31 +236,35 @@ function needsAtLeastAsMuch(engine: Engine, group: GroupRun, other: GroupRun): b
   );
 }
 
-/** Groups that run, and look for a better node in the same order as those that wait. */
-interface RunningGroups {
+/**
+ * Groups that run on a node that is drained or has lost their network, and have found no other so far. They compete
+ * with waiting groups for free memory, so `retryWaitingGroups` (consequences.ts) lets them take turns by priority.
+ */
+interface StuckGroups {
   readonly groups: ReadonlySet<GroupRun>;
-  readonly leave: (group: GroupRun) => void;
+  /** Moves the group away if a node can take it now. */
+  readonly tryToMove: (group: GroupRun) => void;
 }
 
-const noRunningGroups: RunningGroups = { groups: new Set(), leave: () => undefined };
+const noStuckGroups: StuckGroups = { groups: new Set(), tryToMove: () => undefined };
 
 /**
  * Looks for nodes for waiting groups, and starts virtual machines that wait for memory beside others of their group,
  * in the order of placement. Without `cause`, the cause is the last event of each group.
  */
-export function placeWaitingGroups(engine: Engine, cause?: number, leaving = noRunningGroups): void {
+export function placeWaitingGroups(engine: Engine, cause?: number, stuck = noStuckGroups): void {
   const { queuedGroups, groupsLackingMemory } = engine;
-  if (queuedGroups.size + groupsLackingMemory.size + leaving.groups.size === 0) return;
+  if (queuedGroups.size + groupsLackingMemory.size + stuck.groups.size === 0) return;
   for (const group of queuedGroups) if (!group.queued) queuedGroups.delete(group);
   for (const group of groupsLackingMemory)
     if (group.queued || !group.machines.some(waitsForMemory)) groupsLackingMemory.delete(group);
-  const waiting = new Set([...[...queuedGroups].filter(mayBePlaced), ...groupsLackingMemory, ...leaving.groups]);
+  const waiting = new Set([...[...queuedGroups].filter(mayBePlaced), ...groupsLackingMemory, ...stuck.groups]);
   let turnedDown: GroupRun[] = [];
   for (const group of inPlacementOrder(engine, waiting)) {
     const why = cause ?? group.cause ?? 0;
-    if (leaving.groups.has(group)) leaving.leave(group);
+    if (stuck.groups.has(group)) stuck.tryToMove(group);
     if (groupsLackingMemory.has(group)) startWithFreeMemory(engine, group, why);
-    if (leaving.groups.has(group) || groupsLackingMemory.has(group)) continue;
+    if (stuck.groups.has(group) || groupsLackingMemory.has(group)) continue;
     if (turnedDown.some((other) => needsAtLeastAsMuch(engine, group, other))) continue;
     placeOrQueue(engine, group, why);
     if (!group.queued) turnedDown = [];

@@ -1,5 +1,6 @@
 /**
- * Guest clusters: their nodes follow their virtual machines, as in the table `follow`.
+ * A guest cluster between its hosts and its clients: its nodes follow their virtual machines (table `follow`), and
+ * `reportAvailability` says what that means for clients.
  *
  * A node is paused (`frozen`) while its virtual machine is saved or paused. To the other members that looks like a
  * failure. If it resumes before they have missed enough heartbeats, it keeps its groups; otherwise it rejoins. While
@@ -21,8 +22,9 @@ import { startsByItself } from '../questions/groups';
 import { hasPendingMembershipChange, isClusterPaused, isFailedMember, isUp } from '../questions/nodes';
 import { tallyOf, wouldBreakQuorum } from '../questions/quorum';
 import { isDiskWorking } from '../questions/storage';
-import { atNextHealthCheck, checkResource } from '../resources/health';
+import { atNextHealthCheck } from '../resources/health';
 import { failResource, resumeResource } from '../resources/resource';
+import { checkResource } from '../resources/storage-loss';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
 import type { Engine, GuestMember, GuestRun, PausedWork } from '../state/engine';

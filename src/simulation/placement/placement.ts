@@ -1,7 +1,10 @@
 /**
- * Selects the node for a group. `place` only reads the state, so it can be asked at any time; `recordPlacement` turns
- * its answer into an event. A rival is a group of the same anti-affinity class.
+ * Selects the node for a group. `place` finds the nodes that can take it, and the policy of the Windows version picks
+ * one. It only reads the state, so it can be asked at any time; `recordPlacement` turns its answer into an event. A
+ * rival is a group of the same anti-affinity class.
  */
+import type { PlacementPolicy } from '../../model/profile';
+import { siteOf } from '../../model/sites';
 import type { Wording } from '../../run/event-log';
 import { verdictOn } from '../../run/placements';
 import type { Decision, ForNode, PlacementRecord, Trigger } from '../../run/placements';
@@ -9,13 +12,14 @@ import type { Setting } from '../../run/recorder';
 import { at, unsaid } from '../../run/state';
 import type { Rejection } from '../../run/trace';
 import { isAntiAffinityEnforced, neededMb } from '../questions/groups';
-import { availableMb, exclusionOf, reservedMb, takesGroups, uncommittedMb } from '../questions/nodes';
+import { avoidedNodes } from '../questions/networks';
+import { availableMb, exclusionOf, nodesAfter, reservedMb, takesGroups, uncommittedMb } from '../questions/nodes';
 import { canOwnAndAccess, candidatesFor, reachingShares, restoresOn } from '../questions/obstacles';
 import { ruleDetails } from '../rules';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
-import { avoidedNodes, chooseByPolicy, nodesByAffinityRules, nodesOfRivals } from './preferences';
+import { nodesByAffinityRules, nodesOfRivals } from './affinity';
 
 export interface PlacementRequest {
   readonly trigger: Trigger;
@@ -98,6 +102,7 @@ export function place(engine: Engine, group: GroupRun, request: PlacementRequest
   const isEnforced = isAntiAffinityEnforced(engine);
   const avoidsRivals = group.part.antiAffinityClasses.length > 0 && (isEnforced || !named);
   const candidates = candidatesFor(engine, group, avoidsRivals ? nodesOfRivals(engine, group) : noRivals, tried);
+  // A named node is taken even without a path to a file share: the virtual machine then cannot start there.
   const { able, lackingMemory, withRival, rejected } = named ? candidates : reachingShares(engine, group, candidates);
   const acceptsRivals = !isEnforced && able.length === 0;
   const nodes = acceptsRivals ? withRival : able;
@@ -132,6 +137,146 @@ export function couldEverHost(engine: Engine, group: GroupRun, node: NodeRun): b
 export function beyondThreshold(engine: Engine, group: GroupRun, trigger: Trigger): Placement {
   const decision: Decision = { ...place(engine, group, { trigger }).decision, chosen: -1, others: 'threshold' };
   return { decision, target: undefined, rule: undefined, lackingMemory: none, conflict: false };
+}
+
+interface Choice {
+  readonly target: NodeRun | undefined;
+  /** The assumption that decided, if one did. */
+  readonly rule: RuleId | undefined;
+}
+
+function hasPreferred({ part }: GroupRun): boolean {
+  return (part.group.values.preferred_owners ?? []).length > 0;
+}
+
+/**
+ * Returns the node list of a group: preferred owners first, then all other nodes by number (*Failover behavior on
+ * clusters of three or more nodes*).
+ */
+export function nodeListOf({ nodeList }: Engine, { part }: GroupRun): readonly NodeRun[] {
+  if (part.preferred.length === 0) return nodeList;
+  const preferred = part.preferred.map((position) => nodeList[position]).filter((node) => node !== undefined);
+  return [...new Set([...preferred, ...nodeList])];
+}
+
+/** Returns the nodes that follow the owner in the node list, then those before it. */
+function afterOwner(engine: Engine, group: GroupRun): readonly NodeRun[] {
+  return nodesAfter(nodeListOf(engine, group), group.owner);
+}
+
+function firstIn(list: readonly NodeRun[], nodes: readonly NodeRun[]): NodeRun | undefined {
+  return list.find((node) => nodes.includes(node));
+}
+
+type Policy = (engine: Engine, group: GroupRun, trigger: Trigger, nodes: readonly NodeRun[]) => Choice;
+
+/** The policy of 2008: the next node in the node list. */
+const nextInList: Policy = (engine, group, trigger, nodes) => {
+  const failure = trigger === 'resource failure' || trigger === 'node failure';
+  const target = firstIn(failure ? afterOwner(engine, group) : nodeListOf(engine, group), nodes);
+  const byChance = !hasPreferred(group) && trigger !== 'resource failure' && nodes.length > 1;
+  return { target, rule: byChance ? 'next-by-number' : undefined };
+};
+
+/** Returns how many groups a node owns or will own, without the group that is being placed. */
+function groupCount(node: NodeRun, { owner }: GroupRun): number {
+  return node.groups.size + node.incoming.size - (owner === node ? 1 : 0);
+}
+
+/** The policy of 2008 R2: without preferred owners, the node with the fewest groups. */
+const fewestGroups: Policy = (engine, group, trigger, nodes) => {
+  if (hasPreferred(group) || trigger === 'resource failure') return nextInList(engine, group, trigger, nodes);
+  const least = Math.min(...nodes.map((node) => groupCount(node, group)));
+  const equals = nodes.filter((node) => groupCount(node, group) === least);
+  const rule = equals.length > 1 ? 'fewest-groups-tie' : undefined;
+  return { target: firstIn(afterOwner(engine, group), equals), rule };
+};
+
+/** Rates a node for a group; lower is better. */
+type Criterion = (group: GroupRun, node: NodeRun) => number;
+
+const preferredFirst: Criterion = ({ part: { preferred } }, { position }) => {
+  const place = preferred.indexOf(position);
+  return place < 0 ? preferred.length : place;
+};
+
+/** The criteria from 2012 on, most important first. */
+const ranking: readonly Criterion[] = [
+  preferredFirst,
+  (group, node) => -availableMb(group, node),
+  (group, node) => groupCount(node, group),
+  (_, { node }) => node.id,
+];
+
+/** The criteria if no preferred owner is among the nodes. */
+const unpreferred = ranking.slice(1);
+
+function firstPreferred({ nodeList }: Engine, { part }: GroupRun, nodes: readonly NodeRun[]): NodeRun | undefined {
+  for (const preferred of part.preferred) {
+    const node = nodeList[preferred];
+    if (node && nodes.includes(node)) return node;
+  }
+  return undefined;
+}
+
+/** Checks whether a node is better than another by the first criterion in which they differ. */
+function isBetter(group: GroupRun, node: NodeRun, other: NodeRun, criteria: readonly Criterion[]): boolean {
+  for (const criterion of criteria) {
+    const difference = criterion(group, node) - criterion(group, other);
+    if (difference !== 0) return difference < 0;
+  }
+  return false;
+}
+
+/** Returns the best node; the first of them if several are equal. */
+function best(group: GroupRun, nodes: readonly NodeRun[], criteria: readonly Criterion[]): NodeRun | undefined {
+  let found: NodeRun | undefined;
+  for (const node of nodes) if (!found || isBetter(group, node, found, criteria)) found = node;
+  return found;
+}
+
+/**
+ * Returns the criteria for sites, which come first: the site of the owner, then the preferred site of the group. A
+ * waiting group still has its failed owner.
+ */
+function siteCriteria(engine: Engine, group: GroupRun): readonly Criterion[] {
+  if (!engine.cluster.profile.sites || engine.cluster.sites.all.length === 0) return [];
+  const home = group.owner && siteOf(engine.cluster, group.owner.node);
+  const { cluster } = engine;
+  const preferred = (group.part.group.values.preferred_site ?? cluster.settings?.values.preferred_site)?.key;
+  return [home, preferred]
+    .filter((site) => site !== undefined)
+    .map(
+      (site): Criterion =>
+        (_, { node }) =>
+          siteOf(engine.cluster, node) === site ? 0 : 1,
+    );
+}
+
+/** The policy from 2012 on: by site, then by `ranking`. */
+const ranked: Policy = (engine, group, _trigger, nodes) => {
+  const usual = firstPreferred(engine, group, nodes) ?? best(group, nodes, unpreferred);
+  const sites = siteCriteria(engine, group);
+  const target = sites.length === 0 ? usual : best(group, nodes, [...sites, ...ranking]);
+  if (target !== usual) return { target, rule: 'same-site-first' };
+  return { target, rule: nodes.length > 1 ? 'ranked-2012' : undefined };
+};
+
+const policies: Readonly<Record<PlacementPolicy, Policy>> = {
+  next_in_list: nextInList,
+  fewest_groups: fewestGroups,
+  ranked,
+};
+
+/** Returns the node that the policy of the version selects; undefined if no node can take the group. */
+function chooseByPolicy(engine: Engine, group: GroupRun, trigger: Trigger, nodes: readonly NodeRun[]): Choice {
+  if (nodes.length === 0) return { target: undefined, rule: undefined };
+  return policies[engine.cluster.profile.placement](engine, group, trigger, nodes);
+}
+
+/** Returns the best of some nodes by the ranking of 2012 and later. */
+export function bestNodeOf(engine: Engine, group: GroupRun, nodes: readonly NodeRun[]): NodeRun | undefined {
+  return best(group, nodes, [...siteCriteria(engine, group), ...ranking]);
 }
 
 /** Adds the nodes that have changed since the last decision to the history. Returns the number of this decision. */

@@ -1,13 +1,16 @@
-/** Which groups of lower priority can give up their memory for another group. */
+/**
+ * Preemption: which groups of lower priority give up their memory for another group. They need time to go offline;
+ * meanwhile their memory is *promised*: reserved for the group that waits for them, and not available to others.
+ */
 import { hasActiveResources, neededMb, usedMb, waitsForMemory } from '../questions/groups';
+import { avoidedNodes } from '../questions/networks';
 import { availableMb, freeMb, isUp, lowerPriorityMb, reservedMb, uncommittedMb } from '../questions/nodes';
 import { lacksStorage } from '../questions/storage';
 import { preemptionBounds } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { place } from './placement';
+import { bestNodeOf, place } from './placement';
 import type { Placement, PlacementRequest } from './placement';
-import { avoidedNodes, bestNodeOf } from './preferences';
 
 const noGroups: readonly GroupRun[] = [];
 

@@ -8,11 +8,11 @@ function computeNeededMb({ machines }: GroupRun): number {
   return sum;
 }
 
-/** Returns the part that is not needed for now: that of virtual machines among `gone`. */
-function computeIdleMb({ machines }: GroupRun, gone: ReadonlySet<ResourceRun>): number {
-  if (gone.size === 0) return 0;
+/** Returns the part that is not needed for now: that of virtual machines among `givenUp`. */
+function computeIdleMb({ machines }: GroupRun, givenUp: ReadonlySet<ResourceRun>): number {
+  if (givenUp.size === 0) return 0;
   let sum = 0;
-  for (const machine of machines) if (machine.wanted && gone.has(machine)) sum += machine.part.memoryMb;
+  for (const machine of machines) if (machine.wanted && givenUp.has(machine)) sum += machine.part.memoryMb;
   return sum;
 }
 
@@ -52,12 +52,12 @@ export function updateReservation(group: GroupRun): void {
   const destination = move?.target ?? live?.target;
   const target = destination === owner ? undefined : destination;
   const needed = computeNeededMb(group);
-  const gone = givenUpResources(group);
-  group.hasGivenUpResources = gone.size > 0;
-  const idle = computeIdleMb(group, gone);
+  const givenUp = givenUpResources(group);
+  group.hasGivenUpResources = givenUp.size > 0;
+  const idle = computeIdleMb(group, givenUp);
   const targetCommitted = group.queued ? 0 : needed;
   const used = usedMb(group);
-  // A group that has gone offline during a move needs no more memory on its owner.
+  // A group that has givenUp offline during a move needs no more memory on its owner.
   const committed = group.queued || (target && move && used === 0) ? 0 : needed - idle;
   const targetUsed = live ? used : 0;
   // Memory that is reserved and not used yet belongs to virtual machines that are about to start.

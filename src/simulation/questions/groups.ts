@@ -1,6 +1,6 @@
 /**
- * Questions about groups and their resources: their state, what can start or stop, in which order, and how much memory
- * they need.
+ * Questions about one group and its resources. First the group: its place in the order of placement, its state, its
+ * policies and its memory. Then its dependencies: which resources can start or have to stop, given the others.
  */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';

@@ -4,9 +4,11 @@ import { isAtLeast } from '../../language/schema/version';
 import type { Network } from '../../model/elements';
 import { attachments, heartbeatNetworks } from '../../model/heartbeats';
 import { carriesClients, carriesHeartbeats, isConnected } from '../../model/networks';
+import type { Rejection } from '../../run/trace';
 import { firstWithProtectedNetworks } from '../rules';
+import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
-import type { Link, NodeRun, ResourceRun } from '../state/records';
+import type { GroupRun, Link, NodeRun, ResourceRun } from '../state/records';
 import { isUp } from './nodes';
 
 /** Returns the key of a node's connection to a network in the table of faults. */
@@ -110,9 +112,9 @@ export function hasNetwork(engine: Engine, node: NodeRun, network: Network): boo
 }
 
 /**
- * Returns why an IP address in the network cannot be online on the node; undefined if it can. A node that shares no
- * network for clients with another one needs a partner with such a network: otherwise the cluster cannot tell whose
- * connection has failed (rule `no-partner`).
+ * Returns why an IP address in the network cannot be online on the node; undefined if it can. Besides the loss of the
+ * network, there is one more case (rule `no-partner`): the node is alone in its client subnet, and all other nodes have
+ * lost theirs. The cluster then cannot tell whose connection has failed.
  */
 export function clientLoss(engine: Engine, node: NodeRun, network: Network): NetworkLoss | undefined {
   const loss = lossOf(engine, node, network);
@@ -163,4 +165,37 @@ export function lostProtectedNetwork(
     if (lost) return lost;
   }
   return undefined;
+}
+
+/** Why a group avoids a node that could take it. */
+interface Drawback {
+  readonly rejection: Rejection;
+  readonly rule: RuleId;
+  readonly text: string;
+}
+
+/** Returns why a group avoids a node that could take it; undefined if it does not. */
+export function drawbackOf(engine: Engine, { machines }: GroupRun, node: NodeRun): Drawback | undefined {
+  const lost = lostProtectedNetwork(engine, machines, node);
+  if (!lost) return undefined;
+  const text = `${node.subject.name} has lost network ${lost.name}`;
+  return { rejection: 'no_network', rule: 'leaves-lost-network', text };
+}
+
+const noDrawbacks: ReadonlyMap<NodeRun, Drawback> = new Map();
+
+/** Returns the nodes that the group avoids, if there are others. */
+export function avoidedNodes(
+  engine: Engine,
+  group: GroupRun,
+  nodes: readonly NodeRun[],
+): ReadonlyMap<NodeRun, Drawback> {
+  // Every drawback needs a network fault, and this is asked for each placement.
+  if (!hasNetworkFaults(engine)) return noDrawbacks;
+  let avoided: Map<NodeRun, Drawback> | undefined;
+  for (const node of nodes) {
+    const drawback = drawbackOf(engine, group, node);
+    if (drawback) avoided = (avoided ?? new Map<NodeRun, Drawback>()).set(node, drawback);
+  }
+  return avoided && avoided.size < nodes.length ? avoided : noDrawbacks;
 }

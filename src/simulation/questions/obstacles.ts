@@ -232,7 +232,12 @@ interface LiveObstacle {
  * Returns why virtual machines cannot keep running when they move to another node, regardless of memory: unsuitable
  * processors, or an unavailable file or disk; undefined if they can.
  */
-export function hostObstacle(engine: Engine, group: GroupRun, from: NodeRun, to: NodeRun): LiveObstacle | undefined {
+export function obstacleBesidesMemory(
+  engine: Engine,
+  group: GroupRun,
+  from: NodeRun,
+  to: NodeRun,
+): LiveObstacle | undefined {
   for (const { part } of group.machines) {
     const difference = unsuitableProcessors(part, from, to);
     if (difference !== undefined)
@@ -253,5 +258,5 @@ export function liveObstacle(engine: Engine, group: GroupRun, from: NodeRun, to:
   const needed = usedMb(group);
   const free = freeMb(to);
   if (needed > free) return { text: `it has ${free} MB of free memory, but ${needed} MB are needed` };
-  return hostObstacle(engine, group, from, to);
+  return obstacleBesidesMemory(engine, group, from, to);
 }

@@ -195,10 +195,13 @@ export function countAmong(
 ): VoteCount {
   const keys = nodes.map(({ node }) => node.key);
   const hasWitness = hasWitnessVote(engine, witnessUsers);
-  // Of the nodes that have left, the last one still has its vote.
+  // With one node and a witness left, a node that has left keeps a third vote: the first in this list, so that it is the
+  // one that has it now.
   const gone = engine.nodeList.filter(({ member }) => !member);
-  const inOrder = [...gone.filter((node) => nodeVotes(engine, [node]) > 0), ...gone].map(({ node }) => node.key);
-  const counted = countVotes(engine.cluster, setup, keys, hasWitness, inOrder);
+  const votersFirst = gone
+    .toSorted((one, other) => nodeVotes(engine, [other]) - nodeVotes(engine, [one]))
+    .map(({ node }) => node.key);
+  const counted = countVotes(engine.cluster, setup, keys, hasWitness, votersFirst);
   const votes = [...counted.nodes.values()].reduce((sum, one) => sum + one, counted.witness);
   const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
   const present = held + (hasWitness ? counted.witness : 0);

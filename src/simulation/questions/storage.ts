@@ -1,6 +1,11 @@
 /**
- * Questions about storage: which disks work, which of them a node can access, and whether a virtual machine has its
- * files there.
+ * Questions about storage, each built on the one before: does a disk work, can a node access it, and does a virtual
+ * machine find its files there.
+ *
+ * A file is at a `FilePlace` of one of these kinds: a local `drive` of some nodes, a path on no declared disk
+ * (`undeclared`), a file `share`, a `volume` of a disk, or a `passthrough` disk. `undeclaredNeeds` are something else:
+ * declared disks and configurations that a resource needs without depending on them. `faults.volumes` are the disks of
+ * Storage Spaces Direct pools that have lost data.
  */
 import { disksOfMachine } from '../../model/owners';
 import { guidInPath } from '../../model/paths';
@@ -147,8 +152,8 @@ export function isDiskAvailable(engine: Engine, key: string): boolean {
  * Checks whether a working disk is online on the node: a Cluster Shared Volume on every member, a disk in a group on
  * the owner.
  */
-function isOnlineOn(engine: Engine, node: NodeRun, { key, isVolume }: DiskPart): boolean {
-  if (isVolume) return isUp(node);
+function isOnlineOn(engine: Engine, node: NodeRun, { key, isCsv }: DiskPart): boolean {
+  if (isCsv) return isUp(node);
   const part = engine.structure.diskResource(key);
   if (!part) return true;
   const { owner, resources } = engine.groups.of(part.group);
@@ -163,7 +168,8 @@ export function lostLocalDisk(engine: Engine, { run, host }: LocalMachine): stri
   for (const { key } of disksOfMachine(engine.cluster, run.machine)) {
     const disk = diskOf(engine, key);
     const name = disk.subject?.name ?? key;
-    if (!(disk.isVolume ? isAccessible(engine, disk) || !isUp(host) : canUse(engine, host, disk)))
+    // A host whose cluster service is down loses the CSV, too: the next test gives that reason.
+    if (!(disk.isCsv ? isAccessible(engine, disk) || !isUp(host) : canUse(engine, host, disk)))
       return `its disk ${name} is unavailable`;
     if (!disk.isShare && !isOnlineOn(engine, host, disk))
       return `its disk ${name} is not online on ${host.subject.name}`;
@@ -196,7 +202,7 @@ function isAvailableTo(engine: Engine, part: ResourcePart, provider: ResourcePar
 
 /** Checks whether the node can use the disk now, whether it is a Cluster Shared Volume, in a group or not clustered. */
 function hasDisk(engine: Engine, disk: DiskPart, part: ResourcePart, node: NodeRun): boolean {
-  if (disk.isVolume) return isAccessible(engine, disk);
+  if (disk.isCsv) return isAccessible(engine, disk);
   if (!canUse(engine, node, disk)) return false;
   if (disk.isShare || !part.undeclaredNeeds.disks.includes(disk)) return true;
   const resource = engine.structure.diskResource(disk.key);
@@ -237,10 +243,10 @@ function missingAt(engine: Engine, place: FilePlace, part: ResourcePart, node: N
     const letter = place.path.slice(0, 2);
     return `${name} has its own drive ${letter}, which hides disk ${nameOf(disk)} with ${place.path}`;
   }
+  // A volume that the node knows, or a pass-through disk.
   if (hasDisk(engine, disk, part, node)) return undefined;
   const where = place.kind === 'volume' ? `, which contains ${place.path}` : '';
-  if (disk.isVolume || !isDiskWorking(engine, disk))
-    return `disk ${nameOf(disk)}${where}${where && ','} is unavailable`;
+  if (disk.isCsv || !isDiskWorking(engine, disk)) return `disk ${nameOf(disk)}${where}${where && ','} is unavailable`;
   return engine.structure.diskResource(disk.key)?.group === part.group
     ? `disk ${nameOf(disk)}${where}${where && ','} is not online`
     : `${name} does not have disk ${nameOf(disk)}${where}`;
@@ -259,7 +265,7 @@ function missingConfiguration(engine: Engine, part: ResourcePart, node: NodeRun)
  */
 export function missingFile(engine: Engine, part: ResourcePart, node: NodeRun): string | undefined {
   // Most virtual machines have all their files on a disk that moves with them.
-  const disk = part.filesDisk(engine.cluster);
+  const disk = part.soleDeclaredDisk(engine.cluster);
   if (disk && canUse(engine, node, disk)) return undefined;
   for (const place of part.files(engine.cluster)) {
     const missing = missingAt(engine, place, part, node);

@@ -1,21 +1,22 @@
 /**
- * Health checks: how the cluster detects that a resource has lost its disk, network or files, and lets it fail or pauses
- * its virtual machine.
+ * Health checks: the cluster detects a failed disk, IP address or monitored application (`workload`) only at the next
+ * check of the resource. Then the resource fails.
  */
 import { isAtLeast } from '../../language/schema/version';
+import { at } from '../../run/state';
 import type { DetailValue } from '../../run/trace';
-import { followLocalStorage } from '../machines/unclustered';
-import { pauseMachine } from '../machines/virtual-machine';
+import { isWorking, workloadFails, workloadServes } from '../machines/virtual-machine';
 import { isActive } from '../questions/groups';
 import { addressObstacle } from '../questions/obstacles';
 import type { Obstacle } from '../questions/obstacles';
-import { canUse, isDiskWorking, isOnBlockStorage, lostNeed, lostSharedDisk } from '../questions/storage';
-import { firstWithStorageResiliency, isNever, timings } from '../rules';
+import { canUse, isDiskWorking } from '../questions/storage';
+import { firstWithApplicationMonitoring, isNever, timings } from '../rules';
+import { recordRefusal } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, rankOf } from '../state/planning';
-import type { ResourceRun } from '../state/records';
+import type { ResourceRun, WorkloadRun } from '../state/records';
 import type { DiskPart } from '../structure/structure';
-import { comeOnline, failResource, terminate, turnOffWithoutStorage } from './resource';
+import { failResource } from './resource';
 
 /** Returns the time of the next check after `now`; checks come every `step` ms from `since` on. */
 function nextOf(step: number, since: number, now: number): number {
@@ -26,7 +27,7 @@ function nextOf(step: number, since: number, now: number): number {
  * Returns the time in ms of the next health check of an online resource, basic or thorough: both detect a failure.
  * Checks count from when the resource came online (rule `polls-from-online`).
  */
-export function nextHealthCheck({ now }: Engine, { part, onlineSince }: ResourceRun): number {
+function nextHealthCheck({ now }: Engine, { part, onlineSince }: ResourceRun): number {
   const { looks_alive_poll_interval: quick, is_alive_poll_interval: thorough } = part.resource.values;
   return Math.min(
     nextOf(isNever(quick) ? timings.looksAlivePoll : quick, onlineSince, now),
@@ -46,124 +47,13 @@ export function atNextHealthCheck(engine: Engine, resource: ResourceRun, detect:
   });
 }
 
-function sayVolumes(engine: Engine, { part }: ResourceRun): string {
-  const disks = part.sharedDisks(engine.cluster).map((key) => engine.cluster.disks.get(key));
-  return disks.some((disk) => disk?.values.shared_volume) ? 'Cluster Shared Volume' : 'file share';
-}
-
-/**
- * Returns what a running or starting virtual machine needs and has lost, as the end of a sentence; undefined if there
- * is nothing.
- */
-function lossOf(engine: Engine, resource: ResourceRun): string | undefined {
-  if (lostSharedDisk(engine, resource) === undefined) return lostNeed(engine, resource);
-  return `its ${sayVolumes(engine, resource)} is unavailable`;
-}
-
-/**
- * Pauses a virtual machine while its storage is unavailable. On an isolated node it stays paused, unless its files are
- * on a file share.
- */
-function pauseWithoutStorage(engine: Engine, resource: ResourceRun, loss: string | undefined, cause: number): void {
-  if (loss === undefined && resource.group.unmonitored && isOnBlockStorage(engine, resource)) return;
-  const what = resource.part.undeclaredNeeds.disks.length > 0 ? 'storage' : sayVolumes(engine, resource);
-  const why = loss ?? `its ${what} is available again`;
-  pauseMachine(engine, resource, loss !== undefined, { cause, why }, turnOffWithoutStorage);
-}
-
-/**
- * Returns the keys of the disks that a resource needs without depending on them; undefined if it needs nothing of that
- * kind.
- */
-function disksToFollow(engine: Engine, { part }: ResourceRun): readonly string[] | undefined {
-  const shared = part.sharedDisks(engine.cluster);
-  const { disks, configuration } = part.undeclaredNeeds;
-  if (disks.length > 0) return [...shared, ...disks.map(({ key }) => key)];
-  return shared.length > 0 || configuration ? shared : undefined;
-}
-
-const noEvents: ReadonlyMap<string, number> = new Map();
-
-/** Lets a virtual machine start that was turned off without its storage, if that is available to its node. */
-export function endStorageWait(engine: Engine, resource: ResourceRun, cause: number): void {
-  if (!resource.awaitsStorage || lossOf(engine, resource) !== undefined) return;
-  resource.awaitsStorage = false;
-  resource.group.cause = cause;
-  engine.affectedGroups.add(resource.group);
-}
-
-/**
- * Turns off a virtual machine that loses its disk while it goes offline: its state cannot be saved any more. One that
- * was restored stays saved.
- */
-function stopAtOnce(engine: Engine, resource: ResourceRun, cause: number, loss: string | undefined): void {
-  if (loss === undefined || resource.saved) return;
-  terminate(engine, resource, cause, `${resource.subject.name} stops immediately: ${loss}`);
-}
-
-/**
- * Handles the loss of a Cluster Shared Volume, a file share or a disk that a virtual machine should depend on and
- * does not: from 2016 on the virtual machine is paused, in earlier versions it fails; one that is still starting
- * fails at once. `events` are the events of disks, by their keys.
- */
-export function followMachineStorage(engine: Engine, resource: ResourceRun, cause: number, events = noEvents): void {
-  const { state, awaitsStorage } = resource;
-  const starts = state === 'online_pending';
-  const isOff = (state === 'offline' || state === 'failed') && !awaitsStorage;
-  const disks = isOff ? undefined : disksToFollow(engine, resource);
-  if (!disks) return;
-  const loss = lossOf(engine, resource);
-  const changed = disks.map((key) => events.get(key)).find((event) => event !== undefined) ?? cause;
-  if (awaitsStorage) {
-    endStorageWait(engine, resource, changed);
-    return;
-  }
-  if (state === 'offline_pending') {
-    stopAtOnce(engine, resource, changed, loss);
-    return;
-  }
-  const fail = (why: string, details: Readonly<Record<string, string>>): void => {
-    failResource(engine, resource, changed, why, { reason: 'disk', ...details });
-  };
-  if (starts) {
-    if (loss !== undefined) fail(loss, {});
-    else if (!resource.transition) comeOnline(engine, resource, changed);
-  } else if (isAtLeast(engine.cluster.version, firstWithStorageResiliency)) {
-    pauseWithoutStorage(engine, resource, loss, changed);
-  } else if (loss !== undefined && !isCheckedNow(engine, resource)) {
-    atNextHealthCheck(engine, resource, () => {
-      const left = lossOf(engine, resource);
-      if (left !== undefined) fail(left, { rule: 'polls-from-online' });
-    });
-  }
-}
-
-/** Checks whether a health check is due at this instant and will detect the loss. */
-function isCheckedNow({ now }: Engine, { healthCheck }: ResourceRun): boolean {
-  return healthCheck !== undefined && !healthCheck.cancelled && healthCheck.time_ms === now;
-}
-
-/** Notifies virtual machines and configurations of changed resources that they need without depending on them. */
-export function followNeededResources(engine: Engine): void {
-  const { changedProviders } = engine;
-  if (changedProviders.length === 0) return;
-  for (const { part, lastEvent } of changedProviders.splice(0)) {
-    for (const user of part.neededBy) {
-      const resource = engine.groups.of(user.group).resources[user.position];
-      if (resource?.state === 'offline_pending' && part.disk)
-        stopAtOnce(engine, resource, lastEvent ?? 0, lostNeed(engine, resource));
-      else if (resource) followMachineStorage(engine, resource, lastEvent ?? 0);
-    }
-  }
-}
-
 const polled = { rule: 'polls-from-online' } as const;
 
 /**
  * Lets a disk fail that its owner can no longer access: at its next health check, or at once if it is coming online.
  * Later faults do not change the reason.
  */
-function loseDisk(engine: Engine, resource: ResourceRun, disk: DiskPart, cause: number): void {
+export function loseDisk(engine: Engine, resource: ResourceRun, disk: DiskPart, cause: number): void {
   // Going offline does not need the disk.
   if (resource.state === 'offline_pending' || (resource.healthCheck && !resource.healthCheck.cancelled)) return;
   const fail = (details: Readonly<Record<string, DetailValue>>): void => {
@@ -204,26 +94,103 @@ export function checkAddresses(engine: Engine, cause: number): void {
 }
 
 /**
- * Checks whether an active resource still has its disk, and its virtual machine its files; `events` are the events of
- * changed disks, by their keys.
+ * Who notices a failed application: no one, an administrator by an alert, the cluster, or the cluster once it
+ * monitors the virtual machine again.
  */
-export function checkResource(
-  engine: Engine,
-  resource: ResourceRun,
-  cause: number,
-  events: ReadonlyMap<string, number> = new Map(),
-): void {
-  const { disk } = resource.part;
-  const { owner } = resource.group;
-  if (disk !== undefined && owner && isActive(resource)) {
-    if (canUse(engine, owner, disk)) cancel(resource.healthCheck);
-    else loseDisk(engine, resource, disk, events.get(disk.key) ?? cause);
-  }
-  followMachineStorage(engine, resource, cause, events);
+type Detection = 'unnoticed' | 'alert' | 'embedded_failure' | 'unmonitored';
+
+function detectionOf(engine: Engine, { workload }: WorkloadRun, resource: ResourceRun | undefined): Detection {
+  if (!workload.values.monitored) return 'unnoticed';
+  const acts = isAtLeast(engine.cluster.version, firstWithApplicationMonitoring);
+  if (!acts || resource?.state !== 'online') return 'alert';
+  return resource.group.unmonitored ? 'unmonitored' : 'embedded_failure';
 }
 
-/** Checks everything that uses disks, after `events` of disks by their keys. */
-export function checkDiskUsers(engine: Engine, cause: number, events: ReadonlyMap<string, number>): void {
-  for (const resource of engine.resources.values()) checkResource(engine, resource, cause, events);
-  for (const local of engine.localMachines) followLocalStorage(engine, local, cause);
+/** Returns the resource of the virtual machine that an application runs in; undefined if that is not clustered. */
+function resourceOf({ cluster, resources }: Engine, { workload }: WorkloadRun): ResourceRun | undefined {
+  return resources.get(cluster.workloads.get(workload.key)?.machine ?? '');
+}
+
+/** Returns which guest cluster and NLB clusters of the virtual machine do not notice either. */
+function othersUnaware(engine: Engine, { machineName }: WorkloadRun): string {
+  const guests = engine.guests
+    .all()
+    .filter(({ members }) => members.some((member) => member.machine.subject.name === machineName))
+    .map(
+      ({ guest }) => `; it is not a resource of guest cluster ${guest.name}, which does not detect the failure either`,
+    );
+  const nlbClusters = engine.nlbClusters
+    .all()
+    .filter(({ hosts }) => hosts.some((host) => host.machine.subject.name === machineName && host.state === 'serving'))
+    .map(({ nlb }) => `; NLB cluster ${nlb.name} keeps sending it requests`);
+  return [...guests, ...nlbClusters].join('');
+}
+
+function failureText(engine: Engine, run: WorkloadRun, detection: Detection): string {
+  const fails = `${run.subject.name} fails in ${run.machineName}`;
+  switch (detection) {
+    case 'unnoticed':
+      return `${fails}, which keeps running: the application is not monitored, so the host cluster does not detect the failure${othersUnaware(engine, run)}`;
+    case 'alert':
+      return `${fails}; an alert is raised, but the cluster takes no action`;
+    case 'embedded_failure':
+      return `${fails}; the cluster monitors it and treats this as a failure of ${run.machineName}`;
+    case 'unmonitored':
+      return `${fails}, which keeps running: the failure is not detected until ${run.machineName} is monitored again`;
+  }
+}
+
+function detailsOf(run: WorkloadRun, detection: Detection): Readonly<Record<string, DetailValue>> {
+  const alert = `${run.subject.name} has failed in ${run.machineName}`;
+  const noticed = detection === 'alert' || detection === 'embedded_failure';
+  return { noticed, ...(detection === 'alert' ? { alert } : {}) };
+}
+
+/**
+ * Lets the application fail. If it is monitored, the resource of its virtual machine fails from 2012 on, in earlier
+ * versions there is only an alert; otherwise no one notices.
+ */
+export function failWorkload(engine: Engine, run: WorkloadRun, cause: number): void {
+  if (!isWorking(engine, run)) {
+    const text = `${run.subject.name} is not running, so it cannot fail`;
+    recordRefusal(engine, { kind: 'workload', subject: run.subject, cause, text });
+    return;
+  }
+  const detection = detectionOf(engine, run, resourceOf(engine, run));
+  const text = failureText(engine, run, detection);
+  const event = workloadFails(engine, run, { cause, text, details: detailsOf(run, detection) });
+  engine.failedWorkloads.push({ run, cause: event });
+}
+
+/**
+ * Plans the health checks that detect failed applications in running virtual machines, if the cluster monitors them:
+ * after the failure, and after the virtual machine was saved, paused or unmonitored.
+ */
+export function watchFailedWorkloads(engine: Engine): void {
+  const { failedWorkloads } = engine;
+  if (failedWorkloads.length === 0) return;
+  for (const { run, cause } of failedWorkloads.splice(0)) {
+    const resource = resourceOf(engine, run);
+    if (!resource || !isDetectable(engine, run, resource)) continue;
+    cancel(run.healthCheck);
+    run.healthCheck = engine.queue.add(nextHealthCheck(engine, resource), rankOf(resource), () => {
+      // The application may have been repaired, or the virtual machine may be isolated.
+      if (!isDetectable(engine, run, resource)) return;
+      const rule = 'polls-from-online' as const;
+      failResource(engine, resource, cause, `its application ${run.subject.name} has failed`, { rule });
+    });
+  }
+}
+
+/** Checks whether the application has failed in a running virtual machine and the cluster can detect that. */
+function isDetectable(engine: Engine, run: WorkloadRun, resource: ResourceRun): boolean {
+  const hasFailed = engine.recorder.valueOf(run.subjectNumber, at.state) === 'failed';
+  return hasFailed && detectionOf(engine, run, resource) === 'embedded_failure';
+}
+
+/** Repairs the application; it is available again if its virtual machine is. */
+export function repairWorkload(engine: Engine, run: WorkloadRun, cause: number): void {
+  run.failed = false;
+  cancel(run.healthCheck);
+  if (engine.machines.get(run.machineName.toLowerCase())?.condition === 'serving') workloadServes(engine, run, cause);
 }

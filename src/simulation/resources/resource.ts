@@ -170,8 +170,9 @@ function startText(resource: ResourceRun): string | Wording {
 
 function startRule(engine: Engine, { part, group, state, restarts, retries }: ResourceRun): RuleId | undefined {
   if (state === 'failed' && restarts.length === 0 && retries > 0) return 'retry-series';
-  const published = !engine.cluster.profile.priorities;
-  return part.machine && group.mayStartAfter !== undefined && !published ? 'starts-per-node' : undefined;
+  // The limit is only published for versions without priorities, before 2012.
+  const isAssumed = engine.cluster.profile.priorities;
+  return part.machine && group.mayStartAfter !== undefined && isAssumed ? 'starts-per-node' : undefined;
 }
 
 /** Lets the resource fail: its dependents are terminated, dependents first, and its restart policy applies. */

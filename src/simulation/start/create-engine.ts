@@ -18,13 +18,23 @@ import { GroupList, OnDemand, OwnedGroups, WaitingStarts } from '../state/collec
 import { Engine } from '../state/engine';
 import type { Faults, UngroupedDisk } from '../state/engine';
 import { createQueue } from '../state/planning';
-import type { Consequences } from '../state/planning';
+import type { Consequences, TaskQueue } from '../state/planning';
 import { noNodes } from '../state/records';
 import type { GroupRun, Load, LocalMachine, MachineRun, NodeRun, ResourceRun, WorkloadRun } from '../state/records';
 import type { GroupPart, ResourcePart } from '../structure/groups';
 import { structureOf } from '../structure/structure';
 import type { MachinePart, Structure, WorkloadPart } from '../structure/structure';
-import type { GroupStart, InitialContents, SharedByClusters } from './initial-state';
+import type { GroupStart, InitialContents } from './initial-state';
+
+/** What all clusters of a run share: planned tasks, the trace, and the time. */
+export interface SharedByClusters {
+  readonly queue: TaskQueue;
+  readonly recorder: Recorder;
+  /** Failed disks, storages, pools and volumes, which are the same for all clusters. */
+  readonly faults: Pick<Faults, 'disks' | 'storages' | 'pools' | 'volumes'>;
+  readonly clock: { now_ms: number };
+  readonly consequences: Consequences;
+}
 
 const noTimes: readonly number[] = [];
 
@@ -272,8 +282,8 @@ function ungroupedDisksOf({ ungroupedDisks, disks }: Structure): readonly Ungrou
   }));
 }
 
-/** Returns the faults of a cluster: only those that all clusters of a run share. */
-function noFaults({ disks, storages, pools, volumes }: SharedByClusters['faults']): Faults {
+/** Returns the faults of a new cluster: none of its own, and the sets for storage that all clusters of a run share. */
+function initialFaults({ disks, storages, pools, volumes }: SharedByClusters['faults']): Faults {
   return {
     disks,
     storages,
@@ -343,7 +353,7 @@ export function buildEngine(cluster: Cluster, shared: SharedByClusters, contents
     workloads,
     localMachines: outside,
     ungroupedDisks: ungroupedDisksOf(structure),
-    faults: noFaults(shared.faults),
+    faults: initialFaults(shared.faults),
     coreOwner: [...nodes.values()].find(isUp),
     clock,
   });

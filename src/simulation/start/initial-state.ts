@@ -1,8 +1,11 @@
-/** The start of a cluster as prepare.ts computes it (`Start`), and the state that users see before the first event. */
+/**
+ * The state before the first event, in two forms: `Start` is what prepare.ts has found out and each run copies; the
+ * functions below turn it into the properties that users see, such as the state and owner of each group.
+ */
 import type { ClusterNode } from '../../model/elements';
 import { quorumSetup } from '../../model/quorum';
 import type { Votes } from '../../model/quorum';
-import type { EventDraft, Recorder, Setting } from '../../run/recorder';
+import type { EventDraft, Setting } from '../../run/recorder';
 import { at, noProperties } from '../../run/state';
 import type { MutableClusterState, Properties, Source } from '../../run/state';
 import { subjectOf } from '../../run/trace';
@@ -11,8 +14,7 @@ import { derivedState, isActive } from '../questions/groups';
 import { tallySettings, votesSettings } from '../questions/quorum';
 import type { Tally } from '../questions/quorum';
 import { storageState, ungroupedDiskState } from '../questions/storage';
-import type { Engine, Faults } from '../state/engine';
-import type { Consequences, TaskQueue } from '../state/planning';
+import type { Engine } from '../state/engine';
 import type { Load, NodeRun } from '../state/records';
 import type { GroupPart, ResourcePart } from '../structure/groups';
 import type { MachinePart, Structure } from '../structure/structure';
@@ -34,16 +36,6 @@ export interface InitialContents {
   readonly loads: ReadonlyMap<string, Load>;
   /** Returns whether the guest of a virtual machine is available. */
   serves(machine: MachinePart): boolean;
-}
-
-/** What all clusters of a run share: planned tasks, the trace, and the time. */
-export interface SharedByClusters {
-  readonly queue: TaskQueue;
-  readonly recorder: Recorder;
-  /** Failed disks, storages, pools and volumes, which are the same for all clusters. */
-  readonly faults: Pick<Faults, 'disks' | 'storages' | 'pools' | 'volumes'>;
-  readonly clock: { now_ms: number };
-  readonly consequences: Consequences;
 }
 
 /** The start of a cluster, the same for every run over it. */

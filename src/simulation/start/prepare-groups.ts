@@ -1,10 +1,10 @@
 /**
- * Finds out on a trial engine which groups run at the start, and why the others do not. Nearly all groups of a large
- * design have no obstacle and simply count as online; only the others are started resource by resource.
+ * Finds out which groups run at the start, and why the others do not, on an engine that is discarded afterwards. Nearly
+ * all groups of a large design have no obstacle and simply count as online; only the others are started resource by
+ * resource.
  */
 import type { ResourceState } from '../../run/trace';
-import { place, rejectionOf } from '../placement/placement';
-import { nodeListOf } from '../placement/preferences';
+import { nodeListOf, place, rejectionOf } from '../placement/placement';
 import { updateReservation } from '../placement/reservations';
 import { hasProvidersOnline, staysOffline } from '../questions/groups';
 import { isUp, uncommittedMb } from '../questions/nodes';
@@ -28,7 +28,10 @@ interface GroupsAtStart extends Pick<Start, 'groupStart' | 'stranded' | 'problem
   readonly selectedOwners: ReadonlyMap<GroupPart, number>;
 }
 
-/** Gives each group an owner and starts it, in slices. Afterwards, the nodes of the engine have their loads. */
+/**
+ * Gives each group an owner and starts it, in slices. On entry everything is offline, and the memory of each group is
+ * reserved on its declared owner but not used yet. Afterwards, the nodes have their loads.
+ */
 export function* startGroups(engine: Engine): Generator<undefined, GroupsAtStart> {
   const placed = placeGroupsWithoutOwner(engine);
   const unobstructed: GroupPart[] = [];
@@ -135,7 +138,7 @@ const obstaclesOfOneNode: ReadonlySet<Obstacle['reason']> = new Set<Obstacle['re
   'not_possible_owner',
 ]);
 
-/** Starts the group on its owner; returns the problem if not all of it can run. */
+/** Starts the group on its owner. Returns the problem if not all of it can run; without `failed` resources, it waits. */
 function startGroup(engine: Engine, group: GroupRun): StartProblem | undefined {
   const { owner, resources, part } = group;
   const where = owner?.subject.name ?? 'any node';

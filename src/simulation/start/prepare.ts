@@ -138,23 +138,28 @@ function startMembership(engine: Engine): { readonly votes: StartVotes; readonly
 /** What a guest cluster lacks because its hosts do. */
 type HostLosses = Pick<Start, 'lostPaths' | 'lostPools' | 'lostVolumes'>;
 
-/** Computes the start of a cluster in slices, and writes the state of the cluster itself. `host` is for a guest. */
-function* computeStart(cluster: Cluster, state: MutableClusterState, host?: HostLosses): Generator<undefined, Start> {
+/** Computes the start of a cluster in slices, and writes the state of the cluster itself. `ofHosts`: only for a guest. */
+function* computeStart(
+  cluster: Cluster,
+  state: MutableClusterState,
+  ofHosts?: HostLosses,
+): Generator<undefined, Start> {
   const structure = yield* structureInSlices(cluster);
   const declared = ownedBy(structure, ({ owner }) => owner);
   const engine = offlineEngine(cluster, declared, state);
-  const lostPaths = host?.lostPaths ?? none;
+  const lostPaths = ofHosts?.lostPaths ?? none;
   for (const path of lostPaths) engine.faults.paths.add(path);
   if (structure.groups.size >= groupsInSlice) yield;
 
   const { votes, waiting } = startMembership(engine);
 
-  // Only the host cluster keeps its pools: they may have quorum again when the run of a guest cluster is created.
-  const losses = host || !engine.running ? [] : poolLossesAtStart(engine);
+  // Only the start of the host cluster stores lost pools. A guest cluster is created later in a run, when they may be
+  // back, and reads the faults of the host cluster then.
+  const losses = ofHosts || !engine.running ? [] : poolLossesAtStart(engine);
   const lostPools = new Set(losses.flatMap(({ pool }) => pool ?? []));
   const lostVolumes = new Set(losses.flatMap(({ volumes }) => volumes));
-  for (const pool of host?.lostPools ?? lostPools) engine.faults.pools.add(pool);
-  for (const disk of host?.lostVolumes ?? lostVolumes) engine.faults.volumes.add(disk);
+  for (const pool of ofHosts?.lostPools ?? lostPools) engine.faults.pools.add(pool);
+  for (const disk of ofHosts?.lostVolumes ?? lostVolumes) engine.faults.volumes.add(disk);
   assignUngroupedDisks(engine);
 
   const { selectedOwners, ...groups } = yield* startGroups(engine);

@@ -1,6 +1,6 @@
 /**
- * Starts a run from the start that was computed for its design (prepare.ts): creates the engine of the host cluster,
- * reports at 0 ms what should run and does not, and connects the clusters in its virtual machines.
+ * Starts a run: creates the engine of the host cluster, reports at 0 ms what should run and does not, and connects the
+ * clusters in its virtual machines. The first run of a design computes its start (prepare.ts) and keeps it for all others.
  */
 import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
@@ -27,7 +27,8 @@ import type { TaskQueue } from '../state/planning';
 import type { GroupRun } from '../state/records';
 import { structureOf } from '../structure/structure';
 import { buildEngine, createShared } from './create-engine';
-import type { InitialContents, SharedByClusters, Start, StartProblem } from './initial-state';
+import type { SharedByClusters } from './create-engine';
+import type { InitialContents, Start, StartProblem } from './initial-state';
 import { computeDesignStart } from './prepare';
 import type { DesignStart, GuestStart } from './prepare';
 import { markWatchers } from './watchers';
@@ -217,7 +218,10 @@ function createRun(prepared: Prepared, cluster: Cluster): StartedRun {
   return { engine, initial, setTime, end };
 }
 
-/** Computes the start of a design, and what only a first run can show. */
+/**
+ * Computes the start of a design. The state of NLB clusters and `lacksDisks` can only be read from a complete run, so one
+ * is created for that and discarded.
+ */
 function* prepare(cluster: Cluster): Generator<undefined, Prepared> {
   const prepared = { ...(yield* computeDesignStart(cluster)), lacksDisks: false, reusableStates: [] };
   const { engine } = createRun(prepared, cluster);

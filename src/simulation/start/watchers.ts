@@ -49,13 +49,13 @@ function namesAffectingLocalDisks(cluster: Cluster): readonly string[] {
  */
 export function watchersByName(cluster: Cluster): ReadonlyMap<string, Watchers> {
   const names = new Map<string, MutableWatchers>();
-  const positionsOf = (name: string): MutableWatchers => {
+  const watchersOf = (name: string): MutableWatchers => {
     const found = names.get(name) ?? { guests: [], nlbClusters: [], locals: false, witness: false };
     names.set(name, found);
     return found;
   };
   const add = (name: string, kind: 'guests' | 'nlbClusters', position: number): void => {
-    const found = positionsOf(name);
+    const found = watchersOf(name);
     if (found[kind].at(-1) !== position) found[kind].push(position);
   };
   const addMembers = (members: readonly Ref[] | undefined, kind: 'guests' | 'nlbClusters', position: number): void => {
@@ -74,18 +74,19 @@ export function watchersByName(cluster: Cluster): ReadonlyMap<string, Watchers> 
   const serverOf = (quorum: Quorum | undefined): string | undefined =>
     quorum?.values.witness && serverOfShare(cluster, quorum.values.witness.text)?.name;
   const server = serverOf(cluster.quorum);
-  if (server !== undefined) positionsOf(server).witness = true;
+  if (server !== undefined) watchersOf(server).witness = true;
   for (const [position, { quorum }] of cluster.guestClusters.all.entries()) {
     const name = serverOf(quorum);
     if (name !== undefined) add(name, 'guests', position);
   }
-  for (const name of namesAffectingLocalDisks(cluster)) positionsOf(name).locals = true;
+  for (const name of namesAffectingLocalDisks(cluster)) watchersOf(name).locals = true;
   return names;
 }
 
 /** Marks what has to be reviewed after the task, just before an event about a watched subject is added. */
 export function markWatchers(engine: Engine, { guests, nlbClusters, locals, witness }: Watchers): void {
-  if (locals) engine.localDisksMoved = engine.recorder.log.length + 1;
+  const nextEvent = engine.recorder.log.length + 1;
+  if (locals) engine.localDisksMoved = nextEvent;
   if (witness) engine.witnessServerChanged = true;
   for (const position of guests) engine.guests.markAffected(position);
   for (const position of nlbClusters) engine.nlbClusters.markAffected(position);

@@ -2,7 +2,8 @@
  * `Engine` is the state of one cluster during a run. The host cluster has one, and each guest cluster has its own.
  *
  * Events are known by their ids, which increase. A `cause` is the id of the event that led to a change, and so is a
- * number on the engine that is described as an event.
+ * number on the engine that is described as an event. Frequent events are added with `recorder.add(time, kind, subject,
+ * from, to, node, cause, text)`, all others with `record`. `pathKey`, `linkKey`, `pairKey` and `copyKey` join two keys.
  */
 import type { Cluster } from '../../model/cluster';
 import type { GuestCluster, NlbCluster } from '../../model/elements';

@@ -1,6 +1,6 @@
 /**
- * How a change plans what follows it: tasks in a queue ordered by time and rank, and calls of the table of
- * consequences.
+ * How a change makes something else happen: later, as a task in the queue, which is ordered by time and rank; or through
+ * `Consequences`, at once or once for this instant.
  */
 import type { Network } from '../../model/elements';
 import type { NodeState } from '../../run/trace';
@@ -68,65 +68,6 @@ export function afterGroups(engine: Engine): TaskRank {
 /** Returns the rank of tasks of a resource. */
 export function rankOf({ part }: ResourceRun): TaskRank {
   return part.rank;
-}
-
-type ClusterReaction = (engine: Engine, cause: number) => void;
-
-type NodeReaction = (engine: Engine, node: NodeRun, cause: number) => void;
-
-/**
- * The changes that layers above react to. A change calls its row as `engine.consequences.NAME`; the table in
- * consequences.ts says what each row means and who reacts. `cause` is the event of the change.
- */
-export interface Consequences {
-  readonly storageChanged: (engine: Engine, cause: number, failed: boolean) => void;
-  readonly pathAvailable: (engine: Engine, nodeKey: string, storageKey: string, cause: number) => void;
-  readonly networkChanged: (engine: Engine, cause: number, carriesHeartbeats: boolean) => void;
-  readonly networkAvailable: (engine: Engine, node: NodeRun, network: Network, cause: number) => void;
-  readonly contactChanged: ClusterReaction;
-  readonly witnessChanged: ClusterReaction;
-  readonly votesChanged: ClusterReaction;
-  readonly changedWhilePaused: ClusterReaction;
-  readonly membershipChanged: ClusterReaction;
-  readonly waitEnded: (engine: Engine) => void;
-  readonly clusterStopped: ClusterReaction;
-  readonly nodeStateChanged: (engine: Engine, node: NodeRun, cause: number, state: NodeState) => void;
-  readonly memberAdded: NodeReaction;
-  readonly nodeJoined: NodeReaction;
-  readonly nodeAvailable: NodeReaction;
-  readonly quarantinedAtRejoin: NodeReaction;
-  readonly quarantineEnded: NodeReaction;
-}
-
-/** Plans the row `contactChanged`, once for this instant: simultaneous losses are one event. */
-export function noteContactChange(engine: Engine, cause: number): void {
-  const isPlanned = engine.contactChanged !== undefined;
-  engine.contactChanged = cause;
-  if (isPlanned) return;
-  schedule(engine, 0, { class: 'membership' }, () => {
-    const last = engine.contactChanged ?? cause;
-    engine.contactChanged = undefined;
-    engine.consequences.contactChanged(engine, last);
-  });
-}
-
-/** Plans the row `votesChanged`, once for this instant, after all changes of the membership. */
-export function noteVoteChange(engine: Engine, cause: number): void {
-  if (engine.voteCountPlanned) return;
-  engine.voteCountPlanned = true;
-  schedule(engine, 0, { class: 'quorum' }, () => {
-    engine.voteCountPlanned = false;
-    engine.consequences.votesChanged(engine, cause);
-  });
-}
-
-/** Plans the row `membershipChanged` for this instant, after the votes are counted. */
-export function noteMembershipChange(engine: Engine, cause: number): void {
-  const { formedAt } = engine;
-  schedule(engine, 0, { class: 'resource' }, () => {
-    // If the cluster has stopped and formed again meanwhile, groups are placed because of that.
-    if (engine.formedAt === formedAt) engine.consequences.membershipChanged(engine, cause);
-  });
 }
 
 /**
@@ -227,4 +168,67 @@ export function createQueue(): TaskQueue {
     },
     pending: () => heap.filter((task) => !task.cancelled),
   };
+}
+
+type ClusterReaction = (engine: Engine, cause: number) => void;
+
+type NodeReaction = (engine: Engine, node: NodeRun, cause: number) => void;
+
+/**
+ * The changes that layers above react to. A change calls its row as `engine.consequences.NAME`; the table in
+ * consequences.ts says who reacts. `cause` is the event of the change.
+ */
+export interface Consequences {
+  readonly storageChanged: (engine: Engine, cause: number, failed: boolean) => void;
+  readonly pathAvailable: (engine: Engine, nodeKey: string, storageKey: string, cause: number) => void;
+  readonly networkChanged: (engine: Engine, cause: number, carriesHeartbeats: boolean) => void;
+  readonly networkAvailable: (engine: Engine, node: NodeRun, network: Network, cause: number) => void;
+  /** Nodes have lost or regained contact, or one has failed. */
+  readonly contactChanged: ClusterReaction;
+  readonly witnessChanged: ClusterReaction;
+  readonly votesChanged: ClusterReaction;
+  /** Something has changed while all members of a guest cluster are paused. */
+  readonly changedWhilePaused: ClusterReaction;
+  readonly membershipChanged: ClusterReaction;
+  /** A group without a node has waited long enough. */
+  readonly waitEnded: (engine: Engine) => void;
+  readonly clusterStopped: ClusterReaction;
+  readonly nodeStateChanged: (engine: Engine, node: NodeRun, cause: number, state: NodeState) => void;
+  readonly memberAdded: NodeReaction;
+  readonly nodeJoined: NodeReaction;
+  /** A member takes groups again. */
+  readonly nodeAvailable: NodeReaction;
+  readonly quarantinedAtRejoin: NodeReaction;
+  readonly quarantineEnded: NodeReaction;
+}
+
+/** Plans the row `contactChanged`, once for this instant: simultaneous losses are one event. */
+export function noteContactChange(engine: Engine, cause: number): void {
+  const isPlanned = engine.contactChanged !== undefined;
+  engine.contactChanged = cause;
+  if (isPlanned) return;
+  schedule(engine, 0, { class: 'membership' }, () => {
+    const last = engine.contactChanged ?? cause;
+    engine.contactChanged = undefined;
+    engine.consequences.contactChanged(engine, last);
+  });
+}
+
+/** Plans the row `votesChanged`, once for this instant, after all changes of the membership. */
+export function noteVoteChange(engine: Engine, cause: number): void {
+  if (engine.voteCountPlanned) return;
+  engine.voteCountPlanned = true;
+  schedule(engine, 0, { class: 'quorum' }, () => {
+    engine.voteCountPlanned = false;
+    engine.consequences.votesChanged(engine, cause);
+  });
+}
+
+/** Plans the row `membershipChanged` for this instant, after the votes are counted. */
+export function noteMembershipChange(engine: Engine, cause: number): void {
+  const { formedAt } = engine;
+  schedule(engine, 0, { class: 'resource' }, () => {
+    // If the cluster has stopped and formed again meanwhile, groups are placed because of that.
+    if (engine.formedAt === formedAt) engine.consequences.membershipChanged(engine, cause);
+  });
 }

@@ -15,7 +15,7 @@ export interface NodeRun extends Load {
   readonly node: ClusterNode;
   readonly subject: Subject;
   readonly subjectNumber: number;
-  /** The number by which the recorder knows its name (`wordOf`). */
+  /** Its name as a number: events store all texts as numbers of words, and `unsaid` for none. */
   readonly word: number;
   /** Its position among the nodes, from 0. */
   readonly position: number;
@@ -105,7 +105,11 @@ interface PreemptableGroups {
   readonly groups: readonly GroupRun[];
 }
 
-/** Memory in MB on a node, the sum of the reservations of groups. */
+/**
+ * Memory in MB on a node, the sum of the reservations of groups. What is left beside `usedMb` is `freeMb`; beside
+ * `committedMb`, `uncommittedMb`; that plus the reservation of one group is `availableMb` for this group. A group has
+ * `neededMb` for all that should run, and `claimedMb` without what stays failed.
+ */
 export interface Load {
   /** Reserved for virtual machines that run there, or will. */
   committedMb: number;
@@ -289,7 +293,7 @@ export interface ResourceRun {
   wasOnline: boolean;
   /** The health check that will detect its failure. */
   healthCheck: Task | undefined;
-  /** Number of series of attempts after its retry period. */
+  /** How often it was tried again after its retry period, each time with all its restarts. */
   retries: number;
   /** There was not enough memory when it last tried to start. */
   lacksMemory: boolean;

@@ -19,7 +19,7 @@ type VolumeCounts = Map<NodeRun, number>;
 
 /** Checks whether the owner of the disk is balanced over the nodes. */
 function isBalanced({ cluster }: Engine, { part }: UngroupedDisk): boolean {
-  return part.isVolume && isAtLeast(cluster.version, firstWithSpreadVolumes);
+  return part.isCsv && isAtLeast(cluster.version, firstWithSpreadVolumes);
 }
 
 function countVolumes(engine: Engine): VolumeCounts {
@@ -159,13 +159,14 @@ export function recordDisks(engine: Engine, cause: number): ReadonlyMap<string, 
   const inside = guestDisks(engine.cluster);
   for (const disk of engine.cluster.disks.all) {
     if (inside.has(disk.key)) continue;
-    const answers = isDiskAvailable(engine, disk.key);
-    if (answers !== engine.unavailableDisks.has(disk.key)) continue;
-    if (answers) engine.unavailableDisks.delete(disk.key);
+    const isAvailable = isDiskAvailable(engine, disk.key);
+    const wasAvailable = !engine.unavailableDisks.has(disk.key);
+    if (isAvailable === wasAvailable) continue;
+    if (isAvailable) engine.unavailableDisks.delete(disk.key);
     else engine.unavailableDisks.add(disk.key);
     const to = stateOfDisk(engine, disk);
     if (to === undefined) continue;
-    const text = `Disk ${disk.name} ${answers ? 'is available again' : 'is unavailable'}`;
+    const text = `Disk ${disk.name} ${isAvailable ? 'is available again' : 'is unavailable'}`;
     events.set(disk.key, recordState(engine, 'disk', subjectOf('disk', disk.name), to, cause, text));
   }
   return events;

@@ -135,7 +135,8 @@ function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | unde
   const back: Volume[] = [];
   for (const volume of pool.volumes) {
     const isWell = hasAllData(engine, pool, volume);
-    if (faults.volumes.has(volume.disk.key) === isWell) (isWell ? back : lost).push(volume);
+    const wasWell = !faults.volumes.has(volume.disk.key);
+    if (isWell !== wasWell) (isWell ? back : lost).push(volume);
     if (!isWell || values.repair_time === 0) continue;
     for (const server of pool.servers)
       if (!isServerAvailable(engine, pool, server)) outdatedCopies.set(copyKey(server, volume), values.repair_time);

@@ -1,6 +1,7 @@
 /**
- * What a resource needs to run: the places of its files, its dependency expression, and what it needs without depending
- * on it.
+ * What a resource needs to run, in three steps: where its files really are (`FilePlace`), what its `depends_on` says
+ * (`Need`), and the difference: what it needs without depending on it (`UndeclaredNeeds`). The cluster does not wait for
+ * the latter, and does not stop the resource with it.
  */
 import { fitted } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
@@ -83,7 +84,7 @@ export function placesOf(cluster: Cluster, resource: Resource, disks: DiskParts)
  */
 export function onlyDiskOf(places: readonly FilePlace[], group: string): DiskPart | undefined {
   const [first] = places;
-  if (first?.kind !== 'volume' || first.disk.isVolume || first.disk.group !== group) return undefined;
+  if (first?.kind !== 'volume' || first.disk.isCsv || first.disk.group !== group) return undefined;
   const isThere = (place: FilePlace): boolean =>
     place.kind === 'volume' && place.disk === first.disk && !place.onlyOn && !place.hidden;
   return places.every(isThere) ? first.disk : undefined;
@@ -164,20 +165,20 @@ function dependsOn(needs: readonly (Need | undefined)[], from: number, to: numbe
 }
 
 /** Adds dependencies on the disks that others are mounted on, except for cycles: neither disk would ever start. */
-function addMountDependencies(needs: (Need | undefined)[], hosts: readonly (readonly number[])[]): void {
-  for (const [position, own] of hosts.entries()) {
-    for (const host of own) {
-      if (dependsOn(needs, host, position)) continue;
-      const [need, mounted] = [needs[position], { kind: 'resource', positions: [host] } as const];
+function addMountDependencies(needs: (Need | undefined)[], parents: readonly (readonly number[])[]): void {
+  for (const [position, own] of parents.entries()) {
+    for (const parent of own) {
+      if (dependsOn(needs, parent, position)) continue;
+      const [need, mounted] = [needs[position], { kind: 'resource', positions: [parent] } as const];
       needs[position] = need ? { kind: 'and', operands: [need, mounted] } : mounted;
     }
   }
 }
 
-function computeNeeds(resources: readonly Resource[], hosts: ReturnType<MountHostsOf>): Needs {
+function computeNeeds(resources: readonly Resource[], parents: ReturnType<ParentDisksOf>): Needs {
   const byKey = positionsOf(resources);
   const needs = resources.map(({ values }) => resolveNames(values.depends_on, byKey));
-  if (hosts) addMountDependencies(needs, hosts);
+  if (parents) addMountDependencies(needs, parents);
   const providers = needs.map((need) => (need ? positionsIn(need) : noPositions));
   return { needs, providers, dependents: dependentsOf(providers) };
 }
@@ -204,11 +205,11 @@ function isSameExpression(
  * Returns a function for the dependencies of a group's resources. Most groups of a design are alike: the last result
  * is reused if it is also true for the next group.
  */
-export function needsFinder(hostsOf: MountHostsOf): (resources: readonly Resource[]) => Needs {
+export function needsFinder(parentsOf: ParentDisksOf): (resources: readonly Resource[]) => Needs {
   let last = noNeeds;
   return (resources) => {
-    const hosts = hostsOf(resources);
-    if (hosts) return computeNeeds(resources, hosts);
+    const parents = parentsOf(resources);
+    if (parents) return computeNeeds(resources, parents);
     if (resources.every(({ values }) => values.depends_on === undefined)) return noNeeds;
     const isAlike =
       last.needs.length === resources.length &&
@@ -222,32 +223,32 @@ export function needsFinder(hostsOf: MountHostsOf): (resources: readonly Resourc
  * Returns for each resource the positions of the disks that it is mounted on; undefined if none of the group is mounted
  * on another.
  */
-type MountHostsOf = (resources: readonly Resource[]) => readonly (readonly number[])[] | undefined;
+type ParentDisksOf = (resources: readonly Resource[]) => readonly (readonly number[])[] | undefined;
 
 /** Returns the disks on which volumes of a disk are mounted, by its key. */
-function mountHostsByDisk(cluster: Cluster): ReadonlyMap<string, ReadonlySet<string>> {
-  const hosts = new Map<string, Set<string>>();
+function parentsByDisk(cluster: Cluster): ReadonlyMap<string, ReadonlySet<string>> {
+  const parents = new Map<string, Set<string>>();
   // Designs in which every volume has a letter are skipped.
   for (const volume of cluster.paths.deepest === 0 ? [] : cluster.volumes) {
-    const host = hostVolumeOf(cluster, volume)?.disk;
-    if (host === undefined || host === volume.disk) continue;
-    hosts.set(volume.disk, (hosts.get(volume.disk) ?? new Set()).add(host));
+    const parent = hostVolumeOf(cluster, volume)?.disk;
+    if (parent === undefined || parent === volume.disk) continue;
+    parents.set(volume.disk, (parents.get(volume.disk) ?? new Set()).add(parent));
   }
-  return hosts;
+  return parents;
 }
 
 /**
  * Finds disks that are mounted in folders of others and come online after them: Windows has added that order
  * automatically since 2008 (*Configure volume mount points in a failover cluster*).
  */
-export function mountHostsFinder(cluster: Cluster): MountHostsOf {
-  const hosts = mountHostsByDisk(cluster);
-  if (hosts.size === 0) return () => undefined;
+export function parentDisksFinder(cluster: Cluster): ParentDisksOf {
+  const parents = parentsByDisk(cluster);
+  if (parents.size === 0) return () => undefined;
   const diskOf = (resource: Resource): string => (isDiskResource(resource) ? resource.disk.key : '');
   return (resources) => {
-    if (!resources.some((resource) => hosts.has(diskOf(resource)))) return undefined;
+    if (!resources.some((resource) => parents.has(diskOf(resource)))) return undefined;
     return resources.map((resource) => {
-      const own = hosts.get(diskOf(resource));
+      const own = parents.get(diskOf(resource));
       return own ? [...resources.keys()].filter((position) => own.has(diskOf(resources[position] ?? resource))) : [];
     });
   };
@@ -329,12 +330,13 @@ export function dependsOnAll(part: ResourcePart, disk: DiskPart): boolean {
 
 /** Finds what the resource needs without depending on it, and notes that on both sides. */
 export function linkUndeclaredNeeds(cluster: Cluster, structure: Structure, part: ResourcePart): void {
-  if (part.filesDisk(cluster)) return;
+  // The usual case: all its files are on one disk, and it depends on that disk and on its configuration.
+  if (part.soleDeclaredDisk(cluster)) return;
   const disks = new Set<DiskPart>();
   for (const place of part.files(cluster)) {
     if (place.kind !== 'volume' && place.kind !== 'passthrough') continue;
     const { disk } = place;
-    if (!disk.isVolume && !disk.isShare && !reliesOnDisk(part, disk)) disks.add(disk);
+    if (!disk.isCsv && !disk.isShare && !reliesOnDisk(part, disk)) disks.add(disk);
   }
   const named = reliesOnConfiguration(part) ? undefined : part.machine?.values.configuration;
   const found = structure.resources.get(named?.key ?? '');

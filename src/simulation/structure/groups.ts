@@ -144,7 +144,7 @@ export class ResourcePart {
   readonly onlineTime: number;
   /** Longest time in a pending state, ms; a virtual machine reports its progress and has no limit. */
   readonly pendingLimit: number;
-  #filesDisk: DiskPart | undefined;
+  #soleDeclaredDisk: DiskPart | undefined;
   #files: readonly FilePlace[] | undefined;
   readonly group: GroupPart;
   readonly resource: Resource;
@@ -202,7 +202,7 @@ export class ResourcePart {
     if (!this.#files) {
       this.#files = placesOf(cluster, this.resource, this.#disks);
       const disk = onlyDiskOf(this.#files, this.group.group.key);
-      this.#filesDisk = disk && dependsOnAll(this, disk) ? disk : undefined;
+      this.#soleDeclaredDisk = disk && dependsOnAll(this, disk) ? disk : undefined;
     }
     return this.#files;
   }
@@ -211,9 +211,9 @@ export class ResourcePart {
    * Returns the disk of its own group that all its files are on, if it depends on everything it needs; undefined if
    * there is none.
    */
-  filesDisk(cluster: Cluster): DiskPart | undefined {
+  soleDeclaredDisk(cluster: Cluster): DiskPart | undefined {
     this.files(cluster);
-    return this.#filesDisk;
+    return this.#soleDeclaredDisk;
   }
 }
 

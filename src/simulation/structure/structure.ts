@@ -14,7 +14,7 @@ import { finished } from '../../model/slices';
 import { SubjectNumbers } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { Subject } from '../../run/trace';
-import { linkUndeclaredNeeds, mountHostsFinder, needsFinder } from './dependencies';
+import { linkUndeclaredNeeds, needsFinder, parentDisksFinder } from './dependencies';
 import { GroupPart, ownersFinder } from './groups';
 import type { DesignLookups, ResourcePart } from './groups';
 
@@ -73,7 +73,7 @@ function lookupsOf(cluster: Cluster): DesignLookups {
     disks: diskParts(cluster, nodes, subjectNumbers),
     classesOf: classesFinder(cluster),
     affinityRulesOf: affinityRulesOf(cluster),
-    needsOf: needsFinder(mountHostsFinder(cluster)),
+    needsOf: needsFinder(parentDisksFinder(cluster)),
     ownersOf: ownersFinder(cluster, nodes),
   };
 }
@@ -150,7 +150,7 @@ export interface DiskPart {
   readonly subjectNumber: number | undefined;
   readonly storage: StoragePart | undefined;
   /** Whether it is a Cluster Shared Volume, which every node can use that has a path to it. */
-  readonly isVolume: boolean;
+  readonly isCsv: boolean;
   /** Whether it is a file share in no group. */
   readonly isShare: boolean;
   /** Key of the group that has a resource for it. */
@@ -183,7 +183,7 @@ function diskParts(cluster: Cluster, nodes: readonly ClusterNode[], subjectNumbe
       subject,
       subjectNumber: subject && subjectNumbers.numberOf(subject),
       storage: storage && storagePart(storage),
-      isVolume: disk?.values.shared_volume ?? false,
+      isCsv: disk?.values.shared_volume ?? false,
       isShare: disk !== undefined && isShare(cluster, disk),
       group: cluster.diskResources.get(key)?.group,
     };

@@ -1,0 +1,152 @@
+/**
+ * What resources do when their storage is lost or returns. A disk resource fails at its next health check. A virtual
+ * machine is paused, turned off or fails, depending on its state and the version.
+ */
+import { isAtLeast } from '../../language/schema/version';
+import { followLocalStorage } from '../machines/unclustered';
+import { pauseMachine } from '../machines/virtual-machine';
+import { isActive } from '../questions/groups';
+import { canUse, isOnBlockStorage, lostNeed, lostSharedDisk } from '../questions/storage';
+import { firstWithStorageResiliency } from '../rules';
+import type { Engine } from '../state/engine';
+import { cancel } from '../state/planning';
+import type { ResourceRun } from '../state/records';
+import { atNextHealthCheck, loseDisk } from './health';
+import { comeOnline, failResource, terminate, turnOffWithoutStorage } from './resource';
+
+function sayVolumes(engine: Engine, { part }: ResourceRun): string {
+  const disks = part.sharedDisks(engine.cluster).map((key) => engine.cluster.disks.get(key));
+  return disks.some((disk) => disk?.values.shared_volume) ? 'Cluster Shared Volume' : 'file share';
+}
+
+/**
+ * Returns what a running or starting virtual machine needs and has lost, as the end of a sentence; undefined if there
+ * is nothing.
+ */
+function lossOf(engine: Engine, resource: ResourceRun): string | undefined {
+  if (lostSharedDisk(engine, resource) === undefined) return lostNeed(engine, resource);
+  return `its ${sayVolumes(engine, resource)} is unavailable`;
+}
+
+/**
+ * Pauses a virtual machine while its storage is unavailable. On an isolated node it stays paused, unless its files are
+ * on a file share.
+ */
+function pauseWithoutStorage(engine: Engine, resource: ResourceRun, loss: string | undefined, cause: number): void {
+  if (loss === undefined && resource.group.unmonitored && isOnBlockStorage(engine, resource)) return;
+  const what = resource.part.undeclaredNeeds.disks.length > 0 ? 'storage' : sayVolumes(engine, resource);
+  const why = loss ?? `its ${what} is available again`;
+  pauseMachine(engine, resource, loss !== undefined, { cause, why }, turnOffWithoutStorage);
+}
+
+/**
+ * Returns the keys of the disks that a resource needs without depending on them; undefined if it needs nothing of that
+ * kind.
+ */
+function disksToFollow(engine: Engine, { part }: ResourceRun): readonly string[] | undefined {
+  const shared = part.sharedDisks(engine.cluster);
+  const { disks, configuration } = part.undeclaredNeeds;
+  if (disks.length > 0) return [...shared, ...disks.map(({ key }) => key)];
+  return shared.length > 0 || configuration ? shared : undefined;
+}
+
+const noEvents: ReadonlyMap<string, number> = new Map();
+
+/** Lets a virtual machine start that was turned off without its storage, if that is available to its node. */
+export function endStorageWait(engine: Engine, resource: ResourceRun, cause: number): void {
+  if (!resource.awaitsStorage || lossOf(engine, resource) !== undefined) return;
+  resource.awaitsStorage = false;
+  resource.group.cause = cause;
+  engine.affectedGroups.add(resource.group);
+}
+
+/**
+ * Turns off a virtual machine that loses its disk while it goes offline: its state cannot be saved any more. One that
+ * was restored stays saved.
+ */
+function stopAtOnce(engine: Engine, resource: ResourceRun, cause: number, loss: string | undefined): void {
+  if (loss === undefined || resource.saved) return;
+  terminate(engine, resource, cause, `${resource.subject.name} stops immediately: ${loss}`);
+}
+
+/**
+ * Handles the loss of a Cluster Shared Volume, a file share or a disk that a virtual machine should depend on and
+ * does not: from 2016 on the virtual machine is paused, in earlier versions it fails; one that is still starting
+ * fails at once. `events` are the events of disks, by their keys.
+ */
+export function followMachineStorage(engine: Engine, resource: ResourceRun, cause: number, events = noEvents): void {
+  const { state, awaitsStorage } = resource;
+  const starts = state === 'online_pending';
+  const isOff = (state === 'offline' || state === 'failed') && !awaitsStorage;
+  const disks = isOff ? undefined : disksToFollow(engine, resource);
+  if (!disks) return;
+  const loss = lossOf(engine, resource);
+  const changed = disks.map((key) => events.get(key)).find((event) => event !== undefined) ?? cause;
+  if (awaitsStorage) {
+    endStorageWait(engine, resource, changed);
+    return;
+  }
+  if (state === 'offline_pending') {
+    stopAtOnce(engine, resource, changed, loss);
+    return;
+  }
+  const fail = (why: string, details: Readonly<Record<string, string>>): void => {
+    failResource(engine, resource, changed, why, { reason: 'disk', ...details });
+  };
+  if (starts) {
+    if (loss !== undefined) fail(loss, {});
+    // Without a transition its start time is over: it has only waited for this disk or configuration.
+    else if (!resource.transition) comeOnline(engine, resource, changed);
+  } else if (isAtLeast(engine.cluster.version, firstWithStorageResiliency)) {
+    pauseWithoutStorage(engine, resource, loss, changed);
+  } else if (loss !== undefined && !isCheckedNow(engine, resource)) {
+    atNextHealthCheck(engine, resource, () => {
+      const left = lossOf(engine, resource);
+      if (left !== undefined) fail(left, { rule: 'polls-from-online' });
+    });
+  }
+}
+
+/** Checks whether a health check is due at this instant and will detect the loss. */
+function isCheckedNow({ now }: Engine, { healthCheck }: ResourceRun): boolean {
+  return healthCheck !== undefined && !healthCheck.cancelled && healthCheck.time_ms === now;
+}
+
+/** Notifies virtual machines and configurations of changed resources that they need without depending on them. */
+export function followNeededResources(engine: Engine): void {
+  const { changedProviders } = engine;
+  if (changedProviders.length === 0) return;
+  for (const { part, lastEvent } of changedProviders.splice(0)) {
+    for (const user of part.neededBy) {
+      const resource = engine.groups.of(user.group).resources[user.position];
+      if (resource?.state === 'offline_pending' && part.disk)
+        stopAtOnce(engine, resource, lastEvent ?? 0, lostNeed(engine, resource));
+      else if (resource) followMachineStorage(engine, resource, lastEvent ?? 0);
+    }
+  }
+}
+
+/**
+ * Checks whether an active resource still has its disk, and its virtual machine its files; `events` are the events of
+ * changed disks, by their keys.
+ */
+export function checkResource(
+  engine: Engine,
+  resource: ResourceRun,
+  cause: number,
+  events: ReadonlyMap<string, number> = new Map(),
+): void {
+  const { disk } = resource.part;
+  const { owner } = resource.group;
+  if (disk !== undefined && owner && isActive(resource)) {
+    if (canUse(engine, owner, disk)) cancel(resource.healthCheck);
+    else loseDisk(engine, resource, disk, events.get(disk.key) ?? cause);
+  }
+  followMachineStorage(engine, resource, cause, events);
+}
+
+/** Checks everything that uses disks, after `events` of disks by their keys. */
+export function checkDiskUsers(engine: Engine, cause: number, events: ReadonlyMap<string, number>): void {
+  for (const resource of engine.resources.values()) checkResource(engine, resource, cause, events);
+  for (const local of engine.localMachines) followLocalStorage(engine, local, cause);
+}
