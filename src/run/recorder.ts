@@ -182,7 +182,7 @@ function readGuest(guest: string, state: ClusterState): ClusterState {
 }
 
 /** Returns a writable view of the guest cluster's part of the state. */
-export function writeGuest(guest: string, state: MutableClusterState): MutableClusterState {
+export function guestViewOf(guest: string, state: MutableClusterState): MutableClusterState {
   return {
     ...readGuest(guest, state),
     set: (subject, property, value) => {

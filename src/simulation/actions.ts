@@ -278,8 +278,8 @@ function performTogether(engine: Engine, timed: readonly TimedAction[]): void {
 }
 
 /**
- * Plans the actions of a run. Those of one instant are one task; one that is marked `apart` is a task of its own after
- * that.
+ * Plans the actions of a run. Those of one instant are one task; one that is marked `apart`, as those that a user
+ * injects are, is a task of its own after that.
  */
 export function planActions(engine: Engine, timed: readonly TimedAction[]): void {
   const byTime = new Map<number, TimedAction[]>();

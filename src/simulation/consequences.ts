@@ -56,7 +56,7 @@ import { followHostNetworks, followHostPaths } from './guests/host-faults';
 import { followNlbCluster } from './guests/nlb-cluster';
 import { followLocalDisks, followLocalNetworks } from './machines/unclustered';
 import { sortForPlacement } from './questions/groups';
-import { hasPendingMembershipChange, isClusterPaused } from './questions/nodes';
+import { areAllMembersFrozen, hasPendingMembershipChange } from './questions/nodes';
 import { haveUngroupedDisksChanged } from './questions/storage';
 import { checkAddresses, watchFailedWorkloads } from './resources/health';
 import { checkDiskUsers, followNeededResources } from './resources/storage-loss';
@@ -116,7 +116,7 @@ export const consequences: Consequences = {
 
   /** Votes may have changed: they are counted, and the cluster stops without quorum or forms with it. */
   votesChanged(engine, cause) {
-    if (engine.running && isClusterPaused(engine)) replacePausedMembers(engine, cause);
+    if (engine.running && areAllMembersFrozen(engine)) replacePausedMembers(engine, cause);
     else countVotesNow(engine, cause);
   },
 
@@ -198,6 +198,7 @@ export function reactToTask(engine: Engine): void {
   followLocalDisks(engine);
   if (engine.witnessServerChanged) {
     engine.witnessServerChanged = false;
+    // The cluster hosts its own witness.
     followWitnessShare(engine, engine);
   }
   for (const guest of engine.guests.takeAffected()) reactInGuest(engine, guest);

@@ -101,7 +101,7 @@ export function* simulateInSlices(cluster: Cluster, input: RunInput): Generator<
 
 /**
  * Simulates actions on a cluster, and judges the expectations. The run only depends on cluster and input: equal
- * input, equal trace. Actions that `problemsOfInput` names have no effect except for their own event.
+ * input, equal trace. An action on an unknown element has no effect except for its own event.
  */
 export function simulate(cluster: Cluster, input: RunInput): Run {
   return finished(simulateInSlices(cluster, input));

@@ -163,6 +163,7 @@ export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): 
   if ((!hasNetworkFaults(engine) && engine.cutOffMachines.size === 0) || !owner || group.move) return;
   reconnect(engine, group, owner);
   const running = runningMachines(group);
+  // The loss of a client network cuts virtual machines off; that of a protected `network` makes the cluster move them.
   const lacking = running.filter((machine) => lostClientNetwork(engine, machine, owner));
   const network = lostProtectedNetwork(engine, running, owner);
   // While something in the group starts or stops, it is too early to say.

@@ -7,8 +7,8 @@ import { listOf } from '../../model/words';
 import type { DetailValue } from '../../run/trace';
 import { hasNetworkFaults, inContact } from '../questions/networks';
 import {
+  areAllMembersFrozen,
   haveLostContact,
-  isClusterPaused,
   isFailedMember,
   isUp,
   membersUp,
@@ -73,7 +73,8 @@ export function joinCluster(engine: Engine, node: NodeRun, cause: number): void 
     const event = record(engine, { kind: 'node', subject: node.subject, node: node.subject.name, cause, text });
     terminateRunningGroups(engine, node, event);
     noteMembershipChange(engine, event);
-    if (isClusterPaused(engine)) noteVoteChange(engine, event);
+    // The members of a guest cluster may all be paused with their virtual machines: waiting nodes can then replace them.
+    if (areAllMembersFrozen(engine)) noteVoteChange(engine, event);
     return;
   }
   if (node.member) {
@@ -148,6 +149,7 @@ function detectContacts(engine: Engine, since: number): boolean {
   return found;
 }
 
+/** `race`: several sides have reached the witness. `pruned`: a node could have been on more than one side. */
 function ruleOf(race: boolean, pruned: boolean): RuleId {
   if (race) return 'witness-race';
   return pruned ? 'regroup-keeps-who-hears-most' : 'beats-from-the-fault';
@@ -203,7 +205,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
  * `cause`.
  */
 function regroup(engine: Engine, since: number, heartbeat: Heartbeat, cause: number): number {
-  if (!engine.running || isClusterPaused(engine)) return cause;
+  if (!engine.running || areAllMembersFrozen(engine)) return cause;
   const isWitnessDue = engine.witnessLostAt === since;
   if (isWitnessDue) engine.witnessLostAt = undefined;
   const dead = removeFailedMembers(engine, since, heartbeat);

@@ -9,7 +9,7 @@ import type { Setting } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import { stopWaiting } from '../groups/waiting';
 import { inContact } from '../questions/networks';
-import { isClusterPaused, isUp, membersUp, nodesAfter, waitsToJoin } from '../questions/nodes';
+import { areAllMembersFrozen, isUp, membersUp, nodesAfter, waitsToJoin } from '../questions/nodes';
 import {
   arbitrate,
   countAmong,
@@ -51,7 +51,7 @@ function countAgain(engine: Engine, nodes: readonly NodeRun[]): VoteCount {
   if (!engine.forcedQuorum) return usual;
   const forced = countAmong(engine, nodes, { ...setup, dynamic: false, weighted: false }, witnessUsers);
   const hasOwnVotes = usual.nodeVotes > 0 || setup.model === 'disk_only';
-  engine.forcedQuorum = !hasMajority(forced) || !hasMajority(usual) || !hasOwnVotes;
+  engine.forcedQuorum = !(hasMajority(forced) && hasMajority(usual) && hasOwnVotes);
   return engine.forcedQuorum ? forced : usual;
 }
 
@@ -258,7 +258,7 @@ function hasJustLost({ nodeList, lostContacts, now }: Engine): boolean {
 /** Records whether the members can access the witness, if that has changed and one runs. Returns the event. */
 export function recordWitness(engine: Engine, cause: number): number | undefined {
   const { witness } = quorumSetup(engine.cluster);
-  if (witness === undefined || !engine.running || isClusterPaused(engine)) return undefined;
+  if (witness === undefined || !engine.running || areAllMembersFrozen(engine)) return undefined;
   const to = reachesWitness(engine, membersUp(engine)) ? 'online' : 'failed';
   if (engine.recorder.state.get('witness', witness, 'state') === to) return undefined;
   if (to === 'online') engine.witnessLostAt = undefined;
@@ -284,7 +284,7 @@ export function countWithWitness(engine: Engine, cause: number): void {
 export function reviewWitness(engine: Engine, cause: number): void {
   const event = recordWitness(engine, cause);
   if (event !== undefined || !engine.running) countWithWitness(engine, event ?? cause);
-  else if (isClusterPaused(engine)) engine.consequences.changedWhilePaused(engine, cause);
+  else if (areAllMembersFrozen(engine)) engine.consequences.changedWhilePaused(engine, cause);
 }
 
 /**

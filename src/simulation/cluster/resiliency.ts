@@ -16,7 +16,7 @@ import { inContact } from '../questions/networks';
 import { isBooting, quarantineThreshold } from '../questions/nodes';
 import { obstacleBesidesMemory } from '../questions/obstacles';
 import type { Tally } from '../questions/quorum';
-import { isOnBlockStorage, lostNeed, lostSharedDisk } from '../questions/storage';
+import { isOnBlockStorage, lostSharedDisk, lostUndeclaredNeed } from '../questions/storage';
 import { giveUp, reserveMemoryAgain, turnOffWithoutStorage } from '../resources/resource';
 import { quarantineShare } from '../rules';
 import type { RuleId } from '../rules';
@@ -127,7 +127,11 @@ function pauseOnBlockStorage(engine: Engine, group: GroupRun, cause: number): vo
 function resumeMachines(engine: Engine, group: GroupRun, cause: number): void {
   const why = `${group.owner?.subject.name ?? 'its node'} can access its storage again`;
   for (const machine of group.machines) {
-    if (machine.state === 'online' && lostSharedDisk(engine, machine) === undefined && !lostNeed(engine, machine))
+    if (
+      machine.state === 'online' &&
+      lostSharedDisk(engine, machine) === undefined &&
+      !lostUndeclaredNeed(engine, machine)
+    )
       pauseMachine(engine, machine, false, { cause, why }, turnOffWithoutStorage);
   }
 }

@@ -59,7 +59,7 @@ function reportIfStillWaiting(engine: Engine, group: GroupRun, cause: number): v
     if (!group.queued) return;
     const placement = placeOrPreempt(engine, group, { trigger: 'start' });
     if (placement.target) return;
-    const why = placement.conflict
+    const why = placement.affinityConflict
       ? 'every node that could host it has a group of its anti-affinity class'
       : 'no node can host it';
     recordPlacement(engine, group, placement, { cause, text: `Group ${group.subject.name} is still waiting: ${why}` });

@@ -96,12 +96,12 @@ export function retryLater(engine: Engine, resource: ResourceRun, cause: number)
 
 /**
  * Checks whether a failed group has to wait: it can no longer use the nodes on which it has failed, and another node
- * only lacks memory.
+ * only lacks memory or has a group of its anti-affinity class.
  */
 function mustWaitForNode(engine: Engine, group: GroupRun, { placement, thresholdReached }: Failover): boolean {
   if (!engine.cluster.profile.queuesGroups || thresholdReached || group.resources.some(isActive)) return false;
   const canReturn = group.failedOn.some((node) => canOwnAndAccess(engine, group, node));
-  return !canReturn && (placement.lackingMemory.length > 0 || placement.conflict);
+  return !canReturn && (placement.lackingMemory.length > 0 || placement.affinityConflict);
 }
 
 /**
@@ -141,7 +141,8 @@ function failOverOrRetry(engine: Engine, resource: ResourceRun, cause: number): 
   const { target } = failover.placement;
   if (failover.moves && target) noteIgnoredNodes(engine, group, target);
   if (failover.moves) return;
-  if (mustWaitForNode(engine, group, failover)) queueGroup(engine, group, failover.event, failover.placement.conflict);
+  if (mustWaitForNode(engine, group, failover))
+    queueGroup(engine, group, failover.event, failover.placement.affinityConflict);
   else retryLater(engine, resource, failover.event);
 }
 
@@ -245,8 +246,8 @@ function noteFailure(engine: Engine, { group, lacksMemory }: ResourceRun): void 
 }
 
 /**
- * Counts the other nodes with enough memory as failed, if the group fails over to a node where a series has failed: the
- * placement policy will ignore them the next time, too.
+ * Counts the other nodes with enough memory as failed, if the group fails over to a node where a series has failed. The
+ * placement has preferred that node to them and would do so again; as untried nodes they would keep the run going.
  */
 function noteIgnoredNodes(engine: Engine, group: GroupRun, target: NodeRun): void {
   if (!group.resources.some(({ seriesFailedOn }) => seriesFailedOn.includes(target))) return;

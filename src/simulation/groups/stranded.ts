@@ -74,7 +74,7 @@ function terminateReady(engine: Engine, { resources }: GroupRun, cause: number):
 function queueOrFail(engine: Engine, group: GroupRun, { event, placement, thresholdReached }: Failover): void {
   if (!group.resources.some(({ wanted }) => wanted)) return;
   if (engine.cluster.profile.queuesGroups && !thresholdReached) {
-    queueGroup(engine, group, event, placement.conflict);
+    queueGroup(engine, group, event, placement.affinityConflict);
     return;
   }
   for (const resource of group.resources) {

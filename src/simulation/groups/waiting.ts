@@ -47,8 +47,10 @@ export function waitingSettings(group: GroupRun): readonly Setting[] {
   return statusSettings(group, group.hasAffinityConflict ? 'anti_affinity_conflict' : 'queued');
 }
 
-function waitText({ subject }: GroupRun, conflict: boolean): string {
-  const until = conflict ? 'a node that can host it has no group of its anti-affinity class' : 'a node can host it';
+function waitText({ subject }: GroupRun, affinityConflict: boolean): string {
+  const until = affinityConflict
+    ? 'a node that can host it has no group of its anti-affinity class'
+    : 'a node can host it';
   return `Group ${subject.name} waits until ${until}`;
 }
 
@@ -56,12 +58,18 @@ function waitText({ subject }: GroupRun, conflict: boolean): string {
  * Lets a group wait for memory, or for a node without a group of its anti-affinity class (*Cluster affinity*).
  * Resources that still run go offline.
  */
-export function queueGroup(engine: Engine, group: GroupRun, cause: number, conflict = false, text?: string): void {
-  if (group.queued && group.hasAffinityConflict === conflict) return;
+export function queueGroup(
+  engine: Engine,
+  group: GroupRun,
+  cause: number,
+  affinityConflict = false,
+  text?: string,
+): void {
+  if (group.queued && group.hasAffinityConflict === affinityConflict) return;
   const before = group.queued ? statusSettings(group, null) : [];
   group.queued = true;
   engine.queuedGroups.add(group);
-  group.hasAffinityConflict = conflict;
+  group.hasAffinityConflict = affinityConflict;
   group.cause = cause;
   updateReservation(group);
   engine.affectedGroups.add(group);
@@ -69,7 +77,7 @@ export function queueGroup(engine: Engine, group: GroupRun, cause: number, confl
     kind: 'group',
     subject: group.subject,
     cause,
-    text: text ?? waitText(group, conflict),
+    text: text ?? waitText(group, affinityConflict),
     sets: [...before.filter(({ subject }) => subject !== group.subject), ...waitingSettings(group)],
   });
   // A waiting group is offline: failed resources are started from scratch later.
@@ -81,10 +89,10 @@ export function queueGroup(engine: Engine, group: GroupRun, cause: number, confl
 }
 
 /** Takes a group offline with its node if no other node can take it; from 2012 on it waits for a node. */
-export function stopWithNode(engine: Engine, group: GroupRun, { conflict }: Placement, cause: number): void {
+export function stopWithNode(engine: Engine, group: GroupRun, { affinityConflict }: Placement, cause: number): void {
   group.cause = cause;
   if (engine.cluster.profile.queuesGroups && group.resources.some(isActive)) {
-    queueGroup(engine, group, cause, conflict);
+    queueGroup(engine, group, cause, affinityConflict);
     return;
   }
   group.stopsWithNode = true;
@@ -163,7 +171,7 @@ function placeOrQueue(engine: Engine, group: GroupRun, cause: number, fullNode?:
   const { target, preempted } = placement;
   const stillFull = target !== undefined && target === fullNode && preempted.length === 0;
   if (!target || stillFull) {
-    queueGroup(engine, group, cause, placement.conflict && !stillFull);
+    queueGroup(engine, group, cause, placement.affinityConflict && !stillFull);
     return;
   }
   const text = placeText(group, target, preempted);

@@ -19,7 +19,7 @@ import { countWithWitness, formingSide, recordWitness, stopCluster } from '../cl
 import { failNode, repairNode, stopNode } from '../cluster/start-and-stop';
 import { resumeRetry } from '../groups/restart-policy';
 import { startsByItself } from '../questions/groups';
-import { hasPendingMembershipChange, isClusterPaused, isFailedMember, isUp } from '../questions/nodes';
+import { areAllMembersFrozen, hasPendingMembershipChange, isFailedMember, isUp } from '../questions/nodes';
 import { tallyOf, wouldBreakQuorum } from '../questions/quorum';
 import { isDiskWorking } from '../questions/storage';
 import { atNextHealthCheck } from '../resources/health';
@@ -81,6 +81,8 @@ const pauseMember: Follow = ({ engine }, member, cause) => {
   node.powered = false;
   node.service = 'stopped';
   node.frozen = true;
+  // This ends and strands its groups as in a failure, and clears `wanted` for those that do not start by themselves.
+  // `resumeMember` undoes that with `pausedWork`.
   const event = goDown(engine, node, cause, `${node.subject.name} is paused with its virtual machine`);
   stopHeartbeats(engine, node, event);
   reviewPausedCluster(engine, event);
@@ -88,9 +90,9 @@ const pauseMember: Follow = ({ engine }, member, cause) => {
 
 /** Checks at this instant whether waiting nodes can replace the members, if all of these are paused. */
 export function reviewPausedCluster(engine: Engine, cause: number): void {
-  if (!isClusterPaused(engine)) return;
+  if (!areAllMembersFrozen(engine)) return;
   schedule(engine, 0, { class: 'quorum' }, () => {
-    if (isClusterPaused(engine)) replacePausedMembers(engine, cause);
+    if (areAllMembersFrozen(engine)) replacePausedMembers(engine, cause);
   });
 }
 
@@ -109,7 +111,8 @@ export function replacePausedMembers(engine: Engine, cause: number): void {
   const wait = Math.max(...missedAt) - engine.now;
   if (wait > 0) {
     schedule(engine, wait, { class: 'membership' }, () => {
-      if (isClusterPaused(engine)) noteVoteChange(engine, cause);
+      // While all members are paused, `votesChanged` calls this function again.
+      if (areAllMembersFrozen(engine)) noteVoteChange(engine, cause);
     });
     return;
   }
@@ -162,7 +165,7 @@ function checkAfterPause(engine: Engine, resource: ResourceRun, cause: number): 
 
 /** Resumes a paused node before the others have declared it down, with what ran on it. */
 function resumeMember(engine: Engine, node: NodeRun, { online, wanted, retries }: PausedWork, cause: number): void {
-  const isFirst = isClusterPaused(engine);
+  const isFirst = areAllMembersFrozen(engine);
   const since = node.lastEvent ?? 0;
   node.frozen = false;
   node.silentSince = undefined;
@@ -177,7 +180,7 @@ function resumeMember(engine: Engine, node: NodeRun, { online, wanted, retries }
     group.cause = event;
     engine.affectedGroups.add(group);
   }
-  // Its groups have not ended: those that do not start automatically need no order.
+  // Its groups were only paused: those that do not start automatically need no order.
   for (const resource of wanted) if (!startsByItself(engine, resource.group)) resource.wanted = true;
   const resuming = online.filter(({ group }) => group.owner === node);
   for (const resource of resuming) resumeResource(engine, resource, event);
@@ -261,6 +264,7 @@ export function followVirtualMachines(host: Engine, guest: GuestRun): void {
  * being available.
  */
 function missingGroups({ groups }: GuestCluster, state: ClusterState): readonly string[] {
+  // A guest node has the name of its virtual machine.
   const isCutOff = (name: string): boolean =>
     state.get('virtual_machine', String(state.get('group', name, 'owner')), 'state') === 'cut_off';
   return groups

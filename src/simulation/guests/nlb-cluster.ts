@@ -207,7 +207,7 @@ function reportAvailability(engine: Engine, run: NlbRun): void {
   const settings = nlbSettings(engine, run);
   if (settings.every(({ property, value }) => state.get('nlb_cluster', nlb.name, property) === value)) return;
   const from = state.get('nlb_cluster', nlb.name, 'state');
-  const [{ value: to } = { value: from }, { value: present } = { value: 0 }] = settings;
+  const [to = from, present = 0] = settings.map(({ value }) => value);
   const count = `${String(present)} of its ${hosts.length} hosts are available, ${nlb.values.minimum} are needed`;
   const verb =
     to === 'serving'

@@ -40,7 +40,7 @@ export interface Placement {
   /** Nodes that could take the group if they had enough memory. */
   readonly lackingMemory: readonly NodeRun[];
   /** Whether a node is only excluded by enforced anti-affinity. */
-  readonly conflict: boolean;
+  readonly affinityConflict: boolean;
 }
 
 /** The selected node, and nodes that could take the group but were avoided. */
@@ -109,7 +109,8 @@ export function place(engine: Engine, group: GroupRun, request: PlacementRequest
   const { target, rule, avoided } = named
     ? selectNamed(engine, group, named, nodes)
     : selectBest(engine, group, request, nodes);
-  // Events keep their decisions, so empty lists are shared.
+  // The decision lets the event explain each node later: it is not among `owners`, is `rejected`, is excluded for a
+  // rival, lacks `neededMb`, or has the reason `others`. Events keep their decisions, so empty lists are shared.
   const decision: Decision = {
     trigger,
     chosen: target?.position ?? -1,
@@ -119,7 +120,7 @@ export function place(engine: Engine, group: GroupRun, request: PlacementRequest
     neededMb: engine.cluster.profile.placement === 'ranked' ? neededMb(group) : undefined,
     others: 'ranked_lower',
   };
-  return { decision, target, rule, lackingMemory, conflict: isEnforced && withRival.length > 0 };
+  return { decision, target, rule, lackingMemory, affinityConflict: isEnforced && withRival.length > 0 };
 }
 
 /** Returns why a node cannot take the group in a placement that was just made; undefined if it can. */
@@ -136,7 +137,7 @@ export function couldEverHost(engine: Engine, group: GroupRun, node: NodeRun): b
 /** Returns a placement that selects no node, because the group has reached its failover threshold. */
 export function beyondThreshold(engine: Engine, group: GroupRun, trigger: Trigger): Placement {
   const decision: Decision = { ...place(engine, group, { trigger }).decision, chosen: -1, others: 'threshold' };
-  return { decision, target: undefined, rule: undefined, lackingMemory: none, conflict: false };
+  return { decision, target: undefined, rule: undefined, lackingMemory: none, affinityConflict: false };
 }
 
 interface Choice {
@@ -284,11 +285,11 @@ function addToHistory({ placementHistory, nodeList }: Engine): number {
   const number = placementHistory.begin();
   for (const node of nodeList) {
     const exclusion = exclusionOf(node);
-    const freeMb = uncommittedMb(node);
-    if (node.lastUncommittedMb === freeMb && node.lastExclusion === exclusion && number > 1) continue;
+    const mb = uncommittedMb(node);
+    if (node.lastUncommittedMb === mb && node.lastExclusion === exclusion && number > 1) continue;
     node.lastExclusion = exclusion;
-    node.lastUncommittedMb = freeMb;
-    placementHistory.add(node.position, exclusion, freeMb);
+    node.lastUncommittedMb = mb;
+    placementHistory.add(node.position, exclusion, mb);
   }
   return number;
 }

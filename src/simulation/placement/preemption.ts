@@ -130,11 +130,11 @@ function cheapest(engine: Engine, group: GroupRun, preemptions: readonly Preempt
  * failover reads this.
  */
 function withPreempted(
-  { lackingMemory, conflict }: Placement,
+  { lackingMemory, affinityConflict }: Placement,
   { decision, target, rule }: Pick<Placement, 'decision' | 'target' | 'rule'>,
   preempted: readonly GroupRun[],
 ): PlacementWithPreempted {
-  return { decision, target, rule, lackingMemory, conflict, preempted };
+  return { decision, target, rule, lackingMemory, affinityConflict, preempted };
 }
 
 /**
@@ -178,6 +178,7 @@ export function isPromised(
   node: NodeRun,
 ): boolean {
   if (preemptingGroups.size + groupsLackingMemory.size === 0 || uncommittedMb(node) >= 0) return false;
+  // More is reserved than the node has: some of it must first be freed by preempted groups.
   const comesFirst = (other: GroupRun): boolean => other.part.priority > part.priority;
   const comes = (other: GroupRun): boolean => other.move?.target === node && comesFirst(other);
   const stays = (other: GroupRun): boolean =>

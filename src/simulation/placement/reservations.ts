@@ -57,7 +57,7 @@ export function updateReservation(group: GroupRun): void {
   const idle = computeIdleMb(group, givenUp);
   const targetCommitted = group.queued ? 0 : needed;
   const used = usedMb(group);
-  // A group that has givenUp offline during a move needs no more memory on its owner.
+  // A group that has gone offline during a move needs no more memory on its owner.
   const committed = group.queued || (target && move && used === 0) ? 0 : needed - idle;
   const targetUsed = live ? used : 0;
   // Memory that is reserved and not used yet belongs to virtual machines that are about to start.

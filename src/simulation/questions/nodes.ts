@@ -75,7 +75,7 @@ export function hasPendingMembershipChange(engine: Engine): boolean {
 }
 
 /** Checks whether all remaining members are paused: no node notices what happens meanwhile, and they may resume. */
-export function isClusterPaused(engine: Engine): boolean {
+export function areAllMembersFrozen(engine: Engine): boolean {
   return membersUp(engine).length === 0 && engine.nodeList.some(({ member, frozen }) => member && frozen);
 }
 

@@ -195,13 +195,13 @@ export function countAmong(
 ): VoteCount {
   const keys = nodes.map(({ node }) => node.key);
   const hasWitness = hasWitnessVote(engine, witnessUsers);
-  // With one node and a witness left, a node that has left keeps a third vote: the first in this list, so that it is the
-  // one that has it now.
+  // A cluster with a witness keeps at least three votes. If only one node is left, the first in this list of nodes that
+  // have left keeps its vote, so those that have a vote now come first.
   const gone = engine.nodeList.filter(({ member }) => !member);
-  const votersFirst = gone
+  const goneKeys = gone
     .toSorted((one, other) => nodeVotes(engine, [other]) - nodeVotes(engine, [one]))
     .map(({ node }) => node.key);
-  const counted = countVotes(engine.cluster, setup, keys, hasWitness, votersFirst);
+  const counted = countVotes(engine.cluster, setup, keys, hasWitness, goneKeys);
   const votes = [...counted.nodes.values()].reduce((sum, one) => sum + one, counted.witness);
   const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
   const present = held + (hasWitness ? counted.witness : 0);

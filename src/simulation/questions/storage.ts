@@ -15,7 +15,7 @@ import type { FilePlace } from '../structure/dependencies';
 import type { ResourcePart } from '../structure/groups';
 import type { DiskPart } from '../structure/structure';
 import { isOnline, isOrComesOnline } from './groups';
-import { isClusterPaused, isUp } from './nodes';
+import { areAllMembersFrozen, isUp } from './nodes';
 
 /** Returns the key of a node's path to a storage in the table of faults. */
 export function pathKey(node: string, storage: string): string {
@@ -124,7 +124,7 @@ export function isOnBlockStorage({ cluster }: Engine, { part }: ResourceRun): bo
  */
 function isAccessibleOrPaused(engine: Engine, disk: DiskPart): boolean {
   if (isAccessible(engine, disk)) return true;
-  return isClusterPaused(engine) && engine.nodeList.some((node) => node.frozen && canUse(engine, node, disk));
+  return areAllMembersFrozen(engine) && engine.nodeList.some((node) => node.frozen && canUse(engine, node, disk));
 }
 
 /** Returns the current state of a disk that is in no group. */
@@ -279,7 +279,7 @@ export function missingFile(engine: Engine, part: ResourcePart, node: NodeRun): 
  * resources that it does not depend on: otherwise it would have stopped with them. A running one has read its
  * configuration already.
  */
-export function lostNeed(engine: Engine, { part, state, group: { owner } }: ResourceRun): string | undefined {
+export function lostUndeclaredNeed(engine: Engine, { part, state, group: { owner } }: ResourceRun): string | undefined {
   const starts = state === 'online_pending';
   if (!owner || (!starts && !part.machine)) return undefined;
   for (const disk of part.undeclaredNeeds.disks) {
@@ -295,7 +295,7 @@ export function lostNeed(engine: Engine, { part, state, group: { owner } }: Reso
  * Checks whether the virtual machine waits for a disk or configuration that is still coming online and that it does not
  * depend on.
  */
-export function awaitsNeed(engine: Engine, { part, group: { owner } }: ResourceRun): boolean {
+export function awaitsUndeclaredNeed(engine: Engine, { part, group: { owner } }: ResourceRun): boolean {
   if (!part.machine || !owner) return false;
   const { disks, configuration } = part.undeclaredNeeds;
   const needs = [...disks.map(({ key }) => engine.structure.diskResource(key)), configuration];

@@ -23,7 +23,7 @@ import {
   isToRunHere,
 } from '../questions/groups';
 import { obstacleOf } from '../questions/obstacles';
-import { awaitsNeed, isDiskWorking } from '../questions/storage';
+import { awaitsUndeclaredNeed, isDiskWorking } from '../questions/storage';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import { cancel, rankOf, schedule } from '../state/planning';
@@ -135,7 +135,7 @@ function ownerName({ group }: ResourceRun): string {
  */
 export function comeOnline(engine: Engine, resource: ResourceRun, cause: number): void {
   resource.transition = undefined;
-  if (awaitsNeed(engine, resource)) return;
+  if (awaitsUndeclaredNeed(engine, resource)) return;
   const machine = machineOf(engine, resource);
   const restored = resource.saved;
   resource.saved = false;

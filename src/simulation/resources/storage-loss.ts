@@ -6,7 +6,7 @@ import { isAtLeast } from '../../language/schema/version';
 import { followLocalStorage } from '../machines/unclustered';
 import { pauseMachine } from '../machines/virtual-machine';
 import { isActive } from '../questions/groups';
-import { canUse, isOnBlockStorage, lostNeed, lostSharedDisk } from '../questions/storage';
+import { canUse, isOnBlockStorage, lostSharedDisk, lostUndeclaredNeed } from '../questions/storage';
 import { firstWithStorageResiliency } from '../rules';
 import type { Engine } from '../state/engine';
 import { cancel } from '../state/planning';
@@ -24,7 +24,7 @@ function sayVolumes(engine: Engine, { part }: ResourceRun): string {
  * is nothing.
  */
 function lossOf(engine: Engine, resource: ResourceRun): string | undefined {
-  if (lostSharedDisk(engine, resource) === undefined) return lostNeed(engine, resource);
+  if (lostSharedDisk(engine, resource) === undefined) return lostUndeclaredNeed(engine, resource);
   return `its ${sayVolumes(engine, resource)} is unavailable`;
 }
 
@@ -40,8 +40,8 @@ function pauseWithoutStorage(engine: Engine, resource: ResourceRun, loss: string
 }
 
 /**
- * Returns the keys of the disks that a resource needs without depending on them; undefined if it needs nothing of that
- * kind.
+ * Returns the keys of the disks that a resource needs without depending on them. Empty if it only needs its
+ * configuration resource in this way, which is followed too; undefined if there is nothing to follow.
  */
 function disksToFollow(engine: Engine, { part }: ResourceRun): readonly string[] | undefined {
   const shared = part.sharedDisks(engine.cluster);
@@ -120,7 +120,7 @@ export function followNeededResources(engine: Engine): void {
     for (const user of part.neededBy) {
       const resource = engine.groups.of(user.group).resources[user.position];
       if (resource?.state === 'offline_pending' && part.disk)
-        stopAtOnce(engine, resource, lastEvent ?? 0, lostNeed(engine, resource));
+        stopAtOnce(engine, resource, lastEvent ?? 0, lostUndeclaredNeed(engine, resource));
       else if (resource) followMachineStorage(engine, resource, lastEvent ?? 0);
     }
   }

@@ -51,7 +51,7 @@ export interface Start extends Omit<InitialContents, 'serves'> {
   readonly localsUp: ReadonlySet<string>;
   /** The owner of each disk in no group, by its position. */
   readonly diskOwners: readonly (NodeRun['node'] | undefined)[];
-  /** Keys of disks in no group that no node can access. */
+  /** Keys of disks in no group that no node can access, and of those in a pool without quorum. */
   readonly unavailableDisks: readonly string[];
   /** Missing paths to storages, as keys of faults: those of guests whose hosts have none. */
   readonly lostPaths: ReadonlySet<string>;
@@ -78,7 +78,7 @@ export interface StartProblem {
   /** Positions of the resources that have failed; none if the group waits. */
   readonly failed: readonly number[];
   /** Whether the group waits because of anti-affinity. */
-  readonly conflict: boolean;
+  readonly affinityConflict: boolean;
   readonly text: string;
 }
 
@@ -156,7 +156,7 @@ function diskAt(part: ResourcePart, start: Start): Properties {
   return properties;
 }
 
-function guestAt({ resources }: Structure, start: Start, machine: string): Properties {
+function machineAt({ resources }: Structure, start: Start, machine: string): Properties {
   const part = resources.get(machine);
   const clustered = part?.machine !== undefined && stateOf(part, start) === 'online';
   const properties = noProperties();
@@ -182,10 +182,10 @@ export function propertiesAtStart(structure: Structure, start: Start): Source<Pr
       const part = structure.diskResource(key);
       return part && diskAt(part, start);
     },
-    virtual_machine: (key) => (structure.machines.has(key) ? guestAt(structure, start, key) : undefined),
+    virtual_machine: (key) => (structure.machines.has(key) ? machineAt(structure, start, key) : undefined),
     workload: (key) => {
       const machine = structure.workloads.get(key)?.machine;
-      return machine === undefined ? undefined : guestAt(structure, start, machine);
+      return machine === undefined ? undefined : machineAt(structure, start, machine);
     },
   };
   return (kind, key) => finders[kind]?.(key);

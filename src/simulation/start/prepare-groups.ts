@@ -63,9 +63,9 @@ function placeGroupsWithoutOwner(engine: Engine): readonly GroupRun[] {
   for (const group of groups) {
     const nodes = nodeListOf(engine, group);
     const placement = place(engine, group, { trigger: 'start' });
-    const { target, conflict } = placement;
-    group.hasAffinityConflict = conflict && !target;
-    // With sites, the policy may select another node.
+    const { target, affinityConflict } = placement;
+    group.hasAffinityConflict = affinityConflict && !target;
+    // The policy ranks sites above preferred owners, but at the start a preferred owner comes first.
     const isPreferred = (node: NodeRun): boolean =>
       group.part.preferred.includes(node.position) && rejectionOf(group, placement, node) === undefined;
     group.owner = target ? (nodes.find(isPreferred) ?? target) : nodes[0];
@@ -124,7 +124,8 @@ function startResources(engine: Engine, group: GroupRun, owner: NodeRun): readon
     const obstacle = obstacleOf(engine, next, owner);
     if (obstacle) blocked.push({ resource: next, obstacle });
     else next.state = 'online';
-    // Resources that need it without depending on it cannot come online either.
+    // `missingFile` takes a disk or configuration that is not wanted as absent, so virtual machines that need it
+    // without depending on it cannot come online either.
     if (obstacle && !next.part.machine) next.wanted = false;
     updateReservation(group);
   }
@@ -145,7 +146,7 @@ function startGroup(engine: Engine, group: GroupRun): StartProblem | undefined {
   const wanted = resources.filter((resource) => resource.wanted);
   if (wanted.length === 0) return undefined;
   const waits = engine.cluster.profile.queuesGroups;
-  const about = { group: part.position, key: part.group.key, conflict: false };
+  const about = { group: part.position, key: part.group.key, affinityConflict: false };
   if (!owner || !isUp(owner)) {
     const roots = wanted.filter(({ part: own }) => own.providers.length === 0).map(({ part: own }) => own.position);
     const text = `${group.subject.name} cannot run on ${where}, which is down`;
@@ -153,7 +154,7 @@ function startGroup(engine: Engine, group: GroupRun): StartProblem | undefined {
   }
   if (group.hasAffinityConflict) {
     const text = `${group.subject.name} cannot start on ${where}, where a group of its anti-affinity class runs`;
-    return { ...about, failed: [], conflict: true, text };
+    return { ...about, failed: [], affinityConflict: true, text };
   }
   const blocked = startResources(engine, group, owner);
   const first = blocked[0];

@@ -8,7 +8,7 @@ import { guestModel } from '../../model/guest-model';
 import { reaches } from '../../model/owners';
 import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
 import { finished } from '../../model/slices';
-import { writeGuest } from '../../run/recorder';
+import { guestViewOf } from '../../run/recorder';
 import { Present, emptyState } from '../../run/state';
 import type { MutableClusterState, Properties, Source } from '../../run/state';
 import { subjectOf } from '../../run/trace';
@@ -210,7 +210,7 @@ function computeGuestStart(
 ): GuestStart {
   const runs = ({ name }: VirtualMachine): boolean => initial.get('virtual_machine', name, 'state') === 'serving';
   const model = guestModel(host, guest, runs);
-  const state = writeGuest(guest.name, initial);
+  const state = guestViewOf(guest.name, initial);
   const lost = pathsLostWithHosts(model, (member, disk) => {
     const machine = host.virtualMachines.get(member);
     const on = machine?.group ? initial.get('group', machine.group, 'owner') : machine?.values.host?.key;
@@ -228,7 +228,8 @@ const guestsInSlice = 16;
 
 /** Computes the start of a design, in slices. */
 export function* computeDesignStart(cluster: Cluster): Generator<undefined, DesignStart> {
-  // Groups are not read before their start is computed.
+  // `initial` asks `properties` for what was not written to it. That answers for the thousands of groups of the host
+  // cluster, which are not read before their start is computed; the few groups of a guest cluster are written.
   let properties: Source<Properties> | undefined = undefined;
   const initial = emptyState((kind, key) => properties?.(kind, key));
   const host = yield* computeStart(cluster, initial);

@@ -72,7 +72,7 @@ function reportProblem(engine: Engine, problem: StartProblem): void {
   if (!group) return;
   group.queued = problem.failed.length === 0;
   if (group.queued) engine.queuedGroups.add(group);
-  group.hasAffinityConflict = problem.conflict;
+  group.hasAffinityConflict = problem.affinityConflict;
   updateReservation(group);
   const event = engine.recorder.record(0, problemEvent(group, problem));
   group.cause = event;
@@ -200,6 +200,7 @@ function createRun(prepared: Prepared, cluster: Cluster): StartedRun {
       if (isStarted) markWatchers(engine, found);
     };
   };
+  // The state that users see now: `initial` with the changes of this run, which `takeBack` undoes at its end.
   const present = reusableStates.pop() ?? new Present(initial, structureOf(cluster).subjectNumbers);
   const shared = createShared(present, consequences, watchers.size > 0 ? onEventOf : undefined);
   const serves: InitialContents['serves'] = ({ subjectNumber }) =>

@@ -194,7 +194,7 @@ export class Engine {
 
 type WorkList = { readonly size: number } | unknown[];
 
-/** Adds an event at the current time; returns its id. `draft.sets` are the changes of the state that users see. */
+/** Adds an event at the current time; returns its id. `draft.sets` (settings) are the changes that users see. */
 export function record(engine: Engine, draft: EventDraft): number {
   return engine.recorder.record(engine.now, draft);
 }

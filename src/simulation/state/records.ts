@@ -106,9 +106,10 @@ interface PreemptableGroups {
 }
 
 /**
- * Memory in MB on a node, the sum of the reservations of groups. What is left beside `usedMb` is `freeMb`; beside
- * `committedMb`, `uncommittedMb`; that plus the reservation of one group is `availableMb` for this group. A group has
- * `neededMb` for all that should run, and `claimedMb` without what stays failed.
+ * Memory in MB on a node, the sum of the reservations of groups. Functions in questions/ derive the rest:
+ * - `freeMb`: not used now
+ * - `uncommittedMb`: not reserved; negative while preempted groups have yet to leave
+ * - `availableMb`: not reserved, or reserved for the group that asks
  */
 export interface Load {
   /** Reserved for virtual machines that run there, or will. */

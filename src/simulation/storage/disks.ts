@@ -103,7 +103,10 @@ export function moveUngroupedDisks(engine: Engine, cause: number): void {
   const counts = countVolumes(engine);
   for (const disk of engine.ungroupedDisks) {
     const { owner } = disk;
-    if (owner && (isUp(owner) ? canUse(engine, owner, disk.part) : engine.running && isFailedMember(owner))) continue;
+    // A failed owner keeps the disk until it is removed from the membership.
+    const keepsOwner =
+      owner && (isUp(owner) ? canUse(engine, owner, disk.part) : engine.running && isFailedMember(owner));
+    if (keepsOwner) continue;
     const next = nextOwner(engine, disk, counts);
     if (next && next !== disk.owner) moveUngroupedDisk(engine, disk, next, counts, cause);
   }

@@ -148,7 +148,7 @@ export class ResourcePart {
   #files: readonly FilePlace[] | undefined;
   readonly group: GroupPart;
   readonly resource: Resource;
-  /** Position in the file, from 0. */
+  /** Position in its group, from 0. */
   readonly position: number;
   readonly subject: Subject;
   /** Whether it should be online at the start of a run. */
