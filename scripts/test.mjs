@@ -1,6 +1,6 @@
-// npm test: installs missing packages, checks types, builds, and runs all suites. The last line contains the total.
-//   --only unit,browser,newcomer,host,tools,pages  runs only these suites
-//   --lanes 1   runs one suite after another; by default, two suites that start other programs run in parallel
+// npm test: installs missing packages, builds, and runs all suites. The last line contains the total.
+//   --only unit,browser,newcomer,host,tools,pages,properties,types  runs only these suites
+//   --lanes 1   runs one suite after another; by default, those after `unit` run two at a time
 //   --desktop   runs the host suite in a desktop VS Code: a downloaded one, or that in VSCODE_EXECUTABLE
 // If CI is set, failed files run a second time, because a workbench on a busy computer can exceed a test's timeout.
 import { parseArgs } from 'node:util';
@@ -10,19 +10,25 @@ import { installProject, installWorkbench } from './lib/prepare.mjs';
 import { inProject } from './lib/project.mjs';
 import { runAndRead, runMain } from './lib/run.mjs';
 
-/** Folders whose tests need other programs: npm, PowerShell or a browser. */
-const tools = ['test/package/', 'test/powershell/'];
+/** Folders whose tests start other programs: npm, PowerShell, the bundled command, scripts, or a browser. */
+const tools = ['test/package/', 'test/powershell/', 'test/program/', 'test/scripts/'];
 const pages = ['test/webview/'];
+/** The end of the names of files that try an invariant on many or large generated designs. */
+const properties = 'properties.test.ts';
 /** The longest browser test has a window of its own, so it can run beside the others. */
 const newcomer = 'first-failover';
 
 /**
  * `files`: the folders to run, if a suite does not contain all tests that its script finds.
- * `inLane`: the suite starts other programs and leaves a processor free for another suite. The longest comes first.
+ * `inLane`: the suite leaves a processor free for another suite. The longest comes first.
  */
 const suites = {
   unit: {
-    args: ['scripts/test-unit.mjs', ...[...tools, ...pages].map((folder) => `--exclude=${folder}**`)],
+    args: [
+      'scripts/test-unit.mjs',
+      ...[...tools, ...pages].map((folder) => `--exclude=${folder}**`),
+      `--exclude=**/*${properties}`,
+    ],
     files: [],
     inLane: false,
   },
@@ -31,6 +37,8 @@ const suites = {
   host: { args: ['scripts/test-host.mjs'], files: [], inLane: true },
   tools: { args: ['scripts/test-unit.mjs'], files: tools, inLane: true },
   pages: { args: ['scripts/test-unit.mjs'], files: pages, inLane: true },
+  properties: { args: ['scripts/test-unit.mjs', '--maxWorkers=1'], files: [properties], inLane: true },
+  types: { args: ['scripts/types.mjs'], files: [], inLane: true },
 };
 
 function options() {
@@ -49,16 +57,6 @@ function options() {
 
 /** @param {string} title */
 const heading = (title) => console.log(`\n── ${title} ──`);
-
-/**
- * Runs a step that is not a test: it only counts if it fails.
- * @param {string} title
- * @param {string} script
- */
-async function step(title, script) {
-  const { code } = await runAndRead([inProject(script)], `${title} │ `);
-  return { title, passed: 0, failed: code === 0 ? 0 : 1, problem: code === 0 ? undefined : 'failed' };
-}
 
 /**
  * Adds where a suite failed: this result is the last thing that the reader sees.
@@ -100,15 +98,16 @@ async function suitesInLanes({ runs, lanes }) {
 async function runAll() {
   const { runs, lanes } = options();
   installProject();
-  if (runs.some(({ title }) => title !== 'unit')) installWorkbench();
-  heading('types and build');
-  const results = await Promise.all([step('types', 'scripts/types.mjs'), step('build', 'scripts/build.mjs')]);
-  const isBuilt = results[1].failed === 0;
+  const results = [];
   for (const run of runs) if (!run.inLane) results.push(await suite(run));
   const inLanes = runs.filter(({ inLane }) => inLane);
-  if (isBuilt) results.push(...(await suitesInLanes({ runs: inLanes, lanes })));
-  else for (const { title } of inLanes) results.push({ title, passed: 0, failed: 1, problem: 'not run: no build' });
-  return results;
+  if (inLanes.length === 0) return results;
+  installWorkbench();
+  heading('build');
+  const { code } = await runAndRead([inProject('scripts/build.mjs')]);
+  if (code !== 0)
+    return [...results, { title: 'build', passed: 0, failed: 1, problem: 'failed: no other suite was run' }];
+  return [...results, ...(await suitesInLanes({ runs: inLanes, lanes }))];
 }
 
 let total = { passed: 0, failed: 1 };

@@ -1,10 +1,13 @@
 // Checks the types of all files. Then checks the pure layers again without the types of Node.js and DOM, so that any
 // use of them is an error.
+import { countsLine } from './lib/counts.mjs';
 import { packageProgram, runAndRead, runMain } from './lib/run.mjs';
 
 await runMain(async () => {
   const tsc = packageProgram('typescript', 'bin/tsc');
   const projects = ['tsconfig.json', 'tsconfig.core.json'];
   const runs = await Promise.all(projects.map((project) => runAndRead([tsc, '-p', project])));
-  process.exitCode = Math.max(...runs.map(({ code }) => code));
+  const failed = runs.filter(({ code }) => code !== 0).length;
+  console.log(countsLine({ passed: runs.length - failed, failed }));
+  process.exitCode = failed === 0 ? 0 : 1;
 });

@@ -1,70 +1,8 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyEdits, fixAll } from '../../src/checks/fix';
 import { createDocument } from '../../src/language/document';
-import type { Edit, Finding } from '../../src/language/finding';
-import { codes, groupIndex, kinds, plans, render } from './designs';
-import { commentsOf, disks, fabric, findingsOf, fixed, goodGroup } from './support';
-
-function fixText(text: string, only?: string): { readonly text: string; readonly applied: readonly string[] } {
-  const result = fixAll([createDocument('test.hacluster', text)], only);
-  return { text: result.documents[0]?.text() ?? '', applied: result.applied.map(({ code }) => code) };
-}
-
-function count(findings: readonly Finding[], code: string): number {
-  return findings.filter((finding) => finding.code === code).length;
-}
-
-function errorsOf(text: string): readonly string[] {
-  return findingsOf(text)
-    .findings.filter(({ severity }) => severity === 'error')
-    .map(({ code }) => code);
-}
-
-describe('generated designs', () => {
-  it('have no findings at first', () => {
-    fc.assert(
-      fc.property(plans, (plan) => {
-        expect(errorsOf(render(plan, undefined))).toEqual([]);
-      }),
-      { numRuns: 30 },
-    );
-  });
-
-  it.each(kinds)('%s: the preferred fix resolves the finding, causes no error and keeps all comments', (kind) => {
-    fc.assert(
-      fc.property(plans, groupIndex, (plan, group) => {
-        const text = render(plan, { kind, group });
-        const code = codes[kind];
-        const { document, findings } = findingsOf(text);
-        const fix = findings.find((one) => one.code === code)?.fixes.find((one) => one.preferred);
-        if (!fix) throw new Error(`no preferred fix for ${code} in\n${text}`);
-        const after = fixed(document, fix);
-        const left = findingsOf(after).findings;
-        expect(count(left, code), after).toBeLessThan(count(findings, code));
-        for (const error of new Set(errorsOf(after))) {
-          expect(count(left, error), `${error} in\n${after}`).toBeLessThanOrEqual(count(findings, error));
-        }
-        expect(commentsOf(after)).toEqual(commentsOf(text));
-      }),
-      { numRuns: 15 },
-    );
-  });
-
-  it.each(kinds)('%s: no errors remain after all fixes, and a second run changes nothing', (kind) => {
-    fc.assert(
-      fc.property(plans, groupIndex, (plan, group) => {
-        const text = render(plan, { kind, group });
-        const once = fixText(text);
-        expect(errorsOf(once.text), once.text).toEqual([]);
-        expect(once.applied).toContain(codes[kind]);
-        expect(commentsOf(once.text)).toEqual(commentsOf(text));
-        expect(fixText(once.text)).toEqual({ text: once.text, applied: [] });
-      }),
-      { numRuns: 8 },
-    );
-  });
-});
+import type { Edit } from '../../src/language/finding';
+import { disks, errorsOf, fabric, fixText, goodGroup } from './support';
 
 const right = fabric + disks + goodGroup('VM1', 'LUN1', 'F:') + goodGroup('VM2', 'LUN2', 'G:');
 
@@ -103,7 +41,7 @@ describe('fixAll', () => {
 
   it('fixes syntax errors first, although this reveals more findings', () => {
     const unquoted = right.replace('" and LUN1\n', '"\n').replace('memory        = 2GB', 'memory 2GB');
-    expect(errorsOf(unquoted)).toEqual(['language/syntax']);
+    expect(errorsOf(unquoted)).toEqual([expect.stringMatching(/^language\/syntax:/)]);
     expect(fixText(unquoted)).toEqual({
       text: right.replace('memory        = 2GB', 'memory = 2GB'),
       applied: ['language/syntax', 'vm/storage-dependency-missing'],

@@ -2,16 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fixAll } from '../../src/checks/fix';
 import { createDocument } from '../../src/language/document';
-import { commentsOf, disks, fabric, findingsOf, goodGroup } from './support';
+import { errorsOf, commentsOf, disks, fabric, findingsOf, goodGroup } from './support';
 
 const code = 'vm/not-highly-available';
 const base = fabric + disks;
-
-function errorsOf(text: string): readonly string[] {
-  return findingsOf(text)
-    .findings.filter(({ severity }) => severity === 'error')
-    .map(({ code: one, message }) => `${one}: ${message}`);
-}
 
 const machines = fc.array(
   fc.record({

@@ -5,7 +5,7 @@ import { reportOf, summaryOf } from '../../src/checks/high-availability/report';
 import { checkedOf } from '../../src/checks/incremental/checked';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
-import { commentsOf, disks, fabric, findingOf, findingsOf, fixed, goodGroup } from './support';
+import { commentsOf, disks, errorsOf, fabric, findingOf, findingsOf, fixed, goodGroup } from './support';
 
 const code = 'vm/not-highly-available';
 const base = fabric + disks;
@@ -25,12 +25,6 @@ function made(text: string): string {
   const fix = finding.fixes.find((one) => one.preferred);
   if (!fix) throw new Error(`no preferred fix: ${finding.message}`);
   return fixed(document, fix);
-}
-
-function errorsOf(text: string): readonly string[] {
-  return findingsOf(text)
-    .findings.filter(({ severity }) => severity === 'error')
-    .map(({ code: one, message }) => `${one}: ${message}`);
 }
 
 describe('Make highly available', () => {

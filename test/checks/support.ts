@@ -2,7 +2,7 @@ import { createDocument } from '../../src/language/document';
 import type { Document } from '../../src/language/document';
 import type { Finding, Fix, Place } from '../../src/language/finding';
 import { checkDesign } from '../../src/checks/check';
-import { applyEdits } from '../../src/checks/fix';
+import { applyEdits, fixAll } from '../../src/checks/fix';
 import { readDesign } from '../../src/model/design';
 
 /** A text without its « » marks, and the offsets that they enclosed. */
@@ -55,6 +55,19 @@ export function findingOf(text: string, code: string): { readonly document: Docu
 /** Returns the text after a fix. */
 export function fixed(document: Document, fix: Fix): string {
   return applyEdits(document, fix.edits);
+}
+
+/** Returns the text after all fixes, or those of one rule, and their codes. */
+export function fixText(text: string, only?: string): { readonly text: string; readonly applied: readonly string[] } {
+  const result = fixAll([createDocument('test.hacluster', text)], only);
+  return { text: result.documents[0]?.text() ?? '', applied: result.applied.map(({ code }) => code) };
+}
+
+/** Returns the errors in a text, each with its code. */
+export function errorsOf(text: string): readonly string[] {
+  return findingsOf(text)
+    .findings.filter(({ severity }) => severity === 'error')
+    .map(({ code, message }) => `${code}: ${message}`);
 }
 
 /** Returns the comments of a text, sorted. A fix can move comments but must keep them. */

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { runShell } from './program';
+import { runShell } from '../program/program';
 import { put, run, soundDesign, temporaryFolder } from './run';
 
 const folder = temporaryFolder();

@@ -17,7 +17,7 @@ import {
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { bundleProgram, runShell } from './program';
-import { put, run, soundDesign, temporaryFolder } from './run';
+import { put, run, soundDesign, temporaryFolder } from '../cli/run';
 
 const folder = temporaryFolder();
 let program = '';

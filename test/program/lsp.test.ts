@@ -24,7 +24,7 @@ import {
 } from 'vscode-languageserver/node';
 import type { InitializeResult, ProtocolConnection, PublishDiagnosticsParams } from 'vscode-languageserver/node';
 import { bundleProgram } from './program';
-import { put, temporaryFolder } from './run';
+import { put, temporaryFolder } from '../cli/run';
 
 const folder = temporaryFolder();
 const program = path.join(folder, 'cli.js');

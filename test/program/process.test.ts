@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type * as Png from '../../src/cli/png';
 import { bundleProgram } from './program';
-import { put, run, soundDesign, temporaryFolder } from './run';
+import { put, run, soundDesign, temporaryFolder } from '../cli/run';
 
 const folder = temporaryFolder();
 const program = path.join(folder, 'cli.js');
