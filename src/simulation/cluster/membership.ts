@@ -164,7 +164,9 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
     engine.lostContacts.get(pairKey(left, right))?.detected !== true;
   const answers = (left: NodeRun, right: NodeRun): boolean =>
     isUp(left) && isUp(right) && !haveLostContact(engine, left, right);
+  // These include failed nodes that are not removed yet.
   const members = voters(engine);
+  // All nodes of a side are together. If they overlap, nodes that have lost the most contacts, detected or not, leave.
   const { sides, pruned } = divideIntoSides(members, areTogether, answers);
   if (sides.length < 2) return undefined;
   const { winner: majority, tallies, race } = arbitrate(engine, sides);
@@ -174,6 +176,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
     stopCluster(engine, cause, [...tallies.values()]);
     return 'stopped';
   }
+  // A node that was put on another side stays, too, if it is together with every node that stays.
   const staying = withAllConnected(winner, members, areTogether);
   const others = listOf(staying.map(({ subject }) => subject.name));
   let last: number | undefined;

@@ -197,8 +197,8 @@ const fewestGroups: Policy = (engine, group, trigger, nodes) => {
 type Criterion = (group: GroupRun, node: NodeRun) => number;
 
 const preferredFirst: Criterion = ({ part: { preferred } }, { position }) => {
-  const place = preferred.indexOf(position);
-  return place < 0 ? preferred.length : place;
+  const index = preferred.indexOf(position);
+  return index < 0 ? preferred.length : index;
 };
 
 /** The criteria from 2012 on, most important first. */

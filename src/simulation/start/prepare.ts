@@ -154,7 +154,7 @@ function* computeStart(
   const { votes, waiting } = startMembership(engine);
 
   // Only the start of the host cluster stores lost pools. A guest cluster is created later in a run, when they may be
-  // back, and reads the faults of the host cluster then.
+  // back, and reads the faults of the host cluster then: here they only go into its trial engine.
   const losses = ofHosts || !engine.running ? [] : poolLossesAtStart(engine);
   const lostPools = new Set(losses.flatMap(({ pool }) => pool ?? []));
   const lostVolumes = new Set(losses.flatMap(({ volumes }) => volumes));
