@@ -171,7 +171,7 @@ export const rules = {
   },
   'same-site-first': {
     section: 'Placement',
-    text: 'Nodes in the site of the previous owner come first, then nodes in the preferred site of the group or cluster (preferred_site).',
+    text: 'Sites rank above preferred owners: first the site of the previous owner, then the preferred site of the group or cluster (preferred_site).',
     source: sources.groupProperties,
   },
   'affinity-rules': {

@@ -43,6 +43,25 @@ group SQL {
   resource SQL-Server { type = "SQL Server"  depends_on = SQL-Name and Data  online_time = 1m }
 }
 `,
+  'A stretch cluster with a cloud witness. Two arrays that replicate synchronously are one `storage` without `site`. A network for storage traffic between the nodes (SMB Direct, RDMA) has `role = cluster`, one for iSCSI `role = none`:': String.raw`cluster Metro { version = "2022"  preferred_site = North  quorum { witness = "cloudaccount" } }
+site North { }
+site South { }
+network LAN { role = cluster_and_client }
+network SMB { role = cluster  speed = 25Gbps }
+node N-01 { memory = 128GB  site = North }
+node N-02 { memory = 128GB  site = North }
+node S-01 { memory = 128GB  site = South }
+node S-02 { memory = 128GB  site = South }
+storage Mirror { kind = fibre_channel }
+disk CSV1 { storage = Mirror  size = 2TB  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+
+group ERP { owner = N-01  virtual_machine ERP { memory = 32GB  vhd "C:\ClusterStorage\Volume1\erp.vhdx" } }
+
+scenario "North fails" {
+  at 0s fail site North
+  expect ERP online within 10m
+}
+`,
   'Two virtual machines on a file share (scale-out file server) that are a guest cluster and share a VHD Set:': String.raw`cluster HV { version = "2022"  quorum { witness = "\\FILES\Witness" } }
 network LAN { role = cluster_and_client }
 network Heartbeat { role = cluster }

@@ -106,7 +106,7 @@ export const machineBlocks = {
         type: 'boolean',
         default: false,
         property: 'CheckHeartbeat',
-        doc: 'Whether a missed heartbeat of the integration services makes the resource fail.',
+        doc: 'Whether a missed heartbeat of the integration services makes the resource fail. It is checked and exported, but not simulated.',
         source: sources.virtualMachine,
       },
       automatic_critical_error_action_timeout: {
