@@ -37,13 +37,13 @@ export const sharedLane = ids.lane('nodes');
 
 /** Containers for everything that no node owns. */
 export const gatherings = {
-  sharedVolumes: 'gathering:shared volumes',
+  sharedVolumes: 'gathering:shared volumes', // words-ok: ids are part of the JSON
   witness: 'gathering:witness',
   available: 'gathering:available storage',
   noFiles: 'gathering:no files',
   noOwner: 'gathering:no owner',
   notClustered: 'gathering:not clustered',
-  noRoom: 'gathering:no room',
+  noRoom: 'gathering:no room', // words-ok: ids are part of the JSON
   noNode: 'gathering:no node',
 } as const;
 

@@ -53,7 +53,7 @@ function looseVolume(cluster: Cluster, host: string | undefined, found: Loose): 
   const isShared = found.kind === 'unknown' && sharedVolumePath.test(label);
   const home = node ? ids.node(node.name) : gatherings.noOwner;
   return {
-    id: ids.looseVolume(isShared ? 'shared volumes' : (host ?? 'no owner'), label),
+    id: ids.looseVolume(isShared ? 'shared volumes' : (host ?? 'no owner'), label), // words-ok: an id
     kind: isShared ? 'shared_volume' : 'volume',
     label,
     detail,

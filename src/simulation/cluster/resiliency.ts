@@ -1,5 +1,5 @@
 /**
- * Compute resiliency, from 2016 on: what becomes of a node that misses its heartbeats. It is *isolated*: its virtual
+ * Compute resiliency, from 2016 on: what happens to a node that misses its heartbeats. It is *isolated*: its virtual
  * machines stay on it, unmonitored, until it rejoins or their resiliency period ends. If that happens too often, it is
  * *quarantined*: it may not rejoin for a while, and its groups move away.
  */

@@ -1,5 +1,5 @@
 /**
- * Watchers: some things depend on the host cluster without being its resources. Guest clusters, NLB clusters and a
+ * Watchers: some elements depend on the host cluster without being its resources. Guest clusters, NLB clusters and a
  * witness share run in virtual machines, and virtual machines outside any group can use clustered disks. An event about
  * what they depend on marks them, and `reactToTask` (consequences.ts) reviews them after the task.
  */
