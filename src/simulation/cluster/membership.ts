@@ -166,7 +166,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
     isUp(left) && isUp(right) && !haveLostContact(engine, left, right);
   // These include failed nodes that are not removed yet.
   const members = voters(engine);
-  // All nodes of a side are together. If they overlap, nodes that have lost the most contacts, detected or not, leave.
+  // All nodes of a side are together. If sides overlap, nodes that have lost the most contacts, detected or not, leave.
   const { sides, pruned } = divideIntoSides(members, areTogether, answers);
   if (sides.length < 2) return undefined;
   const { winner: majority, tallies, race } = arbitrate(engine, sides);
