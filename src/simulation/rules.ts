@@ -136,7 +136,7 @@ export const rules = {
   },
   'restarts-at-once': {
     section: 'Node failure',
-    text: 'By default, a host restarts in no time.',
+    text: 'Microsoft publishes no time for the restart of a host: by default, it takes none.',
     source: sources.clusterProperties,
   },
   'paused-keeps-vote': {

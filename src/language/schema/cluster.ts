@@ -128,7 +128,7 @@ export const clusterBlocks = {
         default: 'always_isolate',
         since: '2016',
         property: 'ResiliencyLevel',
-        doc: 'When virtual machines wait for an isolated node. With isolate_on_special_heartbeat they fail over at once if the node does not announce its isolation.',
+        doc: 'When virtual machines wait for an isolated node. With isolate_on_special_heartbeat, Windows only waits for a node that still answers, and the simulation never waits.',
         source: sources.computeResiliency,
       },
       quarantine_threshold: {

@@ -54,7 +54,7 @@ export const groupBlocks = {
         max: 4_294_967_295,
         defaultText: 'number of nodes minus one',
         property: 'FailoverThreshold',
-        doc: 'Number of automatic failovers within failover_period. After that, the group stays failed.',
+        doc: 'Number of automatic failovers allowed within failover_period. At the next failure in that period, the group stays failed.',
         source: sources.groupProperties,
       },
       failover_period: {
