@@ -22,7 +22,7 @@ const headlines: readonly (readonly [name: string, what: string])[] = [
   ['expected downtime', 'expected downtime of all virtual machines (processor time)'],
   [
     'cut sets of up to 9 faults, 16 nodes, this project, calculation',
-    'calculate 24,312 cut sets, 16 nodes (aim: `scram`)',
+    'find 24,312 minimal combinations of faults, 16 nodes (aim: as `scram`)',
   ],
 ];
 

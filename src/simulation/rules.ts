@@ -176,7 +176,7 @@ export const rules = {
   },
   'affinity-rules': {
     section: 'Placement',
-    text: 'Affinity rules only influence which node the cluster selects: one on which they hold, if possible. Failback ignores them, except for different_node, which works like an anti-affinity class.',
+    text: 'Affinity rules only influence which node the cluster selects: one on which they hold, if possible. Failback only obeys different_node rules.',
     source: sources.affinityRules,
   },
   'preempt-lowest-first': {
@@ -266,7 +266,7 @@ export const rules = {
   },
   'pool-spares': {
     section: 'Storage',
-    text: 'A Storage Spaces Direct pool tolerates the loss of one node, or of two if it has five or more nodes, or four and a witness. If all its nodes are in two racks (from 2025 on), it tolerates the loss of a rack and one more node.',
+    text: 'A Storage Spaces Direct pool tolerates the loss of one node, or of two if it has five or more nodes, or four and a witness. If all its nodes are in two racks (from 2025 on), it tolerates the loss of a rack and, with two or more nodes in each, one more node. The cluster needs its own quorum, too.',
     source: sources.poolQuorum,
   },
   'repair-first': {
