@@ -190,7 +190,7 @@ function patternOf(pattern: string): string {
     .join(' ');
 }
 
-const syntax = `## How to describe …
+const syntax = `## Common setups
 
 | in your cluster | in the design | limit |
 | --- | --- | --- |

@@ -104,7 +104,7 @@ export const groupBlocks = {
         to: 'group',
         since: '2016',
         property: 'Add-ClusterGroupSetDependency',
-        doc: 'Groups that must be online before this one starts. It does not wait if some of its own resources still run.',
+        doc: 'Groups that must be online before this one starts. A group that is already partly online does not wait.',
         source: sources.groupSets,
       },
       anti_affinity_class_names: {
