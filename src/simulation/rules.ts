@@ -176,7 +176,7 @@ export const rules = {
   },
   'affinity-rules': {
     section: 'Placement',
-    text: 'Affinity rules only influence which node the cluster selects: one on which they hold, if possible. Failback only obeys different_node rules.',
+    text: 'Affinity rules only influence which node the cluster selects: one on which they hold, if possible. Of these rules, failback only obeys different_node.',
     source: sources.affinityRules,
   },
   'preempt-lowest-first': {

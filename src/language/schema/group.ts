@@ -45,7 +45,7 @@ export const groupBlocks = {
         type: 'references',
         to: 'node',
         property: 'Preferred owners (Set-ClusterOwnerNode -Group)',
-        doc: 'Nodes to try first, in this order. Other nodes can still own the group.',
+        doc: 'Nodes to try first, in this order; with several sites, first within the site. Other nodes can still own the group.',
         source: sources.failoverOfMany,
       },
       failover_threshold: {
@@ -104,7 +104,7 @@ export const groupBlocks = {
         to: 'group',
         since: '2016',
         property: 'Add-ClusterGroupSetDependency',
-        doc: 'Groups that must be online before this one starts. A group that is already partly online does not wait.',
+        doc: 'Groups that must be online before this one starts; it waits at most 10 minutes. A group that is already partly online does not wait.',
         source: sources.groupSets,
       },
       anti_affinity_class_names: {
