@@ -1,5 +1,5 @@
 import type { Cluster } from '../model/cluster';
-import { capitalised, listOf } from '../model/words';
+import { capitalised, shortListOf } from '../model/words';
 import type { TimedAction } from '../run/input';
 import type { Run } from '../run/trace';
 import { simulate } from '../simulation/simulate';
@@ -127,9 +127,10 @@ export interface SideNames {
 const mostNames = 3;
 
 function namesOf(outages: readonly NodeOutage[]): string {
-  const rest = outages.length - mostNames;
-  const names = outages.map(({ name }) => name);
-  return listOf(rest > 0 ? [...names.slice(0, mostNames), `${String(rest)} more`] : names);
+  return shortListOf(
+    outages.map(({ name }) => name),
+    mostNames,
+  );
 }
 
 function effectOn(outages: readonly NodeOutage[]): string {

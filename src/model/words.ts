@@ -53,6 +53,11 @@ export function shortListOf(words: readonly string[], most: number, count = word
   return listOf(count > first.length ? [...first, `${String(count - first.length)} more`] : first);
 }
 
+/** The same, but a single further word is listed instead of `1 more`. */
+export function someOf(words: readonly string[], most = 3): string {
+  return words.length === most + 1 ? listOf(words) : shortListOf(words, most);
+}
+
 /** Returns `1 node` or `2 nodes`. */
 export function countOf(count: number, singular: string, plural = `${singular}s`): string {
   return `${String(count)} ${count === 1 ? singular : plural}`;

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { possibleOwners } from '../../model/owners';
-import { listOf } from '../../model/words';
+import { shortListOf } from '../../model/words';
 import { figures } from '../figures';
 
 /** The node of a group, and the node to which it fails over. */
@@ -35,7 +35,5 @@ export function failsToStart(cluster: Cluster, group: Group, name: string): stri
 export function namesOfSome(elements: readonly { readonly name: string }[]): string {
   const most = figures.namesInSentence;
   const names = elements.map(({ name }) => name);
-  if (names.length <= most) return listOf(names);
-  const shown = names.slice(0, most - 1);
-  return listOf([...shown, `${String(names.length - shown.length)} more`]);
+  return shortListOf(names, names.length <= most ? most : most - 1);
 }

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { sayConsequence } from '../../analysis';
 import type { Consequence, SideNames } from '../../analysis';
 import type { ComparedSide, Comparison, Difference, ShownValue, Verdict } from '../../interchange/compare';
-import { countOf, listOf } from '../../model/words';
+import { countOf, someOf } from '../../model/words';
 
 /** Maximum number of lines in a section, and of names in a line. */
 const mostShown = { lines: 50, names: 5 } as const;
@@ -29,9 +29,7 @@ function changeText({ a, b, verdict }: Difference): string {
 }
 
 function namesText(all: readonly string[]): string {
-  const names = [...new Set(all)];
-  const rest = names.length - mostShown.names;
-  return rest > 1 ? `${names.slice(0, mostShown.names).join(', ')} and ${String(rest)} more` : listOf(names);
+  return someOf([...new Set(all)], mostShown.names);
 }
 
 /** One line for all elements that differ in the same way. */

@@ -1,14 +1,14 @@
 import type { ClusterNode, Disk, VirtualMachine } from '../../model/elements';
 import { groupOfDisk } from '../../model/owners';
-import { countOf, listOf } from '../../model/words';
+import { countOf, someOf } from '../../model/words';
 import { gatherings, ids, machineId } from '../ids';
 import type { Scene, SceneEdge, SceneNode } from '../scene';
 import { line, size } from '../words';
-import { diskNodes, gatheringsUsed, nodeNode } from './storage-disks';
-import { guestClusterNodes } from './storage-guests';
 import { memoryTaken } from './memory';
-import { mapFiles } from './storage-files';
 import type { Sight } from './sight';
+import { diskNodes, gatheringsUsed, nodeNode } from './storage-disks';
+import { mapFiles } from './storage-files';
+import { guestClusterNodes } from './storage-guests';
 
 /** Describes a virtual machine by its guest cluster, its first workload, or its group. */
 function purpose(machine: VirtualMachine, { cluster }: Sight): string | undefined {
@@ -36,13 +36,6 @@ function machineNode(machine: VirtualMachine, home: string, sight: Sight): Scene
     node: host ?? standing.hostOf(machine),
     group: sight.cluster.groups.get(machine.group)?.name,
   };
-}
-
-const mostNamed = 3;
-
-function someOf(names: readonly string[]): string {
-  const rest = names.length - mostNamed;
-  return listOf(rest > 1 ? [...names.slice(0, mostNamed), `${rest} more`] : names);
 }
 
 /** Names of virtual machines or disks, by the name of a node. */

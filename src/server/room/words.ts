@@ -3,21 +3,14 @@ import type { RoomAfter, Saving } from '../../analysis';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, sayMemory } from '../../model/memory';
-import { countOf, listOf } from '../../model/words';
+import { countOf, someOf } from '../../model/words';
 import type { RoomView, RoomWay } from '../../protocol/room';
 import { costWords } from '../result/saving';
 
-/** Maximum number of names in a sentence. The rest is only counted. */
-const mostNamed = 3;
 /** Maximum number of virtual machines to list. The rest is only counted. */
 const mostListed = 8;
 
 type Verdict = RoomView['verdict'];
-
-function someOf(names: readonly string[]): string {
-  const rest = names.length - mostNamed;
-  return listOf(rest > 1 ? [...names.slice(0, mostNamed), `${String(rest)} more`] : names);
-}
 
 function memoryOf({ values }: VirtualMachine): string {
   return values.memory === undefined ? '' : sayMemory(values.memory / bytesPerMb);

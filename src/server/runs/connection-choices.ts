@@ -5,7 +5,7 @@ import type { ClusterNode, Network, Storage } from '../../model/elements';
 import { carriesClients, isConnected } from '../../model/networks';
 import { reaches } from '../../model/owners';
 import { siteOf } from '../../model/sites';
-import { listOf } from '../../model/words';
+import { shortListOf } from '../../model/words';
 import type { FaultChoice } from '../../protocol/actions';
 import type { Scope } from './fault-scope';
 
@@ -13,8 +13,7 @@ import type { Scope } from './fault-scope';
 const mostNames = 3;
 
 export function naming(names: readonly string[]): string {
-  if (names.length <= mostNames) return listOf(names);
-  return `${names.slice(0, mostNames).join(', ')} and ${names.length - mostNames} more`;
+  return shortListOf(names, mostNames);
 }
 
 /**

@@ -1,9 +1,9 @@
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
-import { countOf, listOf } from '../../../model/words';
+import { countOf, shortListOf } from '../../../model/words';
 import { install, isSameInstalled, lacks } from '../../names/node-lists';
-import type { DesignRule, Found } from '../../rule';
 import { valueOf } from '../../names/written';
+import type { DesignRule, Found } from '../../rule';
 import { releaseUpdate } from './release-update';
 
 /**
@@ -49,11 +49,9 @@ function behind(node: ClusterNode, all: readonly Update[]): readonly Found[] {
   const [first] = missing;
   if (!first) return [];
   const names = missing.map(({ name }) => name);
-  const more = names.length - mostShown;
-  const shown = more > 0 ? [...names.slice(0, mostShown), `${String(more)} more`] : names;
   return [
     {
-      message: `${node.name} does not have ${listOf(shown)}, but ${first.holder.name} does: virtual machines can behave differently after a move. Install the same updates on all nodes.`,
+      message: `${node.name} does not have ${shortListOf(names, mostShown)}, but ${first.holder.name} does: virtual machines can behave differently after a move. Install the same updates on all nodes.`,
       place: valueOf(node, 'updates'),
       related: [{ place: valueOf(first.holder, 'updates'), message: `${first.holder.name} has ${first.name}.` }],
       fixes: [

@@ -4,12 +4,12 @@ import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine } from '../../../model/elements';
 import type { ClusterNode, Storage } from '../../../model/elements';
 import { possibleOwners, reaches } from '../../../model/owners';
-import { listOf } from '../../../model/words';
+import { listOf, shortListOf } from '../../../model/words';
 import { addToList } from '../../edits/list';
 import { attributeIn, attributeText, insertStatements } from '../../edits/statement';
 import { elementsIn } from '../../names/elements';
-import type { DeclarationRule, Found } from '../../rule';
 import { labelOf, valueOf } from '../../names/written';
+import type { DeclarationRule, Found } from '../../rule';
 import { isPartial } from '../../storage/zoning';
 import type { DisksOfGroup } from '../../storage/zoning';
 
@@ -44,10 +44,9 @@ function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfG
   const nodes = cluster.nodes.all.filter((node) => stranded.some(({ cutOff }) => cutOff.includes(node)));
   const names = listOf(nodes.map((node) => node.name));
   const lost = stranded.map(({ group }) => group.name);
-  const shown = lost.length > mostShown ? [...lost.slice(0, mostShown), `${lost.length - mostShown} more`] : lost;
   return [
     {
-      message: `${names} ${nodes.length > 1 ? 'have' : 'has'} no path to storage ${storage.name}, but can own ${listOf(shown)}: ${whatHappens(stranded)}.`,
+      message: `${names} ${nodes.length > 1 ? 'have' : 'has'} no path to storage ${storage.name}, but can own ${shortListOf(lost, mostShown)}: ${whatHappens(stranded)}.`,
       place: valueOf(storage, 'nodes'),
       related: stranded.flatMap(({ disks, group }) =>
         disks.map((disk) => ({ place: labelOf(disk), message: `Disk ${disk.name} is used by group ${group.name}.` })),
