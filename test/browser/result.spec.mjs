@@ -33,6 +33,14 @@ describe('the result of a run', () => {
       .waitFor();
   });
 
+  it('says why of a figure, by keyboard', async () => {
+    const figure = frame.locator('.figures details').first();
+    await figure.locator('summary').press('Enter');
+    await figure.locator('p').waitFor();
+    await screenshot(window().page, 'result why');
+    await figure.locator('summary').press('Enter');
+  });
+
   it('shows the change that would have saved it, beside the text', async () => {
     const { page } = window();
     const saving = frame.locator('.savings li').first();

@@ -78,14 +78,16 @@ export function ResultPage(props: ResultPageProps): VNode {
             <p class="quiet">{verdict.sentence}</p>
           </div>
         </header>
-        <dl class="figures">
+        <div class="figures">
           {figures.map(({ value, label, why }) => (
-            <div key={label} title={why}>
-              <dd>{value}</dd>
-              <dt>{label}</dt>
-            </div>
+            <details key={label}>
+              <summary title={`Why ${value}?`}>
+                <b>{value}</b> <span>{label}</span>
+              </summary>
+              <p>{why}</p>
+            </details>
           ))}
-        </dl>
+        </div>
         <div class={hasAside ? 'halves' : 'whole'}>
           <section>
             <header>
