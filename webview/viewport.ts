@@ -10,6 +10,9 @@ const limits = { least: 0.05, most: 4, margin: 24, keyStep: 80, shown: 0.96 } as
  */
 export const readableFrom: Readonly<Record<ViewName, number>> = { dependencies: 0.5, storage: 0.7, placement: 0.8 };
 
+/** Shapes around others. Their empty part says nothing, so it does not count as something in view. */
+const frames: ReadonlySet<string | undefined> = new Set(['lane', 'container', 'host', 'bar']);
+
 /** Scale of the diagram, and its offset in px. */
 export interface Zoom {
   readonly k: number;
@@ -161,8 +164,7 @@ export function createViewport(target: Surface, options: ViewportOptions): Viewp
     };
     const [left, top] = [nearest(x, all.width * k, available.width), nearest(y, all.height * k, available.height)];
     if (left !== x || top !== y) atOnce(() => follow(zoomIdentity.translate(left, top).scale(k)));
-    // The empty part of a lane or host says nothing.
-    const cards = (all.shapes ?? []).filter(({ form }) => form !== 'lane' && form !== 'container');
+    const cards = (all.shapes ?? []).filter(({ form }) => !frames.has(form));
     const [first] = cards.sort((one, other) => distanceTo(one) - distanceTo(other));
     if (first && distanceTo(first) > 0) atOnce(() => reveal(first));
   };

@@ -313,10 +313,19 @@ describe('the first failover of somebody new', function () {
         return before === last;
       });
     const result = diagram().getByRole('main', { name: 'Result of the run' });
+    const showsMachine = () =>
+      diagram()
+        .locator('svg.canvas')
+        .evaluate((canvas) => {
+          const { top, bottom } = canvas.getBoundingClientRect();
+          const boxes = [...canvas.querySelectorAll('[data-id*="VM-"]')].map((one) => one.getBoundingClientRect());
+          return boxes.some((box) => box.bottom > top && box.top < bottom);
+        });
     for (const width of widths) {
       await resize(width);
       await settled();
       assert.deepEqual(await underMinimap(diagram()), []);
+      assert.ok(await showsMachine(), `no virtual machine in ${width} px`);
       const before = last;
       await diagram().getByRole('button', { name: 'Result', exact: true }).click();
       await result.waitFor();
