@@ -199,7 +199,7 @@ const syntax = `## Common setups
 | scale-out file server as a role | a \`group\` with a \`resource\`, and Cluster Shared Volumes | it fails over like any role; shares that stay available on other nodes are not simulated |
 | synchronous Storage Replica between sites | one \`storage\` without \`site\` | the time to reverse the replication is not simulated |
 | asynchronous Storage Replica, Hyper-V Replica | only the source: a \`storage\` with its \`site\` | the manual failover is not simulated: what is lost with the site stays down |
-| witness share on a virtual machine of the cluster | the name of that virtual machine as the server in \`witness\` | |
+| witness share on a virtual machine of the cluster | the name of that virtual machine as the server in \`witness\` | reported as an error, because it is lost with the cluster |
 | arrays mirrored within one site | one \`storage\` | it counts as one system that can fail |
 | Azure Local | \`version = "2025"\` and a \`storage\` with \`kind = storage_spaces_direct\` | its Azure services and own limits are not checked |
 | Azure Stack HCI up to 23H2 | the same with \`version = "2022"\`, the closest release | as above |

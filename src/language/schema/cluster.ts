@@ -217,7 +217,7 @@ export const clusterBlocks = {
       witness: {
         type: 'witness',
         property: 'QuorumResource',
-        doc: 'The witness: a declared disk, a file share ("\\\\server\\share") or a cloud account, as the model requires.',
+        doc: 'The witness: a declared disk, a file share ("\\\\server\\share") or a cloud account, as the model requires. Without a model, any other text in quotes is a cloud account.',
         source: sources.quorum,
       },
     },
