@@ -47,6 +47,6 @@ export function pageOf(setting: Setting, figures: readonly Figure[], former: str
     `A design with ${nodes} nodes and ${format(machines)} virtual machines, on ${machine.processors} processors (${machine.model}) with Node.js ${machine.node}.`,
     ['| what | median | 95th percentile | aim | measured |', '| --- | --- | --- | --- | --- |', ...rows].join('\n'),
     `\`npm run bench -- --page docs/speed.md\` measures again and updates this page. The aim applies to the median of repeated runs. _Processor time_ does not count other work on the computer. \`scram\`, a fault tree analyzer, is compared in the calculation alone: as a whole command, \`cutsets\` is slower, because it starts Node.js and reads the design. The benchmark prints that and all other figures.`,
-    `\`--only\` selects parts, \`--nodes\` and \`--vms\` the size of the design.`,
+    `\`--only\` selects parts (see \`scripts/bench.mjs\`), \`--nodes\` and \`--vms\` the size of the design.`,
   ].join('\n\n');
 }

@@ -41,6 +41,9 @@ const suites = {
   types: { args: ['scripts/types.mjs'], files: [], inLane: true },
 };
 
+/** Suites that need neither the build nor the workbench. */
+const onSources = new Set(['unit', 'properties', 'types']);
+
 function options() {
   const { values } = parseArgs({
     options: { only: { type: 'string' }, lanes: { type: 'string', default: '2' }, desktop: { type: 'boolean' } },
@@ -101,12 +104,12 @@ async function runAll() {
   const results = [];
   for (const run of runs) if (!run.inLane) results.push(await suite(run));
   const inLanes = runs.filter(({ inLane }) => inLane);
-  if (inLanes.length === 0) return results;
-  installWorkbench();
-  heading('build');
-  const { code } = await runAndRead([inProject('scripts/build.mjs')]);
-  if (code !== 0)
-    return [...results, { title: 'build', passed: 0, failed: 1, problem: 'failed: no other suite was run' }];
+  if (runs.some(({ title }) => !onSources.has(title))) {
+    installWorkbench();
+    heading('build');
+    const { code } = await runAndRead([inProject('scripts/build.mjs')]);
+    if (code !== 0) return [...results, { title: 'build', passed: 0, failed: 1, problem: 'no further suite was run' }];
+  }
   return [...results, ...(await suitesInLanes({ runs: inLanes, lanes }))];
 }
 

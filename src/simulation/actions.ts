@@ -9,10 +9,10 @@ import { subjectOf } from '../run/trace';
 import type { Subject } from '../run/trace';
 import { drainNode, pauseNode, resumeNode } from './cluster/drain';
 import {
-  disconnectAllNetworks,
+  disconnectClusterNetworks,
   healPartition,
   partitionNodes,
-  reconnectAllNetworks,
+  reconnectClusterNetworks,
   setDiskFault,
   setDomainFault,
   setLinkFault,
@@ -67,8 +67,8 @@ type Timing = 'fault' | 'reconnection' | 'order';
 const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'fail node': ['fault', onNode((engine, node, cause) => failNode(engine, node, cause))],
   'repair node': ['fault', onNode(repairNode)],
-  'isolate node': ['fault', onNode(disconnectAllNetworks)],
-  'rejoin node': ['reconnection', onNode(reconnectAllNetworks)],
+  'isolate node': ['fault', onNode(disconnectClusterNetworks)],
+  'rejoin node': ['reconnection', onNode(reconnectClusterNetworks)],
   'stop node': ['order', onNode(stopNode)],
   'start node': ['order', onNode(startNode)],
   'shutdown node': ['order', onNode((engine, node, cause) => shutDownHost(engine, node, false, cause))],

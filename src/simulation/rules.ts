@@ -171,7 +171,7 @@ export const rules = {
   },
   'same-site-first': {
     section: 'Placement',
-    text: 'Sites rank above preferred owners: first the site of the previous owner, then the preferred site of the group or cluster (preferred_site).',
+    text: 'In a failover, sites rank above preferred owners: first the site of the previous owner, then the preferred site of the group or cluster (preferred_site).',
     source: sources.groupProperties,
   },
   'affinity-rules': {

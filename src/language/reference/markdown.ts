@@ -194,7 +194,7 @@ const syntax = `## Common setups
 
 | in your cluster | in the design | limit |
 | --- | --- | --- |
-| file server, DHCP or another role | a \`group\` with its disk, address and name, and a \`resource\` of its \`type\` | |
+| file server, DHCP or another role | a \`group\` with its disk, address and name, and a \`file_server\`, or a \`resource\` of its \`type\` | |
 | SQL Server availability group | like the SQL Server instance above, without a disk; the address and name are the listener | every possible owner counts as a synchronized replica |
 | scale-out file server as a role | a \`group\` with a \`resource\`, and Cluster Shared Volumes | it fails over like any role; shares that stay available on other nodes are not simulated |
 | synchronous Storage Replica between sites | one \`storage\` without \`site\` | the time to reverse the replication is not simulated |
@@ -203,7 +203,7 @@ const syntax = `## Common setups
 | arrays mirrored within one site | one \`storage\` | it counts as one system that can fail |
 | Azure Local | \`version = "2025"\` and a \`storage\` with \`kind = storage_spaces_direct\` | its Azure services and own limits are not checked |
 | Azure Stack HCI up to 23H2 | the same with \`version = "2022"\`, the closest release | as above |
-| converged network: several VLANs on one team (SET) | one \`network\` for each VLAN; the team is not declared | they count as independent paths: to test the loss of the team, use \`isolate node\` |
+| converged network: several VLANs on one team (SET) | one \`network\` for each VLAN; the team is not declared | they count as independent paths: to test the loss of the team, disconnect the node from each |
 | workgroup cluster | like any other | domains, accounts and certificates are not described or checked |
 | cluster set, several clusters | one design for each cluster | nothing moves between them |
 | anything without a block or attribute on this page, such as GPUs, encryption or shielding | leave it out; restrict \`possible_owners\` to the hosts that have it | it is neither checked nor simulated |

@@ -45,7 +45,7 @@ export const groupBlocks = {
         type: 'references',
         to: 'node',
         property: 'Preferred owners (Set-ClusterOwnerNode -Group)',
-        doc: 'Nodes to try first, in this order; with several sites, first within the site. Other nodes can still own the group.',
+        doc: 'Nodes to try first, in this order; a failover stays in its site if it can. Other nodes can still own the group.',
         source: sources.failoverOfMany,
       },
       failover_threshold: {

@@ -101,7 +101,7 @@ export function setLinkFault(engine: Engine, node: NodeRun, network: string, fai
 }
 
 /** Disconnects the node from every cluster network. */
-export function disconnectAllNetworks(engine: Engine, node: NodeRun, cause: number): void {
+export function disconnectClusterNetworks(engine: Engine, node: NodeRun, cause: number): void {
   const { withoutNetworks } = engine.faults;
   if (withoutNetworks.has(node.node.key)) {
     refuseOnNode(engine, node, cause, 'has already lost its cluster networks');
@@ -112,7 +112,7 @@ export function disconnectAllNetworks(engine: Engine, node: NodeRun, cause: numb
 }
 
 /** Connects the node to every cluster network again, including those it was disconnected from by name. */
-export function reconnectAllNetworks(engine: Engine, node: NodeRun, cause: number): void {
+export function reconnectClusterNetworks(engine: Engine, node: NodeRun, cause: number): void {
   const { withoutNetworks, links } = engine.faults;
   const lost = heartbeatNetworks(engine.cluster, node.node)
     .map((network) => linkKey(node.node.key, network))

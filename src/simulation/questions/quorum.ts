@@ -195,7 +195,7 @@ export function countAmong(
 ): VoteCount {
   const keys = nodes.map(({ node }) => node.key);
   const hasWitness = hasWitnessVote(engine, witnessUsers);
-  // A cluster with a witness keeps at least three votes. If only one node is left, the first in this list of nodes that
+  // With a dynamic witness there are at least three votes. If only one node is left, the first in this list of nodes that
   // have left keeps its vote, so those that have a vote now come first.
   const gone = engine.nodeList.filter(({ member }) => !member);
   const goneKeys = gone

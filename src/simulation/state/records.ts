@@ -15,7 +15,7 @@ export interface NodeRun extends Load {
   readonly node: ClusterNode;
   readonly subject: Subject;
   readonly subjectNumber: number;
-  /** Its name as a number: events store all texts as numbers of words, and `unsaid` for none. */
+  /** Its name as a number (`recorder.wordOf`). Events store nodes and states that way; `unsaid` means none. */
   readonly word: number;
   /** Its position among the nodes, from 0. */
   readonly position: number;

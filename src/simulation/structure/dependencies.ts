@@ -1,7 +1,7 @@
 /**
  * What a resource needs to run, in three steps: where its files really are (`FilePlace`), what its `depends_on` says
- * (`Need`), and the difference: what it needs without depending on it (`UndeclaredNeeds`). The cluster does not wait for
- * the latter, and does not stop the resource with it.
+ * (`Need`), and the difference: what it needs without depending on it (`UndeclaredNeeds`). The cluster does not order
+ * starts and stops by the latter.
  */
 import { fitted } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
