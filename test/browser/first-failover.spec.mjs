@@ -7,7 +7,7 @@ import { inProject } from '../../scripts/lib/project.mjs';
 import { answer, pick, runCommand } from './driver/commands.mjs';
 import { applyFix, line, openFile, problems, squiggles } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
-import { beyondTheEdge, collidingWords, overlaps, shape, shapes, underMinimap } from './driver/picture.mjs';
+import { beyondTheEdge, collidingWords, isInView, overlaps, shape, shapes, underMinimap } from './driver/picture.mjs';
 import { largeDesign } from './driver/made-designs.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { until as untilSoon } from './driver/until.mjs';
@@ -313,19 +313,11 @@ describe('the first failover of somebody new', function () {
         return before === last;
       });
     const result = diagram().getByRole('main', { name: 'Result of the run' });
-    const showsMachine = () =>
-      diagram()
-        .locator('svg.canvas')
-        .evaluate((canvas) => {
-          const { top, bottom } = canvas.getBoundingClientRect();
-          const boxes = [...canvas.querySelectorAll('[data-id*="VM-"]')].map((one) => one.getBoundingClientRect());
-          return boxes.some((box) => box.bottom > top && box.top < bottom);
-        });
     for (const width of widths) {
       await resize(width);
       await settled();
       assert.deepEqual(await underMinimap(diagram()), []);
-      assert.ok(await showsMachine(), `no virtual machine in ${width} px`);
+      assert.ok(await isInView(diagram(), 'VM-'), `no virtual machine in ${width} px`);
       const before = last;
       await diagram().getByRole('button', { name: 'Result', exact: true }).click();
       await result.waitFor();

@@ -53,19 +53,25 @@ describe('the time line of a run', () => {
   it('steps with its buttons and keys, and the debugger with it', async () => {
     const { page } = window();
     await showRun(page);
+    // The debugger takes the keyboard when it shows a step, and the panel takes it back.
+    const debuggerFollowed = async () => {
+      const text = await frame.locator('.events .now .text').textContent();
+      await page
+        .locator('.debug-call-stack .stack-frame', { hasText: text ?? '' })
+        .first()
+        .waitFor();
+      await until('the keyboard in the panel', () => frame.locator('body').evaluate(() => document.hasFocus()));
+    };
     const first = await stepOf(frame);
     await frame.getByRole('button', { name: 'Step', exact: true }).click();
     await stepWhere(frame, (step) => step === first + 1);
+    await debuggerFollowed();
     await frame.locator('.time-scroll').focus();
     await page.keyboard.press('ArrowRight');
     const here = await stepWhere(frame, (step) => step === first + 2);
-    const text = await frame.locator('.events .now .text').textContent();
-    await page
-      .locator('.debug-call-stack .stack-frame', { hasText: text ?? '' })
-      .first()
-      .waitFor();
-    await until('the keyboard in the panel', () =>
-      frame.locator('.time-scroll').evaluate((line) => document.hasFocus() && document.activeElement === line),
+    await debuggerFollowed();
+    await until('the keyboard on the time line', () =>
+      frame.locator('.time-scroll').evaluate((line) => document.activeElement === line),
     );
     await page.keyboard.press('Home');
     await stepWhere(frame, (step) => step === 0);

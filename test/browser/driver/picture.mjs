@@ -170,6 +170,14 @@ export const beyondTheEdge = (frame) =>
     });
   });
 
+/** Whether a shape with this text in its id is at a height that the panel shows. @param {FrameLocator} frame @param {string} text */
+export const isInView = (frame, text) =>
+  frame.locator('svg.canvas').evaluate((svg, part) => {
+    const { top, bottom } = svg.getBoundingClientRect();
+    const boxes = [...svg.querySelectorAll(`[data-id*="${part}"]`)].map((one) => one.getBoundingClientRect());
+    return boxes.some((box) => box.bottom > top && box.top < bottom);
+  }, text);
+
 /** Shapes of which the minimap covers a part. @param {FrameLocator} frame */
 export const underMinimap = (frame) =>
   frame.locator('body').evaluate((body) => {
