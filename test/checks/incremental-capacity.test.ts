@@ -5,9 +5,10 @@ import { createChecker } from '../../src/checks/incremental/checker';
 import { machineGroup as group, sharedVolume } from '../support/shared-volume';
 import { createDocument } from '../../src/language/document';
 import type { Document } from '../../src/language/document';
-import type { Finding, Place } from '../../src/language/finding';
+import type { Finding } from '../../src/language/finding';
 import { createDesignReader, readDesign } from '../../src/model/design';
 import { propertyRuns } from '../support/property-runs';
+import { summaryOf } from './support';
 
 const apart = ['anti_affinity_class_names = ["one"]'];
 const node = 'memory = 20GB  processors = 2';
@@ -70,18 +71,6 @@ function changed(document: Document, { exchange, from, to, occurrence }: Change)
   return document.change(range, pick(words, to) ?? '');
 }
 
-function summaryOf(document: Document, findings: readonly Finding[]): unknown {
-  const at = (place: Place): unknown => document.rangeOf(place) ?? 'nowhere';
-  return findings.map(({ code, severity, message, place, related, fixes }) => ({
-    code,
-    severity,
-    message,
-    at: at(place),
-    related: related.map((one) => [at(one.place), one.message]),
-    fixes: fixes.map((fix) => [fix.title, fix.preferred, fix.edits.map((one) => [at(one.place), one.newText])]),
-  }));
-}
-
 const areas = /^(?:capacity|affinity|guest|scenario)\//;
 
 describe('incremental checking of load, affinity and guests', () => {
@@ -114,8 +103,8 @@ describe('incremental checking of load, affinity and guests', () => {
           document = changed(document, one);
           const afresh = createDocument('a', document.text());
           const isOwn = ({ code }: Finding): boolean => areas.test(code);
-          expect(summaryOf(document, checker.check(reader.read([document])).filter(isOwn))).toEqual(
-            summaryOf(afresh, checkDesign(readDesign([afresh])).filter(isOwn)),
+          expect(summaryOf([document], checker.check(reader.read([document])).filter(isOwn))).toEqual(
+            summaryOf([afresh], checkDesign(readDesign([afresh])).filter(isOwn)),
           );
         }
       }),

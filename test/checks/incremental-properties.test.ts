@@ -4,9 +4,10 @@ import { checkDesign } from '../../src/checks/check';
 import { createChecker } from '../../src/checks/incremental/checker';
 import { createDocument } from '../../src/language/document';
 import type { Document } from '../../src/language/document';
-import type { Finding, Place } from '../../src/language/finding';
+import type { Finding } from '../../src/language/finding';
 import { createDesignReader, readDesign } from '../../src/model/design';
 import { propertyRuns } from '../support/property-runs';
+import { summaryOf } from './support';
 
 /** A design with an error for every rule, so that each edit affects findings elsewhere. */
 const faulty = `cluster "C" { version = "2008R2"  quorum { model = node_and_disk_majority  witness = LUN9 } }
@@ -119,24 +120,6 @@ const edit: fc.Arbitrary<Edit> = fc.record({
   insert: fc.constantFrom(...fragments),
   back: fc.boolean(),
 });
-
-/** Returns the findings in a format that can be compared between different objects. */
-function summaryOf(documents: readonly Document[], findings: readonly Finding[]): unknown {
-  const at = (place: Place): unknown =>
-    documents.flatMap((document) => {
-      const range = document.rangeOf(place);
-      return range ? [[document.file, range]] : [];
-    })[0] ?? 'nowhere';
-  return findings.map(({ code, severity, message, place, related, fixes, faded }) => ({
-    code,
-    severity,
-    message,
-    faded,
-    at: at(place),
-    related: related.map((one) => [at(one.place), one.message]),
-    fixes: fixes.map((fix) => [fix.title, fix.preferred, fix.edits.map((one) => [at(one.place), one.newText])]),
-  }));
-}
 
 function replaced(document: Document, start: number, end: number, text: string): Document {
   return document.change({ start: document.positionAt(start), end: document.positionAt(end) }, text);

@@ -70,6 +70,24 @@ export function errorsOf(text: string): readonly string[] {
     .map(({ code, message }) => `${code}: ${message}`);
 }
 
+/** Returns the findings in a format that can be compared between different objects. */
+export function summaryOf(documents: readonly Document[], findings: readonly Finding[]): unknown {
+  const at = (place: Place): unknown =>
+    documents.flatMap((document) => {
+      const range = document.rangeOf(place);
+      return range ? [[document.file, range]] : [];
+    })[0] ?? 'nowhere';
+  return findings.map(({ code, severity, message, place, related, fixes, faded }) => ({
+    code,
+    severity,
+    message,
+    faded,
+    at: at(place),
+    related: related.map((one) => [at(one.place), one.message]),
+    fixes: fixes.map((fix) => [fix.title, fix.preferred, fix.edits.map((one) => [at(one.place), one.newText])]),
+  }));
+}
+
 /** Returns the comments of a text, sorted. A fix can move comments but must keep them. */
 export function commentsOf(text: string): readonly string[] {
   return createDocument('test.hacluster', text)
