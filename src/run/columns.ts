@@ -125,6 +125,7 @@ export class Register<T> {
 
 /** Checks whether an array is sorted. Most arrays of a run are, and sorting copies them even then. */
 export function isInOrder<T>(row: readonly T[], order: (left: T, right: T) => number): boolean {
+  if (row.length < 2) return true;
   let last: T | undefined;
   for (const one of row) {
     if (last !== undefined && order(last, one) > 0) return false;

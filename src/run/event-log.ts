@@ -1,7 +1,8 @@
 /** The events of a run and their changes, kept as numbers. */
 
-import { NumberTable, ObjectList, Register, rowsInBlock } from './columns';
+import { NumberTable, ObjectList, Register, countWhile, rowsInBlock } from './columns';
 import type { PlacementRecord } from './placements';
+import { RecordedEvent } from './recorded-event';
 import { at, propertyNames } from './state';
 import type { ClusterState, Present, SubjectNumbers } from './state';
 import type { Change, DetailValue, EventKind, StateValue, Subject, TraceEvent } from './trace';
@@ -13,6 +14,14 @@ export type Wording = (event: Pick<TraceEvent, 'subject' | 'node' | 'to'>) => st
 interface Notes {
   readonly details: Readonly<Record<string, DetailValue>> | undefined;
   readonly placement: PlacementRecord | undefined;
+}
+
+/** The period from one instant with events to the next, and its state. The state object changes with the next period. */
+interface Moment {
+  readonly from_ms: number;
+  /** Infinity for the last period. */
+  readonly to_ms: number;
+  readonly state: ClusterState;
 }
 
 /** No cause, in a column of numbers: an event is never its own cause. */
@@ -74,7 +83,6 @@ export class EventLog {
   readonly #details = new ObjectList<Notes['details']>();
   readonly #placements = new ObjectList<Notes['placement']>();
   readonly #all: TraceEvent[] = [];
-  /** Whether events keep their texts and details. */
   #isFull = true;
 
   /** `words` are those of the state that the events change. */
@@ -86,6 +94,11 @@ export class EventLog {
   /** Leaves out texts and details from now on: most of the memory of a run, and of the time that collecting it takes. */
   keepOnlyChanges(): void {
     this.#isFull = false;
+  }
+
+  /** Whether events keep their texts and details. */
+  get isFull(): boolean {
+    return this.#isFull;
   }
 
   /** Number of events so far, which is the id of the last. */
@@ -250,16 +263,40 @@ export class EventLog {
 
   /** Returns the state after all events. Time: proportional to their changes, and less than applying them one by one. */
   stateAfter(initial: ClusterState): ClusterState {
-    const subjectNumbers = this.#subjectNumbers;
-    const changes = this.#changes;
     const words = new Map<number, number>();
-    for (let index = 0; index < changes.length; index += 1) {
+    this.#apply(words, 0, this.#changes.length);
+    return this.#stateWith(words, initial);
+  }
+
+  /** Returns the state after all events of each instant; the first is that after the events at 0 ms. */
+  *moments(initial: ClusterState): Generator<Moment> {
+    const words = new Map<number, number>();
+    const state = this.#stateWith(words, initial);
+    for (let from_ms = 0, applied = 0; from_ms < Infinity;) {
+      const now = from_ms;
+      const next = countWhile(this.length, (index) => this.timeOf(index + 1) <= now) + 1;
+      const end = this.#firstChangeOf(next);
+      this.#apply(words, applied, end);
+      const to_ms = next <= this.length ? this.timeOf(next) : Infinity;
+      yield { from_ms, to_ms, state };
+      [from_ms, applied] = [to_ms, end];
+    }
+  }
+
+  /** Writes the new values of the changes from `first` to before `end` into `words`, by subject and property. */
+  #apply(words: Map<number, number>, first: number, end: number): void {
+    const changes = this.#changes;
+    for (let index = first; index < end; index += 1) {
       const place = (changes.at(index, part.subjectNumber) ?? 0) * propertyNames.length;
       words.set(place + (changes.at(index, part.property) ?? 0), changes.at(index, part.after) ?? 0);
     }
+  }
+
+  /** Returns a state that has the values in `words`, and otherwise those of `initial`. */
+  #stateWith(words: ReadonlyMap<number, number>, initial: ClusterState): ClusterState {
     return {
       get: (kind, name, property, cluster) => {
-        const number = subjectNumbers.find(kind, name, cluster);
+        const number = this.#subjectNumbers.find(kind, name, cluster);
         const word = number === undefined ? undefined : words.get(number * propertyNames.length + at[property]);
         return word === undefined ? initial.get(kind, name, property, cluster) : (this.#words.valueOf(word) ?? null);
       },
@@ -303,71 +340,7 @@ export class EventLog {
 
   /** Returns the events so far, in order; the same array each time. */
   all(): readonly TraceEvent[] {
-    for (let id = this.#all.length + 1; id <= this.length; id += 1) this.#all.push(recordedEvent(this, id));
+    for (let id = this.#all.length + 1; id <= this.length; id += 1) this.#all.push(new RecordedEvent(this, id));
     return this.#all;
   }
-}
-
-/**
- * An event that reads its values from the log; text and changes are created when they are read. It is a class because
- * objects with getters of their own would be many times as large.
- */
-class RecordedEvent implements TraceEvent {
-  readonly id: number;
-  readonly #log: EventLog;
-
-  constructor(log: EventLog, id: number) {
-    this.#log = log;
-    this.id = id;
-  }
-
-  get time_ms(): number {
-    return this.#log.timeOf(this.id);
-  }
-
-  get kind(): EventKind {
-    return this.#log.kindOf(this.id);
-  }
-
-  get subject(): Subject {
-    return this.#log.subjectOf(this.id);
-  }
-
-  get from(): string | undefined {
-    return this.#log.fromOf(this.id);
-  }
-
-  get to(): string | undefined {
-    return this.#log.toOf(this.id);
-  }
-
-  get node(): string | undefined {
-    return this.#log.nodeOf(this.id);
-  }
-
-  get cause(): number | null {
-    return this.#log.causeOf(this.id);
-  }
-
-  get details(): Readonly<Record<string, DetailValue>> | undefined {
-    return this.#log.notesOf(this.id)?.details;
-  }
-
-  get placement(): PlacementRecord | undefined {
-    return this.#log.notesOf(this.id)?.placement;
-  }
-
-  get text(): string {
-    const words = this.#log.wordsOf(this.id);
-    return typeof words === 'string' ? words : words(this);
-  }
-
-  get changes(): readonly Change[] {
-    return this.#log.changesOf(this.id);
-  }
-}
-
-/** Returns the event of a log with this id. */
-function recordedEvent(log: EventLog, id: number): TraceEvent {
-  return new RecordedEvent(log, id);
 }

@@ -10,7 +10,7 @@ import { shouldRun } from '../model/owners';
 import { sayState } from '../model/words';
 import type { EventLog } from './event-log';
 import type { TimedExpectation } from './input';
-import { applyChanges, at, createTable, overlay } from './state';
+import { at, createTable } from './state';
 import type { ClusterState } from './state';
 import { findSubject, isIn, isOn, isOutOfReach, machineSubject, placeOf, stateOf } from './subjects';
 import { subjectOf } from './trace';
@@ -22,24 +22,6 @@ interface Story {
   readonly log: EventLog;
   readonly initial: ClusterState;
   readonly end_ms: number;
-}
-
-/** A period between two events, and its state. The state object changes with the next period. */
-interface Moment {
-  readonly from_ms: number;
-  readonly state: ClusterState;
-}
-
-/** Returns the state after all events of each instant; the first is that after the events at 0 ms. */
-function* momentsOf({ log, initial }: Story): Generator<Moment> {
-  const state = overlay(initial);
-  let time = 0;
-  for (const event of log.all()) {
-    if (event.time_ms > time) yield { from_ms: time, state };
-    time = event.time_ms;
-    applyChanges(state, event.changes);
-  }
-  yield { from_ms: time, state };
 }
 
 function shouldServe(cluster: Cluster, machine: VirtualMachine | undefined): boolean {
@@ -169,7 +151,7 @@ function gapsOf(
   serves: (state: ClusterState) => boolean,
 ): readonly { readonly from_ms: number; readonly to_ms: number | null }[] {
   const gaps: { from_ms: number; to_ms: number | null }[] = [];
-  for (const { from_ms, state } of momentsOf(story)) {
+  for (const { from_ms, state } of story.log.moments(story.initial)) {
     const last = gaps.at(-1);
     const open = last?.to_ms === null ? last : undefined;
     if (serves(state)) {
@@ -251,22 +233,15 @@ function windowOf(time: ExpectTime | undefined, since: number, end: number): Win
 
 /** Checks a condition during the window; `wanted` is the value to look for. */
 function look(story: Story, { holds, tell }: Claim, window: Window, wanted: boolean): Judgement | undefined {
-  let last: { readonly time: number; readonly text: string } | undefined;
-  const moments = [...story.log.all().map(({ time_ms }) => time_ms), Infinity];
-  let index = 0;
-  for (const { from_ms, state } of momentsOf(story)) {
-    while ((moments[index] ?? Infinity) <= from_ms) index += 1;
-    const next = moments[index] ?? Infinity;
-    if (from_ms > window.to_ms) break;
-    if (next <= window.from_ms) continue;
-    const time = Math.max(from_ms, window.from_ms);
-    last = { time, text: tell(state) };
-    const detail = `${last.text} at ${sayDuration(time)}`;
-    if (holds(state) === wanted) return { passed: wanted, detail, settled_ms: time };
+  for (const { from_ms, to_ms, state } of story.log.moments(story.initial)) {
+    if (to_ms <= window.from_ms) continue;
+    const isFound = holds(state) === wanted;
+    if (!isFound && to_ms <= window.to_ms) continue;
+    const until = Math.min(window.to_ms, Math.max(story.end_ms, window.from_ms));
+    const settled_ms = isFound ? Math.max(from_ms, window.from_ms) : until;
+    return { passed: isFound === wanted, detail: `${tell(state)} at ${sayDuration(settled_ms)}`, settled_ms };
   }
-  if (!last) return undefined;
-  const until = Math.min(window.to_ms, Math.max(story.end_ms, window.from_ms));
-  return { passed: !wanted, detail: `${last.text} at ${sayDuration(until)}`, settled_ms: until };
+  return undefined;
 }
 
 function gapsFor(story: Story, subject: Subject): readonly Window[] {

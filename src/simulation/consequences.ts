@@ -260,8 +260,9 @@ function retryWaitingGroups(engine: Engine): void {
   engine.retryWaitingAfter = undefined;
   if (retryWaitingAfter === undefined || !engine.running) return;
   moveToFreeMemory(engine, retryWaitingAfter);
+  const [drained, cutOff] = [groupsStuckInDrains(engine), groupsToReconnect(engine)];
   placeWaitingGroups(engine, retryWaitingAfter, {
-    groups: new Set([...groupsStuckInDrains(engine), ...groupsToReconnect(engine)]),
+    groups: drained.length === 0 ? cutOff : new Set([...drained, ...cutOff]),
     tryToMove: (group) => {
       retryDrain(engine, group, retryWaitingAfter);
       leaveLostNetwork(engine, group, retryWaitingAfter);

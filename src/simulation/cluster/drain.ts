@@ -69,6 +69,7 @@ function drainGroup(engine: Engine, group: GroupRun, node: NodeRun, { stuck }: D
 
 /** Returns the groups that are still on a drained node because no other node could take them. */
 export function groupsStuckInDrains({ drainingNodes }: Engine): readonly GroupRun[] {
+  if (drainingNodes.size === 0) return [];
   return [...drainingNodes].flatMap(({ drain }) => [...(drain?.stuck.keys() ?? [])]);
 }
 

@@ -208,6 +208,7 @@ function inOrder(nodes: ReadonlySet<NodeRun>): readonly NodeRun[] {
  * their votes, unless there are none.
  */
 export function stopEmptyNodes(engine: Engine): void {
+  if (engine.stoppingNodes.size === 0) return;
   for (const node of inOrder(engine.stoppingNodes)) {
     // An undetected loss is counted first: the vote of the node does not make up for it.
     if (!node.stopping || hasPendingMembershipChange(engine)) continue;

@@ -157,7 +157,7 @@ function obstacleToFailback(engine: Engine, group: GroupRun, { isFailback, targe
   if (!inContact(engine, owner, target)) return `${owner.subject.name} cannot communicate with ${name}`;
   const drawback = drawbackOf(engine, group, owner) ? undefined : drawbackOf(engine, group, target);
   if (drawback) return drawback.text;
-  const needed = group.resources.filter(({ part }) => !part.offlineOn.has(target.node.key));
+  const needed = group.resources.filter(({ part }) => !part.staysOfflineOn(target.node));
   return needed.map((one) => addressObstacle(engine, one, target)?.text).find((text) => text !== undefined);
 }
 

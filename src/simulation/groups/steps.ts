@@ -8,10 +8,10 @@ import { isInOrder } from '../../run/columns';
 import type { Wording } from '../../run/event-log';
 import { at, unsaid } from '../../run/state';
 import {
+  canStartNow,
   derivedState,
   hasActiveResources,
   hasNoActiveDependents,
-  hasProvidersOnline,
   hasStartWaiting,
   inFileOrder,
   isDueToStart,
@@ -85,8 +85,7 @@ function waitForGroups(engine: Engine, group: GroupRun): boolean {
   if (group.part.startsAfter.length === 0 || hasActiveResources(group)) return false;
   if (group.startOrderTimeout) return engine.groupsAwaitingOthers.has(group);
   const missing = missingPredecessors(engine, group);
-  if (missing.length === 0 || !group.resources.some((one) => isDueToStart(one) && hasProvidersOnline(one)))
-    return false;
+  if (missing.length === 0 || !group.resources.some(canStartNow)) return false;
   const names = listOf(missing.map(({ subject }) => subject.name));
   const event = record(engine, {
     kind: 'group',
@@ -175,7 +174,7 @@ export function advanceResources(engine: Engine, group: GroupRun): void {
     if (resource.state === 'failed' && staysOffline(resource))
       terminate(engine, resource, group.cause ?? 0, cannotRunHere);
     endStorageWait(engine, resource, group.cause ?? 0);
-    if (!isDueToStart(resource) || !hasProvidersOnline(resource)) continue;
+    if (!canStartNow(resource)) continue;
     if (requestStart(engine, resource, group.owner)) startOnline(engine, resource, group.mayStartAfter);
     else group.owner.waitingStarts.add(group);
   }

@@ -302,6 +302,22 @@ function reservationsOf(group: GroupRun): readonly ForNode<number>[] {
   return nodes.map((node) => ({ node: node.position, value: reservedMb(group, node) }));
 }
 
+/** Returns a decision with the current state of all nodes. */
+function recordOf(engine: Engine, group: GroupRun, decision: Decision): PlacementRecord {
+  return {
+    history: engine.placementHistory,
+    number: addToHistory(engine),
+    reserved: reservationsOf(group),
+    trigger: decision.trigger,
+    chosen: decision.chosen,
+    owners: decision.owners,
+    rejected: decision.rejected,
+    withRival: decision.withRival,
+    neededMb: decision.neededMb,
+    others: decision.others,
+  };
+}
+
 /**
  * Records a placement with the current state of all nodes, so call it before other groups or nodes change. Returns the
  * event.
@@ -317,21 +333,9 @@ export function recordPlacement(
   },
 ): number {
   const { recorder, now } = engine;
-  const record: PlacementRecord = {
-    history: engine.placementHistory,
-    number: addToHistory(engine),
-    reserved: reservationsOf(group),
-    trigger: decision.trigger,
-    chosen: decision.chosen,
-    owners: decision.owners,
-    rejected: decision.rejected,
-    withRival: decision.withRival,
-    neededMb: decision.neededMb,
-    others: decision.others,
-  };
   const node = target?.word ?? unsaid;
   const id = recorder.add(now, 'placement', group.part.subjectNumber, unsaid, unsaid, node, event.cause, event.text);
-  recorder.addDetails(rule && ruleDetails[rule], record);
+  if (recorder.log.isFull) recorder.addDetails(rule && ruleDetails[rule], recordOf(engine, group, decision));
   for (const { subject, property, value } of event.sets ?? [])
     recorder.set(recorder.subjectNumberOf(subject), at[property], recorder.wordOf(value));
   return id;

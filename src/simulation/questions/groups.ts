@@ -70,7 +70,7 @@ export function derivedState(
     if (state === 'failed') return 'failed';
     if (state === 'online') online = true;
     else if (state !== 'offline') pending = true;
-    else if (!owner || !part.offlineOn.has(owner.key)) partial = true;
+    else if (!owner || !part.staysOfflineOn(owner)) partial = true;
   }
   if (pending) return 'pending';
   if (!online) return 'offline';
@@ -132,12 +132,12 @@ export function hasActiveResources({ resources }: GroupRun): boolean {
 
 /** Checks whether the group has a virtual machine that waits to start on the node. */
 export function hasStartWaiting({ owner, queued, move, machines }: GroupRun, node: NodeRun): boolean {
-  return (
-    owner === node &&
-    !queued &&
-    !move &&
-    machines.some((machine) => isDueToStart(machine) && hasProvidersOnline(machine))
-  );
+  return owner === node && !queued && !move && machines.some(canStartNow);
+}
+
+/** Checks whether the resource is due to start, and its dependencies allow that. */
+export function canStartNow(resource: ResourceRun): boolean {
+  return isDueToStart(resource) && hasProvidersOnline(resource);
 }
 
 /** Checks whether the resource is online or pending: it uses memory and paths of its node. */
@@ -213,7 +213,7 @@ export function hasProvidersOnline({ group: { resources }, part }: ResourceRun):
  * resource.
  */
 export function staysOffline({ part, group }: ResourceRun): boolean {
-  return group.owner !== undefined && part.offlineOn.has(group.owner.node.key);
+  return group.owner !== undefined && part.staysOfflineOn(group.owner.node);
 }
 
 /** Checks whether the resource should be online and can be tried now. */

@@ -39,7 +39,7 @@ export function isBooting({ bootEnd }: NodeRun): boolean {
 
 /** Returns why a node takes no groups at all now; undefined if it does. */
 export function exclusionOf(node: NodeRun): Rejection | undefined {
-  if (node.excludedAs) return node.excludedAs;
+  if (node.excludedAs !== undefined) return node.excludedAs;
   if (!isUp(node) || !node.member || node.stopping || node.shuttingDown) return 'down';
   return node.paused ? 'paused' : undefined;
 }

@@ -67,7 +67,7 @@ export function candidatesFor(
   const countsMemory = engine.cluster.profile.placement === 'ranked';
   const needed = neededMb(group);
   const { mayOwn, mayTake } = group.part;
-  const isUsual = engine.faults.paths.size === 0 && engine.lostContacts.size === 0 && rivals.size === 0;
+  const isUsual = engine.faults.paths.size + engine.lostContacts.size + rivals.size + tried.length === 0;
   const able: NodeRun[] = [];
   const lackingMemory: NodeRun[] = [];
   const withRival: NodeRun[] = [];
@@ -75,12 +75,7 @@ export function candidatesFor(
   for (const node of engine.nodeList) {
     if (!takesGroups(node)) continue;
     // A shortcut for nearly every node of a large design.
-    if (
-      isUsual &&
-      mayTake[node.position] === 1 &&
-      needed <= uncommittedMb(node) &&
-      (tried.length === 0 || !tried.includes(node))
-    ) {
+    if (isUsual && mayTake[node.position] === 1 && needed <= uncommittedMb(node)) {
       able.push(node);
       continue;
     }
@@ -143,7 +138,8 @@ function diskObstacle(engine: Engine, resource: ResourceRun, node: NodeRun): Obs
  * membership.
  */
 function hasLostOnlyClients(engine: Engine, node: NodeRun): boolean {
-  if (!engine.faults.withoutClients.has(node.node.key)) return false;
+  const { withoutClients } = engine.faults;
+  if (withoutClients.size === 0 || !withoutClients.has(node.node.key)) return false;
   return engine.nodeList.some((other) => other !== node && inContact(engine, node, other));
 }
 
@@ -153,7 +149,7 @@ function hasLostOnlyClients(engine: Engine, node: NodeRun): boolean {
  */
 export function addressObstacle(engine: Engine, { part }: ResourceRun, node: NodeRun): Obstacle | undefined {
   const { network, resource } = part;
-  if (resource.kind === 'ip_address' && hasLostOnlyClients(engine, node))
+  if (hasLostOnlyClients(engine, node) && resource.kind === 'ip_address')
     return { reason: 'network', text: `${node.subject.name} has no working client network` };
   if (!network) return undefined;
   const loss = clientLoss(engine, node, network);

@@ -11,6 +11,7 @@ import { disksOfMachine } from '../../model/owners';
 import { guidInPath } from '../../model/paths';
 import type { Engine } from '../state/engine';
 import type { GroupRun, LocalMachine, NodeRun, ResourceRun } from '../state/records';
+import { noUndeclaredNeeds } from '../structure/dependencies';
 import type { FilePlace } from '../structure/dependencies';
 import type { ResourcePart } from '../structure/groups';
 import type { DiskPart } from '../structure/structure';
@@ -296,7 +297,7 @@ export function lostUndeclaredNeed(engine: Engine, { part, state, group: { owner
  * depend on.
  */
 export function awaitsUndeclaredNeed(engine: Engine, { part, group: { owner } }: ResourceRun): boolean {
-  if (!part.machine || !owner) return false;
+  if (!part.machine || !owner || part.undeclaredNeeds === noUndeclaredNeeds) return false;
   const { disks, configuration } = part.undeclaredNeeds;
   const needs = [...disks.map(({ key }) => engine.structure.diskResource(key)), configuration];
   return needs.some((need) => need !== undefined && !isAvailableTo(engine, part, need, owner, isOnline));

@@ -24,6 +24,7 @@ import {
 } from '../questions/groups';
 import { obstacleOf } from '../questions/obstacles';
 import { awaitsUndeclaredNeed, isDiskWorking } from '../questions/storage';
+import { ruleDetails } from '../rules';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import { cancel, rankOf, schedule } from '../state/planning';
@@ -226,7 +227,7 @@ export function startOnline(engine: Engine, resource: ResourceRun, reason?: numb
   resource.lacksMemory = obstacle?.reason === 'memory';
   const rule = startRule(engine, resource);
   const text = startText(resource);
-  const id = setState(engine, resource, { to: 'online_pending', cause, text, details: rule && { rule } });
+  const id = setState(engine, resource, { to: 'online_pending', cause, text, details: rule && ruleDetails[rule] });
   if (obstacle) {
     const { saved } = resource;
     failResource(engine, resource, id, obstacle.text, { reason: obstacle.reason, ...obstacle.details });

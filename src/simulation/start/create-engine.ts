@@ -2,6 +2,7 @@
  * Creates the `Engine` of a cluster and the records of its nodes, groups, resources and virtual machines, with their
  * first values.
  */
+import { fitted } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
@@ -143,7 +144,7 @@ function groupRun(part: GroupPart, start: GroupStart, owner: NodeRun | undefined
   };
   group.asList = [group];
   group.resources = part.parts.map((one) => resourceRun(one, group, start.states[one.position] ?? 'offline'));
-  group.machines = part.machines.map(({ position }) => group.resources[position]).filter((one) => one !== undefined);
+  group.machines = fitted(group.resources.filter((one) => one.part.machine !== undefined));
   group.state = derivedState(group.resources, owner?.node);
   initializeReservation(group);
   return group;
@@ -204,7 +205,7 @@ function machineRun(
     subject,
     bootTime: machine.values.boot_time,
     subjectNumber,
-    workloads: machine.workloads.map(({ key }) => workloads.get(key)).filter((one) => one !== undefined),
+    workloads: fitted(machine.workloads.map(({ key }) => workloads.get(key)).filter((one) => one !== undefined)),
     paused: false,
     pauseEnd: undefined,
     booting: undefined,

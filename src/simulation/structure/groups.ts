@@ -185,6 +185,11 @@ export class ResourcePart {
     this.startsOnline = group.runs && (!this.machine || this.machine.values.state === 'running');
   }
 
+  /** Checks whether the node is in `offlineOn`, which is nearly always empty. */
+  staysOfflineOn(node: ClusterNode): boolean {
+    return this.offlineOn !== noNodeKeys && this.offlineOn.has(node.key);
+  }
+
   /** Returns the keys of the Cluster Shared Volumes and file shares with files of the virtual machine. */
   sharedDisks(cluster: Cluster): readonly string[] {
     this.#sharedDisks ??= this.machine ? sharedDisksOf(cluster, this.machine) : none;
