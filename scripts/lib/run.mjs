@@ -29,8 +29,8 @@ export function runToEnd(program, args, { cwd = root, env = process.env, shell =
  * @returns {{ code: number, output: string }}
  * @throws {PlainError} if it could not be started
  */
-export function runQuietly(program, args) {
-  const { status, error, stdout, stderr } = spawnSync(program, args, { cwd: root, encoding: 'utf8' });
+export function runQuietly(program, args, cwd = root) {
+  const { status, error, stdout, stderr } = spawnSync(program, args, { cwd, encoding: 'utf8' });
   if (error) throw new PlainError(`"${program}" could not be started: ${error.message}.`);
   return { code: status ?? 1, output: `${stdout}${stderr}` };
 }

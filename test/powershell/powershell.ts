@@ -19,7 +19,9 @@ export function runScript(
   ...args: readonly string[]
 ): { readonly status: number | null; readonly stderr: string } {
   const file = path.join(import.meta.dirname, name);
-  return spawnSync(powershell, ['-NoProfile', '-File', file, ...args], { encoding: 'utf8' });
+  // In a run this short, profile-guided optimization costs .NET more time than it saves.
+  const env = { ...process.env, DOTNET_TieredPGO: '0' };
+  return spawnSync(powershell, ['-NoProfile', '-File', file, ...args], { encoding: 'utf8', env });
 }
 
 /** A file that PowerShell has written. */

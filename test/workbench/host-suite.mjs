@@ -1,7 +1,9 @@
 // Runs a test script in the extension host of a workbench in a browser, as @vscode/test-electron does on a desktop.
 import { format } from 'node:util';
-import { launchBrowser, newPage } from './browser.mjs';
+import { launchWorkbenchBrowser, newPage } from './browser.mjs';
+import { saveScreenshot } from './frames.mjs';
 import { startServer } from './server.mjs';
+import { extensionsForTests } from './settings.mjs';
 
 /** Time limit for the whole suite, including start-up. */
 const limitMs = 900_000;
@@ -24,7 +26,7 @@ async function listen(page, onLine, timeoutPicture) {
     settle(1);
   });
   const timer = setTimeout(async () => {
-    await page.screenshot({ path: timeoutPicture }).catch((error) => console.error(`No screenshot: ${error.message}`));
+    await saveScreenshot(page, timeoutPicture).catch((error) => console.error(`No screenshot: ${error.message}`));
     console.error(`The suite did not end within ${limitMs / 1000} s; the screen is in ${timeoutPicture}.`);
     settle(1);
   }, limitMs);
@@ -43,9 +45,9 @@ async function listen(page, onLine, timeoutPicture) {
  * @returns {Promise<number>} exit code, 0 if `run()` succeeded
  */
 export async function runInWorkbench({ extensionFolder, testsEntry, workspace, logFile, timeoutPicture, onLine }) {
-  const server = await startServer({ logFile, development: true });
+  const server = await startServer({ logFile, builtIn: extensionsForTests, development: true });
   try {
-    const browser = await launchBrowser();
+    const browser = await launchWorkbenchBrowser();
     try {
       const page = await newPage(browser);
       const { result } = await listen(page, onLine, timeoutPicture);
