@@ -20,7 +20,7 @@ const newcomer = 'first-failover';
 
 /**
  * `files`: the folders to run, if a suite does not contain all tests that its script finds.
- * `inLane`: the suite leaves a processor free for another suite. The longest comes first.
+ * `inLane`: the suite leaves a processor free for another suite. Those that can use both processors come last.
  */
 const suites = {
   unit: {
@@ -35,10 +35,10 @@ const suites = {
   browser: { args: ['test/browser/run.mjs', `--except=${newcomer}`], files: [], inLane: true },
   newcomer: { args: ['test/browser/run.mjs'], files: [newcomer], inLane: true },
   host: { args: ['scripts/test-host.mjs'], files: [], inLane: true },
-  tools: { args: ['scripts/test-unit.mjs'], files: tools, inLane: true },
-  pages: { args: ['scripts/test-unit.mjs'], files: pages, inLane: true },
   properties: { args: ['scripts/test-unit.mjs', '--maxWorkers=1'], files: [properties], inLane: true },
   types: { args: ['scripts/types.mjs'], files: [], inLane: true },
+  tools: { args: ['scripts/test-unit.mjs'], files: tools, inLane: true },
+  pages: { args: ['scripts/test-unit.mjs'], files: pages, inLane: true },
 };
 
 /** Suites that need neither the build nor the workbench. */

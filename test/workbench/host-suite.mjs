@@ -8,6 +8,9 @@ import { extensionsForTests } from './settings.mjs';
 /** Time limit for the whole suite, including start-up. */
 const limitMs = 900_000;
 
+/** Launch configurations are completed from their schema by the extensions for JSON. */
+const builtIn = [...extensionsForTests, 'json', 'json-language-features', 'configuration-editing'];
+
 /**
  * Adds two functions to the page that the workbench calls: one for each output line of the extension host, and one when
  * `run()` has finished.
@@ -45,7 +48,7 @@ async function listen(page, onLine, timeoutPicture) {
  * @returns {Promise<number>} exit code, 0 if `run()` succeeded
  */
 export async function runInWorkbench({ extensionFolder, testsEntry, workspace, logFile, timeoutPicture, onLine }) {
-  const server = await startServer({ logFile, builtIn: extensionsForTests, development: true });
+  const server = await startServer({ logFile, builtIn, development: true });
   try {
     const browser = await launchWorkbenchBrowser();
     try {

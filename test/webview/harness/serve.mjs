@@ -52,8 +52,11 @@ function page(theme, view, origin) {
 </html>`;
 }
 
-/** Builds the panel or another page and serves it on a free port. The URL path is `/?theme=dark&view=storage`. */
-export async function serve(entryPoint = 'webview/main.ts') {
+/** By entry point: several test files use the same page. */
+const bundled = new Map();
+
+async function bundle(entryPoint) {
+  if (bundled.has(entryPoint)) return bundled.get(entryPoint);
   const { outputFiles } = await build({
     absWorkingDir: root,
     entryPoints: [entryPoint],
@@ -66,6 +69,13 @@ export async function serve(entryPoint = 'webview/main.ts') {
     format: 'iife',
     logLevel: 'warning',
   });
+  bundled.set(entryPoint, outputFiles);
+  return outputFiles;
+}
+
+/** Builds the panel or another page and serves it on a free port. The URL path is `/?theme=dark&view=storage`. */
+export async function serve(entryPoint = 'webview/main.ts') {
+  const outputFiles = await bundle(entryPoint);
   const built = (extension) => outputFiles.find((file) => file.path.endsWith(extension))?.text ?? '';
   const files = new Map([
     ['/panel.js', ['text/javascript', built('.js')]],
