@@ -1,11 +1,13 @@
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { runVsce, writeVsix } from '../../scripts/lib/vsix.mjs';
 import { knownCodes, pageFile } from '../../src/checks/codes';
 
 const root = path.resolve(__dirname, '../..');
+const vsce = path.join(path.dirname(createRequire(import.meta.url).resolve('@vscode/vsce/package.json')), 'vsce');
 
 /** Properties of package.json that only npm uses. */
 const forNpm = new Set(['scripts', 'devDependencies', 'overrides', 'bin', 'vsce']);
@@ -26,7 +28,10 @@ const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'
 };
 const readme = manifest.vsce.readmePath;
 const named = Object.entries(manifest).flatMap(([key, value]) => (forNpm.has(key) ? [] : pathsIn(value)));
-const packed = runVsce(['ls', '--no-dependencies', '--readme-path', readme])
+const packed = execFileSync(process.execPath, [vsce, 'ls', '--no-dependencies', '--readme-path', readme], {
+  cwd: root,
+  encoding: 'utf8',
+})
   .split('\n')
   .filter((line) => line !== '');
 
@@ -69,7 +74,8 @@ describe('the VSIX', () => {
 
   it('is packed without a warning', () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-vsix-'));
-    const said = writeVsix(path.join(folder, 'extension.vsix'));
+    const file = path.join(folder, 'extension.vsix');
+    const said = execFileSync(process.execPath, [vsce, 'package', '--out', file], { cwd: root, encoding: 'utf8' });
     rmSync(folder, { recursive: true });
     expect(said).toContain('Packaged');
     expect(said).not.toContain('WARNING');

@@ -2,7 +2,7 @@ import { describe, it } from 'vitest';
 import { farmDesign, guestDesign } from './guests-support';
 import { checkExample, designOf, networks, none, onShare, service, share } from './membership-support';
 import type { Example } from './membership-support';
-import { headOf, machineGroup } from './support';
+import { headOf, machineGroup, serviceGroup } from './support';
 
 const onVolume = [
   'disk "CSV" { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\V1" { } }',
@@ -131,6 +131,27 @@ const examples: readonly Example[] = [
       'at 10m fail node HV-02',
       'expect S failed at 1h',
       'expect S online on HV-03 within 2h',
+    ],
+  },
+  {
+    says: 'without a retry period, it is tried again as soon as they no longer count',
+    design: designOf({
+      version: '2019',
+      nodes: 4,
+      quorum: share,
+      groups: [
+        serviceGroup(
+          'S',
+          'owner = HV-01  failover_threshold = 1  failover_period = 1h',
+          'retry_period_on_failure = 0s',
+        ),
+      ],
+    }),
+    lines: [
+      'at 0s fail node HV-01',
+      'at 10m fail node HV-02',
+      'expect S failed at 1h',
+      'expect S online on HV-03 at 62m',
     ],
   },
   {
