@@ -268,7 +268,7 @@ export class EventLog {
     return this.#stateWith(words, initial);
   }
 
-  /** Returns the state after all events of each instant; the first is that after the events at 0 ms. */
+  /** Returns the state after all events of each instant, beginning with 0 ms. The times of events never decrease. */
   *moments(initial: ClusterState): Generator<Moment> {
     const words = new Map<number, number>();
     const state = this.#stateWith(words, initial);

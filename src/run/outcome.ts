@@ -236,6 +236,7 @@ function look(story: Story, { holds, tell }: Claim, window: Window, wanted: bool
   for (const { from_ms, to_ms, state } of story.log.moments(story.initial)) {
     if (to_ms <= window.from_ms) continue;
     const isFound = holds(state) === wanted;
+    // The first period with the wanted value decides, or else the last one of the window.
     if (!isFound && to_ms <= window.to_ms) continue;
     const until = Math.min(window.to_ms, Math.max(story.end_ms, window.from_ms));
     const settled_ms = isFound ? Math.max(from_ms, window.from_ms) : until;

@@ -1,3 +1,5 @@
+/** An event of the log as an object. */
+
 import type { EventLog } from './event-log';
 import type { PlacementRecord } from './placements';
 import type { Change, DetailValue, EventKind, Subject, TraceEvent } from './trace';

@@ -75,6 +75,7 @@ function countFailover({ now }: Engine, group: GroupRun): void {
   const since = now - group.part.failoverPeriod;
   const { failovers } = group;
   const isAllRecent = (failovers[0] ?? since) >= since;
+  // `concat` is much faster with an array than with a number.
   group.failovers = (isAllRecent ? failovers : failovers.filter((time) => time >= since)).concat([now]);
 }
 

@@ -144,7 +144,9 @@ function groupRun(part: GroupPart, start: GroupStart, owner: NodeRun | undefined
   };
   group.asList = [group];
   group.resources = part.parts.map((one) => resourceRun(one, group, start.states[one.position] ?? 'offline'));
-  group.machines = fitted(group.resources.filter((one) => one.part.machine !== undefined));
+  group.machines = fitted(
+    part.machines.map(({ position }) => group.resources[position]).filter((one) => one !== undefined),
+  );
   group.state = derivedState(group.resources, owner?.node);
   initializeReservation(group);
   return group;
