@@ -9,8 +9,6 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     // Files share the modules of a worker: loading them again for each took a third of the time.
     isolate: false,
-    // The suites that follow each other compile each source file once.
-    experimental: { fsModuleCache: true },
     // One worker for each processor: by default one stays free.
     maxWorkers: '100%',
     // Workers use all processors, so they have none to spare for optimizing code and collecting garbage.

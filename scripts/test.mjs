@@ -3,6 +3,7 @@
 //   --lanes 1   runs one suite after another; by default, those after `unit` run two at a time
 //   --desktop   runs the host suite in a desktop VS Code: a downloaded one, or that in VSCODE_EXECUTABLE
 // If CI is set, failed files run a second time, because a workbench on a busy computer can exceed a test's timeout.
+import { rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { afterSecondTry, countsLine, judge, readFailedIn, sum } from './lib/counts.mjs';
 import { PlainError } from './lib/plain-error.mjs';
@@ -18,27 +19,32 @@ const properties = 'properties.test.ts';
 /** The longest browser test has a window of its own, so it can run beside the others. */
 const newcomer = 'first-failover';
 
+/** The suites share the source files that Vitest has compiled. Not between runs: the cache does not notice moved files. */
+const compiled = inProject('out/compiled');
+const vitest = [
+  'scripts/test-unit.mjs',
+  '--experimental.fsModuleCache',
+  `--experimental.fsModuleCachePath=${compiled}`,
+];
+
 /**
  * `files`: the folders to run, if a suite does not contain all tests that its script finds.
- * `inLane`: the suite leaves a processor free for another suite. Those that can use both processors come last.
+ * `inLane`: the suite leaves a processor free for another suite. The longest comes first; those with several workers
+ * come last, to use both processors until the end.
  */
 const suites = {
   unit: {
-    args: [
-      'scripts/test-unit.mjs',
-      ...[...tools, ...pages].map((folder) => `--exclude=${folder}**`),
-      `--exclude=**/*${properties}`,
-    ],
+    args: [...vitest, ...[...tools, ...pages].map((folder) => `--exclude=${folder}**`), `--exclude=**/*${properties}`],
     files: [],
     inLane: false,
   },
   browser: { args: ['test/browser/run.mjs', `--except=${newcomer}`], files: [], inLane: true },
   newcomer: { args: ['test/browser/run.mjs'], files: [newcomer], inLane: true },
   host: { args: ['scripts/test-host.mjs'], files: [], inLane: true },
-  properties: { args: ['scripts/test-unit.mjs', '--maxWorkers=1'], files: [properties], inLane: true },
+  properties: { args: [...vitest, '--maxWorkers=1'], files: [properties], inLane: true },
   types: { args: ['scripts/types.mjs'], files: [], inLane: true },
-  tools: { args: ['scripts/test-unit.mjs'], files: tools, inLane: true },
-  pages: { args: ['scripts/test-unit.mjs'], files: pages, inLane: true },
+  tools: { args: vitest, files: tools, inLane: true },
+  pages: { args: vitest, files: pages, inLane: true },
 };
 
 /** Suites that need neither the build nor the workbench. */
@@ -101,6 +107,7 @@ async function suitesInLanes({ runs, lanes }) {
 async function runAll() {
   const { runs, lanes } = options();
   installProject();
+  rmSync(compiled, { recursive: true, force: true });
   const results = [];
   for (const run of runs) if (!run.inLane) results.push(await suite(run));
   const inLanes = runs.filter(({ inLane }) => inLane);

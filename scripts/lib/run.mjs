@@ -26,6 +26,7 @@ export function runToEnd(program, args, { cwd = root, env = process.env, shell =
  * Runs a program without showing its output.
  * @param {string} program
  * @param {readonly string[]} args
+ * @param {string} [cwd] working directory; by default the project
  * @returns {{ code: number, output: string }}
  * @throws {PlainError} if it could not be started
  */

@@ -1,2 +1,1 @@
-export declare function runVsce(args: readonly string[]): string;
 export declare function writeVsix(file: string): string;

@@ -1,38 +1,35 @@
 // Packages the extension. `.vscodeignore` determines the content, "vsce" in package.json the options.
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { scratchFolder } from '../../test/workbench/files.mjs';
 import { PlainError } from './plain-error.mjs';
-import { root } from './project.mjs';
+import { inProject } from './project.mjs';
 import { packageProgram, runQuietly } from './run.mjs';
 
-/** Folders with many files, none of which is packaged. Other test suites write to `out` at the same time. */
-const leftOut = new Set(['node_modules', '.git', 'out']);
+const ignoreFile = '.vscodeignore';
+
+/** Returns the files and folders at the top of the project from which `.vscodeignore` includes something. */
+function includedNames() {
+  const included = readFileSync(inProject(ignoreFile), 'utf8').matchAll(/^!([^/\s]+)/gm);
+  return new Set([...included].map(([, name]) => name));
+}
 
 /**
- * Runs vsce in a copy of the project: in the project itself, it first lists every file of the test workbench, which takes
- * longer than packaging.
- * @param {readonly string[]} args
- * @returns {string} what it has printed
+ * Packages `dist/` and the folders with texts and images. Everything is bundled, so npm packages are not included.
+ * vsce runs in a copy of these, because it lists all files before it ignores any, including those of the test workbench.
+ * @param {string} file absolute path of the VSIX file to write
+ * @returns {string} what vsce has printed
  */
-export function runVsce(args) {
+export function writeVsix(file) {
+  const vsce = packageProgram('@vscode/vsce', 'vsce');
   const { folder, remove } = scratchFolder('vsix');
   try {
-    cpSync(root, folder, {
-      recursive: true,
-      filter: (source) => !leftOut.has(path.basename(path.relative(root, source))),
-    });
-    const { code, output } = runQuietly(process.execPath, [packageProgram('@vscode/vsce', 'vsce'), ...args], folder);
-    if (code !== 0) throw new PlainError(`vsce ${args[0]} failed (exit code ${code}):\n${output}`);
+    for (const name of [ignoreFile, ...includedNames()])
+      cpSync(inProject(name), path.join(folder, name), { recursive: true });
+    const { code, output } = runQuietly(process.execPath, [vsce, 'package', '--out', file], folder);
+    if (code !== 0) throw new PlainError(`vsce could not pack the extension (exit code ${code}):\n${output}`);
     return output;
   } finally {
     remove();
   }
 }
-
-/**
- * Packages `dist/` and the folders with texts and images. Everything is bundled, so npm packages are not included.
- * @param {string} file absolute path of the VSIX file to write
- * @returns {string} what vsce has printed
- */
-export const writeVsix = (file) => runVsce(['package', '--out', file]);

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { writeVsix } from '../../scripts/lib/vsix.mjs';
 import { knownCodes, pageFile } from '../../src/checks/codes';
 
 const root = path.resolve(__dirname, '../..');
@@ -72,12 +73,12 @@ describe('the VSIX', () => {
     },
   );
 
-  it('is packed without a warning', () => {
+  it('is packed with all these files, and without a warning', () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-vsix-'));
-    const file = path.join(folder, 'extension.vsix');
-    const said = execFileSync(process.execPath, [vsce, 'package', '--out', file], { cwd: root, encoding: 'utf8' });
+    const said = writeVsix(path.join(folder, 'extension.vsix'));
     rmSync(folder, { recursive: true });
-    expect(said).toContain('Packaged');
+    // vsce adds a manifest and a list of content types.
+    expect(said).toContain(`(${packed.length + 2} files,`);
     expect(said).not.toContain('WARNING');
   });
 

@@ -8,7 +8,7 @@ import { extensionsForTests } from './settings.mjs';
 /** Time limit for the whole suite, including start-up. */
 const limitMs = 900_000;
 
-/** Launch configurations are completed from their schema by the extensions for JSON. */
+/** Built-in extensions to load; launch.test.ts needs those for JSON. */
 const builtIn = [...extensionsForTests, 'json', 'json-language-features', 'configuration-editing'];
 
 /**
