@@ -228,8 +228,6 @@ export class SubjectNumbers {
   }
 }
 
-const width = propertyNames.length;
-
 /** The number of `undefined`: an event does not have this value. */
 export const unsaid = 0;
 
@@ -240,15 +238,15 @@ export const noValue = 1;
 const notAsked = unsaid;
 
 /**
- * The current state of a run: a number for each property of each subject, in one array. The garbage collector does
- * not follow it, and related values are close together. After a run it can be reset to the start and used for the
- * next one.
+ * The current state of a run: a number for each subject, in one array for each property. The garbage collector does
+ * not follow them, and the few properties that change often fit into the processor's cache. After a run it can be
+ * reset to the start and used for the next one.
  */
 export class Present implements ClusterState {
   /** The values of properties and events: a few that occur repeatedly. */
   readonly words = new Register<StateValue | undefined>();
   readonly #initial: ClusterState;
-  #numbers = new Int32Array(0);
+  #numbers = propertyNames.map(() => new Int32Array(0));
   /** The numbers at the beginning of the run. */
   #atStart = this.#numbers;
 
@@ -268,13 +266,14 @@ export class Present implements ClusterState {
 
   /** Returns the value as the number of a word. */
   numberAt(subjectNumber: number, property: number): number {
-    const known = this.#numbers[subjectNumber * width + property];
+    const known = this.#numbers[property]?.[subjectNumber];
     return known === undefined || known === notAsked ? this.#ask(subjectNumber, property) : known;
   }
 
   /** Sets a property to the word of this number. */
   put(subjectNumber: number, property: number, word: number): void {
-    this.#numbers[subjectNumber * width + property] = word;
+    const column = this.#numbers[property];
+    if (column) column[subjectNumber] = word;
   }
 
   get(kind: SubjectKind, name: string, property: StateProperty, cluster?: string): StateValue {
@@ -286,7 +285,8 @@ export class Present implements ClusterState {
 
   /** Undoes all changes in the log of the run. Time: proportional to the number of changes or of subjects, whichever is smaller. */
   takeBack(log: EventLog): void {
-    if (log.changes > this.subjectNumbers.size) this.#numbers.set(this.#atStart);
+    if (log.changes > this.subjectNumbers.size)
+      this.#atStart.forEach((column, place) => this.#numbers[place]?.set(column));
     else
       log.eachChangeBack((subjectNumber, property, before) => {
         this.put(subjectNumber, property, before);
@@ -294,24 +294,25 @@ export class Present implements ClusterState {
   }
 
   #ask(subjectNumber: number, property: number): number {
-    const first = subjectNumber * width;
-    if (first >= this.#numbers.length) this.#grow();
+    if (this.#numbers[property]?.[subjectNumber] === undefined) this.#grow();
     const subject = this.subjectNumbers.subjectAt(subjectNumber);
     for (const [place, value] of (subject ? propertiesOf(this.#initial, subject) : []).entries()) {
       const word = this.words.numberOf(value);
-      this.#numbers[first + place] = word;
-      this.#atStart[first + place] = word;
+      this.put(subjectNumber, place, word);
+      const column = this.#atStart[place];
+      if (column) column[subjectNumber] = word;
     }
-    return this.#numbers[first + property] ?? notAsked;
+    return this.#numbers[property]?.[subjectNumber] ?? notAsked;
   }
 
   /** Subjects may be added during a run, so there is space for more. */
   #grow(): void {
-    const numbers = new Int32Array(Math.ceil(1.25 * this.subjectNumbers.size) * width);
-    numbers.set(this.#numbers);
-    const atStart = new Int32Array(numbers.length);
-    atStart.set(this.#atStart);
-    this.#numbers = numbers;
-    this.#atStart = atStart;
+    const grown = (column: Int32Array): Int32Array<ArrayBuffer> => {
+      const longer = new Int32Array(Math.ceil(1.25 * this.subjectNumbers.size));
+      longer.set(column);
+      return longer;
+    };
+    this.#numbers = this.#numbers.map(grown);
+    this.#atStart = this.#atStart.map(grown);
   }
 }

@@ -110,6 +110,7 @@ function completeDrain(engine: Engine, node: NodeRun, { cause, stuck }: Drain): 
 
 /** Continues to drain nodes: groups at rest leave, and the drain ends when no group is on its way any more. */
 export function continueDrains(engine: Engine): void {
+  if (engine.drainingNodes.size === 0) return;
   for (const node of engine.drainingNodes) {
     const { drain } = node;
     if (!drain) continue;
@@ -125,6 +126,7 @@ export function continueDrains(engine: Engine): void {
 
 /** Brings groups back to resumed nodes from which a drain has moved them away, as soon as both are ready. */
 export function continueReturns(engine: Engine): void {
+  if (engine.returningGroups.size === 0) return;
   for (const [group, { node, cause }] of engine.returningGroups) {
     const isObsolete = node.paused || (group.owner === node && !group.move && !group.live);
     if (!isObsolete && (!takesGroups(node) || !isAtRest(group))) continue;

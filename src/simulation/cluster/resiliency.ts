@@ -330,6 +330,7 @@ function isToLeave({ resources, stranded, queued, move }: GroupRun): boolean {
 
 /** Moves groups away from quarantined nodes in another way if their live migration was canceled. */
 export function continueEvacuations(engine: Engine): void {
+  if (engine.evacuatingNodes.size === 0) return;
   for (const node of engine.evacuatingNodes) {
     const left = [...node.groups].filter(isToLeave);
     if (node.excludedAs !== 'quarantined' || left.length === 0) engine.evacuatingNodes.delete(node);

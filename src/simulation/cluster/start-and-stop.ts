@@ -248,6 +248,7 @@ function isToBeDrained({ cluster, nodeList, running }: Engine, node: NodeRun): b
 
 /** Drains hosts that are being shut down, and stops their cluster service afterwards. */
 export function continueShutdowns(engine: Engine): void {
+  if (engine.shutdowns.size === 0) return;
   for (const [node, shutdown] of engine.shutdowns) {
     if (!shutdown.wasDrained && isToBeDrained(engine, node)) {
       const text = `${node.subject.name} is drained before it shuts down: its groups move to other nodes`;
@@ -264,6 +265,7 @@ export function continueShutdowns(engine: Engine): void {
 
 /** Switches off hosts on which nothing runs any more. Those that restart boot at once. */
 export function switchOffHosts(engine: Engine): void {
+  if (engine.shutdowns.size === 0) return;
   for (const [node, { cause, restarts }] of engine.shutdowns) {
     if (node.service !== 'stopped' || node.localMachines.some(({ active }) => active)) continue;
     engine.shutdowns.delete(node);

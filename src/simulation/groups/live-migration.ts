@@ -128,6 +128,7 @@ function countOn(engine: Engine, node: NodeRun, { network }: Link): number {
  * speed.
  */
 export function shareBandwidth(engine: Engine): void {
+  if (engine.activeMigrations.size === 0) return;
   for (const group of engine.activeMigrations) {
     const { live, owner } = group;
     if (!live?.task || !owner) {
@@ -287,6 +288,7 @@ function canStillMove(engine: Engine, group: GroupRun, live: LiveMigration): boo
  * whose window has closed (*Group Common Properties*).
  */
 export function startQueuedMigrations(engine: Engine): void {
+  if (engine.queuedMigrations.size === 0) return;
   for (const group of engine.queuedMigrations) {
     const { live, owner } = group;
     const waits = live !== undefined && live.task === undefined && owner !== undefined;

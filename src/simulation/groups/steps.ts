@@ -121,6 +121,7 @@ function waitForGroups(engine: Engine, group: GroupRun): boolean {
 
 /** Starts groups that waited for others, once these are online. */
 export function startDependentGroups(engine: Engine): void {
+  if (engine.groupsAwaitingOthers.size === 0) return;
   for (const group of engine.groupsAwaitingOthers) {
     if (missingPredecessors(engine, group).length > 0) continue;
     cancel(group.startOrderTimeout);

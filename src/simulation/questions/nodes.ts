@@ -40,8 +40,12 @@ export function isBooting({ bootEnd }: NodeRun): boolean {
 /** Returns why a node takes no groups at all now; undefined if it does. */
 export function exclusionOf(node: NodeRun): Rejection | undefined {
   if (node.excludedAs !== undefined) return node.excludedAs;
-  if (!isUp(node) || !node.member || node.stopping || node.shuttingDown) return 'down';
-  return node.paused ? 'paused' : undefined;
+  const { powered, service, member, stopping, shuttingDown, paused } = node;
+  /* eslint-disable @typescript-eslint/no-unnecessary-boolean-literal-compare -- faster in V8, and asked for every node in each placement */
+  if (powered === false || service !== 'running' || member === false) return 'down';
+  if (stopping === true || shuttingDown === true) return 'down';
+  return paused === true ? 'paused' : undefined;
+  /* eslint-enable @typescript-eslint/no-unnecessary-boolean-literal-compare */
 }
 
 /** Checks whether a node takes groups now. */

@@ -174,7 +174,7 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
     seriesFailedOn: noNodes,
     failedSeries: 0,
     broken: false,
-    saved: part.machine?.values.state === 'saved',
+    saved: !part.startsOnline && part.machine?.values.state === 'saved',
     savedOn: group.owner,
     offlineWith: undefined,
     awaitsStorage: false,
@@ -198,16 +198,16 @@ function workloadRun(cluster: Cluster, { workload, machine, subject, subjectNumb
 
 /** Creates a virtual machine; `serves` is true if its guest is available. */
 function machineRun(
-  { machine, subject, subjectNumber }: MachinePart,
+  { machine, subject, subjectNumber, bootTime, workloads: declared }: MachinePart,
   workloads: OnDemand<WorkloadPart, WorkloadRun>,
   serves: boolean,
 ): MachineRun {
   return {
     machine,
     subject,
-    bootTime: machine.values.boot_time,
+    bootTime,
     subjectNumber,
-    workloads: fitted(machine.workloads.map(({ key }) => workloads.get(key)).filter((one) => one !== undefined)),
+    workloads: fitted(declared.map(({ key }) => workloads.get(key)).filter((one) => one !== undefined)),
     paused: false,
     pauseEnd: undefined,
     booting: undefined,

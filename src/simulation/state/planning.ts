@@ -104,10 +104,9 @@ function comesBefore(left: RankedTask, right: RankedTask): boolean {
   return left.count < right.count;
 }
 
-/** Adds a task to the heap: parents that come after it move down. */
-function push(heap: RankedTask[], task: RankedTask): void {
-  let index = heap.length;
-  heap.push(task);
+/** Fills a free place of the heap with a task: parents that come after it move down. */
+function fill(heap: RankedTask[], free: number, task: RankedTask): void {
+  let index = free;
   while (index > 0) {
     const parent = (index - 1) >> 1;
     const above = heap[parent];
@@ -118,28 +117,22 @@ function push(heap: RankedTask[], task: RankedTask): void {
   heap[index] = task;
 }
 
-/** Replaces the first task: children that come before the new one move up. */
-function replaceFirst(heap: RankedTask[], task: RankedTask): void {
+/** Removes the first task: the earlier child moves up at each level. Returns the place that is free at the bottom. */
+function removeFirst(heap: RankedTask[]): number {
   let index = 0;
-  for (;;) {
-    let child = 2 * index + 1;
-    let least = heap[child];
-    const right = heap[child + 1];
-    if (least && right && comesBefore(right, least)) {
-      least = right;
-      child += 1;
-    }
-    if (!least || !comesBefore(least, task)) break;
-    heap[index] = least;
-    index = child;
+  for (let left = heap[1]; left !== undefined; left = heap[2 * index + 1]) {
+    const right = heap[2 * index + 2];
+    const takesRight = right !== undefined && comesBefore(right, left);
+    heap[index] = takesRight ? right : left;
+    index = 2 * index + (takesRight ? 2 : 1);
   }
-  heap[index] = task;
+  return index;
 }
 
 function pop(heap: RankedTask[]): Task | undefined {
   const first = heap[0];
   const last = heap.pop();
-  if (last && heap.length > 0) replaceFirst(heap, last);
+  if (last && heap.length > 0) fill(heap, removeFirst(heap), last);
   return first;
 }
 
@@ -155,7 +148,7 @@ export function createQueue(): TaskQueue {
     add: (time_ms, rank, run, repetition) => {
       count += 1;
       const task = new RankedTask(time_ms, rank, count, run, repetition);
-      push(heap, task);
+      fill(heap, heap.length, task);
       return task;
     },
     next: () => {

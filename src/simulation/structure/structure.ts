@@ -206,6 +206,9 @@ export interface MachinePart {
   readonly machine: VirtualMachine;
   readonly subject: Subject;
   readonly subjectNumber: number;
+  /** Copied from `machine`, because every run needs them: the boot time in ms, and the applications. */
+  readonly bootTime: number;
+  readonly workloads: VirtualMachine['workloads'];
 }
 
 /** An application, with the key of its virtual machine and its number among the subjects of a run. */
@@ -228,7 +231,16 @@ function machineParts(cluster: Cluster, subjectNumbers: SubjectNumbers): Machine
   for (const machine of cluster.virtualMachines.all) {
     if (all.has(machine.key)) continue;
     const subject = subjectOf('virtual_machine', machine.name);
-    all.set(machine.key, { position: all.size, machine, subject, subjectNumber: subjectNumbers.numberOf(subject) });
+    const subjectNumber = subjectNumbers.numberOf(subject);
+    const { workloads, values } = machine;
+    all.set(machine.key, {
+      position: all.size,
+      machine,
+      subject,
+      subjectNumber,
+      bootTime: values.boot_time,
+      workloads,
+    });
   }
   return all;
 }
