@@ -19,7 +19,7 @@ const properties = 'properties.test.ts';
 /** The longest browser test has a window of its own, so it can run beside the others. */
 const newcomer = 'first-failover';
 
-/** The suites share the source files that Vitest has compiled. Not between runs: the cache does not notice moved files. */
+/** The suites share the source files that Vitest has compiled. Each run empties this cache, which does not notice moved files. */
 const compiled = inProject('out/compiled');
 const vitest = [
   'scripts/test-unit.mjs',
@@ -29,8 +29,8 @@ const vitest = [
 
 /**
  * `files`: the folders to run, if a suite does not contain all tests that its script finds.
- * `inLane`: the suite leaves a processor free for another suite. The longest comes first; those with several workers
- * come last, to use both processors until the end.
+ * `inLane`: the suite leaves a processor free for another suite. Of these, the longest comes first; those with several
+ * workers come last, to use both processors until the end.
  */
 const suites = {
   unit: {

@@ -239,7 +239,7 @@ const notAsked = unsaid;
 
 /**
  * The current state of a run: a number for each subject, in one array for each property. The garbage collector does
- * not follow them, and the few properties that change often fit into the processor's cache. After a run it can be
+ * not scan these arrays, and the few that change often fit into the processor's cache. After a run the state can be
  * reset to the start and used for the next one.
  */
 export class Present implements ClusterState {

@@ -134,7 +134,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'without a retry period, it is tried again as soon as they no longer count',
+    says: 'with a retry period of 0, it is tried again as soon as they no longer count',
     design: designOf({
       version: '2019',
       nodes: 4,

@@ -41,7 +41,8 @@ export function isBooting({ bootEnd }: NodeRun): boolean {
 export function exclusionOf(node: NodeRun): Rejection | undefined {
   if (node.excludedAs !== undefined) return node.excludedAs;
   const { powered, service, member, stopping, shuttingDown, paused } = node;
-  /* eslint-disable @typescript-eslint/no-unnecessary-boolean-literal-compare -- faster in V8, and asked for every node in each placement */
+  // Every placement asks this for every node, so it repeats `isUp` with comparisons, which are faster than truth tests.
+  /* eslint-disable @typescript-eslint/no-unnecessary-boolean-literal-compare -- see above */
   if (powered === false || service !== 'running' || member === false) return 'down';
   if (stopping === true || shuttingDown === true) return 'down';
   return paused === true ? 'paused' : undefined;

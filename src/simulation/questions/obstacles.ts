@@ -149,7 +149,7 @@ function hasLostOnlyClients(engine: Engine, node: NodeRun): boolean {
  */
 export function addressObstacle(engine: Engine, { part }: ResourceRun, node: NodeRun): Obstacle | undefined {
   const { network, resource } = part;
-  // The cheapest check comes first: this is called for every start of a resource.
+  // The first test nearly always fails at once, so most starts do not have to read `resource`.
   if (hasLostOnlyClients(engine, node) && resource.kind === 'ip_address')
     return { reason: 'network', text: `${node.subject.name} has no working client network` };
   if (!network) return undefined;

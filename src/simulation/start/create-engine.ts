@@ -174,6 +174,7 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
     seriesFailedOn: noNodes,
     failedSeries: 0,
     broken: false,
+    // The first test only saves reading the virtual machine.
     saved: !part.startsOnline && part.machine?.values.state === 'saved',
     savedOn: group.owner,
     offlineWith: undefined,
