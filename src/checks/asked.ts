@@ -1,5 +1,5 @@
-import type { BlockName } from '../language/schema/schema';
 import type { BoundDeclaration } from '../model/bind/declaration';
+import type { WrittenWords } from '../model/bind/written-words';
 import { factNames } from './facts/answers';
 import { factTables } from './facts/facts';
 import type { FactTypes } from './facts/facts';
@@ -30,26 +30,18 @@ export const namedFacts: readonly NamedFact[] = allFacts.flat();
 
 const declarationRules: readonly DeclarationRule[] = rules.filter((rule) => 'check' in rule);
 
-const byKinds = new Map<string, Asked>();
+const byWords = new WeakMap<WrittenWords, Asked>();
 
-/** Maximum number of cached results. Only damaged files have more combinations of blocks. */
-const mostRemembered = 1000;
-
-/**
- * Returns the facts and rules that apply to a declaration. They depend only on the kinds of its blocks. A large design
- * has few combinations of these, so the result is cached for each combination.
- */
-export function askedOf({ kinds }: Pick<BoundDeclaration, 'kinds'>): Asked {
-  const known = byKinds.get(kinds);
+/** Returns the facts and rules that apply to a declaration. They depend only on the blocks and attributes that it uses. */
+export function askedOf({ words }: Pick<BoundDeclaration, 'words'>): Asked {
+  const known = byWords.get(words);
   if (known) return known;
-  const held = new Set(kinds.split(' '));
-  const isAsked = ({ about }: { readonly about?: readonly BlockName[] }): boolean =>
-    about === undefined || about.some((kind) => held.has(kind));
+  const isAsked = ({ about }: Pick<DeclarationRule, 'about'>): boolean =>
+    about?.some((word) => words.has(word)) ?? true;
   const asked: Asked = {
     facts: allFacts.map((step) => step.filter(({ fact }) => isAsked(fact))),
     rules: declarationRules.filter(isAsked),
   };
-  if (byKinds.size >= mostRemembered) byKinds.clear();
-  byKinds.set(kinds, asked);
+  byWords.set(words, asked);
   return asked;
 }

@@ -1,6 +1,6 @@
 import type { Finding, Severity } from '../language/finding';
-import type { BlockName } from '../language/schema/schema';
 import type { BoundDeclaration } from '../model/bind/declaration';
+import type { SchemaWord } from '../model/bind/written-words';
 import type { Design } from '../model/design';
 import type { Facts } from './facts/facts';
 
@@ -27,8 +27,11 @@ interface Described {
  * that it read from the design has changed, so read as little as possible: one group by its name, not all groups.
  */
 export interface DeclarationRule extends Described {
-  /** The rule runs only for declarations that contain one of these blocks, at any depth. Default: for all declarations. */
-  readonly about?: readonly BlockName[];
+  /**
+   * The rule runs only for declarations with one of these blocks or attributes (`parent=`), at any depth or from `defaults`. Name the rarest
+   * that a finding needs. Default: for all declarations.
+   */
+  readonly about?: readonly SchemaWord[];
   check(declaration: BoundDeclaration, design: Checked): readonly Found[];
 }
 

@@ -1,6 +1,6 @@
 import { changedBetween } from '../language/row';
 import type { Version } from '../language/schema/version';
-import type { BoundDeclaration } from './bind/declaration';
+import type { BoundDeclaration, Declared } from './bind/declaration';
 import type { Cluster, Collection } from './cluster';
 import { collectionOf, withReplaced } from './collection';
 import type { KeyOf } from './collection';
@@ -13,8 +13,9 @@ import { pathIndexOf, withNodes, withVolumes } from './paths';
 import type { PathIndex } from './paths';
 import { profileFor } from './profile';
 
-type PartOf<K extends keyof Parts> = Parts[K][number];
-type Collections = { readonly [K in keyof Parts]: Collection<PartOf<K>> };
+type Name = Exclude<keyof Parts, 'looseMachines'>;
+type PartOf<K extends Name> = Parts[K][number];
+type Collections = { readonly [K in Name]: Collection<PartOf<K>> };
 
 /** A cluster with the data that the next version can reuse. */
 export interface Built {
@@ -68,7 +69,7 @@ export function buildCluster(written: readonly BoundDeclaration[], version: Vers
   return { cluster: assemble(bound, version, collections, nodes, paths), version, collections, written, implied };
 }
 
-type Collect = <K extends keyof Parts>(name: K) => Collection<PartOf<K>>;
+type Collect = <K extends Name>(name: K) => Collection<PartOf<K>>;
 
 /**
  * Returns a function that collects elements of the declarations. Reuses the collections of the previous version, if
@@ -80,9 +81,13 @@ function collector(
   known: Partial<Collections> | undefined,
 ): Collect {
   const changed = before && changedBetween(before, bound);
-  return <K extends keyof Parts>(name: K): Collection<PartOf<K>> => {
+  let few: readonly BoundDeclaration[] | undefined;
+  return <K extends Name>(name: K): Collection<PartOf<K>> => {
     const part = (one: BoundDeclaration): readonly PartOf<K>[] => one.parts[name];
-    const fromScratch = (): Collection<PartOf<K>> => collectionOf(ofEach(bound, part), {}, keysOf[name]);
+    const fromScratch = (): Collection<PartOf<K>> => {
+      const among = many.has(name) ? bound : (few ??= bound.filter(({ declared }) => !declared.every(isOneOfMany)));
+      return collectionOf(ofEach(among, part), {}, keysOf[name]);
+    };
     const last = known?.[name];
     if (!last || !changed) return fromScratch();
     const next = (): PartOf<K> | undefined => {
@@ -98,8 +103,23 @@ function collector(
   };
 }
 
+/** The collections with elements of disks and groups. A large design has thousands of these, in which the others need not look. */
+const many: ReadonlySet<Name> = new Set([
+  'disks',
+  'volumes',
+  'groups',
+  'resources',
+  'diskResources',
+  'virtualMachines',
+  'workloads',
+]);
+
+function isOneOfMany({ kind }: Declared): boolean {
+  return kind === 'disk' || kind === 'group';
+}
+
 /** Collections whose elements are not found by their own name. */
-const keysOf: { readonly [K in keyof Parts]?: KeyOf<PartOf<K>> } = { diskResources: ({ disk }) => disk.key };
+const keysOf: { readonly [K in Name]?: KeyOf<PartOf<K>> } = { diskResources: ({ disk }) => disk.key };
 
 function impliedIn(
   written: readonly BoundDeclaration[],

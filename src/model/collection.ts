@@ -52,10 +52,7 @@ export function collectionOf<T extends Named>(
   keyOf: KeyOf<T> = ownKey,
 ): Collection<T> {
   const index = new Map<string, T>();
-  for (const one of all) {
-    const key = keyOf(one);
-    if (!index.has(key)) index.set(key, one);
-  }
+  for (const one of all.toReversed()) index.set(keyOf(one), one);
   return remember(all, names, index, new Map<string, T>(), keyOf);
 }
 

@@ -49,6 +49,6 @@ export const diskFormats: readonly DiskFormat[] = [
 
 /** Returns the format for a path; undefined for other files. */
 export function diskFormatOf(path: string): DiskFormat | undefined {
-  const lower = path.toLowerCase();
-  return diskFormats.find(({ ending }) => lower.endsWith(ending));
+  const own = path.slice(path.lastIndexOf('.')).toLowerCase();
+  return diskFormats.find(({ ending }) => ending === own);
 }

@@ -25,4 +25,9 @@ export function together<R>(...lists: readonly (readonly R[])[]): readonly R[] {
   return ofEach(lists, (list) => list);
 }
 
+/** Removes repeated items. Most lists have only one, and need no set. */
+export function distinct<T>(items: readonly T[]): readonly T[] {
+  return items.length < 2 ? items : [...new Set(items)];
+}
+
 const none: readonly never[] = [];

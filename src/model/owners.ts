@@ -1,5 +1,5 @@
 import type { Cluster } from './cluster';
-import { ofEach } from './each';
+import { distinct, ofEach } from './each';
 import { isVirtualMachine } from './elements';
 import type { ClusterNode, Disk, Group, Resource, Storage, VirtualMachine } from './elements';
 import { resolvePath } from './paths';
@@ -39,15 +39,11 @@ export function ownerListsBy<T extends Owner>(
     const owners = ownersOf(resource);
     const own = owners ? [{ resources: [resource], owners }] : unrestricted;
     const needed = (depends_on && listsIn(depends_on, lists)) ?? unrestricted;
-    lists.set(resource.key, once([...(lists.get(resource.key) ?? unrestricted), ...own, ...needed]));
+    lists.set(resource.key, distinct([...(lists.get(resource.key) ?? unrestricted), ...own, ...needed]));
   }
   // The lists of a resource include those of its dependencies, so only resources without dependents count.
   const named = new Set(resources.flatMap(({ values }) => keysIn(values.depends_on)));
-  return once(resources.filter(({ key }) => !named.has(key)).flatMap(({ key }) => lists.get(key) ?? unrestricted));
-}
-
-function once<T>(items: readonly T[]): readonly T[] {
-  return items.length < 2 ? items : [...new Set(items)];
+  return distinct(resources.filter(({ key }) => !named.has(key)).flatMap(({ key }) => lists.get(key) ?? unrestricted));
 }
 
 /** Keys of the resources in a dependency expression. */
@@ -82,13 +78,13 @@ function listsIn<T extends Owner>(expression: Dependency, lists: Lists<T>): read
   if (expression.kind === 'resource') return lists.get(expression.ref.key);
   const operands = expression.operands.map((operand) => listsIn(operand, lists)).filter((one) => one !== undefined);
   if (operands.length === 0) return undefined;
-  if (expression.kind === 'and') return once(operands.flat());
+  if (expression.kind === 'and') return distinct(operands.flat());
   if (operands.some((one) => one.length === 0)) return unrestricted;
   const owners = operands.flatMap(([first, ...others]) => {
     const keys = others.map((list) => new Set(list.owners.map(({ key }) => key)));
     return (first?.owners ?? []).filter(({ key }) => keys.every((one) => one.has(key)));
   });
-  return [{ resources: once(operands.flat().flatMap(({ resources }) => resources)), owners }];
+  return [{ resources: distinct(operands.flat().flatMap(({ resources }) => resources)), owners }];
 }
 
 /** Nodes that may own a group, in node order. If all may, the list is that of the cluster. */

@@ -19,6 +19,8 @@ export interface Parts {
   readonly resources: readonly Resource[];
   readonly diskResources: readonly DiskResource[];
   readonly virtualMachines: readonly VirtualMachine[];
+  /** The virtual machines outside groups, which are in `virtualMachines` too. */
+  readonly looseMachines: readonly VirtualMachine[];
   readonly workloads: readonly (Workload & { readonly machine: string })[];
   readonly guestClusters: readonly DeclaredElements['guest_cluster'][];
   readonly nlbClusters: readonly DeclaredElements['nlb_cluster'][];
@@ -43,7 +45,8 @@ export function partsIn(declared: readonly Declared[]): Parts {
   );
   const resources = ofEach(allGroups, (group) => group.resources);
   const grouped = ofEach(groups, (group) => fitted(group.resources.filter(isVirtualMachine)));
-  const virtualMachines = together(grouped, byKind.virtual_machine ?? none);
+  const looseMachines = byKind.virtual_machine ?? none;
+  const virtualMachines = together(grouped, looseMachines);
   return {
     cluster: byKind.cluster ?? none,
     networks: byKind.network ?? none,
@@ -58,6 +61,7 @@ export function partsIn(declared: readonly Declared[]): Parts {
     resources,
     diskResources: fitted(resources.filter(isDiskResource)),
     virtualMachines,
+    looseMachines,
     workloads: ofEach(virtualMachines, ({ key, workloads }) => workloads.map((one) => workloadOf(one, key))),
     guestClusters,
     nlbClusters: byKind.nlb_cluster ?? none,

@@ -1,7 +1,7 @@
 import type { Cluster } from './cluster';
-import { isDiskResource } from './elements';
-import type { ClusterNode, Group, VirtualMachine } from './elements';
-import { machinesOf, nodesWithPath, possibleOwners, shouldRun } from './owners';
+import { isDiskResource, isVirtualMachine } from './elements';
+import type { ClusterNode, Group, Resource, VirtualMachine } from './elements';
+import { nodesWithPath, possibleOwners, shouldRun } from './owners';
 import type { PlacementPolicy } from './profile';
 
 /**
@@ -41,5 +41,9 @@ export function nodesThatCanTake(cluster: Cluster, group: Group): readonly Clust
 
 /** Returns the virtual machines of a group that are running at the start. */
 export function startingMachines(group: Group): readonly VirtualMachine[] {
-  return shouldRun(group) ? machinesOf(group).filter(({ values }) => values.state === 'running') : [];
+  return shouldRun(group) ? group.resources.filter(isRunningMachine) : [];
+}
+
+function isRunningMachine(resource: Resource): resource is VirtualMachine {
+  return isVirtualMachine(resource) && resource.values.state === 'running';
 }

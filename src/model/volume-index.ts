@@ -1,4 +1,5 @@
 import { placeIn } from '../language/row';
+import { distinct } from './each';
 import type { Volume } from './elements';
 
 /** A volume found by GUID. `onlyOn` contains the nodes on which the GUID is valid; undefined: all nodes. */
@@ -31,14 +32,15 @@ function bare(guid: string): string {
 export function pathKeysOf(volume: Volume): { readonly path: string | undefined; readonly guids: readonly string[] } {
   const { guid, guid_on: perNode } = volume.values;
   const own = guid === undefined ? [] : [bare(guid)];
-  const further = perNode.size === 0 ? [] : [...perNode.values()].flat().map(bare);
-  return { path: volume.path?.text.toLowerCase(), guids: [...own, ...further] };
+  const guids = perNode.size === 0 ? own : [...own, ...[...perNode.values()].flat().map(bare)];
+  return { path: volume.path?.text.toLowerCase(), guids };
 }
 
 /** Returns the keys of a volume in the table. GUIDs are in braces, which no path begins with. */
-function keysOf(volume: Volume): ReadonlySet<string> {
+function keysOf(volume: Volume): readonly string[] {
   const { path, guids } = pathKeysOf(volume);
-  return new Set([...(path === undefined ? [] : [path]), ...guids.map((guid) => `{${guid}}`)]);
+  const braced = guids.map((guid) => `{${guid}}`);
+  return distinct(path === undefined ? braced : [path, ...braced]);
 }
 
 function depthOf({ path }: Volume): number {
@@ -76,12 +78,12 @@ export function volumeIndexAfter(
   fresh: readonly Volume[],
 ): VolumeIndex {
   const since = new Map(before.since);
-  const keys = new Set([...old, ...fresh].flatMap((volume) => [...keysOf(volume)]));
+  const keys = new Set([...old, ...fresh].flatMap((volume) => keysOf(volume)));
   if (since.size + keys.size > mostSince) return volumeIndexOf(volumes);
   const gone = new Set(old);
   for (const key of keys) {
     const known = since.get(key) ?? before.table.get(key) ?? [];
-    const now = [...known.filter((one) => !gone.has(one)), ...fresh.filter((one) => keysOf(one).has(key))];
+    const now = [...known.filter((one) => !gone.has(one)), ...fresh.filter((one) => keysOf(one).includes(key))];
     const place = (one: Volume): number => placeIn(volumes, one) ?? volumes.length;
     since.set(
       key,
@@ -92,7 +94,7 @@ export function volumeIndexAfter(
 }
 
 function named({ table, since }: VolumeIndex, key: string): readonly Volume[] {
-  return since.get(key) ?? table.get(key) ?? [];
+  return (since.size > 0 ? since.get(key) : undefined) ?? table.get(key) ?? [];
 }
 
 /** Returns the first volume with this path. The path must be in lower case, without a trailing backslash. */

@@ -8,7 +8,7 @@ import { readDesign } from '../../src/model/design';
 import { ruleExamples } from '../support/rule-pages';
 
 /**
- * Returns what rules and facts find in declarations that contain none of the blocks in their `about` property. This
+ * Returns what rules and facts find in declarations that contain none of the words in their `about` property. This
  * should be nothing.
  */
 function foundElsewhere(text: string): readonly string[] {
@@ -27,25 +27,31 @@ function foundElsewhere(text: string): readonly string[] {
   });
 }
 
+function machine(vhd: string): string {
+  return `group G { virtual_machine V { vhd "C:\\a.vhdx" { ${vhd} } } }`;
+}
+
 describe('rules that apply to a declaration', () => {
   it.each(ruleExamples().map(({ code, incorrect, correct }) => [code, incorrect, correct] as const))(
-    'no rule or fact finds anything in blocks that it is not about: %s',
+    'no rule or fact finds anything in declarations that it is not about: %s',
     (_, incorrect, correct) => {
       expect(foundElsewhere(incorrect)).toEqual([]);
       expect(foundElsewhere(correct)).toEqual([]);
     },
   );
 
-  it('a rule about disks does not check nodes', () => {
-    const asked = (text: string): readonly string[] =>
-      readDesign([createDocument('a', text)]).bound.flatMap((bound) => askedOf(bound).rules.map(({ code }) => code));
-    expect(asked('node A { memory = 8GB }')).not.toContain('storage/volume-overfull');
-    expect(asked('node A { memory = 8GB }')).toContain('node/single');
-    expect(asked('disk D { storage = S }')).toContain('storage/volume-overfull');
-  });
-
-  it('a rule about a block checks the declaration that contains the block', () => {
-    const { bound } = readDesign([createDocument('a', 'group G { virtual_machine V { vhd "C:\\a.vhdx" { } } }')]);
-    expect(bound.flatMap((one) => askedOf(one).rules.map(({ code }) => code))).toContain('storage/differencing-cycle');
+  it.each([
+    ['node A { memory = 8GB }', 'storage/volume-overfull', false],
+    ['node A { memory = 8GB }', 'node/single', true],
+    ['disk D { storage = S }', 'storage/volume-overfull', true],
+    ['disk D { storage = S }', 'storage/not-shared', false],
+    [machine(''), 'storage/guid-mismatch', true],
+    [machine(''), 'storage/differencing-cycle', false],
+    [machine('parent = "C:\\b.vhdx"'), 'storage/differencing-cycle', true],
+    [machine(''), 'vm/failover-disabled', false],
+    [`defaults { virtual_machine { restart_action = restart } }\n${machine('')}`, 'vm/failover-disabled', true],
+  ])('%s | %s | runs: %s', (text, code, runs) => {
+    const last = readDesign([createDocument('a', text)]).bound.slice(-1);
+    expect(last.flatMap((one) => askedOf(one).rules).some((rule) => rule.code === code)).toBe(runs);
   });
 });

@@ -25,7 +25,7 @@ export interface AffinityFacts {
 
 export const affinityFacts: FactTable<AffinityFacts> = {
   runningInClass: {
-    about: ['group'],
+    about: ['anti_affinity_class_names='],
     say: (bound) =>
       ofEach(
         groupsIn(bound).filter((group) => group.values.anti_affinity_class_names && shouldRun(group)),

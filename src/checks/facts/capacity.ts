@@ -1,4 +1,4 @@
-import { ofEach } from '../../model/each';
+import { ofEach, together } from '../../model/each';
 import type { ClusterNode, Group, VirtualMachine } from '../../model/elements';
 import { machineMb } from '../../model/memory';
 import { startingMachines, startingNode } from '../../model/start';
@@ -34,7 +34,7 @@ export const capacityFacts: FactTable<CapacityFacts> = {
       }),
   },
   looseOn: {
-    about: ['virtual_machine'],
+    about: ['host='],
     say: (bound) =>
       ofEach(looseMachinesIn(bound), (machine) =>
         machine.values.host ? [[machine.values.host.key, machine] as const] : [],
@@ -43,20 +43,17 @@ export const capacityFacts: FactTable<CapacityFacts> = {
   hosts: {
     about: ['group', 'virtual_machine'],
     say: (bound, { cluster }) =>
-      ofEach(
-        [
-          ...groupsIn(bound).map((group) => startingNode(cluster, group)?.key),
-          ...looseMachinesIn(bound).map(({ values }) => values.host?.key),
-        ],
-        (key) => (key === undefined ? [] : [[key, true] as const]),
+      together(
+        ofEach(groupsIn(bound), (group) => oneOn(startingNode(cluster, group))),
+        ofEach(looseMachinesIn(bound), ({ values }) => oneOn(values.host)),
       ),
   },
   roaming: {
     about: ['group'],
     say: (bound, { cluster }) =>
-      groupsIn(bound)
-        .filter((group) => startingNode(cluster, group) === undefined)
-        .map((group) => [anyKey, processorsOf(startingMachines(group))]),
+      ofEach(groupsIn(bound), (group) =>
+        startingNode(cluster, group) ? [] : [[anyKey, processorsOf(startingMachines(group))] as const],
+      ),
   },
 };
 
@@ -71,6 +68,10 @@ export const loadFacts: FactTable<CapacityFacts> = {
     say: (bound, design) => nodesIn(bound).map((node) => [node.key, processorsOf(machinesOn(design, node))]),
   },
 };
+
+function oneOn(node: Pick<ClusterNode, 'key'> | undefined): readonly (readonly [string, true])[] {
+  return node ? [[node.key, true]] : [];
+}
 
 function nodesIn(bound: BoundDeclaration): readonly Pick<ClusterNode, 'key' | 'values'>[] {
   return elementsIn(bound, 'node');
@@ -89,5 +90,5 @@ function processorsOf(machines: readonly VirtualMachine[]): number {
  */
 export function machinesOn({ facts }: Checked, { key }: Pick<ClusterNode, 'key'>): readonly VirtualMachine[] {
   const loose = facts.looseOn(key).filter(({ values }) => values.state === 'running');
-  return [...loose, ...facts.groupsOn(key).flatMap((group) => startingMachines(group))];
+  return together(loose, ofEach(facts.groupsOn(key), startingMachines));
 }

@@ -25,7 +25,7 @@ export const groupFacts: FactTable<GroupFacts> = {
       ),
   },
   classMembers: {
-    about: ['group'],
+    about: ['anti_affinity_class_names='],
     say: (bound) => ofEach(groupsIn(bound), (group) => classKeysOf(group).map((name) => [name, true] as const)),
   },
   rings: {

@@ -51,7 +51,7 @@ export const nodeFacts: FactTable<NodeFacts> = {
       ),
   },
   generation: {
-    about: ['node'],
+    about: ['processor_generation='],
     say: (bound) =>
       ofEach(elementsIn(bound, 'node'), ({ values }) =>
         values.processor_generation === undefined ? [] : [[anyKey, true] as const],

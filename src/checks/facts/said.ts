@@ -1,5 +1,5 @@
-import type { BlockName } from '../../language/schema/schema';
 import type { BoundDeclaration } from '../../model/bind/declaration';
+import type { SchemaWord } from '../../model/bind/written-words';
 import type { Checked } from '../rule';
 
 /** Returns the facts that one declaration states about others, by key. */
@@ -7,11 +7,8 @@ export type Said<T> = (bound: BoundDeclaration, design: Checked) => readonly (re
 
 /** One kind of fact. */
 export interface Fact<T> {
-  /**
-   * Kinds of blocks from which the fact is computed, at any depth. Declarations without these blocks are skipped.
-   * Undefined: all declarations.
-   */
-  readonly about?: readonly BlockName[];
+  /** Declarations without any of these blocks and attributes are skipped, as for rules. */
+  readonly about?: readonly SchemaWord[];
   readonly say: Said<T>;
 }
 

@@ -3,7 +3,7 @@ import { isDiskResource } from '../../model/elements';
 import type { Disk, DiskResource, Vhd, VirtualMachine, Volume } from '../../model/elements';
 import type { PathValue } from '../../model/values';
 import { isInRing } from '../storage/chain';
-import { elementsIn, groupsIn, machinesIn } from '../names/elements';
+import { elementsIn, groupsIn, machinesIn, ofResources } from '../names/elements';
 import { filesIn, storedPathsIn } from '../storage/files';
 import type { ClusteredFile } from '../storage/files';
 import { isLettered } from '../storage/letters';
@@ -54,10 +54,7 @@ export const storageFacts: FactTable<StorageFacts> = {
   },
   resourcesOfDisk: {
     about: ['physical_disk', 'storage_class'],
-    say: (bound) =>
-      ofEach(groupsIn(bound), (group) =>
-        group.resources.filter(isDiskResource).map((resource) => [resource.disk.key, resource] as const),
-      ),
+    say: (bound) => ofResources(bound, isDiskResource, (resource) => [[resource.disk.key, resource] as const]),
   },
   passedTo: {
     about: ['passthrough_disk'],
@@ -67,7 +64,7 @@ export const storageFacts: FactTable<StorageFacts> = {
   mountedOn: {
     about: ['volume'],
     say: (bound, { cluster }) =>
-      ofEach(elementsIn(bound, 'disk'), (disk) =>
+      ofEach(bound.parts.disks, (disk) =>
         ofEach(disk.volumes, (volume) => {
           const host = mountHostOf(cluster, volume);
           return host?.kind === 'disk' ? [[host.disk.key, disk] as const] : [];
@@ -81,7 +78,7 @@ export const storageFacts: FactTable<StorageFacts> = {
   },
   lettered: {
     about: ['volume'],
-    say: (bound) => all(ofEach(elementsIn(bound, 'disk'), ({ volumes }) => volumes.filter(isLettered))),
+    say: (bound) => all(bound.parts.volumes.filter(isLettered)),
   },
   partialStorages: {
     about: ['storage'],
@@ -99,7 +96,7 @@ export const storageFacts: FactTable<StorageFacts> = {
 /** These facts depend on the facts of earlier steps. */
 export const zoningFacts: FactTable<StorageFacts> = {
   ringedVhds: {
-    about: ['vhd'],
+    about: ['parent='],
     say: (bound, design) =>
       all(ofEach(machinesIn(bound), ({ vhds }) => vhds.filter((vhd) => vhd.values.parent && isInRing(vhd, design)))),
   },

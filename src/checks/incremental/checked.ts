@@ -1,22 +1,32 @@
 import type { Design } from '../../model/design';
 import { finished } from '../../model/slices';
 import { askedOf, namedFacts } from '../asked';
-import type { NamedFact } from '../asked';
+import type { Asked, NamedFact } from '../asked';
 import { factsIn } from '../facts/answers';
 import type { Row } from '../facts/answers';
+import { factTables } from '../facts/facts';
 import type { FactTypes } from '../facts/facts';
 import type { Checked } from '../rule';
+import type { SaidFacts } from './fact-store';
 
 /** Number of declarations in a slice of a check; takes a few milliseconds. */
 export const declarationsInSlice = 100;
 
-/** Facts that a complete check always needs, and that take too long to collect without a pause. */
-const slow: ReadonlySet<string> = new Set<keyof FactTypes>([
+/** Facts that nearly every complete check needs. Those of a step are collected together, because each pass over a large design takes time. */
+const usual: ReadonlySet<string> = new Set<keyof FactTypes>([
   'files',
-  'diskUses',
   'filesOnDisk',
   'storedOnDisk',
+  'resourcesOfDisk',
+  'storageUses',
+  'lettered',
+  'claims',
   'rings',
+  'running',
+  'groupsOn',
+  'hosts',
+  'roaming',
+  'familiesOn',
 ]);
 
 /**
@@ -28,27 +38,44 @@ export function checkedOf(design: Design): Checked {
 }
 
 /** The same, with the facts named in `ahead` collected in slices. */
-export function* checkedInSlices({ documents, bound, cluster }: Design, ahead = slow): Generator<undefined, Checked> {
+export function* checkedInSlices({ documents, bound, cluster }: Design, ahead = usual): Generator<undefined, Checked> {
   const asked = bound.map(askedOf);
-  function* collect(named: NamedFact): Generator<undefined, Row> {
-    const row = new Map<string, unknown[]>();
-    for (let index = 0; index < bound.length; index += 1) {
+  const different = [...new Set(asked)];
+  /** Collects facts of one step. */
+  function* collect(wanted: readonly NamedFact[]): Generator<undefined, void> {
+    const tasks = wanted.map((named): Task => ({ named, row: new Map() }));
+    for (const { named, row } of tasks) rows[named.place] = row;
+    const tasksOf = new Map<Asked | undefined, readonly Task[]>(
+      different.map((one) => [one, tasks.filter(({ named }) => one.facts[named.step]?.includes(named))]),
+    );
+    if ([...tasksOf.values()].every((own) => own.length === 0)) return;
+    for (const [index, one] of bound.entries()) {
       if (index % declarationsInSlice === 0) yield;
-      const one = bound[index];
-      if (!one || asked[index]?.facts[named.step]?.includes(named) !== true) continue;
-      for (const said of named.fact.say(one, checked)) put(row, said[0], said[1]);
+      for (const { named, row } of tasksOf.get(asked[index]) ?? []) put(row, named.fact.say(one, checked));
     }
-    rows[named.place] = row;
-    return row;
   }
-  const rows = namedFacts.map((named): Row => ({ get: (key) => finished(collect(named)).get(key) }));
+  const rows = namedFacts.map((named): Row => ({
+    get: (key) => {
+      finished(collect([named]));
+      return rows[named.place]?.get(key);
+    },
+  }));
   const checked: Checked = { documents, bound, cluster, facts: factsIn(rows) };
-  for (const named of namedFacts) if (ahead.has(named.name)) yield* collect(named);
+  for (const step of factTables.keys())
+    yield* collect(namedFacts.filter((one) => one.step === step && ahead.has(one.name)));
   return checked;
 }
 
-function put(row: Map<string, unknown[]>, key: string, value: unknown): void {
-  const values = row.get(key);
-  if (values) values.push(value);
-  else row.set(key, [value]);
+/** A kind of fact, and where it is collected. */
+interface Task {
+  readonly named: NamedFact;
+  readonly row: Map<string, unknown[]>;
+}
+
+function put(row: Task['row'], said: SaidFacts): void {
+  for (const fact of said) {
+    const values = row.get(fact[0]);
+    if (values) values.push(fact[1]);
+    else row.set(fact[0], [fact[1]]);
+  }
 }

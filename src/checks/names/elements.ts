@@ -1,5 +1,6 @@
 import type { BoundDeclaration, DeclaredElements } from '../../model/bind/declaration';
-import type { Group, Resource, VirtualMachine } from '../../model/elements';
+import type { Cluster } from '../../model/cluster';
+import type { Disk, Group, Resource, VirtualMachine, Volume } from '../../model/elements';
 
 const none: readonly never[] = [];
 
@@ -8,7 +9,7 @@ export function elementsIn<K extends keyof DeclaredElements>(
   { declared }: BoundDeclaration,
   kind: K,
 ): readonly DeclaredElements[K][] {
-  const [first] = declared;
+  const first = declared[0];
   if (declared.length === 1) return first?.kind === kind ? [first.element as DeclaredElements[K]] : none;
   return declared.filter((one) => one.kind === kind).map(({ element }) => element as DeclaredElements[K]);
 }
@@ -20,13 +21,13 @@ export function groupsIn(bound: BoundDeclaration): readonly Group[] {
 
 /** Returns all groups in a declaration, including those of guest clusters. */
 export function allGroupsIn(bound: BoundDeclaration): readonly Group[] {
-  const guests = elementsIn(bound, 'guest_cluster');
+  const guests = bound.parts.guestClusters;
   return guests.length === 0 ? groupsIn(bound) : [...groupsIn(bound), ...guests.flatMap((guest) => guest.groups)];
 }
 
 /** Returns the virtual machines in a declaration that belong to no group. */
 export function looseMachinesIn(bound: BoundDeclaration): readonly VirtualMachine[] {
-  return elementsIn(bound, 'virtual_machine');
+  return bound.parts.looseMachines;
 }
 
 /** Returns the virtual machines in a declaration, in groups of the host cluster and outside groups. */
@@ -37,4 +38,36 @@ export function machinesIn(bound: BoundDeclaration): readonly VirtualMachine[] {
 /** Returns the resources of all groups in a declaration, including guest clusters. */
 export function resourcesIn(bound: BoundDeclaration): readonly Resource[] {
   return bound.parts.resources;
+}
+
+/** Returns what `find` finds for each resource of a kind in the groups of the host cluster in a declaration. */
+export function ofResources<T extends Resource, R>(
+  { parts }: BoundDeclaration,
+  isOfKind: (resource: Resource) => resource is T,
+  find: (resource: T, group: Group) => readonly R[],
+): readonly R[] {
+  let all: R[] | undefined;
+  for (const group of parts.groups) {
+    for (const resource of group.resources) {
+      if (!isOfKind(resource)) continue;
+      for (const found of find(resource, group)) (all ??= []).push(found);
+    }
+  }
+  return all ?? none;
+}
+
+/** Returns what `find` finds for each volume with a path in a declaration. Disks with the name of an earlier one are left out. */
+export function ofVolumePaths<R>(
+  { parts }: BoundDeclaration,
+  cluster: Cluster,
+  find: (disk: Disk, volume: Volume) => readonly R[],
+): readonly R[] {
+  if (parts.volumes.every(hasNoPath)) return none;
+  return parts.disks
+    .filter((disk) => cluster.disks.get(disk.key) === disk)
+    .flatMap((disk) => disk.volumes.flatMap((volume) => (hasNoPath(volume) ? none : find(disk, volume))));
+}
+
+function hasNoPath({ path }: Volume): boolean {
+  return path === undefined;
 }

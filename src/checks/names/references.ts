@@ -49,7 +49,9 @@ export function meaningOf(names: Names, reference: Reference): DeclaredName | un
 
 /** Returns the references in a declaration. */
 export function referencesIn(bound: BoundDeclaration, design: Design): readonly Reference[] {
-  if (!bound.declared.some(({ kind }) => withMore.has(kind))) return bound.uses;
+  const { cluster, guestClusters, scenarios } = bound.parts;
+  // Only these have references outside attributes.
+  if (cluster.length + guestClusters.length + scenarios.length === 0) return bound.uses;
   const result: Reference[] = [...bound.uses];
   for (const quorum of quorumsIn(bound, design)) {
     const ref = witnessDisk(quorum);
@@ -61,9 +63,6 @@ export function referencesIn(bound: BoundDeclaration, design: Design): readonly 
   }
   return result;
 }
-
-/** Kinds of declarations with references outside attributes. */
-const withMore: ReadonlySet<string> = new Set(['cluster', 'guest_cluster', 'scenario']);
 
 /** Returns the references in a declaration to undeclared elements, except those in `depends_on`. */
 export function danglingIn(bound: BoundDeclaration, design: Design): readonly Reference[] {

@@ -3,7 +3,7 @@ import type { ActionForm } from '../../language/schema/actions';
 import { quorumModels } from '../../language/schema/cluster';
 import { blocks } from '../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
-import { isAtLeast, versions } from '../../language/schema/version';
+import { isAtLeast } from '../../language/schema/version';
 import type { Version } from '../../language/schema/version';
 import { firstWithModel } from '../../model/profile';
 
@@ -25,14 +25,17 @@ export interface YoungerWords {
   readonly attributes: ReadonlyMap<string, ReadonlyMap<string, YoungerAttribute>>;
   /** By action: the first release that supports it, or its optional words. */
   readonly actions: ReadonlyMap<string, Pick<ActionForm, 'since' | 'optionsSince'>>;
-  readonly isEmpty: boolean;
+  /** The blocks and attributes that can contain any of this, as in `WrittenWords`. */
+  readonly written: ReadonlySet<string>;
 }
 
-const table: ReadonlyMap<Version, YoungerWords> = new Map(versions.map((version) => [version, wordsFor(version)]));
+const known = new Map<Version, YoungerWords>();
 
 /** Returns the keywords that a release does not support yet. */
 export function youngerWords(version: Version): YoungerWords {
-  return table.get(version) ?? wordsFor(version);
+  const words = known.get(version) ?? wordsFor(version);
+  known.set(version, words);
+  return words;
 }
 
 /** Checks whether a release is older than the one that introduced something. */
@@ -61,7 +64,11 @@ function wordsFor(version: Version): YoungerWords {
     blocks: new Map(youngerBlocks),
     attributes: new Map(attributes),
     actions: new Map(actions),
-    isEmpty: youngerBlocks.length + attributes.length + actions.length === 0,
+    written: new Set([
+      ...youngerBlocks.map(([keyword]) => keyword),
+      ...attributes.flatMap(([, own]) => [...own.keys()].map((name) => `${name}=`)),
+      ...(actions.length > 0 ? ['scenario'] : []),
+    ]),
   };
 }
 

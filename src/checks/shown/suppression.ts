@@ -1,5 +1,6 @@
 import type { Comment, Declaration } from '../../language/declaration';
 import type { Span } from '../../language/span';
+import { ofEach } from '../../model/each';
 
 /** A code in a comment. */
 export interface NamedCode {
@@ -21,7 +22,7 @@ const behindCodes = /--|\*\/$/;
 
 /** Returns the comments of a declaration that hide findings. */
 export function suppressionsIn({ comments }: Declaration): readonly Suppression[] {
-  return comments.flatMap((comment) => {
+  return ofEach(comments, (comment): readonly Suppression[] => {
     const start = form.exec(comment.text);
     if (!start) return [];
     const offset = start[0].length;
@@ -31,6 +32,6 @@ export function suppressionsIn({ comments }: Declaration): readonly Suppression[
       const from = comment.span.start + offset + index;
       return { text, span: { start: from, end: from + text.length } };
     });
-    return { reach: start[1] === undefined ? 'rest of the file' : 'next line', codes, comment };
+    return [{ reach: start[1] === undefined ? 'rest of the file' : 'next line', codes, comment }];
   });
 }

@@ -29,7 +29,8 @@ export function homeOf(cluster: Cluster, disk: Disk): Home {
   return group?.resources.includes(resource) === true ? { kind: 'group', group, resource } : { kind: 'reserved' };
 }
 
-function isWitness(cluster: Cluster, disk: Disk): boolean {
+/** Checks whether a disk is the witness of the host cluster. */
+export function isWitness(cluster: Cluster, disk: Disk): boolean {
   return cluster.quorum !== undefined && witnessDisk(cluster.quorum)?.key === disk.key;
 }
 
@@ -61,13 +62,12 @@ function kindOfStorage(cluster: Cluster, disk: Disk): string | undefined {
 export function groupsOnDisk({ cluster, facts }: Checked, disk: Disk): readonly Group[] {
   const home = homeOf(cluster, disk);
   if (home.kind !== 'group' && home.kind !== 'available') return [];
-  const users = [...new Set(facts.filesOnDisk(disk.key).map((file) => file.group))];
-  const [user] = users;
-  if (user && users.length === 1 && facts.resourcesOfDisk(disk.key).some(({ group }) => group === user.key)) {
-    return users;
-  }
+  const files = facts.filesOnDisk(disk.key);
+  const user = files[0]?.group;
+  const isOnly = user !== undefined && files.every(({ group }) => group === user);
+  if (isOnly && facts.resourcesOfDisk(disk.key).some(({ group }) => group === user.key)) return [user];
   const owner = home.kind === 'group' ? [home.group] : [];
-  return [...new Set([...owner, ...users])];
+  return [...new Set([...owner, ...files.map(({ group }) => group)])];
 }
 
 /**

@@ -1,12 +1,12 @@
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Cluster } from '../../model/cluster';
-import { ofEach } from '../../model/each';
+import { ofEach, together } from '../../model/each';
 import { isConfiguration, isVirtualMachine } from '../../model/elements';
 import type { Group, Resource, Vhd, VirtualMachine, VirtualMachineConfiguration } from '../../model/elements';
 import { resolveInGroup, resolvePath } from '../../model/paths';
 import type { Resolution } from '../../model/paths';
 import type { PathValue } from '../../model/values';
-import { groupsIn, looseMachinesIn } from '../names/elements';
+import { looseMachinesIn, ofResources } from '../names/elements';
 import type { Checked } from '../rule';
 
 /** A path of a virtual machine's file, and the volume that contains it. */
@@ -30,7 +30,7 @@ export interface ClusteredFile extends StoredPath {
  * with the path are reported.
  */
 export function resolvedFiles(cluster: Cluster, group: Group, resource: Resource): readonly ClusteredFile[] {
-  if (resource.isImplied === true || (!isVirtualMachine(resource) && !isConfiguration(resource))) return none;
+  if (resource.isImplied === true || !hasFiles(resource)) return none;
   return pathsOf(resource).map(({ path, role, vhd }) => ({
     path,
     role,
@@ -43,9 +43,13 @@ export function resolvedFiles(cluster: Cluster, group: Group, resource: Resource
 
 const none: readonly never[] = [];
 
+function hasFiles(resource: Resource): resource is ClusteredFile['resource'] {
+  return isVirtualMachine(resource) || isConfiguration(resource);
+}
+
 /** Returns the files of a resource. Returns nothing for resources other than virtual machines and configurations. */
 export function filesOf({ facts }: Pick<Checked, 'facts'>, resource: Resource): readonly ClusteredFile[] {
-  if (!isVirtualMachine(resource) && !isConfiguration(resource)) return none;
+  if (!hasFiles(resource)) return none;
   const files = facts.files(resource.key);
   // Another resource may have the same name by mistake.
   return files.every((file) => file.resource === resource) ? files : files.filter((file) => file.resource === resource);
@@ -53,7 +57,7 @@ export function filesOf({ facts }: Pick<Checked, 'facts'>, resource: Resource): 
 
 /** Returns the files of all groups of the host cluster in a declaration. */
 export function filesIn(bound: BoundDeclaration, design: Pick<Checked, 'facts'>): readonly ClusteredFile[] {
-  return ofEach(groupsIn(bound), ({ resources }) => ofEach(resources, (resource) => filesOf(design, resource)));
+  return ofResources(bound, hasFiles, (resource) => filesOf(design, resource));
 }
 
 function pathsOf(
@@ -78,9 +82,8 @@ export function storedPathsIn(
   bound: BoundDeclaration,
   design: Pick<Checked, 'cluster' | 'facts'>,
 ): readonly StoredPath[] {
-  const loose = looseMachinesIn(bound).flatMap((machine) => loosePathsOf(machine, design.cluster));
-  const clustered = filesIn(bound, design);
-  return loose.length === 0 ? clustered : [...clustered, ...loose];
+  const loose = ofEach(looseMachinesIn(bound), (machine) => loosePathsOf(machine, design.cluster));
+  return together(filesIn(bound, design), loose);
 }
 
 /** Returns the paths of a virtual machine outside groups. */

@@ -71,6 +71,10 @@ function valueOf(token: Token): Value {
 
 /** Parses a list in the syntax of another language and reports it once; undefined if there is none. */
 export function parseForeignList(cursor: Cursor): ListValue | undefined {
+  // Nearly all values are one word or number on the line of the `=`.
+  const next = cursor.peek();
+  if ((isWord(next) || next.kind === 'number') && next.text !== '@' && onSameLine(next) && cursor.peek(1).kind !== ',')
+    return undefined;
   const found = bracketed(cursor) ?? bare(cursor) ?? dashed(cursor);
   if (!found) return undefined;
   const before = cursor.lastEnd();

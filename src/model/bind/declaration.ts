@@ -27,12 +27,13 @@ import type { Parts } from '../parts';
 import { bindElement, blocksIn } from './element';
 import type { Binding } from './element';
 import { bindGroup, bindVirtualMachine } from './group';
-import { kindsIn } from './kinds';
 import { createReporter } from './report';
 import { checkStructure } from './structure';
 import type { Defaults } from './read-values';
 import { alone } from './use';
 import type { Use } from './use';
+import { wordsIn } from './written-words';
+import type { WrittenWords } from './written-words';
 
 /** The elements that top-level blocks declare, by kind. */
 export interface DeclaredElements {
@@ -62,8 +63,7 @@ export interface BoundDeclaration {
   readonly declared: readonly Declared[];
   /** The same elements, by collection of the cluster. */
   readonly parts: Parts;
-  /** The kinds of its blocks, as returned by `kindsIn`. */
-  readonly kinds: string;
+  readonly words: WrittenWords;
   readonly uses: readonly Use[];
   readonly findings: readonly Finding[];
 }
@@ -86,7 +86,7 @@ export function bindDeclaration(declaration: Declaration, defaults: Defaults): B
     declaration,
     declared: fitted(declared),
     parts: partsIn(declared),
-    kinds: kindsIn(declaration.blocks),
+    words: wordsIn(declaration.blocks, defaults),
     uses: fitted(uses),
     findings: together(syntaxFindings(declaration), reporter.findings),
   };

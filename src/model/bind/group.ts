@@ -2,10 +2,18 @@ import { fitted } from '../../language/row';
 import { resourceKeywords } from '../../language/schema/group';
 import type { BlockName } from '../../language/schema/schema';
 import type { Block, Word } from '../../language/tree';
-import { ofEach } from '../each';
-import type { DiskResource, Group, PassthroughDisk, Resource, ResourceKind, Vhd, VirtualMachine } from '../elements';
+import type {
+  DiskResource,
+  Group,
+  PassthroughDisk,
+  Resource,
+  ResourceKind,
+  Vhd,
+  VirtualMachine,
+  Workload,
+} from '../elements';
 import type { Ref } from '../values';
-import { bindElement, blocksIn } from './element';
+import { bindElement } from './element';
 import type { Binding } from './element';
 import { shortFormOf } from './short-form';
 import { alone } from './use';
@@ -18,9 +26,11 @@ function isResourceKind(keyword: string): keyword is ResourceKind {
 export function bindGroup(block: Block, guestCluster: string | undefined, binding: Binding): Group {
   const { kind, name, key, values, declaration } = bindElement('group', block, binding);
   const isHost = guestCluster === undefined;
-  const resources = blocksIn(block)
-    .map((inner) => bindResource(inner, key, isHost, binding))
-    .filter((one) => one !== undefined);
+  const resources: Resource[] = [];
+  for (const item of block.items) {
+    const resource = item.kind === 'block' && bindResource(item, key, isHost, binding);
+    if (resource) resources.push(resource);
+  }
   return { kind, name, key, values, block, declaration, resources: fitted(resources), guestCluster };
 }
 
@@ -60,24 +70,39 @@ function diskRef(label: Word, attribute: string, binding: Binding): Ref {
  * groups of the host cluster can use the short form.
  */
 export function bindVirtualMachine(block: Block, group: string, binding: Binding, isHost = false): VirtualMachine {
-  const of = (keyword: BlockName): readonly Block[] => blocksIn(block, keyword).filter((one) => one.label);
-  const vhds = of('vhd').map((one) => bindVhd(one, binding));
-  const passthroughDisks = ofEach(of('passthrough_disk'), (one) => bindPassthroughDisk(one, binding));
-  const workloads = ofEach(of('workload'), (one) => [bindElement('workload', one, binding)]);
+  const vhds = bindEach(block, 'vhd', bindVhd, binding);
+  const passthroughDisks = bindEach(block, 'passthrough_disk', bindPassthroughDisk, binding);
+  const workloads = bindEach(block, 'workload', bindWorkload, binding);
   const { kind, name, key, values, declaration } = bindElement('virtual_machine', block, binding);
   const shortForm = isHost ? shortFormOf(block, values, binding) : undefined;
   return { kind, name, key, values, block, declaration, group, vhds, passthroughDisks, workloads, shortForm };
 }
 
-function bindVhd(block: Block, binding: Binding): Vhd {
-  const { kind, name, key, values, declaration } = bindElement('vhd', block, binding);
-  const path = { text: name, place: { declaration, span: block.label?.span ?? block.keyword.span } };
-  return { kind, name, key, values, block, declaration, path };
+/** Converts the inner blocks with a keyword. Those without a label are left out. */
+function bindEach<T>(
+  { items }: Block,
+  keyword: BlockName,
+  bind: (block: Block, binding: Binding, label: Word) => T,
+  binding: Binding,
+): readonly T[] {
+  const elements: T[] = [];
+  for (const item of items) {
+    if (item.kind === 'block' && item.keyword.text === keyword && item.label)
+      elements.push(bind(item, binding, item.label));
+  }
+  return fitted(elements);
 }
 
-function bindPassthroughDisk(block: Block, binding: Binding): readonly PassthroughDisk[] {
-  if (!block.label) return [];
+function bindVhd(block: Block, binding: Binding, { span }: Word): Vhd {
+  const { kind, name, key, values, declaration } = bindElement('vhd', block, binding);
+  return { kind, name, key, values, block, declaration, path: { text: name, place: { declaration, span } } };
+}
+
+function bindPassthroughDisk(block: Block, binding: Binding, label: Word): PassthroughDisk {
   const { kind, name, key, values, declaration } = bindElement('passthrough_disk', block, binding);
-  const disk = diskRef(block.label, kind, binding);
-  return [{ kind, name, key, values, block, declaration, disk }];
+  return { kind, name, key, values, block, declaration, disk: diskRef(label, kind, binding) };
+}
+
+function bindWorkload(block: Block, binding: Binding): Workload {
+  return bindElement('workload', block, binding);
 }

@@ -34,22 +34,22 @@ export function readValues(
 ): Readonly<Record<string, unknown>> {
   const schema = blockSchema(block.keyword.text);
   if (!schema) return {};
-  const blank = blankOf(schema, defaults.version);
-  const values: Record<string, unknown> = { ...blank.values };
-  const target: Target = { values, read: [] };
+  const blank = blankOf(block.keyword.text, schema, defaults.version);
+  const values = blank.copy(blank.values);
+  const common = defaults.blocks.get(block.keyword.text);
+  const target: Target = { values, read: common && [] };
   readAttributes(block, schema, reporter, target, uses);
   if (partial !== true && !isComplete(block, values, blank)) reportMissing(block, schema, values, defaults, reporter);
-  const common = defaults.blocks.get(block.keyword.text);
   if (common && common.block !== block) {
     readAttributes(common.block, schema, silentReporter(common.declaration), target, []);
   }
   return values;
 }
 
-/** The values of a block, and the names of those that are no longer the default. */
+/** The values of a block and, if `defaults` follow, the names of those that it sets itself. */
 interface Target {
   readonly values: Record<string, unknown>;
-  readonly read: string[];
+  readonly read: string[] | undefined;
 }
 
 /** Reads attributes into `target`. Values that were read before are kept. */
@@ -62,7 +62,7 @@ function readAttributes(block: Block, schema: BlockSchema, reporter: Reporter, t
       reportUnknown(item, block, schema, reporter);
       continue;
     }
-    const first = seen.find((other) => isSame(item, other, attribute));
+    const first = sameIn(seen, item, attribute);
     if (first) reportTwice(item, first, block, reporter);
     else {
       seen.push(item);
@@ -71,9 +71,12 @@ function readAttributes(block: Block, schema: BlockSchema, reporter: Reporter, t
   }
 }
 
-function isSame(one: Attribute, other: Attribute, { keyed }: AttributeSchema): boolean {
-  if (one.name.text !== other.name.text) return false;
-  return keyed === undefined || one.key?.text.toLowerCase() === other.key?.text.toLowerCase();
+function sameIn(seen: readonly Attribute[], one: Attribute, { keyed }: AttributeSchema): Attribute | undefined {
+  for (const other of seen) {
+    if (one.name.text !== other.name.text) continue;
+    if (keyed === undefined || one.key?.text.toLowerCase() === other.key?.text.toLowerCase()) return other;
+  }
+  return undefined;
 }
 
 function readOne(
@@ -90,10 +93,10 @@ function readOne(
       reporter.report('language/syntax', `${name} does not take a name before '='.`, item.key.span);
       return;
     }
-    const value = read.includes(name) ? undefined : readValue(schema, item.value, { name, reporter, uses });
+    const value = read?.includes(name) ? undefined : readValue(schema, item.value, { name, reporter, uses });
     if (value === undefined) return;
     values[name] = value;
-    read.push(name);
+    read?.push(name);
     return;
   }
   if (!item.key) {

@@ -1,5 +1,6 @@
 import { changedBetween, spliced } from '../../language/row';
 import type { BoundDeclaration } from '../bind/declaration';
+import { writtenWords } from '../bind/written-words';
 import { partsIn } from '../parts';
 import { completeGroup } from './group';
 import { disksNeeded, shortMachinesOf } from './needs';
@@ -126,13 +127,8 @@ function withPlans(one: BoundDeclaration, plans: readonly GroupPlan[]): BoundDec
     return each.kind === 'group' && plan ? { kind: each.kind, element: completeGroup(each.element, plan) } : each;
   });
   const { declaration, uses, findings } = one;
-  return { declaration, declared, parts: partsIn(declared), kinds: kindsWith(one.kinds), uses, findings };
-}
-
-const impliedKinds: readonly string[] = ['virtual_machine_configuration', 'physical_disk'];
-
-function kindsWith(kinds: string): string {
-  return [...new Set([...kinds.split(' '), ...impliedKinds])].join(' ');
+  const words = writtenWords([...one.words, 'virtual_machine_configuration', 'physical_disk']);
+  return { declaration, declared, parts: partsIn(declared), words, uses, findings };
 }
 
 /** Returns a value that is equal for equal plans. */

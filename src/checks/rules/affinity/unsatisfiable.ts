@@ -14,7 +14,7 @@ import { headerOf } from '../../names/written';
 export const unsatisfiable: DeclarationRule = {
   code: 'affinity/unsatisfiable',
   severity: 'error',
-  about: ['group'],
+  about: ['anti_affinity_class_names='],
   check: (declaration, design) => {
     if (design.cluster.settings?.values.cluster_enforced_anti_affinity !== true) return [];
     return ofEach(

@@ -1,9 +1,8 @@
-import { ofEach } from '../../../model/each';
 import { isConfiguration, isVirtualMachine } from '../../../model/elements';
 import type { Group, VirtualMachineConfiguration } from '../../../model/elements';
 import { missingDisk } from '../../storage/missing-disk-finding';
 import { missingDisks } from '../../storage/needed-disks';
-import { groupsIn } from '../../names/elements';
+import { ofResources } from '../../names/elements';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds configuration resources that do not depend on the disk with their file. */
@@ -12,11 +11,9 @@ export const configurationStorageDependencyMissing: DeclarationRule = {
   severity: 'error',
   about: ['virtual_machine_configuration'],
   check: (declaration, design) =>
-    ofEach(groupsIn(declaration), (group) =>
-      ofEach(group.resources.filter(isConfiguration), (configuration) =>
-        missingDisks(design, group, configuration).map((disk) =>
-          missingDisk(design.cluster, group, configuration, disk, machineOf(group, configuration)),
-        ),
+    ofResources(declaration, isConfiguration, (configuration, group) =>
+      missingDisks(design, group, configuration).map((disk) =>
+        missingDisk(design.cluster, group, configuration, disk, machineOf(group, configuration)),
       ),
     ),
 };

@@ -11,14 +11,14 @@ import type { DeclarationRule, Found } from '../../rule';
 export const ambiguousDependency: DeclarationRule = {
   code: 'dependency/ambiguous',
   severity: 'warning',
-  about: ['group'],
+  about: ['depends_on='],
   oncePerPlace: true,
   check: (bound) => ofEach(resourcesIn(bound), (resource) => mixedIn(resource, resource.values.depends_on)),
 };
 
 function mixedIn(resource: Resource, expression: Dependency | undefined): readonly Found[] {
   if (!expression || expression.kind === 'resource') return [];
-  const inner = expression.operands.flatMap((operand) => mixedIn(resource, operand));
+  const inner = ofEach(expression.operands, (operand) => mixedIn(resource, operand));
   const loose = expression.operands.filter((operand) => operand.kind === 'and' && !operand.parenthesized);
   if (expression.kind === 'and' || loose.length === 0) return inner;
   const edits = loose.flatMap((operand): readonly Edit[] => {

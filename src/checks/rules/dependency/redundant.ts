@@ -21,7 +21,7 @@ type Term = Extract<Dependency, { kind: 'resource' }>;
 export const redundantDependency: DeclarationRule = {
   code: 'dependency/redundant',
   severity: 'hint',
-  about: ['group'],
+  about: ['depends_on='],
   oncePerPlace: true,
   check: (bound, design) =>
     ofEach(allGroupsIn(bound), (group) =>
@@ -29,12 +29,19 @@ export const redundantDependency: DeclarationRule = {
     ),
 };
 
+/** Up to this many names are compared with each other. */
+const fewTerms = 8;
+
 function redundantIn(design: Checked, resource: Resource, expression: Dependency | undefined): readonly Found[] {
   if (!expression || expression.kind === 'resource' || hasImpliedDependencies(resource)) return [];
   const { cluster } = design;
   const { operands } = expression;
   const isAnd = expression.kind === 'and';
   const terms = operands.filter(isTerm).map(({ ref }) => ref);
+  // The usual case needs no search: other rules require each of the names, and none is repeated.
+  const isNeeded = (ref: Ref, at: number): boolean =>
+    isDemanded(design, resource, ref) && terms.findIndex(({ key }) => key === ref.key) === at;
+  if (terms.length === operands.length && terms.length <= fewTerms && terms.every(isNeeded)) return [];
   const implied = isAnd ? impliedBy(cluster, terms) : new Map<string, Ref>();
   const named = new Set(isAnd ? ofEach(operands, (one) => (isTerm(one) ? [] : neededBy(one))) : []);
   return operands.flatMap((operand) => {

@@ -14,7 +14,7 @@ import { headerOf, isBroken, isUnreadable } from '../../names/written';
 export const requiredDependencyMissing: DeclarationRule = {
   code: 'dependency/required-missing',
   severity: 'error',
-  about: ['group'],
+  about: ['network_name', 'resource'],
   check: (bound, design) =>
     ofEach(allGroupsIn(bound), (group) =>
       ofEach(group.resources, (resource) => unprovided(design, group.resources, resource)),

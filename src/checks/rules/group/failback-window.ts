@@ -11,7 +11,7 @@ const end = 'failback_window_end';
 export const failbackWindow: DeclarationRule = {
   code: 'group/failback-window',
   severity: 'warning',
-  about: ['group'],
+  about: ['failback_window_start=', 'failback_window_end='],
   check: (bound) =>
     ofEach(allGroupsIn(bound), (group) => {
       const { values, declaration } = group;

@@ -6,7 +6,7 @@ import { isBroken, isUnreadable, valueOf } from '../../names/written';
 export const failbackWithoutEffect: DeclarationRule = {
   code: 'group/failback-without-effect',
   severity: 'warning',
-  about: ['group'],
+  about: ['auto_failback='],
   check: (bound) =>
     allGroupsIn(bound)
       .filter(({ values }) => values.auto_failback && (values.preferred_owners ?? []).length === 0)

@@ -7,7 +7,7 @@ import { valueOf } from '../../names/written';
 export const neverFailsOver: DeclarationRule = {
   code: 'group/never-fails-over',
   severity: 'warning',
-  about: ['group'],
+  about: ['failover_threshold='],
   check: (bound) =>
     allGroupsIn(bound)
       .filter(({ values }) => values.failover_threshold === 0)

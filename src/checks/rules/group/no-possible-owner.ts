@@ -19,7 +19,7 @@ import { headerOf, valueOf } from '../../names/written';
 export const noPossibleOwner: DeclarationRule = {
   code: 'group/no-possible-owner',
   severity: 'error',
-  about: ['group'],
+  about: ['possible_owners=', 'ip_address'],
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) => [...homeless(cluster, group), ...unconnected(cluster, group)]),
 };

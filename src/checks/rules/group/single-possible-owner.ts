@@ -12,7 +12,7 @@ import { headerOf, valueOf } from '../../names/written';
 export const singlePossibleOwner: DeclarationRule = {
   code: 'group/single-possible-owner',
   severity: 'warning',
-  about: ['group'],
+  about: ['possible_owners=', 'ip_address'],
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) => [...tied(cluster, group), ...tiedByNetwork(cluster, group)]),
 };

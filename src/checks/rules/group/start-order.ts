@@ -7,7 +7,7 @@ import type { DeclarationRule } from '../../rule';
 export const startOrder: DeclarationRule = {
   code: 'group/start-order',
   severity: 'error',
-  about: ['group'],
+  about: ['starts_after='],
   check: (declaration, { cluster }) =>
     elementsIn(declaration, 'group').flatMap(({ key, name, values }) =>
       (values.starts_after ?? [])

@@ -25,7 +25,7 @@ const firstIntegrated: ByVersion<number> = { '2008': 2000, '2012': 2003, '2016':
 export const osUnsupported: DeclarationRule = {
   code: 'guest/os-unsupported',
   severity: 'warning',
-  about: ['virtual_machine'],
+  about: ['guest_os='],
   check: (declaration, design) => ofEach(machinesIn(declaration), (machine) => tooOld(design, machine)),
 };
 

@@ -6,12 +6,14 @@ import { attributeIn } from '../../edits/statement';
 import { elementsIn, groupsIn } from '../../names/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { headerOf } from '../../names/written';
+import { isWitness } from '../../storage/disks';
+import type { Disk } from '../../../model/elements';
 
 /** Finds elements that nothing in the design uses. They are unnecessary, or something should use them. */
 export const unused: DeclarationRule = {
   code: 'language/unused',
   severity: 'hint',
-  about: ['disk', 'group', 'network', 'storage'],
+  about: ['disk', 'network', 'storage', 'anti_affinity_class_names='],
   check: (bound, design) =>
     together(
       unusedDisks(bound, design),
@@ -26,9 +28,12 @@ function faded(message: string, place: Place): Found {
 }
 
 /** Disks are used by resources, files, pass-through disks, witnesses, scenarios, and volumes mounted on them. */
-function unusedDisks(bound: BoundDeclaration, { facts }: Checked): readonly Found[] {
-  return elementsIn(bound, 'disk')
-    .filter(({ key }) => facts.diskUses(key).length === 0)
+function unusedDisks(bound: BoundDeclaration, { cluster, facts }: Checked): readonly Found[] {
+  // The list of all uses takes long to collect, so the usual ones come first.
+  const isUsed = (disk: Disk): boolean =>
+    facts.storedOnDisk(disk.key).length > 0 || isWitness(cluster, disk) || facts.diskUses(disk.key).length > 0;
+  return bound.parts.disks
+    .filter((disk) => !isUsed(disk))
     .map((disk) => faded(`Nothing uses disk ${disk.name}: no resource, no file and no witness.`, headerOf(disk)));
 }
 
@@ -40,10 +45,12 @@ function unusedStorages(bound: BoundDeclaration, { facts }: Checked): readonly F
 
 /** A node without a list of networks is connected to all of them, so all networks are used. */
 function unusedNetworks(bound: BoundDeclaration, { cluster, facts }: Checked): readonly Found[] {
-  const idle = elementsIn(bound, 'network').filter(({ key }) => facts.networkUses(key).length === 0);
-  if (idle.length === 0 || cluster.nodes.all.length === 0) return [];
+  const networks = elementsIn(bound, 'network');
+  if (networks.length === 0 || cluster.nodes.all.length === 0) return [];
   if (!cluster.nodes.all.every((node) => node.values.networks !== undefined)) return [];
-  return idle.map((one) => faded(`No node is connected to network ${one.name}.`, headerOf(one)));
+  return networks
+    .filter(({ key }) => facts.networkUses(key).length === 0)
+    .map((one) => faded(`No node is connected to network ${one.name}.`, headerOf(one)));
 }
 
 /** Finds anti-affinity classes with a single group: they have no effect. */

@@ -39,7 +39,7 @@ const pairs: readonly Pair[] = [
 export const timeouts: DeclarationRule = {
   code: 'resource/timeouts',
   severity: 'warning',
-  about: ['group'],
+  about: ['restart_period=', 'retry_period_on_failure=', 'pending_timeout=', 'deadlock_timeout='],
   oncePerPlace: true,
   check: (bound) => ofEach(resourcesIn(bound), (resource) => ofEach(pairs, (pair) => contradiction(resource, pair))),
 };

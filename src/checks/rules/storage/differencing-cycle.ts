@@ -9,7 +9,7 @@ import type { Checked, DeclarationRule, Found } from '../../rule';
 export const differencingCycle: DeclarationRule = {
   code: 'storage/differencing-cycle',
   severity: 'error',
-  about: ['vhd'],
+  about: ['parent='],
   check: (declaration, design) =>
     ofEach(machinesIn(declaration), (machine) => ofEach(machine.vhds, (vhd) => ring(design, machine, vhd))),
 };

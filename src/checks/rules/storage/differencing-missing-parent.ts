@@ -13,7 +13,7 @@ import { headerOf, isBroken, isUnreadable } from '../../names/written';
 export const differencingMissingParent: DeclarationRule = {
   code: 'storage/differencing-missing-parent',
   severity: 'error',
-  about: ['vhd'],
+  about: ['parent=', 'kind='],
   oncePerPlace: true,
   check: (bound) =>
     isBroken(bound.declaration)

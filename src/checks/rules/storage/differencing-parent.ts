@@ -7,7 +7,7 @@ import type { Group, Vhd, VirtualMachine } from '../../../model/elements';
 import { resolveInGroup, resolvePath } from '../../../model/paths';
 import { chainOf, namesFile } from '../../storage/chain';
 import { homeOf } from '../../storage/disks';
-import { groupsIn } from '../../names/elements';
+import { ofResources } from '../../names/elements';
 import { failsToStart } from '../../owners/phrases';
 import { withoutRoot } from '../../storage/roots';
 import type { DeclarationRule, Found } from '../../rule';
@@ -17,16 +17,14 @@ import { localText } from '../../storage/where';
 export const differencingParent: DeclarationRule = {
   code: 'storage/differencing-parent',
   severity: 'error',
-  about: ['vhd'],
+  about: ['parent='],
   oncePerPlace: true,
   check: (declaration, design) =>
-    ofEach(groupsIn(declaration), (group) =>
-      ofEach(group.resources.filter(isVirtualMachine), (machine) =>
-        ofEach(machine.vhds, (vhd) =>
-          vhd.values.parent
-            ? ofEach(chainOf(vhd, design), (link) => leftBehind(design.cluster, group, machine, vhd, link))
-            : [],
-        ),
+    ofResources(declaration, isVirtualMachine, (machine, group) =>
+      ofEach(machine.vhds, (vhd) =>
+        vhd.values.parent
+          ? ofEach(chainOf(vhd, design), (link) => leftBehind(design.cluster, group, machine, vhd, link))
+          : [],
       ),
     ),
 };

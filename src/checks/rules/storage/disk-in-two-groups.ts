@@ -1,8 +1,7 @@
-import { ofEach } from '../../../model/each';
 import type { DiskResource } from '../../../model/elements';
 import { isDiskResource } from '../../../model/elements';
 import { groupsOnDisk } from '../../storage/disks';
-import { groupsIn } from '../../names/elements';
+import { ofResources } from '../../names/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { labelOf } from '../../names/written';
 
@@ -11,10 +10,7 @@ export const diskInTwoGroups: DeclarationRule = {
   code: 'storage/disk-in-two-groups',
   severity: 'error',
   about: ['physical_disk', 'storage_class'],
-  check: (declaration, design) =>
-    ofEach(groupsIn(declaration), (group) =>
-      ofEach(group.resources.filter(isDiskResource), (resource) => second(design, resource)),
-    ),
+  check: (declaration, design) => ofResources(declaration, isDiskResource, (resource) => second(design, resource)),
 };
 
 function second(design: Checked, resource: DiskResource): readonly Found[] {

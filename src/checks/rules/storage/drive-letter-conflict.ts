@@ -1,8 +1,7 @@
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
 import { nodesOfDisk } from '../../storage/disks';
-import { elementsIn } from '../../names/elements';
+import { ofVolumePaths } from '../../names/elements';
 import { namesOfSome } from '../../owners/phrases';
 import type { DeclarationRule, Found } from '../../rule';
 import { labelOf, valueOf } from '../../names/written';
@@ -13,10 +12,7 @@ export const driveLetterConflict: DeclarationRule = {
   severity: 'error',
   about: ['volume'],
   check: (declaration, { cluster }) =>
-    ofEach(
-      elementsIn(declaration, 'disk').filter((disk) => cluster.disks.get(disk.key) === disk),
-      (disk) => ofEach(disk.volumes, (volume) => conflict(cluster, disk, volume)),
-    ),
+    ofVolumePaths(declaration, cluster, (disk, volume) => conflict(cluster, disk, volume)),
 };
 
 function conflict(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[] {

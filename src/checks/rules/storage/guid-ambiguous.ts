@@ -2,7 +2,6 @@ import { ofEach } from '../../../model/each';
 import { listOf } from '../../../model/words';
 import type { Disk, Volume } from '../../../model/elements';
 import { nameOfVolume } from '../../storage/disks';
-import { elementsIn } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import type { Place } from '../../../language/finding';
 import { headerOf } from '../../names/written';
@@ -14,9 +13,9 @@ import { headerOf } from '../../names/written';
 export const guidAmbiguous: DeclarationRule = {
   code: 'storage/guid-ambiguous',
   severity: 'warning',
-  about: ['volume'],
+  about: ['guid_on='],
   check: (declaration, { cluster }) =>
-    ofEach(elementsIn(declaration, 'disk'), (disk) =>
+    ofEach(declaration.parts.disks, (disk) =>
       ofEach(disk.volumes, (volume) => ambiguous(disk, volume, (key) => cluster.nodes.get(key)?.name)),
     ),
 };

@@ -1,11 +1,11 @@
-import { ofEach } from '../../../model/each';
+import { distinct, ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import { isDiskResource } from '../../../model/elements';
 import type { Disk, DiskResource, Group, Resource } from '../../../model/elements';
 import { waitsFor } from '../../owners/dependencies';
 import { homeOf } from '../../storage/disks';
 import { requireAll } from '../../edits/dependency';
-import { groupsIn } from '../../names/elements';
+import { ofResources } from '../../names/elements';
 import { mountHostOf } from '../../storage/mounts';
 import type { DeclarationRule, Found } from '../../rule';
 import { headerOf, isBroken, isUnreadable } from '../../names/written';
@@ -21,15 +21,13 @@ export const mountPointDependency: DeclarationRule = {
   check: (declaration, { cluster }) =>
     isBroken(declaration.declaration)
       ? []
-      : ofEach(groupsIn(declaration), (group) =>
-          ofEach(group.resources.filter(isDiskResource), (resource) => independent(cluster, group, resource)),
-        ),
+      : ofResources(declaration, isDiskResource, (resource, group) => independent(cluster, group, resource)),
 };
 
 function independent(cluster: Cluster, group: Group, resource: DiskResource): readonly Found[] {
-  if (resource.isImplied === true || isUnreadable(resource, 'depends_on')) return [];
+  if (resource.isImplied === true) return [];
   return hostsOf(cluster, group, resource).flatMap(({ host, provider }) => {
-    if (waitsFor(cluster, resource, provider.key)) return [];
+    if (waitsFor(cluster, resource, provider.key) || isUnreadable(resource, 'depends_on')) return [];
     const edits = requireAll(resource, [provider.name]);
     const title = `Make ${resource.name} depend on ${provider.name}`;
     return {
@@ -47,12 +45,11 @@ interface MountHost {
 
 /** Returns the disks of the same group on which volumes of a disk are mounted, without duplicates. */
 function hostsOf(cluster: Cluster, group: Group, { disk: ref }: DiskResource): readonly MountHost[] {
-  const hosts = new Set<Disk>();
-  for (const volume of cluster.disks.get(ref.key)?.volumes ?? []) {
+  const hosts = ofEach(cluster.disks.get(ref.key)?.volumes ?? [], (volume) => {
     const host = mountHostOf(cluster, volume);
-    if (host?.kind === 'disk') hosts.add(host.disk);
-  }
-  return [...hosts].flatMap((host) => {
+    return host?.kind === 'disk' ? [host.disk] : [];
+  });
+  return distinct(hosts).flatMap((host) => {
     const home = homeOf(cluster, host);
     return home.kind === 'group' && home.group === group ? [{ host, provider: home.resource }] : [];
   });

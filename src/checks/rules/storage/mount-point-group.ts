@@ -1,9 +1,8 @@
 import type { Fix } from '../../../language/finding';
-import { ofEach } from '../../../model/each';
 import type { Disk, Group, Volume } from '../../../model/elements';
 import { groupOfDisk, groupsOnDisk, homeOf, isBuiltIn } from '../../storage/disks';
 import { addDiskResources } from '../../edits/resource';
-import { elementsIn } from '../../names/elements';
+import { ofVolumePaths } from '../../names/elements';
 import { mergeFix } from '../../merge-fix';
 import { mountHostOf } from '../../storage/mounts';
 import type { Checked, DeclarationRule, Found } from '../../rule';
@@ -16,10 +15,7 @@ export const mountPointGroup: DeclarationRule = {
   severity: 'error',
   about: ['volume'],
   check: (declaration, design) =>
-    ofEach(
-      elementsIn(declaration, 'disk').filter((disk) => design.cluster.disks.get(disk.key) === disk),
-      (disk) => ofEach(disk.volumes, (volume) => parted(design, disk, volume)),
-    ),
+    ofVolumePaths(declaration, design.cluster, (disk, volume) => parted(design, disk, volume)),
 };
 
 function parted(design: Checked, disk: Disk, volume: Volume): readonly Found[] {

@@ -1,8 +1,7 @@
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
 import { addToCluster } from '../../edits/disk';
-import { elementsIn } from '../../names/elements';
+import { ofVolumePaths } from '../../names/elements';
 import { isMountFault, mountHostOf } from '../../storage/mounts';
 import type { DeclarationRule, Found } from '../../rule';
 import { localText } from '../../storage/where';
@@ -17,10 +16,7 @@ export const mountPointUnclustered: DeclarationRule = {
   severity: 'error',
   about: ['volume'],
   check: (declaration, { cluster }) =>
-    ofEach(
-      elementsIn(declaration, 'disk').filter((disk) => cluster.disks.get(disk.key) === disk),
-      (disk) => ofEach(disk.volumes, (volume) => half(cluster, disk, volume)),
-    ),
+    ofVolumePaths(declaration, cluster, (disk, volume) => half(cluster, disk, volume)),
 };
 
 function half(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[] {

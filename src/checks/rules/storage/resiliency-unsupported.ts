@@ -3,7 +3,6 @@ import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { defaultResiliency, isPool, serversOf, unsuitable } from '../../../model/pools';
 import { attributeIn, removeStatement } from '../../edits/statement';
-import { elementsIn } from '../../names/elements';
 import { valueOf } from '../../names/written';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -11,9 +10,9 @@ import type { DeclarationRule, Found } from '../../rule';
 export const resiliencyUnsupported: DeclarationRule = {
   code: 'storage/resiliency-unsupported',
   severity: 'error',
-  about: ['disk'],
+  about: ['resiliency='],
   oncePerPlace: true,
-  check: (bound, { cluster }) => ofEach(elementsIn(bound, 'disk'), (disk) => unsupported(cluster, disk)),
+  check: (bound, { cluster }) => ofEach(bound.parts.disks, (disk) => unsupported(cluster, disk)),
 };
 
 function unsupported(cluster: Cluster, disk: Disk): readonly Found[] {

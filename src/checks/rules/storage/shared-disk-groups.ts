@@ -2,7 +2,6 @@ import { ofEach } from '../../../model/each';
 import type { Disk, Group } from '../../../model/elements';
 import { listOf } from '../../../model/words';
 import { groupsOnDisk, homeOf } from '../../storage/disks';
-import { elementsIn } from '../../names/elements';
 import { mergeFix } from '../../merge-fix';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { labelOf } from '../../names/written';
@@ -16,7 +15,7 @@ export const sharedDiskGroups: DeclarationRule = {
   severity: 'error',
   about: ['disk'],
   check: (declaration, design) =>
-    ofEach(elementsIn(declaration, 'disk'), (disk) => {
+    ofEach(declaration.parts.disks, (disk) => {
       const groups = groupsOnDisk(design, disk);
       return groups.length > 1 && design.facts.passedTo(disk.key).length === 0 ? torn(design, disk, groups) : [];
     }),

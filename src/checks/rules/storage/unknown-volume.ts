@@ -11,7 +11,7 @@ import { nearest } from '../../../model/words';
 import { namesFile } from '../../storage/chain';
 import { insertStatements } from '../../edits/statement';
 import { insertion, lineBreakOf } from '../../edits/text';
-import { elementsIn, groupsIn, looseMachinesIn } from '../../names/elements';
+import { groupsIn, looseMachinesIn } from '../../names/elements';
 import { filesOf, loosePathsOf } from '../../storage/files';
 import { mountHostOf } from '../../storage/mounts';
 import type { Checked, DeclarationRule, Found } from '../../rule';
@@ -58,14 +58,13 @@ function ownersIn(bound: BoundDeclaration, design: Checked): readonly PathOwner[
         return isElsewhere && cluster.nodes.get(host.key) ? [{ path, volume: resolution.drive }] : [];
       }),
     })),
-    elementsIn(bound, 'disk').map((disk) => ({
-      name: disk.name,
-      group: undefined,
-      paths: disk.volumes.flatMap((volume) => {
+    ofEach(bound.parts.disks, ({ name, volumes }) => {
+      const paths = ofEach(volumes, (volume) => {
         const host = mountHostOf(cluster, volume);
         return host?.kind === 'unknown' && volume.path ? [{ path: volume.path, volume: host.volume }] : [];
-      }),
-    })),
+      });
+      return paths.length === 0 ? [] : [{ name, group: undefined, paths }];
+    }),
   );
 }
 

@@ -1,7 +1,6 @@
 import { writeSize } from '../../../language/schema/units';
 import { ofEach } from '../../../model/each';
 import type { Disk, Vhd } from '../../../model/elements';
-import { elementsIn } from '../../names/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { valueOf } from '../../names/written';
 
@@ -15,7 +14,7 @@ export const volumeOverfull: DeclarationRule = {
   about: ['disk'],
   check: (declaration, design) =>
     ofEach(
-      elementsIn(declaration, 'disk').filter((disk) => design.cluster.disks.get(disk.key) === disk),
+      declaration.parts.disks.filter((disk) => design.cluster.disks.get(disk.key) === disk),
       (disk) => overfull(design, disk),
     ),
 };

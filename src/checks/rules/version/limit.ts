@@ -23,16 +23,14 @@ export const limit: DeclarationRule = {
   oncePerPlace: true,
   check: (bound, design) =>
     together(
-      tooManyNodes(bound, design),
-      tooManyMembers(bound, design),
-      tooManyMachines(bound, design),
-      crowdedNodes(bound, design),
-      tooManyPoolServers(bound, design),
-      tooManyInRack(bound, design),
+      bound.declared.every(({ kind }) => kind === 'group') ? [] : ofEach(counts, (count) => count(bound, design)),
       ofEach(machinesIn(bound), (machine) => oversized(machine, design)),
       ofEach(machinesIn(bound), largeDisks),
     ),
 };
+
+/** The limits of clusters, nodes and pools. */
+const counts = [tooManyNodes, tooManyMembers, tooManyMachines, crowdedNodes, tooManyPoolServers, tooManyInRack];
 
 /** Reported once, at the first node over the limit. */
 function tooManyNodes(bound: BoundDeclaration, { cluster }: Checked): readonly Found[] {

@@ -23,16 +23,18 @@ export const notAvailable: DeclarationRule = {
   code: 'version/not-available',
   severity: 'error',
   oncePerPlace: true,
-  check: (bound, { cluster }) =>
-    together(
-      ofEach(bound.declaration.blocks, (block) =>
-        youngerIn(block, { version: cluster.version, guest: undefined }, cluster),
-      )
-        .filter(({ span }) => !isMisread(bound, span))
-        .map((one) => foundInBlock(one, bound, cluster)),
-      youngerFiles(bound, cluster),
-    ),
+  check: (bound, { cluster }) => together(youngerBlocks(bound, cluster), youngerFiles(bound, cluster)),
 };
+
+function youngerBlocks(bound: BoundDeclaration, cluster: Cluster): readonly Found[] {
+  const { version } = cluster;
+  const { written } = youngerWords(version);
+  // A guest cluster has a release of its own.
+  if (!bound.words.has('guest_cluster') && ![...bound.words].some((word) => written.has(word))) return none;
+  return ofEach(bound.declaration.blocks, (block) => youngerIn(block, { version, guest: undefined }, cluster))
+    .filter(({ span }) => !isMisread(bound, span))
+    .map((one) => foundInBlock(one, bound, cluster));
+}
 
 /** The Windows Server release that applies in a place, and the guest cluster it belongs to. */
 interface Scope {
@@ -84,7 +86,7 @@ function youngerIn(block: Block, outer: Scope, cluster: Cluster): readonly (Youn
   const keyword = block.keyword.text;
   const scope = keyword === 'guest_cluster' ? { version: guestRelease(cluster, block), guest: block } : outer;
   const words = youngerWords(scope.version);
-  if (words.isEmpty) return [];
+  if (words.written.size === 0) return [];
   const attributes = words.attributes.get(keyword);
   const own = [...youngerBlock(block, words)];
   const inner: (Younger & Scope)[] = [];

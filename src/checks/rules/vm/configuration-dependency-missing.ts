@@ -1,12 +1,11 @@
 import type { Fix } from '../../../language/finding';
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import { isConfiguration, isVirtualMachine } from '../../../model/elements';
 import type { Group, VirtualMachine } from '../../../model/elements';
 import { requires, waitsFor } from '../../owners/dependencies';
 import { requireAll } from '../../edits/dependency';
 import { failsToStart } from '../../owners/phrases';
-import { groupsIn } from '../../names/elements';
+import { ofResources } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import { headerOf, isBroken, isUnreadable, labelOf } from '../../names/written';
 
@@ -18,9 +17,7 @@ export const configurationDependencyMissing: DeclarationRule = {
   severity: 'error',
   about: ['virtual_machine'],
   check: (declaration, { cluster }) =>
-    ofEach(groupsIn(declaration), (group) =>
-      ofEach(group.resources.filter(isVirtualMachine), (machine) => independent(cluster, group, machine)),
-    ),
+    ofResources(declaration, isVirtualMachine, (machine, group) => independent(cluster, group, machine)),
 };
 
 function independent(cluster: Cluster, group: Group, machine: VirtualMachine): readonly Found[] {

@@ -1,5 +1,4 @@
 import type { Fix } from '../../../language/finding';
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import { isConfiguration, isVirtualMachine } from '../../../model/elements';
 import type { Disk, Group, VirtualMachine, VirtualMachineConfiguration } from '../../../model/elements';
@@ -10,7 +9,7 @@ import { groupsOnDisk, homeOf, isBuiltIn } from '../../storage/disks';
 import { configurationBlock, nameConfiguration } from '../../edits/configuration';
 import { addDiskResources } from '../../edits/resource';
 import { insertStatements } from '../../edits/statement';
-import { groupsIn } from '../../names/elements';
+import { ofResources } from '../../names/elements';
 import { filesOf } from '../../storage/files';
 import { managedPath } from '../../storage/managed-path';
 import { failsToStart } from '../../owners/phrases';
@@ -23,9 +22,7 @@ export const configurationMissing: DeclarationRule = {
   severity: 'error',
   about: ['virtual_machine'],
   check: (declaration, design) =>
-    ofEach(groupsIn(declaration), (group) =>
-      ofEach(group.resources.filter(isVirtualMachine), (machine) => unregistered(design, group, machine)),
-    ),
+    ofResources(declaration, isVirtualMachine, (machine, group) => unregistered(design, group, machine)),
 };
 
 function unregistered(design: Checked, group: Group, machine: VirtualMachine): readonly Found[] {

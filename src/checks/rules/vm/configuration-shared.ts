@@ -71,9 +71,11 @@ function isTorn(
 
 /** Reports configurations that no virtual machine uses. Skipped if syntax errors may hide the virtual machine. */
 function unused({ declaration, findings }: BoundDeclaration, design: Checked, group: Group): readonly Found[] {
+  const orphans = orphanConfigurations(design, group);
+  if (orphans.length === 0) return [];
   if (isBroken(declaration) || findings.some(({ code }) => code === 'language/unknown-block')) return [];
   if (group.resources.some((one) => isVirtualMachine(one) && isUnreadable(one, 'configuration'))) return [];
-  return orphanConfigurations(design, group)
+  return orphans
     .filter(({ key }) => !mayBeUnread(design, key, declaration))
     .map((configuration) => ({
       message: `No virtual machine uses ${configuration.name}. If its file is missing, group ${group.name} fails because of it. Remove it.`,

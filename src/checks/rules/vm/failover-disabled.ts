@@ -1,6 +1,5 @@
-import { ofEach } from '../../../model/each';
 import { isVirtualMachine } from '../../../model/elements';
-import { groupsIn } from '../../names/elements';
+import { ofResources } from '../../names/elements';
 import type { DeclarationRule } from '../../rule';
 import { valueOf } from '../../names/written';
 
@@ -14,19 +13,17 @@ const instead = {
 export const failoverDisabled: DeclarationRule = {
   code: 'vm/failover-disabled',
   severity: 'info',
-  about: ['virtual_machine'],
+  about: ['restart_action='],
   oncePerPlace: true,
   check: (bound) =>
-    ofEach(groupsIn(bound), (group) =>
-      ofEach(group.resources.filter(isVirtualMachine), (machine) => {
-        const action = machine.values.restart_action;
-        if (action === 'restart_and_fail_over') return [];
-        return [
-          {
-            message: `If ${machine.name} fails, ${instead[action]}: restart_action is ${action}. It still fails over if its node fails.`,
-            place: valueOf(machine, 'restart_action'),
-          },
-        ];
-      }),
-    ),
+    ofResources(bound, isVirtualMachine, (machine) => {
+      const action = machine.values.restart_action;
+      if (action === 'restart_and_fail_over') return [];
+      return [
+        {
+          message: `If ${machine.name} fails, ${instead[action]}: restart_action is ${action}. It still fails over if its node fails.`,
+          place: valueOf(machine, 'restart_action'),
+        },
+      ];
+    }),
 };

@@ -1,4 +1,3 @@
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine } from '../../../model/elements';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
@@ -6,7 +5,7 @@ import { possibleOwners } from '../../../model/owners';
 import { processorDifference } from '../../../model/processors';
 import { setAttribute } from '../../edits/attribute';
 import { anyKey } from '../../facts/said';
-import { groupsIn } from '../../names/elements';
+import { ofResources } from '../../names/elements';
 import { headerOf, valueOf } from '../../names/written';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -18,9 +17,7 @@ export const processorGenerations: DeclarationRule = {
   check: (bound, { cluster, facts }) =>
     facts.generation(anyKey).length < 2
       ? []
-      : ofEach(groupsIn(bound), (group) =>
-          ofEach(group.resources.filter(isVirtualMachine), (machine) => boundTo(cluster, group, machine)),
-        ),
+      : ofResources(bound, isVirtualMachine, (machine, group) => boundTo(cluster, group, machine)),
 };
 
 function boundTo(cluster: Cluster, group: Group, machine: VirtualMachine): readonly Found[] {

@@ -1,8 +1,7 @@
-import { ofEach } from '../../../model/each';
 import { isVirtualMachine } from '../../../model/elements';
 import { missingDisk } from '../../storage/missing-disk-finding';
 import { missingDisks } from '../../storage/needed-disks';
-import { groupsIn } from '../../names/elements';
+import { ofResources } from '../../names/elements';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds virtual machines that do not depend on a disk with one of their files, or on their pass-through disk. */
@@ -11,11 +10,9 @@ export const vmStorageDependencyMissing: DeclarationRule = {
   severity: 'error',
   about: ['virtual_machine'],
   check: (declaration, design) =>
-    ofEach(groupsIn(declaration), (group) =>
-      ofEach(group.resources.filter(isVirtualMachine), (machine) =>
-        missingDisks(design, group, machine).map((disk) =>
-          missingDisk(design.cluster, group, machine, disk, machine.name),
-        ),
+    ofResources(declaration, isVirtualMachine, (machine, group) =>
+      missingDisks(design, group, machine).map((disk) =>
+        missingDisk(design.cluster, group, machine, disk, machine.name),
       ),
     ),
 };

@@ -10,7 +10,7 @@ import { hasSwitch, networksOfSwitch } from '../../../model/switches';
 import { listOf } from '../../../model/words';
 import { addToList } from '../../edits/list';
 import { attributeIn } from '../../edits/statement';
-import { groupsIn } from '../../names/elements';
+import { ofResources } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import { valueOf } from '../../names/written';
 
@@ -21,13 +21,11 @@ import { valueOf } from '../../names/written';
 export const switchMissing: DeclarationRule = {
   code: 'vm/switch-missing',
   severity: 'warning',
-  about: ['virtual_machine'],
+  about: ['virtual_switches='],
   oncePerPlace: true,
   check: (bound, { cluster }) =>
-    ofEach(groupsIn(bound), (group) =>
-      ofEach(group.resources.filter(isVirtualMachine), (machine) =>
-        ofEach(machine.values.virtual_switches ?? [], (name) => unplugged(cluster, group, machine, name)),
-      ),
+    ofResources(bound, isVirtualMachine, (machine, group) =>
+      ofEach(machine.values.virtual_switches ?? [], (name) => unplugged(cluster, group, machine, name)),
     ),
 };
 
