@@ -155,6 +155,18 @@ const examples: readonly Example[] = [
     ],
   },
   {
+    says: 'a disk with a retry period of 0 is retried while time passes, and comes online after its repair',
+    design: designOf({
+      version: '2019',
+      nodes: 3,
+      groups: [
+        'disk "L" { storage = SAN  volume "G:" { } }',
+        'group "G" { owner = HV-01  physical_disk L { retry_period_on_failure = 0s  restart_threshold = 0 } }',
+      ],
+    }),
+    lines: ['at 0s fail disk L', 'at 1m repair disk L', 'expect group G online at 2m'],
+  },
+  {
     says: 'a group that still leaves a node when that takes groups again comes back to it',
     design: designOf({
       version: '2019',

@@ -72,7 +72,7 @@ export function resumeRetry(engine: Engine, resource: ResourceRun, { time_ms, ru
 
 /** Plans the next series of attempts after the retry period of the resource. */
 function planRetry(engine: Engine, resource: ResourceRun, cause: number): void {
-  const period = resource.part.resource.values.retry_period_on_failure;
+  const period = resource.part.retryPeriod;
   if (isNever(period)) return;
   const retry = (): void => {
     resource.restarts.length = 0;
@@ -196,7 +196,7 @@ function noteFailedSeries(engine: Engine, resource: ResourceRun): Repetition {
   const hasFailedHereBefore = owner !== undefined && resource.seriesFailedOn.includes(owner);
   if (owner) resource.seriesFailedOn = withNode(resource.seriesFailedOn, owner);
   resource.failedSeries += 1;
-  const period = sayDuration(resource.part.resource.values.retry_period_on_failure);
+  const period = sayDuration(resource.part.retryPeriod);
   return {
     text: `${resource.subject.name} is restarted every ${period}`,
     settled: () =>
@@ -224,7 +224,7 @@ function hasUntriedNode(engine: Engine, { group, part }: ResourceRun): boolean {
  * full whenever the group needs it.
  */
 function hasFailedForTooLong({ group, part, failedSeries }: ResourceRun): boolean {
-  const seriesInPeriod = Math.ceil(group.part.failoverPeriod / part.resource.values.retry_period_on_failure);
+  const seriesInPeriod = Math.ceil(group.part.failoverPeriod / part.retryPeriod);
   return failedSeries > 2 * (seriesInPeriod + 1);
 }
 

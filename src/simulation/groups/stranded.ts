@@ -146,8 +146,7 @@ function placeAgainLater(engine: Engine, group: GroupRun, cause: number): void {
   const { failoverPeriod, failoverThreshold } = group.part;
   const counted = group.failovers.at(-failoverThreshold);
   const root = group.resources.find(({ wanted, part }) => wanted && part.providers.length === 0);
-  // A period of 0 counts as 1 ms: the delay below is divided by it.
-  const period = Math.max(1, root?.part.resource.values.retry_period_on_failure ?? timings.never);
+  const period = root?.part.retryPeriod ?? timings.never;
   const isPlanned = group.nextPlacement !== undefined && !group.nextPlacement.cancelled;
   if (isPlanned || failoverThreshold === 0 || counted === undefined || isNever(period)) return;
   group.cause = cause;

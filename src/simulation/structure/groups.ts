@@ -185,6 +185,12 @@ export class ResourcePart {
     this.startsOnline = group.runs && (!this.machine || this.machine.values.state === 'running');
   }
 
+  /** Time until a resource that stays failed is retried, ms. In place of 0 it is the restart delay, or a run would never leave that instant. */
+  get retryPeriod(): number {
+    const { retry_period_on_failure: period, restart_delay } = this.resource.values;
+    return period > 0 ? period : Math.max(restart_delay, 1);
+  }
+
   /** Checks whether the node is in `offlineOn`, which is nearly always empty. */
   staysOfflineOn(node: ClusterNode): boolean {
     return this.offlineOn !== noNodeKeys && this.offlineOn.has(node.key);
@@ -298,7 +304,7 @@ function ownersWithPaths(may: Uint8Array, disks: readonly DiskPart[]): Uint8Arra
   for (const { storage } of disks) {
     if (!storage || storage.reachedBy === takers) continue;
     const { reachedBy } = storage;
-    takers = takers.every((one) => one === 1) ? reachedBy : takers.map((one, node) => one & (reachedBy[node] ?? 0));
+    takers = takers.includes(0) ? takers.map((one, node) => one & (reachedBy[node] ?? 0)) : reachedBy;
   }
   return takers;
 }
