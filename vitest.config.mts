@@ -13,6 +13,7 @@ export default defineConfig({
     maxWorkers: '100%',
     // Workers use all processors, so they have none to spare for optimizing code and collecting garbage.
     execArgv: ['--no-turbo-inlining', '--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32'],
+    setupFiles: ['test/support/seed.ts'],
     include: ['test/**/*.test.ts'],
     // These run inside VS Code, drive it, or are it.
     exclude: ['test/host/**', 'test/browser/**', 'test/workbench/**'],
