@@ -4,14 +4,38 @@ import { panelInk } from '../../src/diagram/paint/theme';
 import type { ResultBar, ResultOutage, ResultView } from '../../src/protocol/result';
 import { sayDuration } from '../../src/diagram/words';
 import { axisOf, within, type Axis } from '../simulation/axis';
-import { BarPatterns, barLook } from '../simulation/looks';
+import { BarPatterns, BarSample, barLook } from '../simulation/looks';
 import { useSeen } from '../simulation/measure';
 import { endsOnAxis, foldWord, ticksOf } from '../simulation/ticks';
 
 const sizes = { head: 32, row: 32, bar: 16, least: 3 } as const;
 
-/** The two kinds of outage: waiting for memory, and failing over. */
-const looks = { waiting: barLook('failed'), moving: barLook('pending') } as const;
+/** The two kinds of outage, with the state whose look they have. */
+const kinds = {
+  waiting: { state: 'failed', text: 'waiting for memory' },
+  moving: { state: 'pending', text: 'failing over' },
+} as const;
+
+function kindOf({ waiting }: ResultBar): (typeof kinds)[keyof typeof kinds] {
+  return waiting ? kinds.waiting : kinds.moving;
+}
+
+/** Explains the kinds of bars that the table has. */
+export function OutageLegend({ outages }: Pick<ResultView, 'outages'>): VNode | null {
+  const drawn = new Set(outages.flatMap(({ bars }) => bars.map(kindOf)));
+  const shown = Object.values(kinds).filter((kind) => drawn.has(kind));
+  if (shown.length === 0) return null;
+  return (
+    <ul class="key" aria-label="Legend">
+      {shown.map(({ state, text }) => (
+        <li key={state}>
+          <BarSample state={state} />
+          {text}
+        </li>
+      ))}
+    </ul>
+  );
+}
 
 function OutageBar({
   bar,
@@ -25,7 +49,7 @@ function OutageBar({
   const { from_ms, to_ms, waiting } = bar;
   const left = axis.xOf(from_ms);
   const right = to_ms === null ? axis.width : axis.xOf(to_ms);
-  const { fill, stroke } = waiting ? looks.waiting : looks.moving;
+  const { fill, stroke } = barLook(kindOf(bar).state);
   const until = to_ms === null ? 'the end' : sayDuration(to_ms);
   return (
     <rect

@@ -1,12 +1,11 @@
 import type { VNode } from 'preact';
 import type { ResultView, SavingRow } from '../../src/protocol/result';
 import { StateGlyph } from '../simulation/StateGlyph';
-import { BarSample } from '../simulation/looks';
 import { Truth } from '../Truth';
 import { IconButton, ToolButton } from '../ui/controls';
 import { Icon } from '../ui/icons';
 import { Assumptions, Expectations, Wait, type ToPlace } from './Expectations';
-import { Outages } from './Outages';
+import { OutageLegend, Outages } from './Outages';
 import { Savings } from './Savings';
 
 interface ResultPageProps {
@@ -46,21 +45,6 @@ function Head({ result, onBack, onAgain, onExport }: ResultPageProps): VNode {
   );
 }
 
-function OutageLegend(): VNode {
-  return (
-    <ul class="key" aria-label="Legend">
-      <li>
-        <BarSample state="failed" />
-        waiting for memory
-      </li>
-      <li>
-        <BarSample state="pending" />
-        failing over
-      </li>
-    </ul>
-  );
-}
-
 /** The result of a run as a page: verdict, figures, outages, expectations, and what would have helped. */
 export function ResultPage(props: ResultPageProps): VNode {
   const { result, savings, isOutdated, onPlace, onShowSaving, onManual } = props;
@@ -94,7 +78,7 @@ export function ResultPage(props: ResultPageProps): VNode {
               <h2>Outages</h2>
               <span class="quiet">from the failure until the guest is available again</span>
               <span class="space" />
-              {outages.length > 0 && <OutageLegend />}
+              <OutageLegend outages={outages} />
             </header>
             <Outages result={result} />
           </section>
