@@ -20,6 +20,7 @@ const headlines: readonly (readonly [name: string, what: string])[] = [
   ['verify all triples of nodes', 'verify all triples of nodes, with 1,000 virtual machines (processor time)'],
   ['cut sets of a machine', 'find the pairs of faults that stop a virtual machine, of 1,000 (processor time)'],
   ['expected downtime', 'expected downtime of all virtual machines (processor time)'],
+  ['capacity', 'plan the capacity of 8 nodes with 300 virtual machines (processor time)'],
   [
     'cut sets of up to 9 faults, 16 nodes, this project, calculation',
     'find 24,312 minimal combinations of faults, 16 nodes (aim: as `scram`)',
@@ -46,7 +47,7 @@ export function pageOf(setting: Setting, figures: readonly Figure[], former: str
     '# Speed',
     `A design with ${nodes} nodes and ${format(machines)} virtual machines, on ${machine.processors} processors (${machine.model}) with Node.js ${machine.node}.`,
     ['| what | median | 95th percentile | aim | measured |', '| --- | --- | --- | --- | --- |', ...rows].join('\n'),
-    `\`npm run bench -- --page docs/speed.md\` measures again and updates this page. The aim applies to the median of repeated runs. _Processor time_ does not count other work on the computer. \`scram\`, a fault tree analyzer, is compared in the calculation alone: as a whole command, \`cutsets\` is slower, because it starts Node.js and reads the design. The benchmark prints that and all other figures.`,
+    `\`npm run bench -- --page docs/speed.md\` measures again and updates this page. The aim applies to the median of repeated runs. _Processor time_ leaves out other work on the computer, starting Node.js and reading the design; with these, \`cutsets\` is slower than \`scram\`, a fault tree analyzer. The benchmark prints all figures.`,
     `\`--only\` selects parts (see \`scripts/bench.mjs\`), \`--nodes\` and \`--vms\` the size of the design.`,
   ].join('\n\n');
 }

@@ -54,9 +54,9 @@ export interface Availability {
   readonly rated: number;
 }
 
-/** By which a subject is known in tables. */
+/** By which a subject is known in tables. Virtual machines are by far the most, and need no new text. No name contains a line break. */
 function keyOf({ kind, name }: Subject): string {
-  return `${kind} ${name}`;
+  return kind === 'virtual_machine' ? name : `${kind}\n${name}`;
 }
 
 /** Something that fails every `mtbf_ms` and is down for `mttr_ms`. */
@@ -114,9 +114,8 @@ function createLedger(subjects: readonly Subject[]): Ledger {
 
 /** Keys of what is out of service at the end of a run. */
 function downAfter({ outages }: Run): ReadonlySet<string> {
-  return new Set(
-    outages.flatMap(({ subject, to_ms }) => (subject.kind !== 'group' && to_ms === null ? [keyOf(subject)] : [])),
-  );
+  const open = outages.filter(({ subject, to_ms }) => to_ms === null && subject.kind !== 'group');
+  return new Set(open.map(({ subject }) => keyOf(subject)));
 }
 
 /** Checks whether the repair of a node changes no outage, because everything already runs elsewhere and nothing fails back. */
@@ -148,6 +147,7 @@ function addAlone(
   const end = Math.max(run.end_ms, repair);
   const lengths = new Map<string, number>();
   for (const { subject, from_ms, to_ms } of run.outages) {
+    if (subject.kind === 'group') continue;
     const key = keyOf(subject);
     const length = Math.max(0, (to_ms ?? end) - Math.max(from_ms, strike));
     if (!never.has(key)) lengths.set(key, (lengths.get(key) ?? 0) + length);

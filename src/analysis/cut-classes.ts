@@ -1,4 +1,4 @@
-import { countOfSets, setsOf, somePart } from './combinations';
+import { countOfSets, setsOf } from './combinations';
 import type { StructureFunction } from './cut-structure';
 import type { Fault } from './fault';
 import type { Progress } from './verify';
@@ -48,7 +48,7 @@ function* setsLike(classes: Classes, pattern: Pattern): Generator<readonly Membe
   const others = pattern.slice(count);
   for (const own of setsOf(classes[first] ?? [], count)) {
     if (others.length === 0) yield own;
-    else for (const rest of setsLike(classes, others)) yield [...own, ...rest].sort(byPosition);
+    else for (const rest of setsLike(classes, others)) yield merged(own, rest);
   }
 }
 
@@ -59,33 +59,44 @@ function countLike(classes: Classes, pattern: Pattern): number {
   }, 1);
 }
 
-function byPosition(one: Member, other: Member): number {
-  return one.position - other.position;
+/** Joins two sets that are in the order of the faults. Mostly one follows the other. */
+function merged(one: readonly Member[], other: readonly Member[]): readonly Member[] {
+  const all = one.concat(other);
+  const isInOrder = (one.at(-1)?.position ?? 0) < (other[0]?.position ?? 0);
+  return isInOrder ? all : all.sort((first, second) => first.position - second.position);
 }
 
 /** Compares sets of the same size by the first fault that differs. */
 function byFaults(one: readonly Member[], other: readonly Member[]): number {
-  for (const [index, member] of one.entries()) {
-    const order = member.position - (other[index]?.position ?? 0);
+  for (let index = 0; index < one.length; index += 1) {
+    const order = (one[index]?.position ?? 0) - (other[index]?.position ?? 0);
     if (order !== 0) return order;
   }
   return 0;
 }
 
-/** Rows of numbers that were found, to leave out what contains one of them. */
+/** Ascending rows of numbers that were found, to leave out what contains one of them. A tree: rows with the same beginning share it. */
 class Found {
-  readonly #keys = new Set<string>();
+  readonly #next = new Map<number, Found>();
+  #isEnd = false;
 
-  add(row: readonly number[]): void {
-    this.#keys.add(row.join(' '));
+  add([first, ...rest]: readonly number[]): void {
+    if (first === undefined) this.#isEnd = true;
+    else {
+      const next = this.#next.get(first) ?? new Found();
+      this.#next.set(first, next);
+      next.add(rest);
+    }
   }
 
-  isIn(row: readonly number[]): boolean {
-    return somePart(row, (part) => this.#keys.has(part.join(' ')));
+  isIn(row: readonly number[], from = 0): boolean {
+    const goesOn = (one: number, at: number): boolean =>
+      at >= from && (at === from || one !== row[at - 1]) && this.#next.get(one)?.isIn(row, at + 1) === true;
+    return this.#isEnd || row.some(goesOn);
   }
 
   get isEmpty(): boolean {
-    return this.#keys.size === 0;
+    return this.#next.size === 0;
   }
 }
 
@@ -104,6 +115,7 @@ export function* smallestSets(
   const [patterns, simulated] = [new Found(), new Found()];
   const found: (readonly Fault[])[] = [];
   const faultsIn = (set: readonly Member[]): readonly Fault[] => set.map(({ fault }) => fault);
+  const positionsIn = (set: readonly Member[]): readonly number[] => set.map(({ position }) => position);
   let done = 0;
   for (const size of sizes) {
     const ofSize: (readonly Member[])[] = [];
@@ -119,11 +131,10 @@ export function* smallestSets(
       for (const set of setsLike(classes, pattern)) {
         if (survives === undefined) yield { done, total };
         done += 1;
-        const positions = survives === undefined || !simulated.isEmpty ? set.map(({ position }) => position) : [];
-        if (simulated.isIn(positions)) continue;
+        if (!simulated.isEmpty && simulated.isIn(positionsIn(set))) continue;
         if (survives === undefined) {
           if (simulate(faultsIn(set))) continue;
-          simulated.add(positions);
+          simulated.add(positionsIn(set));
         }
         ofSize.push(set);
       }

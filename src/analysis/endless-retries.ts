@@ -1,6 +1,6 @@
 import type { Cluster } from '../model/cluster';
 import { isDiskResource } from '../model/elements';
-import type { Disk } from '../model/elements';
+import type { Disk, VirtualMachine } from '../model/elements';
 import { disksOfMachine } from '../model/owners';
 import type { Run } from '../run/trace';
 import { timings } from '../simulation/rules';
@@ -42,7 +42,12 @@ export function hasEndlessRetries(cluster: Cluster, { kind, key }: Fault, repair
     if (group.runs) events += eventsOfAttempt * attemptsOf(group, disks, repair_ms);
   }
   if (events < timings.maximumEvents) return false;
-  return startedMachines(cluster).every((machine) => disksOfMachine(cluster, machine).some(isLost));
+  const needsLost = (machine: VirtualMachine): boolean => {
+    const part = structureOf(cluster).resources.get(machine.key);
+    const sole = part?.machine === machine ? part.soleDeclaredDisk(cluster) : undefined;
+    return sole ? sole.storage?.key === key : disksOfMachine(cluster, machine).some(isLost);
+  };
+  return startedMachines(cluster).every(needsLost);
 }
 
 /** Events of a run for each virtual machine, until the loss of a storage has taken everything down. */

@@ -1,10 +1,13 @@
 import type { Cluster } from '../model/cluster';
 import { ofEach } from '../model/each';
+import { isDiskResource } from '../model/elements';
 import type { ClusterNode, Disk, Group } from '../model/elements';
 import { isPool, serversOf } from '../model/pools';
 import { quorumSetup } from '../model/quorum';
 import { startingMachines } from '../model/start';
 import type { ClusterState } from '../run/state';
+import type { ResourcePart } from '../simulation/structure/groups';
+import { structureOf } from '../simulation/structure/structure';
 import { disksOfGroup } from './disks';
 import type { Fault } from './fault';
 import { nodeShape } from './node-shape';
@@ -96,14 +99,21 @@ function seatsOf(cluster: Cluster, state: ClusterState, shapes: ReadonlyMap<stri
 
 /** Disks with files on them that no group has a resource for and one node holds: where they are counts. */
 export function looseDisks(cluster: Cluster): readonly Disk[] {
-  const used = usedDisks(cluster);
-  return cluster.disks.all.filter(
-    ({ key, values }) => used.has(key) && !values.shared_volume && !cluster.diskResources.get(key),
+  const unowned = cluster.disks.all.filter(
+    ({ key, values }) => !values.shared_volume && !cluster.diskResources.get(key),
   );
+  if (unowned.length === 0) return unowned;
+  const { groups } = structureOf(cluster);
+  const isOnOwnDisk = (part: ResourcePart): boolean =>
+    isDiskResource(part.resource) || part.soleDeclaredDisk(cluster) !== undefined;
+  // Resolving paths takes long, and most groups are known to have all files on a disk of their own.
+  const others = cluster.groups.all.filter(({ key }) => groups.get(key)?.parts.every(isOnOwnDisk) !== true);
+  const used = usedDisks(cluster, others);
+  return unowned.filter(({ key }) => used.has(key));
 }
 
-function usedDisks(cluster: Cluster): ReadonlySet<string> {
-  return new Set(ofEach(cluster.groups.all, (group) => [...disksOfGroup(cluster, group)]));
+function usedDisks(cluster: Cluster, groups = cluster.groups.all): ReadonlySet<string> {
+  return new Set(ofEach(groups, (group) => [...disksOfGroup(cluster, group)]));
 }
 
 /**

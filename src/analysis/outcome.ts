@@ -37,10 +37,11 @@ export interface Bench {
 
 /** Prepares runs over a cluster whose ends are compared with what should run. */
 export function benchOf(cluster: Cluster): Bench {
-  const pairs = cluster.groups.all.flatMap(({ name, resources }) => resources.map((one) => [one.name, name] as const));
+  const groupOf = new Map<string, string>();
+  for (const { name, resources } of cluster.groups.all) for (const one of resources) groupOf.set(one.name, name);
   const counted = countedMachines(cluster);
   const placeOf = new Map(counted.map(({ machine }, place) => [machine.name, place]));
-  return { cluster, counted, placeOf, groupOf: new Map(pairs) };
+  return { cluster, counted, placeOf, groupOf };
 }
 
 /** Runs actions to their end. */

@@ -6,8 +6,8 @@ import { createDocument } from '../language/document';
 import type { Document } from '../language/document';
 import { isBinary } from '../language/file-problems';
 import type { Finding } from '../language/finding';
-import { readDesign } from '../model/design';
-import type { Design } from '../model/design';
+import { createDesignReader } from '../model/design';
+import type { Design, DesignReader } from '../model/design';
 import { gather } from '../model/includes';
 import type { Gathered } from '../model/includes';
 import { Unusable } from './call';
@@ -51,9 +51,13 @@ export function gatherSources(source: SourceFile): GatheredSources {
 
 type FoundDesign = Pick<CheckedDesign, 'design' | 'findings'>;
 
-function readAndCheck(source: SourceFile, check: (design: Design) => readonly Finding[]): FoundDesign {
+function readAndCheck(
+  source: SourceFile,
+  check: (design: Design) => readonly Finding[],
+  reader = createDesignReader(),
+): FoundDesign {
   const { documents, findings: gathering } = gatherSources(source);
-  const design = readDesign(documents);
+  const design = reader.read(documents);
   const [first] = documents;
   const findings = [
     ...(first && isEmpty(first) ? [missingCluster(first, 'This file declares nothing')] : []),
@@ -70,8 +74,11 @@ export function checkSource(source: SourceFile): CheckedDesign {
 }
 
 /** Reads the design in a file to simulate it, with the files it includes. `errors` prevent that; other findings are not looked for. */
-export function readToRun(source: SourceFile): { readonly design: Design; readonly errors: readonly Diagnostic[] } {
-  const found = readAndCheck(source, checkMeaning);
+export function readToRun(
+  source: SourceFile,
+  reader?: DesignReader,
+): { readonly design: Design; readonly errors: readonly Diagnostic[] } {
+  const found = readAndCheck(source, checkMeaning, reader);
   return { design: found.design, errors: errorsBeforeRun(found) };
 }
 

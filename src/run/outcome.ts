@@ -117,7 +117,7 @@ export function outagesOf({ cluster, log, initial }: Story): readonly Outage[] {
     order += 1;
   }
   // Subjects that change often keep their number, which is faster to look up than a name.
-  const known: (Gap | null | undefined)[] = [];
+  const known = new Map<number, Gap | null>();
   const gapOf = (subjectNumber: number): Gap | null => {
     const subject = log.subjectAt(subjectNumber);
     return subject && hasOutages(cluster, subject) ? gapsBySubject.of(subject) : null;
@@ -125,9 +125,8 @@ export function outagesOf({ cluster, log, initial }: Story): readonly Outage[] {
   log.eachChangeOf(at.state, (time_ms, subjectNumber, before, after) => {
     const [wasAvailable, isNowAvailable] = [isAvailable(before), isAvailable(after)];
     if (!wasAvailable && !isNowAvailable && before !== 'cut_off') return;
-    const found = known[subjectNumber];
-    const gap = found === undefined ? gapOf(subjectNumber) : found;
-    known[subjectNumber] = gap;
+    let gap = known.get(subjectNumber);
+    if (gap === undefined) known.set(subjectNumber, (gap = gapOf(subjectNumber)));
     if (!gap) return;
     if (wasAvailable)
       gap.open = { subject: gap.subject, from_ms: time_ms, order: (order += 1), isCutOff: after === 'cut_off' };

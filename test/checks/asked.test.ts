@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { askedOf } from '../../src/checks/asked';
 import { factTables } from '../../src/checks/facts/facts';
@@ -5,6 +6,8 @@ import { checkedOf } from '../../src/checks/incremental/checked';
 import { rules } from '../../src/checks/rules';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
+import { changed, diceOf, mutationOf } from '../support/mutations';
+import { propertyRuns } from '../support/property-runs';
 import { ruleExamples } from '../support/rule-pages';
 
 /**
@@ -27,6 +30,16 @@ function foundElsewhere(text: string): readonly string[] {
   });
 }
 
+const inDefaults = [
+  '',
+  'virtual_machine { restart_action = restart  guest_os = "Windows XP"  virtual_switches = ["None"] }',
+  'physical_disk { pending_timeout = 2h  possible_owners = [HostA] }',
+  'virtual_machine_configuration { restart_period = 9h }',
+  'group { failover_threshold = 0  auto_failback = true  failback_window_start = 3  anti_affinity_class_names = ["A"] }',
+  'vhd { kind = differencing }',
+  'disk { resiliency = parity }',
+];
+
 function machine(vhd: string): string {
   return `group G { virtual_machine V { vhd "C:\\a.vhdx" { ${vhd} } } }`;
 }
@@ -39,6 +52,17 @@ describe('rules that apply to a declaration', () => {
       expect(foundElsewhere(correct)).toEqual([]);
     },
   );
+
+  it('nor after random edits, or with attributes from defaults', () => {
+    const examples = ruleExamples().map(({ incorrect }) => incorrect);
+    fc.assert(
+      fc.property(fc.constantFrom(...examples), fc.constantFrom(...inDefaults), fc.nat(), (example, block, seed) => {
+        const text = `${example}\ndefaults { ${block} }\n`;
+        expect(foundElsewhere(changed(text, mutationOf(text, diceOf(seed))))).toEqual([]);
+      }),
+      { numRuns: propertyRuns(400) },
+    );
+  });
 
   it.each([
     ['node A { memory = 8GB }', 'storage/volume-overfull', false],

@@ -13,7 +13,8 @@ import {
 } from '../../analysis';
 import type { AllStarted, Capacity, HostsNeeded } from '../../analysis';
 import type { Document } from '../../language/document';
-import type { Design } from '../../model/design';
+import { createDesignReader } from '../../model/design';
+import type { Design, DesignReader } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb } from '../../model/memory';
 import { Unusable, answer, json } from '../call';
@@ -92,7 +93,12 @@ function report(answers: CapacityAnswers): object {
   };
 }
 
-function answers({ documents, cluster }: Design, call: CapacityCall, tell: Tell): CapacityAnswers {
+function answers(
+  { documents, cluster }: Design,
+  reader: DesignReader,
+  call: CapacityCall,
+  tell: Tell,
+): CapacityAnswers {
   const largest = largestHost(cluster);
   const vmMemory = call.vmMemory ?? usualMemory(cluster);
   if (!largest) throw new Unusable(`${call.file} has no nodes, so nothing can run there. Add a node block.`);
@@ -100,7 +106,7 @@ function answers({ documents, cluster }: Design, call: CapacityCall, tell: Tell)
     throw new Unusable('say how large the new virtual machines are, for example --vm-memory 16GB.');
   const request = { failures: call.failures ?? Math.max(1, cluster.tolerates), vmMemory };
   const capacityOf = (changed: readonly Document[]): Capacity =>
-    finish(capacity(changed, request), 'combinations simulated', tell);
+    finish(capacity(changed, request, reader), 'combinations simulated', tell);
   const { replace } = call;
   const host = replace && hostNamed(cluster, replace.host);
   const hostMb = (call.hostMemory ?? largest.values.memory ?? 0) / bytesPerMb;
@@ -146,8 +152,9 @@ function answers({ documents, cluster }: Design, call: CapacityCall, tell: Tell)
 
 /** `hacluster capacity`: says how many more virtual machines fit. The exit status is always 0. */
 export function capacityCommand(call: CapacityCall, stdin: Uint8Array, tell: Tell): Outcome {
-  const { design, errors } = readToRun(readSource(call.file, stdin));
+  const reader = createDesignReader();
+  const { design, errors } = readToRun(readSource(call.file, stdin), reader);
   if (errors.length > 0) return notRun(call.format, design.documents[0]?.file ?? call.file, errors);
-  const found = answers(design, call, tell);
+  const found = answers(design, reader, call, tell);
   return answer(call.format === 'json' ? json(report(found)) : capacityText(found), true);
 }
