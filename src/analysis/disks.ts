@@ -3,11 +3,11 @@ import { ofEach } from '../model/each';
 import { isConfiguration, isDiskResource, isVirtualMachine } from '../model/elements';
 import type { Group } from '../model/elements';
 import { disksOfMachine } from '../model/owners';
-import { resolvePath } from '../model/paths';
+import { resolveInGroup } from '../model/paths';
 import { sharedDisksOf, shareOfPath } from '../model/shares';
 
-function diskOfPath(cluster: Cluster, path: string | undefined): string | undefined {
-  const found = path === undefined ? undefined : resolvePath(cluster, path);
+function diskOfPath(cluster: Cluster, path: string | undefined, group: Group): string | undefined {
+  const found = path === undefined ? undefined : resolveInGroup(cluster, path, group.key);
   if (found?.kind === 'volume') return found.disk.key;
   return path === undefined || found?.kind !== 'share' ? undefined : shareOfPath(cluster, path)?.key;
 }
@@ -26,7 +26,7 @@ export function disksOfGroup(cluster: Cluster, group: Group): ReadonlySet<string
 function findDisks(cluster: Cluster, group: Group): ReadonlySet<string> {
   const keys = ofEach(group.resources, (resource): readonly (string | undefined)[] => {
     if (isDiskResource(resource)) return [resource.disk.key];
-    if (isConfiguration(resource)) return [diskOfPath(cluster, resource.values.path?.text)];
+    if (isConfiguration(resource)) return [diskOfPath(cluster, resource.values.path?.text, group)];
     if (!isVirtualMachine(resource)) return [];
     return [...disksOfMachine(cluster, resource).map(({ key }) => key), ...sharedDisksOf(cluster, resource)];
   });

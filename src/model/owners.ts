@@ -2,7 +2,7 @@ import type { Cluster } from './cluster';
 import { distinct, ofEach } from './each';
 import { isVirtualMachine } from './elements';
 import type { ClusterNode, Disk, Group, Resource, Storage, VirtualMachine } from './elements';
-import { resolvePath } from './paths';
+import { resolveInGroup } from './paths';
 import type { Dependency, Ref } from './values';
 
 /** Something that can own a resource: a name in a list, or a node. */
@@ -133,7 +133,7 @@ export function filesOf(
 export function disksOfMachine(cluster: Cluster, machine: VirtualMachine): readonly Disk[] {
   const found = new Set<Disk>();
   for (const { path } of filesOf(machine)) {
-    const resolution = resolvePath(cluster, path);
+    const resolution = resolveInGroup(cluster, path, machine.group);
     if (resolution.kind === 'volume') found.add(resolution.disk);
   }
   for (const passthrough of machine.passthroughDisks) {

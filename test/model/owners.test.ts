@@ -154,3 +154,11 @@ it.each([
 ])('group %s should run: %s', (group, expected) => {
   expect(shouldRun(groupNamed(group))).toBe(expected);
 });
+
+it('of two disks with the same drive letter, a virtual machine uses that of its group', () => {
+  const cluster = clusterOf(`
+disk Spare { volume "G:" }
+disk Own { volume "G:" }
+group G { physical_disk Own  virtual_machine V { vhd "G:\\v.vhdx" } }`);
+  expect(cluster.virtualMachines.all.map((machine) => namesOf(disksOfMachine(cluster, machine)))).toEqual(['Own']);
+});
