@@ -54,7 +54,7 @@ export interface Availability {
   readonly rated: number;
 }
 
-/** By which a subject is known in tables. Virtual machines are by far the most, and need no new text. No name contains a line break. */
+/** The key of a subject in tables. For speed, a virtual machine uses its name as it is; no name contains a line break. */
 function keyOf({ kind, name }: Subject): string {
   return kind === 'virtual_machine' ? name : `${kind}\n${name}`;
 }

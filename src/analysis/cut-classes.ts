@@ -89,9 +89,11 @@ class Found {
     }
   }
 
-  isIn(row: readonly number[], from = 0): boolean {
+  /** Checks whether a row contains one that was found. */
+  hasPartOf(row: readonly number[], from = 0): boolean {
+    // A repeated number leads to nothing new.
     const goesOn = (one: number, at: number): boolean =>
-      at >= from && (at === from || one !== row[at - 1]) && this.#next.get(one)?.isIn(row, at + 1) === true;
+      at >= from && (at === from || one !== row[at - 1]) && this.#next.get(one)?.hasPartOf(row, at + 1) === true;
     return this.#isEnd || row.some(goesOn);
   }
 
@@ -122,7 +124,7 @@ export function* smallestSets(
     for (const pattern of patternsOf(classes, size)) {
       yield { done, total };
       const [first = []] = setsLike(classes, pattern);
-      const survives = patterns.isIn(pattern) || structure.survives(faultsIn(first));
+      const survives = patterns.hasPartOf(pattern) || structure.survives(faultsIn(first));
       if (survives === true) {
         done += countLike(classes, pattern);
         continue;
@@ -131,7 +133,7 @@ export function* smallestSets(
       for (const set of setsLike(classes, pattern)) {
         if (survives === undefined) yield { done, total };
         done += 1;
-        if (!simulated.isEmpty && simulated.isIn(positionsIn(set))) continue;
+        if (!simulated.isEmpty && simulated.hasPartOf(positionsIn(set))) continue;
         if (survives === undefined) {
           if (simulate(faultsIn(set))) continue;
           simulated.add(positionsIn(set));

@@ -28,8 +28,8 @@ interface Described {
  */
 export interface DeclarationRule extends Described {
   /**
-   * The rule runs only for declarations with one of these blocks or attributes (`parent=`), at any depth or from `defaults`. Name the rarest
-   * that a finding needs. Default: for all declarations.
+   * The rule runs only for declarations with one of these blocks or attributes (`parent=`), at any depth or in the `defaults` of the
+   * file. Name an attribute only if its default value never gives a finding. Default: for all declarations.
    */
   readonly about?: readonly SchemaWord[];
   check(declaration: BoundDeclaration, design: Checked): readonly Found[];

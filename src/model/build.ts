@@ -103,7 +103,7 @@ function collector(
   };
 }
 
-/** The collections with elements of disks and groups. A large design has thousands of these, in which the others need not look. */
+/** All collections that get elements from `disk` and `group` blocks. The others skip these blocks, of which there can be thousands. */
 const many: ReadonlySet<Name> = new Set([
   'disks',
   'volumes',

@@ -78,7 +78,7 @@ export function volumeIndexAfter(
   fresh: readonly Volume[],
 ): VolumeIndex {
   const since = new Map(before.since);
-  const keys = new Set([...old, ...fresh].flatMap((volume) => keysOf(volume)));
+  const keys = new Set([...old, ...fresh].flatMap(keysOf));
   if (since.size + keys.size > mostSince) return volumeIndexOf(volumes);
   const gone = new Set(old);
   for (const key of keys) {

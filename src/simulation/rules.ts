@@ -39,6 +39,8 @@ export const timings = {
   nlbConvergence: 5000,
   /** Maximum number of events; a longer run is cut off and reports it. */
   maximumEvents: 500_000,
+  /** Takes the place of a retry period of 0, in ms: otherwise a resource that fails at once would keep a run at one instant. */
+  retryAtOnce: 1000,
   /** Tasks after which a run in slices yields: a few milliseconds of work. */
   tasksInSlice: 200,
   /** Length of a day and an hour, for failback windows. */

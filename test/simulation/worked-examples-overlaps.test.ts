@@ -161,10 +161,10 @@ const examples: readonly Example[] = [
       nodes: 3,
       groups: [
         'disk "L" { storage = SAN  volume "G:" { } }',
-        'group "G" { owner = HV-01  physical_disk L { retry_period_on_failure = 0s  restart_threshold = 0 } }',
+        'group "G" { owner = HV-01  physical_disk L { retry_period_on_failure = 0s  restart_delay = 0s } }',
       ],
     }),
-    lines: ['at 0s fail disk L', 'at 1m repair disk L', 'expect group G online at 2m'],
+    lines: ['at 0s fail disk L', 'at 10m repair disk L', 'expect group G online at 11m'],
   },
   {
     says: 'a group that still leaves a node when that takes groups again comes back to it',

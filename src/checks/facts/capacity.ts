@@ -14,7 +14,7 @@ export interface CapacityFacts {
   readonly groupsOn: Group;
   /** By node key: the virtual machines outside groups on the node. */
   readonly looseOn: VirtualMachine;
-  /** By node key: one entry for each machine in `looseOn`. For rules that only need the number. */
+  /** By node key: one entry for each of `groupsOn` and `looseOn`. For rules that only need the number. */
   readonly hosts: true;
   /** By `anyKey`: virtual processors of each group that Windows places by load. */
   readonly roaming: number;

@@ -106,9 +106,9 @@ function otherPathsIn(bound: BoundDeclaration): readonly string[] {
     ...vhds.flatMap((vhd) => [vhd.path, vhd.values.parent]),
     values.configuration_path,
   ]);
-  const ofResources = ofEach(resourcesIn(bound), (resource) => {
+  const ofOthers = ofEach(resourcesIn(bound), (resource) => {
     if (resource.kind === 'file_share') return [resource.values.path];
     return resource.kind === 'generic_script' ? [resource.values.script_file_path] : nothing;
   });
-  return ofEach([ofMachines, ofResources], (paths) => ofEach(paths, (path) => (path ? [path.text] : nothing)));
+  return ofEach([ofMachines, ofOthers], (paths) => ofEach(paths, (path) => (path ? [path.text] : nothing)));
 }

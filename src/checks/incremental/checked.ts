@@ -41,7 +41,7 @@ export function checkedOf(design: Design): Checked {
 export function* checkedInSlices({ documents, bound, cluster }: Design, ahead = usual): Generator<undefined, Checked> {
   const asked = bound.map(askedOf);
   const different = [...new Set(asked)];
-  /** Collects facts of one step. */
+  /** Collects facts of one step. They must not read each other: their rows are incomplete until the end. */
   function* collect(wanted: readonly NamedFact[]): Generator<undefined, void> {
     const tasks = wanted.map((named): Task => ({ named, row: new Map() }));
     for (const { named, row } of tasks) rows[named.place] = row;

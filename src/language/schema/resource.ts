@@ -60,7 +60,7 @@ export const commonResourceAttributes = {
     max: forever,
     default: 3_600_000,
     property: 'RetryPeriodOnFailure',
-    doc: 'Time after which a failed resource is retried.',
+    doc: 'Time after which a failed resource is retried. A simulation uses 1s in place of 0.',
     source: sources.resourceProperties,
   },
   pending_timeout: {

@@ -8,7 +8,7 @@ type AttributeName = { [B in BlockName]: keyof (typeof blocks)[B]['attributes'] 
 /** The keyword of a block, or the name of an attribute with `=`: `storage` is the block, `storage=` the attribute of a disk. */
 export type SchemaWord = BlockName | `${AttributeName}=`;
 
-/** The words that a declaration uses. Declarations with the same words share one set, so it can be the key of a cache. */
+/** The words that a declaration uses. Declarations with the same words in the same order share one set, so it can be the key of a cache. */
 export type WrittenWords = ReadonlySet<string>;
 
 const blockWords: ReadonlyMap<string, string> = new Map(Object.keys(blocks).map((keyword) => [keyword, keyword]));

@@ -185,10 +185,10 @@ export class ResourcePart {
     this.startsOnline = group.runs && (!this.machine || this.machine.values.state === 'running');
   }
 
-  /** Time until a resource that stays failed is retried, ms. In place of 0 it is the restart delay, or a run would never leave that instant. */
+  /** Time until a resource that stays failed is retried, ms. */
   get retryPeriod(): number {
-    const { retry_period_on_failure: period, restart_delay } = this.resource.values;
-    return period > 0 ? period : Math.max(restart_delay, 1);
+    const period = this.resource.values.retry_period_on_failure;
+    return period > 0 ? period : timings.retryAtOnce;
   }
 
   /** Checks whether the node is in `offlineOn`, which is nearly always empty. */

@@ -29,7 +29,7 @@ export const limit: DeclarationRule = {
     ),
 };
 
-/** The limits of clusters, nodes and pools. */
+/** The limits of clusters, nodes and pools. Groups, which come by the thousand, have none of these. */
 const counts = [tooManyNodes, tooManyMembers, tooManyMachines, crowdedNodes, tooManyPoolServers, tooManyInRack];
 
 /** Reported once, at the first node over the limit. */
