@@ -3,7 +3,7 @@ import { isDiskResource } from '../../model/elements';
 import type { Disk, DiskResource, Vhd, VirtualMachine, Volume } from '../../model/elements';
 import type { PathValue } from '../../model/values';
 import { isInRing } from '../storage/chain';
-import { elementsIn, groupsIn, machinesIn, ofResources } from '../names/elements';
+import { disksIn, elementsIn, groupsIn, machinesIn, ofResources } from '../names/elements';
 import { filesIn, storedPathsIn } from '../storage/files';
 import type { ClusteredFile } from '../storage/files';
 import { isLettered } from '../storage/letters';
@@ -64,7 +64,7 @@ export const storageFacts: FactTable<StorageFacts> = {
   mountedOn: {
     about: ['volume'],
     say: (bound, { cluster }) =>
-      ofEach(bound.parts.disks, (disk) =>
+      ofEach(disksIn(bound), (disk) =>
         ofEach(disk.volumes, (volume) => {
           const host = mountHostOf(cluster, volume);
           return host?.kind === 'disk' ? [[host.disk.key, disk] as const] : [];

@@ -14,6 +14,11 @@ export function elementsIn<K extends keyof DeclaredElements>(
   return declared.filter((one) => one.kind === kind).map(({ element }) => element as DeclaredElements[K]);
 }
 
+/** Returns the disks in a declaration. */
+export function disksIn(bound: BoundDeclaration): readonly Disk[] {
+  return bound.parts.disks;
+}
+
 /** Returns the groups of the host cluster in a declaration. */
 export function groupsIn(bound: BoundDeclaration): readonly Group[] {
   return bound.parts.groups;

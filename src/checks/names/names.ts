@@ -113,7 +113,7 @@ export function spellingIn(cluster: Cluster, namespace: Namespace, key: string):
   }
   const isDisk = namespace === 'resource' && cluster.diskResources.spelling(key) !== undefined;
   const resource = isDisk ? cluster.resources.get(key) : undefined;
-  return (resource && diskKinds.has(resource.kind) ? cluster.disks.get(key)?.name : undefined) ?? found;
+  return resource ? nameOf(cluster, resource).name : found;
 }
 
 /** Returns the elements of a namespace in one declaration. */

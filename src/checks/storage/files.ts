@@ -43,7 +43,8 @@ export function resolvedFiles(cluster: Cluster, group: Group, resource: Resource
 
 const none: readonly never[] = [];
 
-function hasFiles(resource: Resource): resource is ClusteredFile['resource'] {
+/** Checks whether a resource is a virtual machine or a configuration. */
+export function hasFiles(resource: Resource): resource is ClusteredFile['resource'] {
   return isVirtualMachine(resource) || isConfiguration(resource);
 }
 

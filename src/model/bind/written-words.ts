@@ -1,4 +1,4 @@
-import { blocks } from '../../language/schema/schema';
+import { blocks, isBlockName } from '../../language/schema/schema';
 import type { BlockName } from '../../language/schema/schema';
 import type { Block, Item } from '../../language/tree';
 import type { Defaults } from './read-values';
@@ -10,8 +10,6 @@ export type SchemaWord = BlockName | `${AttributeName}=`;
 
 /** The words that a declaration uses. Declarations with the same words in the same order share one set, so it can be the key of a cache. */
 export type WrittenWords = ReadonlySet<string>;
-
-const blockWords: ReadonlyMap<string, string> = new Map(Object.keys(blocks).map((keyword) => [keyword, keyword]));
 
 const attributeWords: ReadonlyMap<string, string> = new Map(
   Object.values(blocks).flatMap(({ attributes }) => Object.keys(attributes).map((name) => [name, `${name}=`])),
@@ -43,9 +41,14 @@ export function writtenWords(words: readonly string[]): WrittenWords {
 
 function addWords(items: readonly Item[], words: string[]): void {
   for (const item of items) {
-    if (item.kind !== 'block' && item.kind !== 'attribute') continue;
-    const word = item.kind === 'block' ? blockWords.get(item.keyword.text) : attributeWords.get(item.name.text);
+    const word = wordOf(item);
     if (word !== undefined && !words.includes(word)) words.push(word);
     if (item.kind === 'block') addWords(item.items, words);
   }
+}
+
+/** Undefined for statements, and for words that the language does not have. */
+function wordOf(item: Item): string | undefined {
+  if (item.kind === 'attribute') return attributeWords.get(item.name.text);
+  return item.kind === 'block' && isBlockName(item.keyword.text) ? item.keyword.text : undefined;
 }

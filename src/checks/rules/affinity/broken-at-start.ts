@@ -19,7 +19,6 @@ export const brokenAtStart: DeclarationRule = {
   oncePerPlace: true,
   check: (declaration, design) =>
     ofEach(groupsIn(declaration), (group) => {
-      if (!group.values.anti_affinity_class_names && design.facts.affinityRules(group.key).length === 0) return [];
       const wanted = [...classesFor(design, group), ...rulesFor(design, group)];
       return wanted.flatMap((wish) => broken(design, group, wish)).slice(0, 1);
     }),

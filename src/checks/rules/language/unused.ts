@@ -3,7 +3,7 @@ import type { BoundDeclaration } from '../../../model/bind/declaration';
 import { together } from '../../../model/each';
 import { classKeysOf } from '../../edits/anti-affinity';
 import { attributeIn } from '../../edits/statement';
-import { elementsIn, groupsIn } from '../../names/elements';
+import { disksIn, elementsIn, groupsIn } from '../../names/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { headerOf } from '../../names/written';
 import { isWitness } from '../../storage/disks';
@@ -32,7 +32,7 @@ function unusedDisks(bound: BoundDeclaration, { cluster, facts }: Checked): read
   // The list of all uses takes long to collect, so the usual ones come first.
   const isUsed = (disk: Disk): boolean =>
     facts.storedOnDisk(disk.key).length > 0 || isWitness(cluster, disk) || facts.diskUses(disk.key).length > 0;
-  return bound.parts.disks
+  return disksIn(bound)
     .filter((disk) => !isUsed(disk))
     .map((disk) => faded(`Nothing uses disk ${disk.name}: no resource, no file and no witness.`, headerOf(disk)));
 }

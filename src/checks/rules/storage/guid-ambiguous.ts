@@ -2,6 +2,7 @@ import { ofEach } from '../../../model/each';
 import { listOf } from '../../../model/words';
 import type { Disk, Volume } from '../../../model/elements';
 import { nameOfVolume } from '../../storage/disks';
+import { disksIn } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import type { Place } from '../../../language/finding';
 import { headerOf } from '../../names/written';
@@ -15,7 +16,7 @@ export const guidAmbiguous: DeclarationRule = {
   severity: 'warning',
   about: ['guid_on='],
   check: (declaration, { cluster }) =>
-    ofEach(declaration.parts.disks, (disk) =>
+    ofEach(disksIn(declaration), (disk) =>
       ofEach(disk.volumes, (volume) => ambiguous(disk, volume, (key) => cluster.nodes.get(key)?.name)),
     ),
 };

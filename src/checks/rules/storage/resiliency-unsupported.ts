@@ -4,6 +4,7 @@ import type { Disk } from '../../../model/elements';
 import { defaultResiliency, isPool, serversOf, unsuitable } from '../../../model/pools';
 import { attributeIn, removeStatement } from '../../edits/statement';
 import { valueOf } from '../../names/written';
+import { disksIn } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds resiliency settings that the servers of a pool do not support, or that have no effect on other storage. */
@@ -12,7 +13,7 @@ export const resiliencyUnsupported: DeclarationRule = {
   severity: 'error',
   about: ['resiliency='],
   oncePerPlace: true,
-  check: (bound, { cluster }) => ofEach(bound.parts.disks, (disk) => unsupported(cluster, disk)),
+  check: (bound, { cluster }) => ofEach(disksIn(bound), (disk) => unsupported(cluster, disk)),
 };
 
 function unsupported(cluster: Cluster, disk: Disk): readonly Found[] {

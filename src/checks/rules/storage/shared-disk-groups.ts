@@ -3,6 +3,7 @@ import type { Disk, Group } from '../../../model/elements';
 import { listOf } from '../../../model/words';
 import { groupsOnDisk, homeOf } from '../../storage/disks';
 import { mergeFix } from '../../merge-fix';
+import { disksIn } from '../../names/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { labelOf } from '../../names/written';
 
@@ -15,7 +16,7 @@ export const sharedDiskGroups: DeclarationRule = {
   severity: 'error',
   about: ['disk'],
   check: (declaration, design) =>
-    ofEach(declaration.parts.disks, (disk) => {
+    ofEach(disksIn(declaration), (disk) => {
       const groups = groupsOnDisk(design, disk);
       return groups.length > 1 && design.facts.passedTo(disk.key).length === 0 ? torn(design, disk, groups) : [];
     }),

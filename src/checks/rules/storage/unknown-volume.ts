@@ -3,7 +3,7 @@ import { plainInSnippet, writeName, writeString } from '../../../language/tokens
 import { ofEach, together } from '../../../model/each';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
-import { isConfiguration, isDiskResource, isVirtualMachine } from '../../../model/elements';
+import { isDiskResource } from '../../../model/elements';
 import type { Disk, Group, Resource } from '../../../model/elements';
 import { guidInPath, resolvePath } from '../../../model/paths';
 import type { PathValue } from '../../../model/values';
@@ -11,8 +11,8 @@ import { nearest } from '../../../model/words';
 import { namesFile } from '../../storage/chain';
 import { insertStatements } from '../../edits/statement';
 import { insertion, lineBreakOf } from '../../edits/text';
-import { groupsIn, looseMachinesIn } from '../../names/elements';
-import { filesOf, loosePathsOf } from '../../storage/files';
+import { disksIn, groupsIn, looseMachinesIn } from '../../names/elements';
+import { filesOf, hasFiles, loosePathsOf } from '../../storage/files';
 import { mountHostOf } from '../../storage/mounts';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { mayBeUnread } from '../../names/unread';
@@ -58,7 +58,7 @@ function ownersIn(bound: BoundDeclaration, design: Checked): readonly PathOwner[
         return isElsewhere && cluster.nodes.get(host.key) ? [{ path, volume: resolution.drive }] : [];
       }),
     })),
-    ofEach(bound.parts.disks, ({ name, volumes }) => {
+    ofEach(disksIn(bound), ({ name, volumes }) => {
       const paths = ofEach(volumes, (volume) => {
         const host = mountHostOf(cluster, volume);
         return host?.kind === 'unknown' && volume.path ? [{ path: volume.path, volume: host.volume }] : [];
@@ -69,7 +69,7 @@ function ownersIn(bound: BoundDeclaration, design: Checked): readonly PathOwner[
 }
 
 function unknownPathsOf(design: Checked, resource: Resource): readonly UnknownPath[] {
-  if (!isVirtualMachine(resource) && !isConfiguration(resource)) return otherPathOf(design.cluster, resource);
+  if (!hasFiles(resource)) return otherPathOf(design.cluster, resource);
   return ofEach(filesOf(design, resource), ({ path, role, resolution }) => {
     if (resolution.kind !== 'unknown' || (role === 'parent' && !namesFile(path.text))) return [];
     return [{ path, volume: resolution.volume }];

@@ -1,6 +1,7 @@
 import { writeSize } from '../../../language/schema/units';
 import { ofEach } from '../../../model/each';
 import type { Disk, Vhd } from '../../../model/elements';
+import { disksIn } from '../../names/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { valueOf } from '../../names/written';
 
@@ -14,7 +15,7 @@ export const volumeOverfull: DeclarationRule = {
   about: ['disk'],
   check: (declaration, design) =>
     ofEach(
-      declaration.parts.disks.filter((disk) => design.cluster.disks.get(disk.key) === disk),
+      disksIn(declaration).filter((disk) => design.cluster.disks.get(disk.key) === disk),
       (disk) => overfull(design, disk),
     ),
 };
