@@ -16,6 +16,19 @@ export const rooms = {
     packages: ['fflate', 'saxes'],
   },
   'src/protocol': { rooms: ['src/diagram', 'src/simulation'], typesOnly: true },
+  'src/presentation': {
+    rooms: [
+      'src/language',
+      'src/model',
+      'src/checks',
+      'src/run',
+      'src/simulation',
+      'src/analysis',
+      'src/diagram',
+      'src/interchange',
+      'src/protocol',
+    ],
+  },
   'src/debug': {
     rooms: ['src/simulation', 'src/run', 'src/model', 'src/language', 'src/protocol'],
     packages: ['@vscode/debugadapter', '@vscode/debugprotocol'],
@@ -30,6 +43,7 @@ export const rooms = {
       'src/analysis',
       'src/diagram',
       'src/interchange',
+      'src/presentation',
       'src/debug',
       'src/protocol',
     ],
@@ -45,6 +59,7 @@ export const rooms = {
       'src/analysis',
       'src/diagram',
       'src/interchange',
+      'src/presentation',
       'src/server',
       'src/protocol',
     ],
@@ -89,4 +104,5 @@ export const pureRooms = [
   'src/analysis',
   'src/diagram',
   'src/interchange',
+  'src/presentation',
 ];

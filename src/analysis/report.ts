@@ -1,5 +1,5 @@
 import type { MoveTest } from './moves';
-import type { Reserve } from './reserve';
+import type { Reserve } from './tolerance/reserve';
 import type { Counterexample, Verification } from './verify';
 
 interface NamedFault {

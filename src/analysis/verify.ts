@@ -16,8 +16,8 @@ import { benchOf, judge, runOf, stateAtRest } from './outcome';
 import type { Bench, Loss, Outcome } from './outcome';
 import { pack } from './packing';
 import type { Packing } from './packing';
-import { reserveOf } from './reserve';
-import type { Reserve } from './reserve';
+import { reserveOf } from './tolerance/reserve';
+import type { Reserve } from './tolerance/reserve';
 import { ownersIn, placementAfter, searchFor, standingOf } from './room';
 import type { Homeless, Standing } from './room';
 

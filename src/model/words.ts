@@ -63,6 +63,16 @@ export function countOf(count: number, singular: string, plural = `${singular}s`
   return `${String(count)} ${count === 1 ? singular : plural}`;
 }
 
+/** Returns a whole number with separators: `8,000`. */
+export function formatNumber(value: number): string {
+  return String(value).replace(/\B(?=(\d{3})+$)/g, ',');
+}
+
+/** Like {@link countOf}, with separators: `8,000 virtual machines`. */
+export function formatCount(count: number, singular: string, plural = `${singular}s`): string {
+  return `${formatNumber(count)} ${count === 1 ? singular : plural}`;
+}
+
 /** Returns a word or sentence with a capital letter at its start. */
 export function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);

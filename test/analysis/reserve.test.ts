@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { benchOf, runOf } from '../../src/analysis/outcome';
-import { reserveOf } from '../../src/analysis/reserve';
-import type { Reserve } from '../../src/analysis/reserve';
+import { reserveOf } from '../../src/analysis/tolerance/reserve';
+import type { Reserve } from '../../src/analysis/tolerance/reserve';
 import { clusterOf } from '../support/design';
 
 /** Memory in GB of the virtual machines on a host, in groups and outside groups. */

@@ -1,10 +1,11 @@
-import type { Cluster } from '../model/cluster';
-import type { VirtualMachine } from '../model/elements';
-import { bytesPerMb, nodeMb } from '../model/memory';
-import { machinesOf } from '../model/owners';
-import type { ClusterState } from '../run/state';
-import { countOfSets, setsOf } from './combinations';
-import { ownersIn } from './room';
+/** The checks of Virtual Machine Manager for a cluster reserve, which `verify` reports beside its own verdict. */
+import type { Cluster } from '../../model/cluster';
+import type { VirtualMachine } from '../../model/elements';
+import { bytesPerMb, nodeMb } from '../../model/memory';
+import { machinesOf } from '../../model/owners';
+import type { ClusterState } from '../../run/state';
+import { countOfSets, setsOf } from '../failures/combinations';
+import { ownerIn } from '../placement/snapshot';
 
 /**
  * The four checks by which Virtual Machine Manager (2012 R2 and later) proves that a cluster keeps enough in reserve. One
@@ -18,7 +19,7 @@ export interface Reserve {
 }
 
 /** Sets of hosts that the full checks look at, at most. */
-const mostSets = 5000;
+const maxSets = 5000;
 
 /** A host with the clustered virtual machines on it, running or not, and the memory left beside all, MB. */
 interface Host {
@@ -59,8 +60,7 @@ function smallest(numbers: readonly number[], count: number): number {
 }
 
 function hostsOf(cluster: Cluster, initial: ClusterState): readonly Host[] {
-  const ownerOf = ownersIn(initial);
-  const groups = cluster.groups.all.map((group) => ({ owner: ownerOf(group), machines: machinesOf(group) }));
+  const groups = cluster.groups.all.map((group) => ({ owner: ownerIn(initial, group), machines: machinesOf(group) }));
   return cluster.nodes.all.map((node) => {
     const clustered = groups.filter(({ owner }) => owner === node.key).flatMap(({ machines }) => machines.map(sizeOf));
     const others = cluster.virtualMachines.all.filter((one) => one.group === '' && one.values.host?.key === node.key);
@@ -75,7 +75,7 @@ export function reserveOf(cluster: Cluster, initial: ClusterState, failures: num
   const left = hosts.length - failures;
   const largest = largestOf(hosts);
   const own = hosts.map(({ clustered }) => sum(clustered)).toSorted((one, other) => other - one);
-  const few = countOfSets(hosts.length, failures) <= mostSets;
+  const few = countOfSets(hosts.length, failures) <= maxSets;
   const sets = few ? [...setsOf(hosts, failures)] : [];
   const holdsForAll = (holds: (failing: readonly Host[], rest: readonly Host[], slotMb: number) => boolean): boolean =>
     failures <= hosts.length &&

@@ -1,0 +1,139 @@
+/** Faults: which elements can fail, the actions that fail and repair them, and what fails with them. */
+import { writeName } from '../../language/tokens';
+import type { ActionPhrase } from '../../language/tree';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode, Storage } from '../../model/elements';
+import { reaches } from '../../model/owners';
+import { isPool, neededInPool, survives } from '../../model/pools';
+import { quorumSetup, siteOfWitness } from '../../model/quorum';
+import { siteOf } from '../../model/sites';
+import type { TimedAction } from '../../run/input';
+import { structureOf } from '../../simulation/structure/structure';
+import type { FaultKind } from './fault-kinds';
+
+/** The failure of one element; `name` is the declared spelling. */
+export interface Fault {
+  readonly kind: FaultKind;
+  readonly name: string;
+  readonly key: string;
+}
+
+type Named = Pick<Fault, 'name' | 'key'>;
+
+/** A disk witness is a fault of kind `disk`. It is one of kind `witness` only if disks are not among the kinds. */
+function witnessOf(cluster: Cluster, kinds: readonly FaultKind[]): readonly Named[] {
+  const { witness, disk } = quorumSetup(cluster);
+  if (witness === undefined || (disk !== undefined && kinds.includes('disk'))) return [];
+  return [{ name: witness, key: witness.toLowerCase() }];
+}
+
+const elements: Readonly<Record<FaultKind, (cluster: Cluster, kinds: readonly FaultKind[]) => readonly Named[]>> = {
+  node: ({ nodes }) => nodes.all,
+  disk: ({ disks }) => disks.all,
+  storage: ({ storages }) => storages.all,
+  network: ({ networks }) => networks.all,
+  witness: witnessOf,
+  site: ({ sites }) => sites.all,
+  rack: ({ racks }) => racks.all,
+};
+
+/** Returns the faults of some kinds, in the order of the kinds and of the file. */
+export function faultsOf(cluster: Cluster, kinds: readonly FaultKind[]): readonly Fault[] {
+  return [...new Set(kinds)].flatMap((kind) => {
+    const byKey = new Map(elements[kind](cluster, kinds).map(({ name, key }) => [key, { kind, name, key }]));
+    return [...byKey.values()];
+  });
+}
+
+/** Returns a key that is equal for the same faults in the same order. */
+export function faultsKey(faults: readonly Fault[]): string {
+  return faults.map(({ kind, key }) => `${kind} ${key}`).join('\n');
+}
+
+const nowhere = { start: 0, end: 0 };
+
+/** Creates the syntax of an action that is not written in a file. */
+export function actionPhrase(form: string, words: readonly (readonly [slot: string, name: string])[]): ActionPhrase {
+  return {
+    form,
+    verb: form.split(' ')[0] ?? form,
+    options: [],
+    arguments: words.map(([slot, text]) => ({ slot, words: [{ text, span: nowhere, quoted: true }] })),
+    span: nowhere,
+  };
+}
+
+function actionOf(verb: 'fail' | 'repair', { kind, name }: Fault, time_ms: number): TimedAction {
+  const form = `${verb} ${kind}`;
+  const phrase = actionPhrase(form, kind === 'witness' ? [] : [[kind.toUpperCase(), name]]);
+  return { time_ms, phrase, text: kind === 'witness' ? form : `${form} ${writeName(name)}`, place: undefined };
+}
+
+/** Returns the action that causes a fault. Its text can be used in a scenario. */
+export function faultAction(fault: Fault, time_ms: number): TimedAction {
+  return actionOf('fail', fault, time_ms);
+}
+
+/** Returns the action that repairs a fault. */
+export function repairAction(fault: Fault, time_ms: number): TimedAction {
+  return actionOf('repair', fault, time_ms);
+}
+
+/** Checks whether a storage names no site although its nodes are in several. It then counts as mirrored between them. */
+export function isAssumedMirrored(cluster: Cluster, storage: Storage): boolean {
+  if (isPool(storage) || storage.values.site) return false;
+  const nodes = cluster.nodes.all.filter((node) => reaches(node, storage));
+  return new Set(nodes.flatMap((node) => siteOf(cluster, node) ?? [])).size > 1;
+}
+
+/** Checks whether a fault is the loss of a storage or disk whose data is in several places, so that no one failure causes it. */
+export function isRedundant(cluster: Cluster, { kind, key }: Fault): boolean {
+  if (kind !== 'disk' && kind !== 'storage') return false;
+  const storage = cluster.storages.get(kind === 'disk' ? cluster.disks.get(key)?.values.storage?.key : key);
+  return storage !== undefined && (isPool(storage) || isAssumedMirrored(cluster, storage));
+}
+
+/** Keys of the nodes and disks that fail with some faults: alone, or with their storage, site, rack or pool. */
+export interface FailedElements {
+  readonly nodes: ReadonlySet<string>;
+  readonly disks: ReadonlySet<string>;
+  /** Whether the witness is among them, be it a disk or not. */
+  readonly hasWitness: boolean;
+}
+
+function failedDirectly(cluster: Cluster, faults: readonly Fault[]): FailedElements {
+  const keysOf = (kind: FaultKind): Set<string> =>
+    new Set(faults.filter((fault) => fault.kind === kind).map(({ key }) => key));
+  const [nodes, disks, storages] = [keysOf('node'), keysOf('disk'), keysOf('storage')];
+  const [sites, racks] = [keysOf('site'), keysOf('rack')];
+  const { disk: witnessDisk } = quorumSetup(cluster);
+  const isWitnessFault = keysOf('witness').size > 0;
+  if (isWitnessFault && witnessDisk !== undefined) disks.add(witnessDisk);
+  if (sites.size + racks.size + storages.size > 0) {
+    for (const node of cluster.nodes.all)
+      if (sites.has(siteOf(cluster, node) ?? '') || racks.has(node.values.rack?.key ?? '')) nodes.add(node.key);
+    for (const { key, values } of cluster.storages.all) if (sites.has(values.site?.key ?? '')) storages.add(key);
+    for (const { key, values } of cluster.disks.all) if (storages.has(values.storage?.key ?? '')) disks.add(key);
+  }
+  const hasWitness = isWitnessFault || disks.has(witnessDisk ?? '') || sites.has(siteOfWitness(cluster) ?? '');
+  return { nodes, disks, hasWitness };
+}
+
+/** Returns the disks that Storage Spaces Direct loses: all in a pool without quorum, else those that need more servers. */
+function lostInPools(cluster: Cluster, { nodes, hasWitness }: FailedElements): readonly string[] {
+  const isWitnessLeft = quorumSetup(cluster).witness !== undefined && !hasWitness;
+  const isMissing = ({ key, values }: ClusterNode): boolean => values.state === 'down' || nodes.has(key);
+  return structureOf(cluster).pools.flatMap((pool) => {
+    const left = pool.servers.filter((server) => !isMissing(server));
+    const hasQuorum = left.length >= neededInPool(pool, isWitnessLeft);
+    const lost = pool.volumes.filter(({ resiliency }) => !hasQuorum || !survives(resiliency, pool, isMissing));
+    return lost.map((volume) => volume.disk.key);
+  });
+}
+
+/** Returns the elements that fail with some faults. */
+export function elementsFailedBy(cluster: Cluster, faults: readonly Fault[]): FailedElements {
+  const failed = failedDirectly(cluster, faults);
+  const lost = lostInPools(cluster, failed);
+  return lost.length === 0 ? failed : { ...failed, disks: new Set([...failed.disks, ...lost]) };
+}

@@ -1,0 +1,138 @@
+/** What a proof of survival (proof.ts) needs to know about a design and its groups, whatever has failed. */
+import { clusterBlocks } from '../../language/schema/cluster';
+import type { Cluster } from '../../model/cluster';
+import { isConfiguration, isDiskResource, isVirtualMachine } from '../../model/elements';
+import type { ClusterNode, Group, GuestCluster } from '../../model/elements';
+import { membersOf } from '../../model/guest-clusters';
+import { isConnected } from '../../model/networks';
+import { disksOfMachine } from '../../model/owners';
+import { isPool } from '../../model/pools';
+import { quorumSetup, serverOfShare } from '../../model/quorum';
+import type { ClusterState } from '../../run/state';
+import { balancing, isNever } from '../../simulation/rules';
+import type { GroupPart } from '../../simulation/structure/groups';
+import { structureOf } from '../../simulation/structure/structure';
+import { disksOfGroup, foreignDisks, looseDisks } from '../placement/disks';
+import { createReach } from '../placement/reach';
+import { enforcedClasses, ownerIn } from '../placement/snapshot';
+import { servicesOf, whyUnprotected } from './services';
+
+/** A group with a service in it. */
+export interface GroupTraits {
+  readonly group: Group;
+  /** The key of its owner when a run starts. */
+  readonly owner: string | undefined;
+  readonly needsMb: number;
+  readonly priority: number;
+  /** The nodes that the cluster can select for it. Equal lists are the same object. */
+  readonly nodes: readonly ClusterNode[];
+  /** Whether it comes online on any of them that has the memory, and nothing else decides that. */
+  readonly isPortable: boolean;
+  /** The guest clusters and NLB clusters that have a member in it, each as kind and name. */
+  readonly nested: readonly string[];
+}
+
+/** A design in which nodes affect the services on other nodes only through votes and memory. */
+export interface DesignTraits {
+  readonly groups: ReadonlyMap<Group, GroupTraits>;
+  /** The groups that need a disk, by its key. */
+  readonly usersOf: ReadonlyMap<string, readonly GroupTraits[]>;
+  /** The guest clusters that use a disk themselves, by its key. */
+  readonly guestsOf: ReadonlyMap<string, readonly string[]>;
+  /** Keys of the nodes with running virtual machines outside the cluster. */
+  readonly withUnclustered: ReadonlySet<string>;
+  /** Whether every node is on every network, and no virtual machine names a switch. */
+  readonly hasUniformNetworks: boolean;
+}
+
+function append<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
+  const list = lists.get(key);
+  if (list) list.push(value);
+  else lists.set(key, [value]);
+}
+
+function hasIndependentNodes(cluster: Cluster): boolean {
+  const { model, witness } = quorumSetup(cluster);
+  if (cluster.profile.placement !== 'ranked' || model === 'disk_only') return false;
+  if (witness !== undefined && serverOfShare(cluster, witness)) return false;
+  if (cluster.storages.all.some((storage) => isPool(storage) || storage.values.nodes)) return false;
+  if (
+    servicesOf(cluster).some(({ group, machine }) => machine && !group && disksOfMachine(cluster, machine).length > 0)
+  )
+    return false;
+  return looseDisks(cluster).length + foreignDisks(cluster).length === 0;
+}
+
+/** A group that has reached its failover threshold is placed again when its failover period ends. */
+function isPlacedAgain({ values }: Group): boolean {
+  return values.failover_threshold !== 0 && !isNever(values.failover_period) && values.priority !== 'no_auto_start';
+}
+
+function recoversWithItsMembers({ groups, quorum }: GuestCluster): boolean {
+  return quorum?.values.model !== 'disk_only' && groups.every(isPlacedAgain);
+}
+
+function isPortable(cluster: Cluster, { group, parts, machines, affinityRules }: GroupPart): boolean {
+  const { resources, values } = group;
+  const wait_ms =
+    values.resiliency_period ??
+    cluster.settings?.values.resiliency_default_period ??
+    clusterBlocks.cluster.attributes.resiliency_default_period.default;
+  return (
+    resources.every((one) => isVirtualMachine(one) || isConfiguration(one) || isDiskResource(one)) &&
+    machines.every(({ startsOnline }) => startsOnline) &&
+    parts.every(({ offlineOn }) => offlineOn.size === 0) &&
+    whyUnprotected(cluster, group) === undefined &&
+    isPlacedAgain(group) &&
+    !values.starts_after &&
+    affinityRules.length === 0 &&
+    // Otherwise the load balancer can use up the free memory while the group waits.
+    wait_ms < balancing.interval / 2
+  );
+}
+
+/** Returns the traits of a design; undefined if its nodes depend on each other in further ways, for example in a storage pool. */
+export function designTraits(cluster: Cluster, initial: ClusterState): DesignTraits | undefined {
+  if (!hasIndependentNodes(cluster)) return undefined;
+  const { guestClusters, nlbClusters, nodes, networks, virtualMachines } = cluster;
+  const nestedIn = new Map<string, string[]>();
+  const guestsOf = new Map<string, string[]>();
+  for (const one of [...guestClusters.all, ...nlbClusters.all])
+    for (const { group } of membersOf(cluster, one)) append(nestedIn, group, `${one.kind} ${one.name}`);
+  for (const { kind, name, groups, quorum } of guestClusters.all) {
+    const disks = groups.flatMap(({ resources }) => resources.filter(isDiskResource).map(({ disk }) => disk.key));
+    for (const key of [...disks, quorum?.values.witness?.key ?? '']) append(guestsOf, key, `${kind} ${name}`);
+  }
+  const inFragileGuests = new Set(
+    guestClusters.all
+      .filter((guest) => !recoversWithItsMembers(guest))
+      .flatMap((guest) => membersOf(cluster, guest).map(({ group }) => group)),
+  );
+  const reachOf = createReach(cluster, (group) => ownerIn(initial, group));
+  const classesOf = enforcedClasses(cluster);
+  const groups = new Map<Group, GroupTraits>();
+  const usersOf = new Map<string, GroupTraits[]>();
+  const withUnclustered = new Set<string>();
+  for (const { group, machine } of servicesOf(cluster)) {
+    const part = group && structureOf(cluster).groups.get(group.key);
+    if (!group && machine) withUnclustered.add(machine.values.host?.key ?? '');
+    if (!part || groups.has(group)) continue;
+    const reach = reachOf(group);
+    const isUnconstrained = reach.withFiles === reach.nodes && classesOf(group).length === 0;
+    const traits = {
+      group,
+      owner: ownerIn(initial, group),
+      needsMb: part.startsWithMb,
+      priority: part.priority,
+      nodes: reach.nodes,
+      isPortable: isUnconstrained && !inFragileGuests.has(group.key) && isPortable(cluster, part),
+      nested: nestedIn.get(group.key) ?? [],
+    };
+    groups.set(group, traits);
+    for (const disk of disksOfGroup(cluster, group)) append(usersOf, disk, traits);
+  }
+  const hasUniformNetworks =
+    nodes.all.every((node) => networks.all.every((network) => isConnected(node, network))) &&
+    virtualMachines.all.every(({ values }) => values.virtual_switches === undefined);
+  return { groups, usersOf, guestsOf, withUnclustered, hasUniformNetworks };
+}

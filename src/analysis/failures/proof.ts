@@ -1,0 +1,218 @@
+/**
+ * Proves that a combination of faults needs no run of its own: the cluster keeps quorum, and every group that moves finds memory wherever the
+ * others go. This saves most runs in a large cluster. Where nothing is proved, the faults are simulated.
+ */
+import { attachments } from '../../model/heartbeats';
+import type { ClusterNode } from '../../model/elements';
+import { nodeMb } from '../../model/memory';
+import { quorumSetup } from '../../model/quorum';
+import { endState } from '../../run/state';
+import type { ClusterState } from '../../run/state';
+import { ownerIn, unclusteredMb } from '../placement/snapshot';
+import { elementsFailedBy } from './faults';
+import type { Fault } from './faults';
+import { designTraits } from './group-traits';
+import type { DesignTraits, GroupTraits } from './group-traits';
+import { needsAnyDisk } from './reasons';
+import type { FailureOutcome, FailureSimulator } from './simulator';
+
+/** A node in the state that a proof starts from. */
+export interface ProofNode {
+  readonly node: ClusterNode;
+  readonly isUp: boolean;
+  readonly votes: number;
+  readonly groups: readonly GroupTraits[];
+  /** Memory for groups, and what those on it leave free, MB. */
+  readonly capacityMb: number;
+  readonly freeMb: number;
+}
+
+/** What one fault takes away. */
+export interface Damage {
+  readonly nodes: readonly ProofNode[];
+  readonly disks: ReadonlySet<string>;
+  readonly network: string | undefined;
+  readonly hasWitness: boolean;
+  /** Whether all groups that it moves are portable, and it stops no virtual machine outside the cluster. */
+  readonly isPredictable: boolean;
+  /** Memory of the groups that it moves, MB, and their highest priority. */
+  readonly movingMb: number;
+  readonly priority: number;
+  /** The memory of the largest of these groups, MB, for each list of nodes that can take them. */
+  readonly largestMb: ReadonlyMap<readonly ClusterNode[], number>;
+  /** Guest clusters and NLB clusters in which it interrupts a member, and those that lose a member or disk for good. */
+  readonly interrupts: ReadonlySet<string>;
+  readonly degrades: ReadonlySet<string>;
+}
+
+function sum<T>(items: readonly T[], valueOf: (item: T) => number): number {
+  return items.reduce((total, item) => total + valueOf(item), 0);
+}
+
+const traitsBySimulator = new WeakMap<FailureSimulator, DesignTraits | undefined>();
+
+function traitsOf(simulator: FailureSimulator): DesignTraits | undefined {
+  if (!traitsBySimulator.has(simulator))
+    traitsBySimulator.set(simulator, designTraits(simulator.cluster, simulator.atRest.run.initial));
+  return traitsBySimulator.get(simulator);
+}
+
+/** Decides about further faults from one state of a cluster in which nothing is in progress. */
+export class SurvivalProof {
+  readonly nodes: readonly ProofNode[];
+  readonly #damages = new Map<Fault, Damage>();
+  readonly #earlier: readonly Damage[];
+  /** Memory of all groups, MB. */
+  readonly #demandMb: number;
+
+  private constructor(
+    readonly simulator: FailureSimulator,
+    readonly traits: DesignTraits,
+    readonly state: ClusterState,
+    earlier: readonly Fault[],
+  ) {
+    const { cluster, atRest } = simulator;
+    const changed = state.changedSince?.(atRest.run.initial)?.filter(({ kind }) => kind === 'group') ?? [];
+    const moved = new Set(changed.map(({ name }) => name));
+    const owned = new Map(cluster.nodes.all.map(({ key }): [string | undefined, GroupTraits[]] => [key, []]));
+    for (const one of traits.groups.values())
+      owned.get(moved.has(one.group.name) ? ownerIn(state, one.group) : one.owner)?.push(one);
+    const outsideMb = unclusteredMb(cluster);
+    this.nodes = cluster.nodes.all.map((node) => {
+      const groups = owned.get(node.key) ?? [];
+      const capacityMb = nodeMb(node) - outsideMb(node);
+      const votes =
+        state.get('node', node.name, 'present') === true ? Number(state.get('node', node.name, 'votes')) : 0;
+      const isUp = state.get('node', node.name, 'state') === 'up';
+      return { node, isUp, votes, groups, capacityMb, freeMb: capacityMb - sum(groups, ({ needsMb }) => needsMb) };
+    });
+    this.#demandMb = sum([...traits.groups.values()], ({ needsMb }) => needsMb);
+    // The groups of nodes that failed earlier have moved already, so these faults only leave their disks, networks and witness missing.
+    this.#earlier = earlier.map((fault) => this.damageOf(fault));
+  }
+
+  /** Returns a proof for each start of a simulator; undefined if the design allows none. */
+  static fromStarts(simulator: FailureSimulator): readonly SurvivalProof[] | undefined {
+    const { run } = simulator.atRest;
+    const traits = run.outages.length === 0 && run.events[0]?.time_ms !== 0 ? traitsOf(simulator) : undefined;
+    if (!traits) return undefined;
+    return simulator.starts.map(
+      (time_ms) => new SurvivalProof(simulator, traits, time_ms > 0 ? endState(run) : run.initial, []),
+    );
+  }
+
+  /** Returns a proof for faults that follow the end of a run; undefined if a group is down there that has all its disks. */
+  static after(simulator: FailureSimulator, outcome: FailureOutcome): SurvivalProof | undefined {
+    const { cluster } = simulator;
+    const { run, faults, down, unprotected } = outcome;
+    const { disks } = elementsFailedBy(cluster, faults);
+    const isSettled = !run.bounded && outcome.isClusterRunning && unprotected.length === 0;
+    const isExplained = down.every((service) => !service.group || needsAnyDisk(cluster, service, disks));
+    const traits = isSettled && isExplained ? traitsOf(simulator) : undefined;
+    return traits && new SurvivalProof(simulator, traits, endState(run), faults);
+  }
+
+  /** Returns what a fault takes away in this state. */
+  damageOf(fault: Fault): Damage {
+    const damage = this.#damages.get(fault) ?? this.#computeDamage(fault);
+    this.#damages.set(fault, damage);
+    return damage;
+  }
+
+  #computeDamage(fault: Fault): Damage {
+    const { usersOf, guestsOf, withUnclustered } = this.traits;
+    const failed = elementsFailedBy(this.simulator.cluster, [fault]);
+    const nodes = this.nodes.filter(({ node }) => failed.nodes.has(node.key));
+    const displaced = nodes.flatMap(({ groups }) => groups);
+    const diskless = [...new Set([...failed.disks].flatMap((disk) => usersOf.get(disk) ?? []))];
+    // A group without its disk goes from node to node, and takes up memory on two while it moves.
+    const moving = [...displaced, ...diskless, ...diskless];
+    const largestMb = new Map<readonly ClusterNode[], number>();
+    for (const one of moving) largestMb.set(one.nodes, Math.max(one.needsMb, largestMb.get(one.nodes) ?? 0));
+    return {
+      nodes,
+      disks: failed.disks,
+      network: fault.kind === 'network' ? fault.key : undefined,
+      hasWitness: failed.hasWitness,
+      isPredictable: moving.every((one) => one.isPortable) && !nodes.some(({ node }) => withUnclustered.has(node.key)),
+      movingMb: sum(moving, ({ needsMb }) => needsMb),
+      priority: moving.reduce((highest, { priority }) => Math.max(highest, priority), 0),
+      largestMb,
+      interrupts: new Set(displaced.flatMap(({ nested }) => nested)),
+      degrades: new Set([
+        ...diskless.flatMap(({ nested }) => nested),
+        ...[...failed.disks].flatMap((disk) => guestsOf.get(disk) ?? []),
+      ]),
+    };
+  }
+
+  /** Returns what the faults take away, together with those that came before this state. */
+  damagesOf(faults: readonly Fault[]): readonly Damage[] {
+    return [...this.#earlier, ...faults.map((fault) => this.damageOf(fault))];
+  }
+
+  #remaining(damages: readonly Damage[]): readonly ProofNode[] {
+    return this.nodes.filter((node) => !damages.some(({ nodes }) => nodes.includes(node)));
+  }
+
+  /** Checks whether the remaining nodes have quorum; undefined if that depends on how networks divide them. */
+  keepsQuorum(damages: readonly Damage[]): boolean | undefined {
+    const { state, traits, simulator } = this;
+    const { cluster } = simulator;
+    const left = this.#remaining(damages);
+    if (left[0] === undefined) return false;
+    const lost = damages.flatMap(({ network }) => network ?? []);
+    if (lost.length > 0 && !traits.hasUniformNetworks) return undefined;
+    const areLost = (keys: readonly string[]): boolean => keys.length > 0 && keys.every((key) => lost.includes(key));
+    const networks = attachments(cluster, left[0].node);
+    if (areLost(networks.heartbeats)) return undefined;
+    const { witness, disk } = quorumSetup(cluster);
+    const lacksWitness =
+      damages.some(({ hasWitness }) => hasWitness) || (disk === undefined && areLost(networks.witness));
+    const ofWitness = witness === undefined || lacksWitness ? 0 : Number(state.get('witness', witness, 'votes'));
+    return sum(left, ({ votes }) => votes) + ofWitness >= Number(state.get('cluster', cluster.name, 'needed'));
+  }
+
+  /** Checks whether every group that moves finds a node without preemption: the others have too little memory to fill all its nodes. */
+  placesAll(damages: readonly Damage[]): boolean {
+    if (!damages.every(({ isPredictable }) => isPredictable)) return false;
+    const left = this.#remaining(damages);
+    const movingMb = sum(damages, (damage) => damage.movingMb);
+    return damages.every(({ largestMb }) =>
+      [...largestMb].every(([nodes, mb]) => this.#fillMb(left, nodes, mb, 'freeMb') > movingMb - mb),
+    );
+  }
+
+  /** Checks whether a group finds a node in the end, even if it is preempted: all other groups together cannot fill its nodes. */
+  alwaysPlaces({ isPortable, nodes, needsMb }: GroupTraits, damages: readonly Damage[]): boolean {
+    return (
+      isPortable && this.#fillMb(this.#remaining(damages), nodes, needsMb, 'capacityMb') > this.#demandMb - needsMb
+    );
+  }
+
+  /** Returns how much of their memory others have to take so that none of the `able` nodes has `needsMb` left. */
+  #fillMb(
+    left: readonly ProofNode[],
+    able: readonly ClusterNode[],
+    needsMb: number,
+    of: 'freeMb' | 'capacityMb',
+  ): number {
+    const isAny = able.length === this.nodes.length;
+    return sum(left, (one) =>
+      one.isUp && (isAny || able.includes(one.node)) ? Math.max(0, one[of] - needsMb + 1) : 0,
+    );
+  }
+
+  /** Checks whether some faults certainly take down nothing beyond what each of them, and each earlier one, takes down alone. */
+  addsNoLoss(faults: readonly Fault[]): boolean {
+    const damages = this.damagesOf(faults);
+    // Roles and guest clusters use networks in ways that votes and memory do not show.
+    const usesNetworks = (): boolean => this.simulator.services.at(-1)?.kind !== 'virtual_machine';
+    if (damages.some(({ network }) => network !== undefined) && usesNetworks()) return false;
+    const hitsDegraded = (one: Damage, other: Damage): boolean =>
+      one !== other &&
+      [...one.degrades].some((name) => other.hasWitness || other.interrupts.has(name) || other.degrades.has(name));
+    if (damages.some((one) => damages.some((other) => hitsDegraded(one, other)))) return false;
+    return this.keepsQuorum(damages) === true && this.placesAll(damages);
+  }
+}

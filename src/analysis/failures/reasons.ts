@@ -1,0 +1,170 @@
+/** Why a service stays down at the end of a run. */
+import type { Cluster } from '../../model/cluster';
+import { isConfiguration, isDiskResource } from '../../model/elements';
+import type { Group } from '../../model/elements';
+import { disksOfMachine } from '../../model/owners';
+import { candidatesOf } from '../../run/placements';
+import { endState } from '../../run/state';
+import type { ClusterState } from '../../run/state';
+import type { Rejection, Run, TraceEvent } from '../../run/trace';
+import { disksOfGroup } from '../placement/disks';
+import type { Service } from './services';
+
+/** Why a placement rejected the nodes, or what else is missing. These words are part of the JSON output. */
+export type Why =
+  | Rejection
+  | 'cut_off'
+  | 'quorum'
+  | 'disk'
+  | 'dependency'
+  | 'no_auto_start'
+  | 'not_clustered'
+  | 'guest_quorum'
+  | 'too_few_hosts';
+
+/** Each reason in a few words, to follow the name of a service. Findings, commands, pages and reports all use these. */
+export const reasons: Readonly<Record<Why, string>> = {
+  memory: 'no node has enough free memory',
+  affinity: 'every node that could host it has a group of the same anti-affinity class',
+  no_path: 'no remaining node has a path to the disk',
+  no_network: 'no remaining node has the network',
+  not_possible_owner: 'no remaining node is a possible owner',
+  threshold: 'its group has reached its failover threshold',
+  already_tried: 'it failed on every node that could host it',
+  down: 'every node that could host it is down',
+  paused: 'the nodes that could host it are paused',
+  isolated: 'the nodes that could host it are isolated',
+  quarantined: 'the nodes that could host it are quarantined',
+  ranked_lower: 'the cluster found no node for it',
+  cut_off: 'clients cannot reach it: its node has lost the network',
+  quorum: 'the cluster has lost quorum',
+  disk: 'a necessary disk or file is unavailable',
+  dependency: 'a resource it depends on does not come online',
+  no_auto_start: 'its group is moved but not started: its priority is no_auto_start',
+  not_clustered: 'it is not clustered, and its node is down',
+  guest_quorum: 'the guest cluster has lost quorum',
+  too_few_hosts: 'too few of its virtual machines are available',
+};
+
+/** Reasons to reject a node, the most informative first. */
+const rejections: readonly Rejection[] = [
+  'threshold',
+  'memory',
+  'affinity',
+  'no_path',
+  'no_network',
+  'not_possible_owner',
+  'isolated',
+  'quarantined',
+  'paused',
+  'already_tried',
+  'down',
+];
+
+/** These say more than the failure that led to the placement. */
+const decisive: ReadonlySet<Rejection> = new Set<Rejection>(['threshold', 'memory', 'affinity']);
+
+/** The reason for each obstacle that fails a resource; a missing file counts as its disk. */
+const obstacles: Readonly<Record<string, Why>> = {
+  memory: 'memory',
+  disk: 'disk',
+  file: 'disk',
+  no_path: 'no_path',
+  not_possible_owner: 'not_possible_owner',
+  health: 'dependency',
+  processor: 'already_tried',
+};
+
+/** The last failure of a resource in a group, and the nodes on which any of them has failed. */
+interface ResourceFailure {
+  readonly resource: string;
+  readonly why: Why;
+  readonly nodes: ReadonlySet<string>;
+}
+
+/** The last placement of a group in a run, and the last failure in it. */
+export interface GroupHistory {
+  readonly placement: TraceEvent | undefined;
+  readonly failure: ResourceFailure | undefined;
+}
+
+/** Returns the history of each group that was placed or failed in a run, by its key. */
+export function groupHistories({ resources }: Cluster, { events }: Run): ReadonlyMap<string, GroupHistory> {
+  const histories = new Map<string, GroupHistory>();
+  for (const event of events) {
+    if (event.kind === 'placement') {
+      const key = event.subject.name.toLowerCase();
+      histories.set(key, { placement: event, failure: histories.get(key)?.failure });
+    } else if (event.kind === 'resource' && event.to === 'failed') {
+      const reason = event.details?.['reason'];
+      const why = typeof reason === 'string' ? obstacles[reason] : undefined;
+      const key = resources.get(event.subject.name.toLowerCase())?.group;
+      if (!why || key === undefined) continue;
+      const { placement, failure } = histories.get(key) ?? {};
+      const nodes = new Set(failure?.nodes).add(event.node ?? '');
+      histories.set(key, { placement, failure: { resource: event.subject.name, why, nodes } });
+    }
+  }
+  return histories;
+}
+
+/** Returns what keeps a group from the nodes on which it has not failed. Where it has, it would fail again. */
+function rejectionIn({ placement, failure }: GroupHistory): Rejection | undefined {
+  const all = placement ? candidatesOf(placement) : [];
+  if (all.some(({ chosen }) => chosen)) return undefined;
+  const open = all.filter(({ rejected_by, node }) => rejected_by !== 'threshold' || !failure?.nodes.has(node));
+  return rejections.find((word) => open.some(({ rejected_by }) => rejected_by === word));
+}
+
+/** Returns why a group is offline after a resource has failed. A virtual machine depends on its configuration. */
+export function whyAfterFailure(group: Group, { resource, why }: Pick<ResourceFailure, 'resource' | 'why'>): Why {
+  const failed = group.resources.find(({ name }) => name === resource);
+  return failed && isConfiguration(failed) ? 'dependency' : why;
+}
+
+function whyByState(state: ClusterState, group: Group): Why {
+  const status = state.get('group', group.name, 'status');
+  if (status === 'anti_affinity_conflict') return 'affinity';
+  const owner = state.get('group', group.name, 'owner');
+  if (typeof owner !== 'string' || state.get('node', owner, 'state') === 'down') return 'down';
+  if (status === 'queued') return 'memory';
+  const isLeftOff = group.values.priority === 'no_auto_start' && state.get('group', group.name, 'state') === 'offline';
+  return isLeftOff ? 'no_auto_start' : 'dependency';
+}
+
+/** Returns why a group is offline in the last state of a run in which the cluster keeps running. */
+export function whyOffline(state: ClusterState, group: Group, history: GroupHistory | undefined): Why {
+  const rejection = history && rejectionIn(history);
+  if (rejection && decisive.has(rejection)) return rejection;
+  if (history?.failure) return whyAfterFailure(group, history.failure);
+  return rejection ?? whyByState(state, group);
+}
+
+/** Checks whether a service needs one of some disks, by their keys. */
+export function needsAnyDisk(cluster: Cluster, service: Service, disks: ReadonlySet<string>): boolean {
+  if (disks.size === 0) return false;
+  const { kind, name, group, machine } = service;
+  if (group) return [...disksOfGroup(cluster, group)].some((key) => disks.has(key));
+  if (machine) return disksOfMachine(cluster, machine).some(({ key }) => disks.has(key));
+  const groups = kind === 'guest_cluster' ? (cluster.guestClusters.get(name.toLowerCase())?.groups ?? []) : [];
+  return groups.some(({ resources }) => resources.some((one) => isDiskResource(one) && disks.has(one.disk.key)));
+}
+
+/** Returns a function that explains why a service is down at the end of a run in which some disks have failed. */
+export function createExplainer(cluster: Cluster, run: Run, disks: ReadonlySet<string>): (service: Service) => Why {
+  const state = endState(run);
+  let histories: ReadonlyMap<string, GroupHistory> | undefined;
+  return (service) => {
+    const { kind, name, group, machine } = service;
+    if (kind === 'nlb_cluster') return 'too_few_hosts';
+    if (group && state.get('cluster', cluster.name, 'state') !== 'running') return 'quorum';
+    if (state.get(kind, name, 'state') === 'cut_off') return 'cut_off';
+    // A virtual machine that is paused without its storage is still online.
+    const isPaused = machine !== undefined && state.get('resource', name, 'state') === 'online';
+    if (isPaused || needsAnyDisk(cluster, service, disks)) return 'disk';
+    if (group) return whyOffline(state, group, (histories ??= groupHistories(cluster, run)).get(group.key));
+    if (!machine) return state.get(kind, name, 'state') === 'stopped' ? 'guest_quorum' : 'dependency';
+    if (state.get('node', machine.values.host?.name ?? '', 'state') === 'down') return 'not_clustered';
+    return disksOfMachine(cluster, machine).length > 0 && disks.size > 0 ? 'disk' : 'memory';
+  };
+}

@@ -1,0 +1,97 @@
+/** The services of a design: what clients use and what should run. Every verdict is about these. */
+import type { Cluster } from '../../model/cluster';
+import { isOtherRole } from '../../model/elements';
+import type { Group, VirtualMachine } from '../../model/elements';
+import { possibleOwners, shouldRun } from '../../model/owners';
+import { startingMachines } from '../../model/start';
+import type { Subject } from '../../run/trace';
+
+/** As in the outages of a run; `group` is a role without virtual machines. */
+export type ServiceKind = 'virtual_machine' | 'group' | 'guest_cluster' | 'nlb_cluster';
+
+/** The choice in the design that keeps a service down when its node fails. */
+export type Unprotected = 'not_clustered' | 'one_possible_owner' | 'no_auto_start';
+
+/** A running virtual machine, an online role without virtual machines, a guest cluster or an NLB cluster. */
+export interface Service {
+  readonly kind: ServiceKind;
+  readonly name: string;
+  /** Position in {@link servicesOf}. */
+  readonly position: number;
+  /** The role itself, or the group of a clustered virtual machine. */
+  readonly group: Group | undefined;
+  readonly machine: VirtualMachine | undefined;
+  readonly unprotected: Unprotected | undefined;
+}
+
+/** Returns why the cluster does not start a group on another node; undefined if it does. */
+export function whyUnprotected(cluster: Cluster, group: Group): Unprotected | undefined {
+  if (possibleOwners(cluster, group).length < 2) return 'one_possible_owner';
+  return cluster.profile.priorities && group.values.priority === 'no_auto_start' ? 'no_auto_start' : undefined;
+}
+
+/** Returns the virtual machines that run while nothing has failed, in the order of the file. */
+export function runningMachines({ groups, virtualMachines }: Cluster): readonly VirtualMachine[] {
+  const clustered = new Set(groups.all.flatMap((group) => startingMachines(group)));
+  return virtualMachines.all.filter((machine) => {
+    const { group, values } = machine;
+    return group === '' ? values.state === 'running' && values.host !== undefined : clustered.has(machine);
+  });
+}
+
+/** Returns the virtual machines that are off or saved, and so take no memory. */
+export function stoppedMachines(cluster: Cluster): readonly VirtualMachine[] {
+  const running = new Set(runningMachines(cluster));
+  return cluster.virtualMachines.all.filter((machine) => !running.has(machine));
+}
+
+interface ServiceIndex {
+  readonly all: readonly Service[];
+  /** By kind, then by the declared spelling of the name. */
+  readonly byName: ReadonlyMap<string, ReadonlyMap<string, Service>>;
+}
+
+function createIndex(cluster: Cluster): ServiceIndex {
+  const all: Service[] = [];
+  const byName = new Map<string, Map<string, Service>>();
+  const add = (kind: ServiceKind, name: string, group?: Group, machine?: VirtualMachine): void => {
+    const unprotected = group ? whyUnprotected(cluster, group) : machine && 'not_clustered';
+    const service = { kind, name, position: all.length, group, machine, unprotected };
+    all.push(service);
+    byName.set(kind, (byName.get(kind) ?? new Map<string, Service>()).set(name, service));
+  };
+  for (const machine of runningMachines(cluster))
+    add('virtual_machine', machine.name, cluster.groups.get(machine.group), machine);
+  for (const group of cluster.groups.all) if (isOtherRole(group) && shouldRun(group)) add('group', group.name, group);
+  for (const { name } of cluster.guestClusters.all) add('guest_cluster', name);
+  for (const { name } of cluster.nlbClusters.all) add('nlb_cluster', name);
+  return { all, byName };
+}
+
+const indexes = new WeakMap<Cluster, ServiceIndex>();
+
+function indexOf(cluster: Cluster): ServiceIndex {
+  const index = indexes.get(cluster) ?? createIndex(cluster);
+  indexes.set(cluster, index);
+  return index;
+}
+
+/** Returns the services of a design: virtual machines, roles, guest clusters and NLB clusters, each in the order of the file. */
+export function servicesOf(cluster: Cluster): readonly Service[] {
+  return indexOf(cluster).all;
+}
+
+/** Returns the service that a subject of a run is; undefined if it is none, such as a workload or a virtual machine that is off. */
+export function findService(cluster: Cluster, { kind, name }: Subject): Service | undefined {
+  return indexOf(cluster).byName.get(kind)?.get(name);
+}
+
+/**
+ * Returns the services whose loss with their own node does not fail the design. If all are unprotected, there are none: nothing would be
+ * left that survives.
+ */
+export function exemptServices(cluster: Cluster): readonly Service[] {
+  const all = servicesOf(cluster);
+  const unprotected = all.filter((service) => service.unprotected !== undefined);
+  return unprotected.length === all.length ? [] : unprotected;
+}

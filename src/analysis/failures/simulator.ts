@@ -1,0 +1,183 @@
+/**
+ * The definition of *survives* (docs/simulation.md). After some faults each service keeps running, is interrupted or stays down, as the
+ * outages of a run show. Every command, finding, page and report gets its verdict here.
+ */
+import type { Cluster } from '../../model/cluster';
+import type { TimedAction } from '../../run/input';
+import { isAvailable } from '../../run/outcome';
+import { endState } from '../../run/state';
+import type { ClusterState } from '../../run/state';
+import type { Outage, Run } from '../../run/trace';
+import { timings } from '../../simulation/rules';
+import { simulate } from '../../simulation/simulate';
+import { elementsFailedBy, faultAction } from './faults';
+import type { FailedElements, Fault } from './faults';
+import { createExplainer, needsAnyDisk } from './reasons';
+import type { Why } from './reasons';
+import { exemptServices, findService, servicesOf } from './services';
+import type { Service } from './services';
+
+/** A service that stays down, and why. */
+export interface Loss {
+  readonly service: Service;
+  readonly why: Why;
+}
+
+/** A service with outages that all end without a repair and without an administrator. */
+export interface Interruption {
+  readonly service: Service;
+  /** Their total length. */
+  readonly outage_ms: number;
+}
+
+/** What a run does to the services. Those that are in none of the lists keep running. Each list is in the order of the services. */
+export interface FailureOutcome {
+  readonly faults: readonly Fault[];
+  readonly run: Run;
+  /** The design survives the faults if this is empty. */
+  readonly down: readonly Service[];
+  /** Unprotected services that stay down with their own node. That alone does not fail the design, but every verdict names them. */
+  readonly unprotected: readonly Service[];
+  readonly interrupted: readonly Interruption[];
+  readonly isClusterRunning: boolean;
+  /** Returns why a service of `down` or `unprotected` stays down. The first call reads all events. */
+  readonly whyDown: (service: Service) => Why;
+}
+
+/** Returns the services that stay down with their reasons, as data that does not keep the run in memory. */
+export function lossesOf({ down, whyDown }: FailureOutcome): readonly Loss[] {
+  return down.map((service) => ({ service, why: whyDown(service) }));
+}
+
+/** Returns the longest interruption of an outcome in ms; 0 if there is none. */
+export function longestInterruption({ interrupted }: Pick<FailureOutcome, 'interrupted'>): number {
+  return interrupted.reduce((longest, { outage_ms }) => Math.max(longest, outage_ms), 0);
+}
+
+/** Returns the outcome that keeps the most services down, or else has the longest interruption; of equal ones the first. */
+export function worstOutcome<T extends Pick<FailureOutcome, 'down' | 'interrupted'>>(first: T, ...others: T[]): T {
+  const excess = (one: T, other: T): number =>
+    one.down.length - other.down.length || longestInterruption(one) - longestInterruption(other);
+  return others.reduce((worst, one) => (excess(one, worst) > 0 ? one : worst), first);
+}
+
+const minute_ms = 60_000;
+
+/** Returns the first whole minute after the end of a run: a further action then finds everything at rest. */
+export function timeAfter({ end_ms }: Run): number {
+  return (Math.floor(end_ms / minute_ms) + 1) * minute_ms;
+}
+
+/** Returns the state after the events at 0 ms that precede any action: groups that cannot run on their declared node are placed by then. */
+export function stateAtStart({ initial, events }: Run): ClusterState {
+  const first = events.findIndex(({ time_ms, kind }) => time_ms > 0 || kind === 'action');
+  return endState({ initial, events: first < 0 ? events : events.slice(0, first) });
+}
+
+/** Returns the key of the node on which each group was when one of its services last became unavailable, by the key of the group. */
+function ownersAtOutage(cluster: Cluster, { events, initial }: Run): ReadonlyMap<string, string> {
+  const [owners, atOutage] = [new Map<string, unknown>(), new Map<string, string>()];
+  for (const { changes } of events) {
+    for (const { subject, property, before, after } of changes) {
+      if (property !== 'state' || !isAvailable(before) || isAvailable(after)) continue;
+      const group = findService(cluster, subject)?.group;
+      const owner = group && (owners.get(group.name) ?? initial.get('group', group.name, 'owner'));
+      if (group && typeof owner === 'string') atOutage.set(group.key, owner.toLowerCase());
+    }
+    for (const { subject, property, after } of changes)
+      if (subject.kind === 'group' && property === 'owner' && after !== null) owners.set(subject.name, after);
+  }
+  return atOutage;
+}
+
+function outageKey({ subject, from_ms, to_ms }: Outage): string {
+  return `${subject.kind} ${subject.name} ${from_ms} ${to_ms ?? ''}`;
+}
+
+/** Simulates faults in one cluster, with everything that `hacluster simulate` runs, and finds out what they do to its services. */
+export class FailureSimulator {
+  readonly services: readonly Service[];
+  /** The run without any action. If a service is down in it, that is the verdict on the design. */
+  readonly atRest: FailureOutcome;
+  /**
+   * The times in ms from which faults have to be survived: 0 for the placement as written and, if the cluster changes that by itself, as the
+   * load balancer does, the first whole hour after it has settled.
+   */
+  readonly starts: readonly [0] | readonly [0, number];
+  readonly #exempt: ReadonlySet<Service>;
+  /** Outages that end and that no fault causes, such as the wait of a virtual machine that starts late. */
+  readonly #outagesAtRest: ReadonlySet<string> = new Set();
+
+  constructor(readonly cluster: Cluster) {
+    this.services = servicesOf(cluster);
+    this.#exempt = new Set(exemptServices(cluster));
+    const run = this.run([]);
+    this.atRest = this.evaluate(run, []);
+    this.#outagesAtRest = new Set(run.outages.filter(({ to_ms }) => to_ms !== null).map(outageKey));
+    const settled_ms = (Math.floor(run.end_ms / timings.hour) + 1) * timings.hour;
+    this.starts = run.end_ms > 0 && this.atRest.down.length === 0 ? [0, settled_ms] : [0];
+  }
+
+  /** Runs actions until nothing more will happen. */
+  run(actions: readonly TimedAction[]): Run {
+    return simulate(this.cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
+  }
+
+  /** Fails elements at the same time, one of {@link starts}. */
+  failAt(faults: readonly Fault[], time_ms: number): FailureOutcome {
+    return this.evaluate(this.run(faults.map((fault) => faultAction(fault, time_ms))), faults);
+  }
+
+  /** Fails elements at the same time from each start, and returns the worst outcome. */
+  fail(faults: readonly Fault[]): FailureOutcome {
+    const [first, ...others] = this.starts;
+    return worstOutcome(this.failAt(faults, first), ...others.map((time_ms) => this.failAt(faults, time_ms)));
+  }
+
+  /** Judges any run over the cluster. `faults`: the elements that are failed or shut down at its end. */
+  evaluate(run: Run, faults: readonly Fault[]): FailureOutcome {
+    const { cluster } = this;
+    const lengths = new Map<Service, number>();
+    for (const outage of run.outages) {
+      const service = findService(cluster, outage.subject);
+      if (!service || (this.#outagesAtRest.size > 0 && this.#outagesAtRest.has(outageKey(outage)))) continue;
+      lengths.set(service, (lengths.get(service) ?? 0) + (outage.to_ms ?? Infinity) - outage.from_ms);
+    }
+    const affected = [...lengths]
+      .map(([service, outage_ms]) => ({ service, outage_ms }))
+      .sort((one, other) => one.service.position - other.service.position);
+    const stopped = affected.filter(({ outage_ms }) => outage_ms === Infinity).map(({ service }) => service);
+    const failed = elementsFailedBy(cluster, faults);
+    const unprotected = new Set(this.#downWithTheirNodes(stopped, run, failed));
+    let explain: FailureOutcome['whyDown'] | undefined;
+    return {
+      faults,
+      run,
+      down: stopped.filter((service) => !unprotected.has(service)),
+      unprotected: [...unprotected],
+      interrupted: affected.filter(({ outage_ms }) => outage_ms < Infinity),
+      get isClusterRunning() {
+        return isRunning(cluster, run);
+      },
+      whyDown: (service) => (explain ??= createExplainer(cluster, run, failed.disks))(service),
+    };
+  }
+
+  /** Returns the exempt services that have lost their own node and nothing else. */
+  #downWithTheirNodes(stopped: readonly Service[], run: Run, { nodes, disks }: FailedElements): readonly Service[] {
+    const { cluster } = this;
+    const exempt = nodes.size === 0 ? [] : stopped.filter((service) => this.#exempt.has(service));
+    if (exempt.length === 0) return exempt;
+    const owners = ownersAtOutage(cluster, run);
+    const hasQuorum = isRunning(cluster, run);
+    return exempt.filter((service) => {
+      const { group, machine } = service;
+      const node = group ? owners.get(group.key) : machine?.values.host?.key;
+      return nodes.has(node ?? '') && (hasQuorum || !group) && !needsAnyDisk(cluster, service, disks);
+    });
+  }
+}
+
+function isRunning({ name }: Cluster, run: Run): boolean {
+  return endState(run).get('cluster', name, 'state') === 'running';
+}

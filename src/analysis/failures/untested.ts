@@ -1,0 +1,92 @@
+/** What a design leaves open: faults whose effect it does not describe, and what verdicts assume in place of a missing attribute. */
+import type { Cluster } from '../../model/cluster';
+import type { Network, Storage } from '../../model/elements';
+import { carriesClients, carriesHeartbeats } from '../../model/networks';
+import { isShare, quorumSetup, serverOfShare } from '../../model/quorum';
+import { siteOf } from '../../model/sites';
+import { networksBySwitch } from '../../model/switches';
+import { isAssumedMirrored } from './faults';
+import type { Fault } from './faults';
+import { needsAnyDisk } from './reasons';
+import { servicesOf } from './services';
+import type { Service } from './services';
+
+/** Networks whose joint failure the simulation cannot judge. Such faults are neither survived nor a counterexample. */
+export interface UntestedFaults {
+  readonly faults: readonly Fault[];
+  /** What the design does not say: which networks an iSCSI storage uses, or which virtual switch a virtual machine has. */
+  readonly missing: 'storage_network' | 'virtual_switches';
+  /** Names of these storages or virtual machines. */
+  readonly elements: readonly string[];
+  /** The services that would be affected. */
+  readonly services: readonly Service[];
+}
+
+function networkFaults(networks: readonly Network[]): readonly Fault[] {
+  return networks.map(({ name, key }) => ({ kind: 'network', name, key }));
+}
+
+/** iSCSI belongs on networks that the cluster does not use. Without such a network it can be on any. */
+function storageNetworks(cluster: Cluster): UntestedFaults {
+  const { storages, disks, networks } = cluster;
+  const usersOf = ({ key }: Storage): readonly Service[] => {
+    const own = new Set(disks.all.filter(({ values }) => values.storage?.key === key).map((disk) => disk.key));
+    return servicesOf(cluster).filter((service) => needsAnyDisk(cluster, service, own));
+  };
+  const used = storages.all
+    .filter(({ values }) => values.kind === 'iscsi')
+    .map((storage) => ({ name: storage.name, users: usersOf(storage) }))
+    .filter(({ users }) => users.length > 0);
+  const dedicated = networks.all.filter((network) => !carriesHeartbeats(network) && !network.values.virtual_switches);
+  return {
+    faults: networkFaults(dedicated.length > 0 ? dedicated : networks.all),
+    missing: 'storage_network',
+    elements: used.map(({ name }) => name),
+    services: [...new Set(used.flatMap(({ users }) => users))],
+  };
+}
+
+function clientNetworks(cluster: Cluster): UntestedFaults {
+  const services = servicesOf(cluster).filter(
+    ({ machine }) => machine && networksBySwitch(cluster, machine).length === 0,
+  );
+  return {
+    faults: networkFaults(cluster.networks.all.filter(carriesClients)),
+    missing: 'virtual_switches',
+    elements: services.map(({ name }) => name),
+    services,
+  };
+}
+
+/** Returns the smallest sets among some faults that cannot be judged. */
+export function untestedAmong(cluster: Cluster, faults: readonly Fault[]): readonly UntestedFaults[] {
+  if (!faults.some(({ kind }) => kind === 'network')) return [];
+  return [storageNetworks(cluster), clientNetworks(cluster)].filter(
+    (untested) => untested.faults.length > 0 && untested.services.length > 0 && includesAll(faults, untested),
+  );
+}
+
+/** Checks whether some faults include all of an untested set. */
+export function includesAll(faults: readonly Fault[], untested: UntestedFaults): boolean {
+  return untested.faults.every((one) => faults.some(({ kind, key }) => kind === one.kind && key === one.key));
+}
+
+/** Elements that name no site in a cluster with several, so that no failure of a site takes them down. */
+export interface MissingSites {
+  /** They count as mirrored between the sites. */
+  readonly storages: readonly Storage[];
+  /** A file share witness without `witness_site` counts as in a third place. */
+  readonly witness: string | undefined;
+}
+
+/** Returns the elements on whose missing site a verdict about sites rests. */
+export function missingSites(cluster: Cluster): MissingSites {
+  const { witness, disk } = quorumSetup(cluster);
+  const hasSites = new Set(cluster.nodes.all.flatMap((node) => siteOf(cluster, node) ?? [])).size > 1;
+  const isShareWitness = witness !== undefined && disk === undefined && isShare(witness);
+  const isUnplaced = hasSites && isShareWitness && !cluster.settings?.values.witness_site;
+  return {
+    storages: cluster.storages.all.filter((storage) => isAssumedMirrored(cluster, storage)),
+    witness: isUnplaced && !serverOfShare(cluster, witness) ? witness : undefined,
+  };
+}

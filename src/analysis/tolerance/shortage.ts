@@ -1,0 +1,32 @@
+/** Whether a counterexample is the fault of the design or of the placement policy: would any placement have run all groups? */
+import { endState } from '../../run/state';
+import type { Group } from '../../model/elements';
+import { stateAtStart } from '../failures/simulator';
+import type { FailureSimulator } from '../failures/simulator';
+import { placementExists, snapshotOf } from '../placement/snapshot';
+import type { PlacementSnapshot } from '../placement/snapshot';
+import type { Counterexample } from './verify';
+
+type Situation = Pick<Counterexample, 'faults' | 'isAfterSettling'>;
+
+const snapshots = new WeakMap<FailureSimulator, Map<boolean, PlacementSnapshot>>();
+
+/** Returns the placement that the first fault of a counterexample meets. */
+export function snapshotBefore(simulator: FailureSimulator, { isAfterSettling }: Situation): PlacementSnapshot {
+  const { cluster, atRest } = simulator;
+  const known = snapshots.get(simulator) ?? new Map<boolean, PlacementSnapshot>();
+  const snapshot =
+    known.get(isAfterSettling) ?? snapshotOf(cluster, (isAfterSettling ? endState : stateAtStart)(atRest.run));
+  snapshots.set(simulator, known.set(isAfterSettling, snapshot));
+  return snapshot;
+}
+
+/** Returns the groups that are down even without a fault. They need memory too, wherever they are. */
+export function waitingGroups({ atRest }: FailureSimulator): ReadonlySet<Group> {
+  return new Set(atRest.down.flatMap(({ group }) => group ?? []));
+}
+
+/** Checks whether the remaining nodes could run all groups after some faults; undefined if the search gave up. */
+export function hasPlacement(simulator: FailureSimulator, situation: Situation): boolean | undefined {
+  return placementExists(snapshotBefore(simulator, situation), situation.faults, waitingGroups(simulator));
+}

@@ -1,0 +1,189 @@
+/** Verifies that a design survives every set, or sequence, of up to so many faults, and finds the smallest ones that it does not. */
+import type { TimedAction } from '../../run/input';
+import { countOfSets, setsOf, someSubset } from '../failures/combinations';
+import type { FaultKind } from '../failures/fault-kinds';
+import { faultAction, faultsKey, faultsOf } from '../failures/faults';
+import type { Fault } from '../failures/faults';
+import { SurvivalProof } from '../failures/proof';
+import { exemptServices } from '../failures/services';
+import type { Service } from '../failures/services';
+import { lossesOf, timeAfter } from '../failures/simulator';
+import type { FailureOutcome, FailureSimulator, Loss } from '../failures/simulator';
+import { includesAll, untestedAmong } from '../failures/untested';
+import type { UntestedFaults } from '../failures/untested';
+import type { Progress } from '../progress';
+
+/** What is to be verified. */
+export interface VerifyRequest {
+  /** Most faults in a set. */
+  readonly failures: number;
+  readonly kinds: readonly FaultKind[];
+  /** Whether each fault follows when the effects of the one before have ended; otherwise all happen at once. */
+  readonly ordered: boolean;
+}
+
+/** Faults that the design does not survive, although it survives every part of them. */
+export interface Counterexample {
+  /** In the order in which they happen; none if a service is down even without a fault. */
+  readonly faults: readonly Fault[];
+  /** The actions with which `simulate` shows it. */
+  readonly actions: readonly TimedAction[];
+  /** Whether the faults come after the cluster has settled, and are survived from the placement as written. */
+  readonly isAfterSettling: boolean;
+  readonly lost: readonly Loss[];
+}
+
+/** The result of a verification. */
+export interface Verification extends VerifyRequest {
+  /** Sets of one to `failures` faults. */
+  readonly checked: number;
+  /** Those that contain neither a counterexample nor untested faults. */
+  readonly survived: number;
+  /** The most faults of which no set is a counterexample. */
+  readonly tolerates: number;
+  /** The smallest first. */
+  readonly counterexamples: readonly Counterexample[];
+  readonly untested: readonly UntestedFaults[];
+  /** Services that stay down with their own node without failing the design. */
+  readonly unprotected: readonly Service[];
+}
+
+/** What became of one set of faults. A `skipped` one needs a run, and the limit of runs is reached. */
+export interface CheckedSet {
+  readonly faults: readonly Fault[];
+  readonly result: Counterexample | 'survived' | 'contains a counterexample' | 'skipped';
+}
+
+function counterexampleOf(outcome: FailureOutcome): Counterexample | 'survived' {
+  if (outcome.down.length === 0) return 'survived';
+  const { actions } = outcome.run.input;
+  return { faults: outcome.faults, actions, isAfterSettling: (actions[0]?.time_ms ?? 0) > 0, lost: lossesOf(outcome) };
+}
+
+function sizesUpTo(failures: number, { length }: readonly Fault[]): readonly number[] {
+  return Array.from({ length: Math.min(failures, length) }, (_, index) => index + 1);
+}
+
+/**
+ * Checks sets of simultaneous faults, the smallest first, and yields after each. Every single fault is simulated; a larger set only if its
+ * survival cannot be proved, and at most `maxRuns` of these. Sets with a fault that is a counterexample alone are not listed.
+ */
+export function* checkSets(
+  simulator: FailureSimulator,
+  faults: readonly Fault[],
+  failures: number,
+  maxRuns = Infinity,
+): Generator<CheckedSet, void, undefined> {
+  const failing = new Set<string>();
+  let proofs: readonly SurvivalProof[] | undefined;
+  let runs = 0;
+  const check = (set: readonly Fault[]): CheckedSet['result'] => {
+    if (set.length > 2 && someSubset(set, (part) => failing.has(faultsKey(part)))) return 'contains a counterexample';
+    for (const [index, time_ms] of simulator.starts.entries()) {
+      if (set.length > 1 && proofs?.[index]?.addsNoLoss(set)) continue;
+      if (set.length > 1 && (runs += 1) > maxRuns) return 'skipped';
+      const result = counterexampleOf(simulator.failAt(set, time_ms));
+      if (result === 'survived') continue;
+      failing.add(faultsKey(set));
+      return result;
+    }
+    return 'survived';
+  };
+  for (const size of sizesUpTo(failures, faults)) {
+    if (size === 2) proofs = SurvivalProof.fromStarts(simulator);
+    const harmless = faults.filter((fault) => !failing.has(faultsKey([fault])));
+    for (const set of setsOf(harmless, size)) yield { faults: set, result: check(set) };
+  }
+}
+
+/** Checks sequences of faults, the shortest first, and yields after each. Those that begin with a counterexample are not listed. */
+function* checkSequences(
+  simulator: FailureSimulator,
+  faults: readonly Fault[],
+  failures: number,
+): Generator<CheckedSet, void, undefined> {
+  const failing = new Set<string>();
+  /** Survived sequences, each with its actions from every start. */
+  let survivors: { readonly faults: readonly Fault[]; readonly actions: readonly (readonly TimedAction[])[] }[] = [
+    { faults: [], actions: simulator.starts.map(() => []) },
+  ];
+  for (const size of sizesUpTo(failures, faults)) {
+    const shorter = survivors;
+    survivors = [];
+    for (const before of shorter) {
+      const starts = before.actions.map((actions, index) => {
+        if (size === 1) return { actions, time_ms: simulator.starts[index] ?? 0, proof: undefined };
+        const outcome = simulator.evaluate(simulator.run(actions), before.faults);
+        return { actions, time_ms: timeAfter(outcome.run), proof: SurvivalProof.after(simulator, outcome) };
+      });
+      for (const fault of faults.filter((one) => !before.faults.includes(one))) {
+        const sequence = [...before.faults, fault];
+        const actions = starts.map((start) => [...start.actions, faultAction(fault, start.time_ms)]);
+        let result: CheckedSet['result'] = 'survived';
+        if (someSubset(sequence, (part) => failing.has(faultsKey(part)))) result = 'contains a counterexample';
+        for (const [index, { proof }] of starts.entries())
+          if (result === 'survived' && !proof?.addsNoLoss([fault]))
+            result = counterexampleOf(simulator.evaluate(simulator.run(actions[index] ?? []), sequence));
+        if (typeof result === 'object') failing.add(faultsKey(sequence));
+        if (result === 'survived' && size < failures) survivors.push({ faults: sequence, actions });
+        yield { faults: sequence, result };
+      }
+    }
+  }
+}
+
+/** Returns the counterexample without faults, if a service is down even then. No other verdict is given in its place. */
+export function counterexampleAtRest({ atRest }: FailureSimulator): Counterexample | undefined {
+  const result = counterexampleOf(atRest);
+  return result === 'survived' ? undefined : result;
+}
+
+/** Verifies a design. With `isFirstEnough` it stops at the first counterexample, and `survived` is incomplete. */
+export function* verify(
+  simulator: FailureSimulator,
+  { failures, kinds, ordered }: VerifyRequest,
+  isFirstEnough = false,
+): Generator<Progress, Verification, undefined> {
+  const { cluster } = simulator;
+  const faults = faultsOf(cluster, kinds);
+  const sizes = sizesUpTo(failures, faults);
+  const total = sizes.reduce((sum, size) => sum + countOfSets(faults.length, size, ordered), 0);
+  yield { done: 0, total };
+  const atRest = counterexampleAtRest(simulator);
+  const counterexamples = atRest ? [atRest] : [];
+  const open = untestedAmong(cluster, faults);
+  const untested = new Set<UntestedFaults>();
+  let [done, survived] = [0, 0];
+  for (const { faults: set, result } of atRest
+    ? []
+    : (ordered ? checkSequences : checkSets)(simulator, faults, failures)) {
+    if (typeof result === 'object') counterexamples.push(result);
+    if (isFirstEnough && counterexamples.length > 0) break;
+    if (result === 'survived') {
+      const included = open.filter((one) => includesAll(set, one));
+      for (const one of included) untested.add(one);
+      if (included.length === 0) survived += 1;
+    }
+    yield { done: (done += 1), total };
+  }
+  const smallest = counterexamples[0]?.faults.length;
+  return {
+    failures,
+    kinds: [...new Set(kinds)],
+    ordered,
+    checked: total,
+    survived,
+    tolerates: smallest === undefined ? sizes.length : Math.max(smallest - 1, 0),
+    counterexamples,
+    untested: [...untested],
+    unprotected: exemptServices(cluster),
+  };
+}
+
+/** Returns the first set of at most `failures` simultaneous node failures that `verify` finds not survived; undefined if there is none. */
+export function* findCounterexample(
+  simulator: FailureSimulator,
+  failures: number,
+): Generator<Progress, Counterexample | undefined, undefined> {
+  return (yield* verify(simulator, { failures, kinds: ['node'], ordered: false }, true)).counterexamples[0];
+}
