@@ -1,4 +1,6 @@
-import { cutSets, expectAvailability, verify } from '../src/analysis';
+import { expectAvailability } from '../src/analysis/availability/availability';
+import { cutSets } from '../src/analysis/availability/cut-sets';
+import { verify } from '../src/analysis/tolerance/verify';
 import { capacity } from '../src/analysis/capacity';
 import { createDocument } from '../src/language/document';
 import { sizeUnits } from '../src/language/schema/units';

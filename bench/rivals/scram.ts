@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cutSets } from '../../src/analysis';
-import { faultsOf } from '../../src/analysis/fault';
-import type { Fault } from '../../src/analysis';
+import { cutSets } from '../../src/analysis/availability/cut-sets';
+import { faultsOf } from '../../src/analysis/failures/faults';
+import type { Fault } from '../../src/analysis/failures/faults';
 import { createDocument } from '../../src/language/document';
 import type { Cluster } from '../../src/model/cluster';
 import { readDesign } from '../../src/model/design';

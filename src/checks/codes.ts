@@ -21,11 +21,16 @@ const languageCodes = [
   { code: 'language/unused-suppression', severity: 'hint' },
 ] as const satisfies readonly Code[];
 
-/** Found by simulations (src/analysis/rules), later than the other findings. */
+/** Found by simulations, or about what they assume (src/analysis/rules), later than the other findings. */
 const analysisCodes = [
   { code: 'capacity/not-tolerant', severity: 'error' },
   { code: 'capacity/rule-misses-placement', severity: 'warning' },
+  { code: 'design/not-tolerant', severity: 'warning' },
+  { code: 'design/not-verified', severity: 'info' },
   { code: 'design/single-point-of-failure', severity: 'info' },
+  { code: 'quorum/not-tolerant', severity: 'warning' },
+  { code: 'quorum/witness-site-missing', severity: 'info' },
+  { code: 'storage/site-missing', severity: 'info' },
 ] as const satisfies readonly Code[];
 
 /** Codes of ordinary rules under which simulations find more. */

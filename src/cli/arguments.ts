@@ -1,5 +1,5 @@
 import { Command, CommanderError, Option } from 'commander';
-import { faultKinds } from '../analysis/fault-kinds';
+import { faultKinds } from '../analysis/failures/fault-kinds';
 import { drawnViews } from '../diagram/build-scene';
 import { refusal } from './call';
 import type {

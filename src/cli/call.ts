@@ -1,4 +1,4 @@
-import type { FaultKind } from '../analysis/fault-kinds';
+import type { FaultKind } from '../analysis/failures/fault-kinds';
 import type { ViewName } from '../diagram/scene';
 import { escapedJson, visible } from './terminal';
 

@@ -1,4 +1,4 @@
-import type { Progress } from '../analysis';
+import type { Progress } from '../analysis/progress';
 import { finished } from '../model/slices';
 import type { Tell } from './call';
 

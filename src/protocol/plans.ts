@@ -52,7 +52,7 @@ export interface HostBar {
 
 export interface CapacityMore extends PlanAnswer {
   readonly part: 'more';
-  /** `PROD-HV, 4 hosts, 38 VMs` */
+  /** `PROD-HV, 4 nodes, 38 VMs` */
   readonly about: string;
   readonly vmMemory: number;
   readonly failures: number;
@@ -84,7 +84,7 @@ export interface CapacityHosts extends PlanAnswer {
   readonly newMemory: number;
   readonly rows: readonly {
     readonly memory: number;
-    /** Null: a cluster cannot have so many, or a virtual machine is larger than a host. */
+    /** Null: no number is enough. */
     readonly hosts: number | null;
     /** Memory that is left for virtual machines after the loss. */
     readonly free: Explained | null;
@@ -126,9 +126,9 @@ export interface MaintenanceStepView {
   readonly stopFirst: NameList;
   /** Virtual machines that the cluster stops when the host shuts down, to free memory for others. */
   readonly preempted: NameList;
-  /** What no other host can run. */
+  /** What is off until the host is back. */
   readonly stuck: NameList;
-  /** What would stay down if another host failed meanwhile; null: nothing. */
+  /** That quorum or a pool is lost, or else what would stay down if another host failed meanwhile; null: nothing. */
   readonly risk: { readonly text: string; readonly until_ms: number } | null;
 }
 
@@ -147,7 +147,7 @@ export interface MaintenanceView extends PlanAnswer {
   readonly left: readonly string[];
   readonly steps: readonly MaintenanceStepView[];
   readonly ticks: readonly { readonly at_ms: number; readonly label: string }[];
-  /** Virtual machines and other groups that are interrupted, grouped by the reason. */
+  /** Services that are interrupted, grouped by the reason. */
   readonly interrupted: readonly {
     readonly why: string;
     /** Whether they would move live with a higher priority. */

@@ -1,5 +1,5 @@
 /**
- * The page of *Verify Failure Tolerance…*: a row for each failure, a column for each virtual machine. While failures are simulated, the
+ * The page of *Verify Failure Tolerance…*: a row for each failure, a column for each service. While failures are simulated, the
  * server sends the whole table again; in large designs it combines rows and columns that are alike, so that it stays short.
  */
 import type { Refusal } from './verification';
@@ -15,8 +15,8 @@ export interface ToleranceChoice {
   readonly kinds: readonly FailingKind[] | undefined;
 }
 
-/** What a failure does to virtual machines: they restart, wait for a node that can take them, or are down until it is repaired. */
-export type ToleranceTone = 'restarts' | 'waits' | 'down';
+/** What a failure does to services: they come back, stay down with their node by design, wait for a node, or are down until the repair. */
+export type ToleranceTone = 'restarts' | 'unprotected' | 'waits' | 'down';
 
 export interface ToleranceCell {
   /** Position of its column. */
@@ -24,16 +24,16 @@ export interface ToleranceCell {
   readonly tone: ToleranceTone;
   /** `5:31`, `waits`, `12 VMs · down` */
   readonly word: string;
-  /** `12 of 40 virtual machines are down until it is repaired` */
+  /** `12 VMs are down until it is repaired` */
   readonly sentence: string;
 }
 
-/** Virtual machines with the same fate. */
+/** Services with the same fate. */
 export interface ToleranceColumn {
   /** Stays the same while the table is filled. */
   readonly id: string;
   /** How many they are. */
-  readonly machines: number;
+  readonly services: number;
   readonly name: string;
   readonly detail: string;
 }
@@ -45,9 +45,9 @@ export interface ToleranceRow {
   readonly section: string;
   readonly name: string;
   readonly detail: string;
-  /** Virtual machines that it keeps down; of several failures the most. */
-  readonly down: number;
-  /** Only of the virtual machines that it affects. */
+  /** Services that it keeps down; of several failures the most. Null: its effect was not tested. */
+  readonly down: number | null;
+  /** Only of the services that it affects. */
   readonly cells: readonly ToleranceCell[];
 }
 
@@ -89,7 +89,7 @@ export type VerifyToleranceResult =
   | { readonly kind: 'refused'; readonly problems: readonly Refusal[] }
   | { readonly kind: 'unknown' };
 
-/** `hacluster/findTolerance` (extension to server): only virtual machines and failures with these words in their names. */
+/** `hacluster/findTolerance` (extension to server): only services and failures with these words in their names. */
 export interface FindToleranceParams {
   readonly id: number;
   readonly words: string;
@@ -107,13 +107,14 @@ export interface ToleranceDetails {
   readonly sentences: readonly string[];
   /** What the outage consists of: events, and their time since it began, `4:10`. */
   readonly steps: readonly { readonly time: string; readonly text: string }[];
-  /** Actions that simulate it. */
+  /** Actions that simulate it, with their times, and a name for that simulation. */
   readonly actions: readonly string[];
+  readonly name: string;
   /** The text of a scenario that tests it. */
   readonly scenario: string;
   readonly links: readonly { readonly label: string; readonly uri: string; readonly line: number }[];
-  /** The virtual machine that the smallest sets of failures are about, and these sets. */
-  readonly machine: string;
+  /** The service that the smallest sets of failures are about, and these sets. */
+  readonly service: string;
   readonly sets: readonly string[];
 }
 /** null: the table is gone, or has other rows by now. */

@@ -17,3 +17,6 @@ export interface StopParams {
   /** The page is closed or shows other work. */
   readonly forget: boolean;
 }
+
+/** How background work has ended, or that it has not. */
+export type WorkState = 'working' | 'done' | 'stopped' | { readonly problem: string };

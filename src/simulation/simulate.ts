@@ -1,17 +1,19 @@
 /** The main loop of a run, and its result. */
 import type { Cluster } from '../model/cluster';
+import type { ClusterNode } from '../model/elements';
 import { finished } from '../model/slices';
-import type { RunInput } from '../run/input';
+import type { RunInput, TimedAction } from '../run/input';
 import { judge, outagesOf } from '../run/outcome';
 import type { ClusterState } from '../run/state';
-import type { Outage, Run } from '../run/trace';
+import type { Outage, Run, TraceEvent } from '../run/trace';
 import { planActions } from './actions';
 import { balancePeriodically } from './cluster/load-balancing';
 import { reactToTask } from './consequences';
 import { timings } from './rules';
-import { startInSlices } from './start/run';
+import { startInSlices, startRun } from './start/run';
 import type { StartedRun } from './start/run';
 import type { Engine } from './state/engine';
+import type { Task } from './state/planning';
 
 /** Checks whether only repetitions are pending that would have the same result. */
 function onlyRepetitionsLeft(engine: Engine): boolean {
@@ -26,17 +28,18 @@ export interface RunProgress {
 
 /**
  * Runs the planned tasks in order, and after each the reactions to it. `bounded`: the run was cut off at its limit of
- * events.
+ * events. `pauses` is asked before each task.
  */
 function* runTasks(
-  engine: Engine,
-  setTime: (time_ms: number) => void,
+  { engine, setTime }: StartedRun,
   { until_ms: until, events = timings.maximumEvents }: RunInput,
+  pauses?: (next: Task) => boolean,
 ): Generator<RunProgress, { readonly bounded: boolean }> {
   let tasks = 0;
   for (let task = engine.queue.peek(); task; task = engine.queue.peek()) {
     if (until !== undefined && task.time_ms > until) break;
     if (until === undefined && task.repetition && onlyRepetitionsLeft(engine)) break;
+    if (pauses?.(task)) break;
     if (engine.recorder.log.length >= events) return { bounded: true };
     engine.queue.next();
     setTime(task.time_ms);
@@ -61,12 +64,19 @@ function* startWithProgress(cluster: Cluster): Generator<RunProgress, StartedRun
  * ask for the next slice.
  */
 export function* simulateInSlices(cluster: Cluster, input: RunInput): Generator<RunProgress, Run> {
-  const { engine, initial, setTime, end } = yield* startWithProgress(cluster);
+  const started = yield* startWithProgress(cluster);
+  const { engine } = started;
   if (input.details === false) engine.recorder.log.keepOnlyChanges();
   planActions(engine, input.actions);
   if (input.periodic !== false) balancePeriodically(engine);
   yield { time_ms: 0, events: 0 };
-  const { bounded } = yield* runTasks(engine, setTime, input);
+  const { bounded } = yield* runTasks(started, input);
+  return endRun(started, input, bounded);
+}
+
+/** Ends a run, and returns its result. */
+function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: boolean): Run {
+  const { cluster } = engine;
   const { log } = engine.recorder;
   const end_ms = input.until_ms ?? engine.now;
   const waiting = engine.queue
@@ -105,4 +115,73 @@ export function* simulateInSlices(cluster: Cluster, input: RunInput): Generator<
  */
 export function simulate(cluster: Cluster, input: RunInput): Run {
   return finished(simulateInSlices(cluster, input));
+}
+
+/**
+ * A run whose actions are decided while it runs, as an administrator waits for one step to end before the next. The
+ * result equals that of {@link simulate} with the same actions.
+ */
+export class StepwiseRun {
+  readonly #started: StartedRun;
+  readonly #actions: TimedAction[] = [];
+  readonly #input: RunInput;
+
+  constructor(cluster: Cluster) {
+    this.#started = startRun(cluster);
+    this.#input = { scenario: '', seed: 1, actions: this.#actions, expectations: [], until_ms: undefined };
+    balancePeriodically(this.#started.engine);
+  }
+
+  get now_ms(): number {
+    return this.#started.engine.now;
+  }
+
+  /** The current state; it changes when the run continues. */
+  get state(): ClusterState {
+    return this.#started.engine.recorder.state;
+  }
+
+  get events(): readonly TraceEvent[] {
+    return this.#started.engine.recorder.log.all();
+  }
+
+  get actions(): readonly TimedAction[] {
+    return this.#actions;
+  }
+
+  /** Checks whether groups are leaving a node, because it is being drained or stopped. */
+  isBeingEmptied({ key }: ClusterNode): boolean {
+    const node = this.#started.engine.nodes.get(key);
+    return node !== undefined && (node.drain !== undefined || node.stopping);
+  }
+
+  isPoweredOff({ key }: ClusterNode): boolean {
+    return this.#started.engine.nodes.get(key)?.powered !== true;
+  }
+
+  /** Runs up to the last of these actions. They must be later than `now_ms`, unless nothing has run yet. */
+  perform(actions: readonly TimedAction[]): void {
+    this.#actions.push(...actions);
+    planActions(this.#started.engine, actions);
+    this.runUntil(Math.max(...actions.map(({ time_ms }) => time_ms)));
+  }
+
+  runUntil(until_ms: number): void {
+    finished(runTasks(this.#started, { ...this.#input, until_ms }));
+  }
+
+  /** Runs until `isDone`, or until only repetitions are left, such as retries and the next load balancing. */
+  wait(isDone?: () => boolean): void {
+    const { engine } = this.#started;
+    const isQuiet = (next: Task): boolean =>
+      next.repetition !== undefined && engine.queue.pending().every(({ repetition }) => repetition !== undefined);
+    const pauses = (next: Task): boolean => next.time_ms > engine.now && (isQuiet(next) || isDone?.() === true);
+    finished(runTasks(this.#started, { ...this.#input, until_ms: Infinity }, pauses));
+  }
+
+  /** Runs until nothing more will happen. */
+  finish(): Run {
+    const { bounded } = finished(runTasks(this.#started, this.#input));
+    return endRun(this.#started, this.#input, bounded);
+  }
 }

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { expectAvailability, sayContribution } from '../../src/analysis';
-import type { Availability } from '../../src/analysis';
-import { faultKinds } from '../../src/analysis/fault-kinds';
-import type { FaultKind } from '../../src/analysis/fault-kinds';
+import { sayContribution } from '../../src/analysis';
+import { expectAvailability } from '../../src/analysis/availability/availability';
+import type { Availability } from '../../src/analysis/availability/availability';
+import { faultKinds } from '../../src/analysis/failures/fault-kinds';
+import type { FaultKind } from '../../src/analysis/failures/fault-kinds';
 import { finished } from '../../src/model/slices';
 import { soundDesign } from '../cli/run';
 import { clusterOf } from '../support/design';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cutSets } from '../../src/analysis';
+import { cutSets } from '../../src/analysis/availability/cut-sets';
 import { setsOf, somePart } from '../../src/analysis/combinations';
-import { faultAction, faultsOf } from '../../src/analysis/fault';
-import type { Fault } from '../../src/analysis/fault';
-import type { FaultKind } from '../../src/analysis/fault-kinds';
+import { faultAction, faultsOf } from '../../src/analysis/failures/faults';
+import type { Fault } from '../../src/analysis/failures/faults';
+import type { FaultKind } from '../../src/analysis/failures/fault-kinds';
 import { benchOf, runOf } from '../../src/analysis/outcome';
 import type { Cluster } from '../../src/model/cluster';
 import { finished } from '../../src/model/slices';

@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cutSets, failureEffects, questionOf, smallestSets } from '../../src/analysis';
-import type { EffectsRequest, FailureEffects } from '../../src/analysis';
+import { questionOf, smallestSets } from '../../src/analysis';
+import { cutSets } from '../../src/analysis/availability/cut-sets';
+import { failureEffects } from '../../src/analysis/tolerance/effects';
+import type { EffectsRequest, FailureEffects } from '../../src/analysis/tolerance/effects';
 import type { Cluster } from '../../src/model/cluster';
 import { finished } from '../../src/model/slices';
 import { atOnce, headOf, machineGroup } from '../simulation/support';

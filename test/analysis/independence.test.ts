@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { setsOf } from '../../src/analysis/combinations';
-import { faultAction, faultsOf } from '../../src/analysis/fault';
-import type { Fault } from '../../src/analysis/fault';
+import { faultAction, faultsOf } from '../../src/analysis/failures/faults';
+import type { Fault } from '../../src/analysis/failures/faults';
 import { independenceIn } from '../../src/analysis/independence';
 import { benchOf, runOf } from '../../src/analysis/outcome';
 import { ownersIn, standingOf } from '../../src/analysis/room';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tryMoves } from '../../src/analysis';
+import { tryMoves } from '../../src/analysis/moves/moves';
 import { finished } from '../../src/model/slices';
 import { headOf, machineGroup } from '../simulation/support';
 import { clusterOf } from '../support/design';

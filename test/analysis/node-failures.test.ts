@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { consequencesOf, nodeFailures, sayConsequence } from '../../src/analysis';
+import { consequencesOf, nodeFailures } from '../../src/analysis/tolerance/compare';
+import { describeConsequence } from '../../src/presentation/compare';
 import type { NodeFailure } from '../../src/analysis/node-failures';
 import { finished } from '../../src/model/slices';
 import { clusterOf } from '../support/design';
@@ -36,7 +37,7 @@ describe('the failures of nodes that end differently in two clusters', () => {
     ],
   ])('names %s', (_, a, b, expected) => {
     const said = consequencesOf(failuresOf(a), failuresOf(b)).map((one) =>
-      sayConsequence(one, { a: 'as designed', b: 'as built' }),
+      describeConsequence(one, { a: 'as designed', b: 'as built' }),
     );
     expect(said).toEqual(expected);
   });

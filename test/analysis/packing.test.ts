@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isRoomy, pack } from '../../src/analysis/packing';
-import type { Item, Place } from '../../src/analysis/packing';
+import { isRoomy } from '../../src/analysis/packing';
+import { pack } from '../../src/analysis/placement/packing';
+import type { Item, Place } from '../../src/analysis/placement/packing';
 
 function itemsOf(
   needs: readonly number[],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ownDesign } from '../../bench/generate';
-import { expectAvailability } from '../../src/analysis';
+import { expectAvailability } from '../../src/analysis/availability/availability';
 import { finished } from '../../src/model/slices';
 import { clusterOf } from '../support/design';
 

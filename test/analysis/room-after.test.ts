@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { roomAfter } from '../../src/analysis';
-import type { RoomVerdict } from '../../src/analysis';
+import { roomAfter } from '../../src/analysis/room-after';
+import type { RoomVerdict } from '../../src/analysis/room-after';
 import { inputOfActions } from '../../src/cli/scenario';
 import { simulate } from '../../src/simulation/simulate';
 import { headOf, machineGroup } from '../simulation/support';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { readFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { behindVerdict, declaredOf, exercisedBy, tryScenario } from '../../src/analysis';
+import { behindVerdict, declaredOf, exercisedBy, tryScenario } from '../../src/analysis/scenarios';
 import type { Cluster } from '../../src/model/cluster';
 import { problemsOfInput } from '../../src/run/input';
 import type { Run } from '../../src/run/trace';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { shorterOutages } from '../../src/analysis';
+import { shorterOutages } from '../../src/analysis/remedies/remedies';
 import { edited } from '../../src/checks/fix';
 import { finished } from '../../src/model/slices';
 import { inputOfScenario } from '../../src/run/input';

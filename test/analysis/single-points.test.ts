@@ -1,8 +1,10 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { failuresOf, lateFindings, singlePoints, verify } from '../../src/analysis';
-import { faultKinds } from '../../src/analysis/fault-kinds';
+import { failuresOf, singlePoints } from '../../src/analysis';
+import { simulationFindings } from '../../src/analysis/rules/rules';
+import { verify } from '../../src/analysis/tolerance/verify';
+import { faultKinds } from '../../src/analysis/failures/fault-kinds';
 import { hasCopies } from '../../src/analysis/struck';
 import { namesOfSome } from '../../src/checks/owners/phrases';
 import type { Design } from '../../src/model/design';
@@ -13,7 +15,7 @@ import { headOf, machineGroup } from '../simulation/support';
 const code = 'design/single-point-of-failure';
 
 function pointsOf(design: Design): readonly { readonly on: string; readonly message: string }[] {
-  return finished(lateFindings(design, []))
+  return finished(simulationFindings(design, []))
     .filter((finding) => finding.code === code)
     .map(({ message, place: { declaration, span } }) => ({
       on: declaration.text.slice(span.start, span.end),

@@ -1,5 +1,5 @@
-import { verify } from '../../src/analysis';
-import type { Verification, VerifyRequest } from '../../src/analysis';
+import { verify } from '../../src/analysis/tolerance/verify';
+import type { Verification, VerifyRequest } from '../../src/analysis/tolerance/verify';
 import type { Cluster } from '../../src/model/cluster';
 import { finished as endOf } from '../../src/model/slices';
 

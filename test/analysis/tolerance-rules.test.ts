@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lateFindings } from '../../src/analysis';
+import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
 import { applyEdits } from '../../src/checks/fix';
 import type { Finding } from '../../src/language/finding';
@@ -15,7 +15,7 @@ import type { MachinePlan, Plan } from '../simulation/support';
 function lateOf(text: string): { readonly document: Document; readonly late: readonly Finding[] } {
   const document = createDocument('test.hacluster', text);
   const design = readDesign([document]);
-  const late = finished(lateFindings(design, checkDesign(design)));
+  const late = finished(simulationFindings(design, checkDesign(design)));
   return { document, late: late.filter(({ code }) => code !== 'design/single-point-of-failure') };
 }
 
@@ -206,7 +206,7 @@ describe('the rules about what a design tolerates', () => {
 
   it('gives each step back to whoever asks, and nothing before the last', () => {
     const design = readDesign([createDocument('a', designOf({ nodes: 3, version: '2022' }, two))]);
-    const work = lateFindings(design, []);
+    const work = simulationFindings(design, []);
     expect(work.next().done).toBe(false);
   });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { tryMoves } from '../../src/analysis';
+import { tryMoves } from '../../src/analysis/moves/moves';
 import { verifyReport } from '../../src/analysis/report';
 import { finished } from '../../src/model/slices';
 import { clusterOf } from '../support/design';

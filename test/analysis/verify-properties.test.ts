@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { setsOf, somePart } from '../../src/analysis/combinations';
-import { faultAction, faultsOf } from '../../src/analysis/fault';
-import type { Fault } from '../../src/analysis/fault';
-import type { FaultKind } from '../../src/analysis/fault-kinds';
+import { faultAction, faultsOf } from '../../src/analysis/failures/faults';
+import type { Fault } from '../../src/analysis/failures/faults';
+import type { FaultKind } from '../../src/analysis/failures/fault-kinds';
 import { benchOf, judge, runOf } from '../../src/analysis/outcome';
 import { verifyReport } from '../../src/analysis/report';
 import type { VerifyReport } from '../../src/analysis/report';

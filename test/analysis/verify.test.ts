@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { faultsOf } from '../../src/analysis/fault';
-import type { FaultKind } from '../../src/analysis/fault-kinds';
+import { faultsOf } from '../../src/analysis/failures/faults';
+import type { FaultKind } from '../../src/analysis/failures/fault-kinds';
 import { likenessIn } from '../../src/analysis/likeness';
 import { benchOf, runOf } from '../../src/analysis/outcome';
 import { verifyReport } from '../../src/analysis/report';
 import type { VerifyReport } from '../../src/analysis/report';
-import type { VerifyRequest } from '../../src/analysis';
+import type { VerifyRequest } from '../../src/analysis/tolerance/verify';
 import { headOf, machineGroup, nodeName, withLocalParent } from '../simulation/support';
 import type { MachinePlan, Plan } from '../simulation/support';
 import { clusterOf } from '../support/design';

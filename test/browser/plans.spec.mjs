@@ -21,8 +21,8 @@ describe('planning capacity', () => {
     await openFile(page, name);
     await runCommand(page, 'HA Cluster: Plan Capacity…');
     frame = panel(page);
-    await frame.getByRole('heading', { name: '7 more VMs', exact: true }).waitFor();
-    await frame.getByText('Why not 8?').first().waitFor();
+    await frame.getByRole('heading', { name: '6 more VMs', exact: true }).waitFor();
+    await frame.getByText('Why not 7?').first().waitFor();
     await screenshot(page, 'capacity');
     await frame.getByRole('spinbutton', { name: 'Memory of each GB' }).fill('16');
     await frame.getByRole('heading', { name: '3 more VMs', exact: true }).waitFor();
@@ -32,7 +32,7 @@ describe('planning capacity', () => {
     const { page } = window();
     await frame.getByRole('button', { name: 'Add 3 VMs to Design' }).click();
     await frame.getByRole('heading', { name: 'No more VMs', exact: true }).waitFor();
-    await frame.getByText('LAB-CLUSTER, 3 hosts, 7 VMs').waitFor();
+    await frame.getByText('LAB-CLUSTER, 3 nodes, 7 VMs').waitFor();
     await screenshot(page, 'capacity after a change');
   });
 });
@@ -64,7 +64,7 @@ describe('planning maintenance', () => {
     await openFile(page, name);
     await runCommand(page, 'HA Cluster: Plan Maintenance…');
     frame = panel(page);
-    await frame.getByRole('heading', { name: /^All 3 hosts are updated by/ }).waitFor();
+    await frame.getByRole('heading', { name: /^All 3 nodes are updated by/ }).waitFor();
     await screenshot(page, 'maintenance');
     await frame.getByRole('button', { name: 'Add the plan to the design as a scenario' }).click();
     await page.locator('.view-line', { hasText: 'scenario "Maintenance"' }).waitFor();

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { filesFromRulePages, readRulePages } from '../../scripts/lib/rule-pages.mjs';
-import { lateFindings } from '../../src/analysis';
+import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
 import { knownCodes, leavesUnclear, pageFile } from '../../src/checks/codes';
 import type { Finding } from '../../src/language/finding';
@@ -17,7 +17,7 @@ const pages = readRulePages();
 function allFindingsOf(text: string): readonly Finding[] {
   const design = designOf(text);
   const findings = checkDesign(design);
-  return [...findings, ...finished(lateFindings(design, findings))];
+  return [...findings, ...finished(simulationFindings(design, findings))];
 }
 
 describe('the pages of the rules', () => {

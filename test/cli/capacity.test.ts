@@ -1,29 +1,24 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { smallDesign } from '../analysis/small-design';
 import { put, run, soundDesign, temporaryFolder } from './run';
 
 const folder = temporaryFolder();
 const sound = put(folder, 'sound.hacluster', soundDesign);
-const empty = put(folder, 'empty.hacluster', 'cluster "C" { version = "2022" }\nnode "A" { memory = 8GB }\n');
 
 /** A design with four hosts of 64 GB without a reserve, each with one virtual machine. */
-function designWith(settings: string, machineOn: (host: string) => string): string {
+function designWith(machineOn: (host: string) => string): string {
   const hosts = ['A', 'B', 'C', 'D'];
   return [
-    `cluster "C" { version = "2022"  quorum { witness = "\\\\azure\\w" }  ${settings} }`,
+    `cluster "C" { version = "2022"  quorum { witness = "\\\\azure\\w" } }`,
     ...hosts.map((host) => `node ${host} { memory = 64GB  memory_reserve = 0GB }`),
     'storage POOL { kind = storage_spaces_direct }',
     'disk V { storage = POOL  shared_volume = true  resiliency = dual_parity  volume "C:\\ClusterStorage\\V" }',
-    ...hosts.map(
-      (host) =>
-        `group VM-${host} { owner = ${host}  anti_affinity_class_names = ["dc"]  virtual_machine VM-${host} { ${machineOn(host)} } }`,
-    ),
+    ...hosts.map((host) => `group VM-${host} { owner = ${host}  virtual_machine VM-${host} { ${machineOn(host)} } }`),
   ].join('\n');
 }
 
-const pooled = designWith('', () => 'memory = 4GB');
-const apart = designWith('cluster_enforced_anti_affinity = true', () => 'memory = 4GB');
-const owned = designWith('', (host) =>
+const pooled = designWith(() => 'memory = 4GB');
+const owned = designWith((host) =>
   host === 'A' ? 'memory = 30GB  possible_owners = [A, B]' : `memory = ${host === 'B' ? '52' : '4'}GB`,
 );
 
@@ -37,6 +32,8 @@ describe('hacluster capacity', () => {
       vm_memory: 2048,
       survives: true,
       more: 0,
+      more_without_placement: 0,
+      unprotected: [],
       reason: { kind: 'memory', after: ['node HostA'], vm: 'NEW-1' },
       stopped: null,
       hosts_needed: 2,
@@ -47,76 +44,82 @@ describe('hacluster capacity', () => {
 
   it.each<readonly [string, string, readonly string[], RegExp]>([
     [
-      'where they fit',
+      'first what was asked: more virtual machines',
       soundDesign,
       ['--vm-memory', '512MB'],
-      /^3 more virtual machines of 512 MB fit \(2 on HostA and 1 on HostB\): everything still runs/,
+      /^3 more virtual machines of 512 MB fit: the design still survives the loss of any one node\.\nWhy not 4\? /,
     ],
     [
-      'that another distribution may take more',
-      readFileSync('examples/hyper-converged.hacluster', 'utf8'),
-      [],
-      /^43 more [^]*^Why not 44\? .* Distributed otherwise, up to 44 may fit: no more fit into the memory that is free after the worst loss\.$/m,
-    ],
-    [
-      'first whether the hosts are enough',
-      soundDesign,
-      [],
-      /^2 hosts are enough for the 2 running virtual machines: 1 can run everything, 1 is the reserve\.\nNo more /,
-    ],
-    [
-      'the number of hosts that was simulated',
-      `${soundDesign}\nnode "HostC" { memory = 8GB }`,
-      [],
-      /^3 hosts are enough [^\n]*: 2 can run everything/,
-    ],
-    [
-      'first how many hosts are enough if these are not',
-      soundDesign.replaceAll('memory        = 2GB', 'memory = 5GB'),
-      [],
-      /^2 hosts are not enough for the 2 running virtual machines: 3 with 8 GB are needed\. After the loss of HostA, /,
-    ],
-    [
-      'first what was asked',
+      'first what was asked: other nodes',
       soundDesign,
       ['--host-memory', '16GB'],
-      /^The 2 running virtual machines need at least 2 hosts with 16 GB/,
+      /^You need 2 nodes with 16 GB, if the cluster places all groups itself\./,
+    ],
+    [
+      'the placement that they need, and the number without it',
+      smallDesign(3, ['48@H1']),
+      ['--vm-memory', '8GB'],
+      /^7 more .* This needs a certain placement: .* on H2.*\. If the cluster places them, 3 fit\.$/m,
+    ],
+    [
+      'first whether the nodes are enough',
+      `${soundDesign}\nnode "HostC" { memory = 8GB }`,
+      [],
+      /^You need 2 nodes with 8 GB and have 3\. The design survives the loss of any one node\.\n/,
+    ],
+    [
+      'how many are needed as the cluster places the groups, and a better packing as a remark',
+      smallDesign(3, ['24', '24', '40']),
+      [],
+      /^You need 4 nodes with 64 GB and have 3\. The design does not survive [^]*^Why not 3\? .* could hold all virtual machines, but the cluster does not place them that way\.$/m,
+    ],
+    [
+      'that the nodes are only enough with these owners',
+      smallDesign(3, ['24@H1', '24@H1', '40@H2']),
+      [],
+      /^Your 3 nodes are enough, but only with the owners that the design has\. .*\nIf the cluster placed all groups itself, 4 nodes with 64 GB would be needed\./,
+    ],
+    [
+      'which services are not protected',
+      smallDesign(2, ['8@H1'], 'virtual_machine Print { host = H2  memory = 4GB }'),
+      [],
+      /^You need 2 nodes .* any one node, except 1 .* not protected: Print\./,
+    ],
+    [
+      'that there is nothing to lose',
+      smallDesign(2, []),
+      [],
+      /^The design has no services[^]*^7 more virtual machines of 8 GB fit/m,
+    ],
+    [
+      'that a role needs quorum',
+      smallDesign(2, [], 'group FS { owner = H1  file_server Files { } }').replace(/quorum \{.*?\}/, ''),
+      [],
+      /^You need 3 nodes with 64 GB and have 2\. .* role FS would not run: the cluster has lost quorum\.\n$/,
     ],
     [
       'that what is off would fit',
       soundDesign.replace('memory        = 2GB', 'memory = 1GB  state = off'),
       [],
-      /^2 hosts are enough [^]*^If the virtual machine that is stopped now was started, everything that the cluster restarts after a failure would still run\.$/m,
+      /^If the virtual machine that is stopped now was started, the design would still survive\.$/m,
     ],
     [
       'that what is off would not fit',
       soundDesign.replace('memory        = 2GB', 'memory = 5GB  state = off'),
       [],
-      /^If the virtual machine that is stopped now was started, not everything would still run\. After the loss of HostA, /m,
+      /^If the virtual machine that is stopped now was started, the design would not survive\. After the loss of HostA, /m,
     ],
     [
-      'how many hosts a volume needs',
+      'how many nodes a volume needs',
       pooled,
       [],
-      /^The 4 running virtual machines need at least 4 hosts with 64 GB, 1 of them as reserve\.[^]*^Why not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
-    ],
-    [
-      'how many hosts enforced anti-affinity needs',
-      apart,
-      [],
-      /^The 4 running virtual machines need at least 5 hosts with 64 GB, 1 of them as reserve\.[^]*^Why not 4\? 3 remaining hosts would have to run groups of the same anti-affinity class together\.$/m,
+      /^You need 4 nodes .*\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
     ],
     [
       'which possible owner lacks memory',
       owned,
       [],
-      /^The design does not survive every loss of one host\. After the loss of A, VM-A would need 30 GB, and 64 MB for Hyper-V; B, the only host that could take it, has 11\.9 GB free\.$/m,
-    ],
-    [
-      'how many hosts the quorum needs',
-      soundDesign,
-      ['--failures', '2'],
-      /does not survive every loss of 2 hosts\. [^]* need at least 4 hosts with 8 GB, 2 of them as reserve\.[^]*^Why not 3\? The cluster would lose quorum\.$/m,
+      /After the loss of A, VM-A would need 30 GB, and 64 MB for Hyper-V; B, the only node that could take it, has 11\.9 GB free\.$/m,
     ],
   ])('says %s', async (_, text, args, expected) => {
     const { stdout, status } = await run(['capacity', put(folder, 'text.hacluster', text), ...args]);
@@ -125,11 +128,6 @@ describe('hacluster capacity', () => {
   });
 
   it.each<readonly [string, readonly string[], RegExp]>([
-    [
-      'no virtual machine to go by',
-      [empty],
-      /say how large the new virtual machines are, for example --vm-memory 16GB/,
-    ],
     [
       'a host that is not there',
       [sound, '--replace', 'HostC=8GB'],

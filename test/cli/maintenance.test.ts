@@ -43,11 +43,11 @@ describe('hacluster maintenance', () => {
       design.replace('owner', 'priority = low  owner'),
       'Saving and restoring take 25.6 s for each GB, unless',
     ],
-    ['the order', design, 'The hosts are in the order of the design.'],
+    ['the order', design, 'The nodes are in the order of the design.'],
     [
       'another order',
       design.replace('owner', 'priority = high  owner'),
-      'Hosts with the fewest groups of high priority come first.',
+      'Nodes with the fewest groups of high priority come first.',
     ],
   ])('explains %s', async (_, text, said) => {
     const { stdout } = await run(['maintenance', put(folder, 'explained.hacluster', text)]);
@@ -73,9 +73,7 @@ describe('hacluster maintenance', () => {
     expect(stdout).toMatch(
       /Storage repair, .*\. No reserve: if B fails meanwhile, 1 virtual machine stays down: a necessary/,
     );
-    expect(stdout).toMatch(
-      /^All 2 hosts are updated after .*\. One host at a time: .* and 59 min 10 s for storage repairs\.$/m,
-    );
+    expect(stdout).toMatch(/^One node at a time: .* and 59 min 10 s for storage repairs\.$/m);
   });
 
   it('stops others before a drain that needs their memory', async () => {
@@ -84,7 +82,7 @@ describe('hacluster maintenance', () => {
     const preempting = put(folder, 'preempt.hacluster', full + other);
     const { stdout, status } = await run(['maintenance', preempting]);
     expect(stdout).toContain('    Stop first, to free memory: VM 2\n    to B: VM\n');
-    expect(stdout).toContain('    No other host can run VM 2: off while B restarts.\n');
+    expect(stdout).toContain('    No other node can run VM 2: off while B restarts.\n');
     expect(status).toBe(1);
     const checklist = (await run(['maintenance', preempting, '--format', 'powershell'])).stdout;
     expect(checklist).toMatch(
@@ -100,7 +98,7 @@ describe('hacluster maintenance', () => {
     const old = put(folder, 'r2.hacluster', design.replace('"2022"', witness));
     const { stdout } = await run(['maintenance', old]);
     expect(stdout).toContain('    to B: VM\n');
-    expect(stdout).toContain('\nNo virtual machine is interrupted.\n');
+    expect(stdout).toMatch(/^All 2 nodes are updated after .*\. No service is interrupted\.\n/);
     expect(stdout).not.toContain('Afterwards');
     const checklist = (await run(['maintenance', old, '--format', 'powershell'])).stdout;
     const move = "Move-ClusterVirtualMachineRole -Name 'VM' -Node";
@@ -132,10 +130,22 @@ disk D { storage = S  volume "D:" }
 group FS { owner = B  physical_disk D  network_name FILES { }  file_server Server { depends_on = FILES and D } }
 `;
     const { stdout, status } = await run(['maintenance', put(folder, 'files.hacluster', design + files)]);
-    expect(stdout).toMatch(/^Interrupted: FS \(\d+ s\)\.\n {2}Groups without virtual machines cannot move live/m);
-    expect(stdout).toContain('if B fails meanwhile, 1 virtual machine and 1 other group stay down: ');
-    expect(stdout).toContain('No virtual machine is interrupted.');
+    expect(stdout).toMatch(/^Interrupted: FS \(\d+ s\)\.\n {2}Roles without virtual machines cannot move live/m);
+    expect(stdout).toContain('if B fails meanwhile, 1 virtual machine and 1 other service stay down: ');
     expect(status).toBe(0);
+  });
+
+  it('says first that a plan is not possible, in the script too', async () => {
+    const fixed = put(folder, 'fixed.hacluster', design.replace('}', 'dynamic_quorum = false }'));
+    const why = 'The cluster loses quorum during the maintenance of A 1 and B.';
+    const [text, script] = [
+      await run(['maintenance', fixed]),
+      await run(['maintenance', fixed, '--format', 'powershell']),
+    ];
+    expect(text.stdout.split('\n')[0]).toBe(`This plan is not possible without an outage. ${why}`);
+    expect(text.stdout).not.toContain('priority is low');
+    expect(script.stdout).toContain(`# WARNING: this plan is not possible without an outage.\n# ${why}\n`);
+    expect([text.status, script.status]).toEqual([1, 1]);
   });
 
   it('refuses a host that is not there', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lateFindings } from '../../src/analysis';
+import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
 import { designText, readMachines, releases, storageFor } from '../../src/extension/features/design/new-design';
 import type { Answers } from '../../src/extension/features/design/new-design';
@@ -48,7 +48,7 @@ function faultsOf(answers: Answers): readonly string[] {
   const design = readDesign([document]);
   const findings = checkDesign(design);
   // The failover checks run simulations, which take long with hundreds of virtual machines.
-  const late = answers.machines > 30 ? [] : finished(lateFindings(design, findings));
+  const late = answers.machines > 30 ? [] : finished(simulationFindings(design, findings));
   const grave = [...findings, ...late].filter(({ severity }) => severity === 'error' || severity === 'warning');
   const [scenario] = design.cluster.scenarios.all;
   const input = scenario && inputOfScenario(scenario);

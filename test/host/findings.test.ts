@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { lateFindings } from '../../src/analysis';
+import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
 import { diagnosticsOf } from '../../src/interchange/diagnostics';
 import { createDocument } from '../../src/language/document';
@@ -57,7 +57,7 @@ describe('findings', () => {
     const { document } = await showFile('same.hacluster', text);
     const design = readDesign([createDocument('same.hacluster', text)]);
     const found = checkDesign(design);
-    const [file] = diagnosticsOf(design.documents, [...found, ...finished(lateFindings(design, found))]);
+    const [file] = diagnosticsOf(design.documents, [...found, ...finished(simulationFindings(design, found))]);
     const expected = (file?.diagnostics ?? []).map(
       ({ code, range }) => `${code} ${range.start.line}:${range.start.character}`,
     );

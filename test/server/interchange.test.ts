@@ -29,9 +29,9 @@ function hosts(count: number, memory: number, more: Partial<HostChoice> = {}): H
 
 describe('the review of an import', () => {
   it.each<readonly [hosts: HostChoice | null, title: string, detail: RegExp]>([
-    [null, 'Choose the hosts', /^6 running virtual machines need 96 GB of memory\./],
-    [hosts(3, 64), '2 of 3 hosts are enough', /the other 2 have 124 GB for them/],
-    [hosts(3, 48), '2 of 3 hosts are not enough', /If HV01 fails, 2 virtual machines cannot run\. 4 hosts/],
+    [null, 'Choose the hosts', /^6 running virtual machines need 96\.4 GB, including 64 MB each for Hyper-V\./],
+    [hosts(3, 64), '2 of 3 hosts are enough', /The design survives the loss of any one node\.$/],
+    [hosts(3, 48), 'You need 4 hosts and have 3', /After the loss of HV01, .* 1 other service would stay down too\./],
     [hosts(1, 512), 'One host cannot take over from another', /Add a second host/],
   ])('says what fits with %o', (chosen, title, detail) => {
     const result = review([six], { hosts: chosen });

@@ -1,17 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { capacity, planMaintenance } from '../../src/analysis';
 import type { Design } from '../../src/model/design';
 import { finished } from '../../src/model/slices';
 import { parseFromPlan } from '../../src/extension/features/plans/messages';
 import type { PlanAction, PlanActionResult, PlanValues } from '../../src/protocol/plans';
 import { planAction } from '../../src/server/plans/actions';
-import { hostsPart, morePart, replacedPart } from '../../src/server/plans/capacity';
-import type { CapacityOf } from '../../src/server/plans/capacity';
-import { designWithSpeed, maintenanceRequest, maintenanceView } from '../../src/server/plans/maintenance';
+import { CapacityPlanner } from '../../src/server/plans/capacity';
+import { MaintenancePlanner } from '../../src/server/plans/maintenance';
 import { designOf } from '../support/design';
 import { headOf, machineGroup, nodeName } from '../simulation/support';
-
-const capacityOf: CapacityOf = ({ documents }, request) => capacity(documents, request);
 
 /** Three hosts with 32 GB, 30 GB of them for virtual machines; one virtual machine of a size on each of the first. */
 function designWith(memory: readonly number[], group = '', more = ''): Design {
@@ -30,22 +26,23 @@ describe('the answers of Plan Capacity', () => {
   it.each<readonly [string, readonly number[], PlanValues, string, RegExp]>([
     ['as many as fit', [8], { vmMemory: 8 }, '5 more VMs', /^Why not 6\? After the loss of HV-0\d/],
     ['none', [24, 24], { vmMemory: 28 }, 'No more VMs', /^Why not 1\?/],
-    [
-      'too much already',
-      [24, 24, 24],
-      {},
-      'The design needs more memory already',
-      /^Why\? After the loss of HV-01, VM1/,
-    ],
+    ['too much already', [24, 24, 24], {}, 'No more VMs', /^Why\? After the loss of HV-01, VM1/],
   ])('%s', (_, memory, values, title, why) => {
-    const found = finished(morePart(designWith(memory), values, capacityOf));
+    const found = finished(new CapacityPlanner(designWith(memory)).more(values));
     expect(found.verdict.title).toBe(title);
     expect(`${found.why?.question ?? ''} ${found.why?.text ?? ''}`).toMatch(why);
   });
 
+  it('says why the free memory differs from that of the design as it is', () => {
+    const { bars } = finished(new CapacityPlanner(designWith([8])).more({ vmMemory: 8 }));
+    expect(bars[0]?.free.why).toMatch(/As the design is now, and without a failure, 30 GB are free\.$/);
+  });
+
   it('compares a larger host with one more host', () => {
-    const found = finished(replacedPart(designWith([8]), { vmMemory: 8, host: 'hv-02', hostMemory: 64 }, capacityOf));
-    expect(found?.rows.map(({ label }) => label)).toEqual(['As it is', 'HV-02 with 64 GB', 'One more host with 32 GB']);
+    const found = finished(
+      new CapacityPlanner(designWith([8])).replaced({ vmMemory: 8, host: 'hv-02', hostMemory: 64 }),
+    );
+    expect(found?.rows.map(({ label }) => label)).toEqual(['As it is', 'HV-02 with 64 GB', 'One more node with 32 GB']);
     expect(found?.rows[2]?.more).toBeGreaterThan(found?.rows[0]?.more ?? 0);
   });
 
@@ -53,58 +50,50 @@ describe('the answers of Plan Capacity', () => {
     [
       'hosts as they are',
       {},
-      '3 hosts with 32 GB',
-      /^The 3 running VMs need 36\.2 GB\. Any one of the hosts can fail\. 27 GB/,
+      '3 nodes with 32 GB',
+      /survives the loss of any one node\. 3 running VMs need 36\.2 GB, .* 3 nodes with 27 GB would be enough/,
     ],
-    [
-      'larger ones',
-      { newMemory: 64 },
-      '2 hosts with 64 GB',
-      /39 GB in each would be enough if the virtual machines are well distributed: 1 remaining host would have 37 GB for 36\.2 GB\.$/,
-    ],
-    ['too small', { newMemory: 8 }, 'Larger hosts are needed', /need 36\.2 GB/],
+    ['larger ones', { newMemory: 64 }, '2 nodes with 64 GB', /2 nodes with 39 GB would be enough too/],
+    ['too small', { newMemory: 8 }, 'No number of nodes with 8 GB is enough', /need 36\.2 GB/],
   ])('counts the hosts that are needed: %s', (_, values, title, detail) => {
-    const found = hostsPart(designWith([12, 12, 12]).cluster, values);
-    expect(found?.verdict).toMatchObject({ title, detail: expect.stringMatching(detail) as string });
+    const found = finished(new CapacityPlanner(designWith([12, 12, 12])).hosts(values));
+    expect(found.verdict).toMatchObject({ title, detail: expect.stringMatching(detail) as string });
   });
 });
 
 describe('the answers of Plan Maintenance', () => {
-  const viewOf = (design: Design, values: PlanValues) => {
-    const { cluster } = designWithSpeed(design, values);
-    return maintenanceView(cluster, finished(planMaintenance(cluster, maintenanceRequest(values))), values);
-  };
+  const viewOf = (design: Design, values: PlanValues) => finished(new MaintenancePlanner(design).view(values));
 
   it.each<readonly [string, Design, PlanValues, string, RegExp]>([
     [
       'nothing is interrupted',
       designWith([4]),
       {},
-      'All 3 hosts are updated by 23:00',
-      /^No VM is interrupted\. A second/,
+      'All 3 nodes are updated by 23:00',
+      /^No service is interrupted\. A second/,
     ],
-    ['after midnight', designWith([4]), { start: '23:30' }, 'All 3 hosts are updated by 0:30 (+1 day)', /./],
-    ['one host', designWith([4]), { order: ['HV-03'] }, 'The host is updated by 22:20', /./],
+    ['after midnight', designWith([4]), { start: '23:30' }, 'All 3 nodes are updated by 0:30 (+1 day)', /./],
+    ['one host', designWith([4]), { order: ['HV-03'] }, 'The node is updated by 22:20', /./],
     [
       'a low priority',
       designWith([4], 'priority = low'),
       {},
-      'All 3 hosts are updated by 23:03',
+      'All 3 nodes are updated by 23:03',
       /^1 VM is interrupted/,
     ],
     [
       'a file server moves offline',
       designWith([4], '', 'group "FS" { owner = HV-02  file_server "Files" { } }'),
       {},
-      'All 3 hosts are updated by 23:00',
-      /^1 other group is interrupted, for /,
+      'All 3 nodes are updated by 23:00',
+      /^1 service is interrupted, for /,
     ],
     [
       'no other host',
       designWith([20, 20, 20]),
       {},
-      'VM1, VM2 and VM3 have no other host',
-      /off while their host restarts/,
+      'Not possible without an outage',
+      /^VM1, VM2 and VM3 are off while a node restarts\.$/,
     ],
   ])('%s', (_, design, values, title, detail) => {
     expect(viewOf(design, values).verdict).toMatchObject({ title, detail: expect.stringMatching(detail) as string });
@@ -136,11 +125,11 @@ describe('the answers of Plan Maintenance', () => {
 describe('what a page can do with its answer', () => {
   const act = (action: PlanAction, values: PlanValues): PlanActionResult => {
     const design = designWith([8], 'priority = low');
-    const plan = () => planMaintenance(design.cluster, maintenanceRequest(values));
+    const [capacity, maintenance] = [new CapacityPlanner(design), new MaintenancePlanner(design)];
     const edit = (edits: readonly { readonly newText: string }[]): PlanActionResult => ({
       refused: edits.map(({ newText }) => newText).join(''),
     });
-    return finished(planAction(action, { design, values, capacityOf, plan, edit }));
+    return finished(planAction(action, { design, values, capacity, maintenance, edit }));
   };
   it.each<readonly [PlanAction, PlanValues, RegExp]>([
     ['addMachines', { vmMemory: 16 }, /^\\n\\ngroup \\"NEW-1\\" \{ owner = \\"HV-02\\"/],

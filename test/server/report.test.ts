@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lateFindings } from '../../src/analysis';
+import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
 import type { Finding } from '../../src/language/finding';
 import { createDocument } from '../../src/language/document';
@@ -24,7 +24,7 @@ describe('the findings in a report', () => {
     const design = readDesign([createDocument('a.hacluster', text)]);
     const found = checkDesign(design);
     expect(codesOf(design, found)).toEqual(codes);
-    expect(codesOf(design, [...found, ...finished(lateFindings(design, found))])).toEqual(codes);
+    expect(codesOf(design, [...found, ...finished(simulationFindings(design, found))])).toEqual(codes);
   });
 
   it('leave out rules that the user has turned off', () => {

@@ -1,12 +1,10 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { capacity, planMaintenance } from '../../src/analysis';
 import { finished } from '../../src/model/slices';
 import type { FromPlanPage, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/plans';
-import { hostsPart, morePart, replacedPart } from '../../src/server/plans/capacity';
-import type { CapacityOf } from '../../src/server/plans/capacity';
-import { maintenanceRequest, maintenanceView } from '../../src/server/plans/maintenance';
+import { CapacityPlanner } from '../../src/server/plans/capacity';
+import { MaintenancePlanner } from '../../src/server/plans/maintenance';
 import { designOf } from '../support/design';
 import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
@@ -15,29 +13,18 @@ import { allThemes, obstacles } from './obstacles';
 const pictures = fileURLToPath(new URL('../../out/panel/', import.meta.url));
 const design = designOf(readFileSync(new URL('../../examples/three-node-lab.hacluster', import.meta.url), 'utf8'));
 
-const capacityOf: CapacityOf = ({ documents }, request) => capacity(documents, request);
-
-const known = new Map<string, readonly PlanResult[]>();
+const [capacity, maintenance] = [new CapacityPlanner(design), new MaintenancePlanner(design)];
 
 type View = 'capacity' | 'maintenance';
 
-function maintenanceFor(values: PlanValues): PlanResult {
-  return maintenanceView(design.cluster, finished(planMaintenance(design.cluster, maintenanceRequest(values))), values);
-}
-
 /** What the server answers for values. */
 function answersTo(view: View, values: PlanValues): readonly PlanResult[] {
-  if (view === 'maintenance') return [maintenanceFor(values)];
-  const key = JSON.stringify(values);
-  const answers =
-    known.get(key) ??
-    [
-      finished(morePart(design, values, capacityOf)),
-      finished(replacedPart(design, values, capacityOf)),
-      hostsPart(design.cluster, values),
-    ].filter((one) => one !== undefined);
-  known.set(key, answers);
-  return answers;
+  if (view === 'maintenance') return [finished(maintenance.view(values))];
+  return [
+    finished(capacity.more(values)),
+    finished(capacity.replaced(values)),
+    finished(capacity.hosts(values)),
+  ].filter((one) => one !== undefined);
 }
 
 /** The planning pages in a browser, with this test for the extension. */
@@ -72,15 +59,15 @@ describe.skipIf(!hasBrowser)('the planning pages in a browser (needs test/workbe
     await page.goto(`${served.address}/?theme=${theme}&view=${view}`);
     await page.waitForFunction(() => window.sent.length > 0);
     await answer(page, {}, view);
-    await page.getByText(view === 'capacity' ? 'Which hosts do the VMs need?' : 'all others move live.').waitFor();
+    await page.getByText(view === 'capacity' ? 'How many nodes are needed?' : 'all others move live.').waitFor();
     return page;
   };
 
   it.each(allThemes)('answers in words that everybody can read, in the %s theme', async (theme) => {
     const page = await open(theme);
-    await page.getByText('7 more VMs', { exact: true }).waitFor();
+    await page.getByText('6 more VMs', { exact: true }).waitFor();
     await page
-      .getByText(/After the loss of LAB-01, NEW-8 would need/)
+      .getByText(/After the loss of LAB-02, BUILD-01 would need/)
       .first()
       .waitFor();
     await page.screenshot({ path: `${pictures}capacity-${theme}.png` });
@@ -90,10 +77,10 @@ describe.skipIf(!hasBrowser)('the planning pages in a browser (needs test/workbe
   });
 
   it.each<readonly [View, number]>([
-    ['capacity', 500],
+    ['capacity', 540],
     ['capacity', 800],
     ['capacity', 2200],
-    ['maintenance', 500],
+    ['maintenance', 540],
     ['maintenance', 2200],
   ])('fits %s into a window of %i px', async (view, width) => {
     const page = await open('light', width, view);
@@ -114,7 +101,7 @@ describe.skipIf(!hasBrowser)('the planning pages in a browser (needs test/workbe
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values });
     expect(await page.evaluate(() => sessionStorage.getItem('kept'))).toContain(JSON.stringify(values));
     await answer(page, values);
-    await page.getByText(/still run while no host fails/).waitFor();
+    await page.getByText(/The design runs while no node fails/).waitFor();
     await page.close();
   });
 
@@ -122,7 +109,7 @@ describe.skipIf(!hasBrowser)('the planning pages in a browser (needs test/workbe
     const page = await open();
     const reason = page.locator('.question:nth-child(2) .why');
     const reasons = new Set<string | null>();
-    for (const name of [/^As it is/, /^One more host/]) {
+    for (const name of [/^As it is/, /^One more node/]) {
       await page.getByRole('button', { name }).click();
       reasons.add(await reason.evaluate(({ textContent }) => textContent));
     }
@@ -155,14 +142,14 @@ describe.skipIf(!hasBrowser)('the planning pages in a browser (needs test/workbe
     );
     await send(page, { type: 'answer', answer: { ...plan, steps: steps.flatMap((one) => one.slice(0, 1)) } });
     await expect.poll(() => page.locator('.step').count()).toBe(12);
-    await page.getByRole('button', { name: 'Show all 64 hosts' }).first().click();
+    await page.getByRole('button', { name: 'Show all 64 nodes' }).first().click();
     await expect.poll(() => page.locator('.step').count()).toBe(64);
     await page.close();
   });
 
   it.each(allThemes)('shows the maintenance of all hosts in the %s theme', async (theme) => {
     const page = await open(theme, 1400, 'maintenance');
-    await page.getByText(/All 3 hosts are updated by 23:/).waitFor();
+    await page.getByText(/All 3 nodes are updated by 23:/).waitFor();
     await page.screenshot({ path: `${pictures}maintenance-${theme}.png` });
     await expect.poll(() => obstacles(page)).toEqual([]);
     expect(await page.evaluate(() => window.violations)).toEqual([]);
@@ -181,7 +168,7 @@ describe.skipIf(!hasBrowser)('the planning pages in a browser (needs test/workbe
     await expect.poll(names).toEqual(order);
     await page.getByRole('button', { name: `Leave out ${third}` }).click();
     await answer(page, { order: order.slice(0, 2) }, 'maintenance');
-    await page.getByRole('button', { name: 'Plan all hosts' }).click();
+    await page.getByRole('button', { name: 'Plan all nodes' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: { order } });
     await page.getByRole('button', { name: 'Step Through' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'stepThroughPlan' });

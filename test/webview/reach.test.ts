@@ -1,7 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { roomAfter, savings } from '../../src/analysis';
+import { savings } from '../../src/analysis';
+import { roomAfter } from '../../src/analysis/room-after';
 import { checkDesign } from '../../src/checks/check';
 import { finished } from '../../src/model/slices';
 import type { Moment } from '../../src/protocol/panel';

@@ -1,8 +1,9 @@
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { failureEffects, questionOf } from '../../src/analysis';
-import type { FaultKind } from '../../src/analysis/fault-kinds';
+import { questionOf } from '../../src/analysis';
+import { failureEffects } from '../../src/analysis/tolerance/effects';
+import type { FaultKind } from '../../src/analysis/failures/fault-kinds';
 import type { Cluster } from '../../src/model/cluster';
 import type { FromTolerancePage, ToTolerancePage, ToleranceTable } from '../../src/protocol/tolerance';
 import { detailsOf } from '../../src/server/verify-tolerance/details';

@@ -24,8 +24,8 @@ function Failures({ failures, change }: { readonly failures: number } & Pick<Par
   const counts = Array.from({ length: Math.max(2, failures) + 1 }, (_, count) => count);
   return (
     <div class="number">
-      <span>Hosts that can fail</span>
-      <div class="views" role="group" aria-label="Hosts that can fail">
+      <span>Nodes that can fail</span>
+      <div class="views" role="group" aria-label="Nodes that can fail">
         {counts.map((count) => (
           <button
             key={count}
@@ -66,7 +66,7 @@ function Bars({ title, bars, others }: CapacityMore): VNode {
       </table>
       <p class="key" aria-hidden="true">
         <i class="used" /> in use <i class="added" /> new <i class="free" /> free
-        {others > 0 && <span>{`${figure(others)} more hosts have at least as much free`}</span>}
+        {others > 0 && <span>{`${figure(others)} more nodes have at least as much free`}</span>}
       </p>
     </figure>
   );
@@ -131,17 +131,17 @@ function Replaced({ part, values, change, act }: PartProps & { readonly part: Ca
   const host = values.host ?? part.host;
   return (
     <Question
-      title="What if a host is replaced?"
+      title="What if a node is replaced?"
       fields={
         <>
           <Choice
-            label="Host"
+            label="Node"
             value={host}
             options={part.hosts.map((name) => ({ value: name, label: name }))}
             onChange={(name) => change({ host: name })}
           />
           <Amount
-            label="Memory of the new host"
+            label="Memory of the new node"
             unit="GB"
             value={values.hostMemory ?? part.hostMemory}
             most={sizes.most}
@@ -191,10 +191,10 @@ function Hosts({ part, values, change }: PartProps & { readonly part: CapacityHo
   const chosen = values.newMemory ?? part.newMemory;
   return (
     <Question
-      title="Which hosts do the VMs need?"
+      title="How many nodes are needed?"
       fields={
         <Amount
-          label="Memory of each host"
+          label="Memory of each node"
           unit="GB"
           value={chosen}
           most={sizes.most}
@@ -208,7 +208,7 @@ function Hosts({ part, values, change }: PartProps & { readonly part: CapacityHo
             <tr>
               <th scope="col">Each with</th>
               <th scope="col" class="end">
-                Hosts
+                Nodes
               </th>
               <th scope="col" class="end">
                 Free after the loss
@@ -223,7 +223,7 @@ function Hosts({ part, values, change }: PartProps & { readonly part: CapacityHo
                     {`${memory} GB`}
                   </button>
                 </th>
-                <td class="end">{hosts === null ? 'too small' : figure(hosts)}</td>
+                <td class="end">{hosts === null ? 'none is enough' : figure(hosts)}</td>
               </AskedRow>
             ))}
           </tbody>
@@ -235,7 +235,7 @@ function Hosts({ part, values, change }: PartProps & { readonly part: CapacityHo
   );
 }
 
-/** How many more virtual machines fit, and which hosts they need. */
+/** How many more virtual machines fit, and how many nodes they need. */
 export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
   const [shown, change] = usePlan(host);
   const { answers, isWorking, isStopped, refused, values = {} } = shown;
@@ -252,7 +252,7 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
       <main>
         {refused !== undefined && <Notice>{refused}</Notice>}
         {refused === undefined && !more && (
-          <Notice>{isStopped ? 'Stopped before the end.' : 'Simulating the loss of each host…'}</Notice>
+          <Notice>{isStopped ? 'Stopped before the end.' : 'Simulating the loss of each node…'}</Notice>
         )}
         {refused === undefined && (
           <div class="sheet questions">

@@ -35,7 +35,7 @@ function Fields({ plan, values, change }: PartProps): VNode {
         }}
       />
       <Amount
-        label="Updates and restart of a host"
+        label="Updates and restart of a node"
         unit="min"
         value={values.updateMinutes ?? plan.updateMinutes}
         most={most.minutes}
@@ -61,10 +61,10 @@ function Bar({ from, to, all, kind }: { from: number; to: number; all: number; k
 }
 
 const phases = [
-  ['running', 'runs its VMs'],
+  ['running', 'runs its roles'],
   ['draining', 'drains'],
   ['away', 'updates and restart'],
-  ['returning', 'VMs return'],
+  ['returning', 'roles return'],
   ['repairing', 'storage repair'],
 ] as const;
 
@@ -86,7 +86,7 @@ function Length({ count, isWhole, setWhole }: LengthProps): VNode | null {
   return (
     <p>
       <LinkButton onClick={() => setWhole(!isWhole)}>
-        {isWhole ? `Show only the first ${mostSteps} hosts` : `Show all ${count} hosts`}
+        {isWhole ? `Show only the first ${mostSteps} nodes` : `Show all ${count} nodes`}
       </LinkButton>
     </p>
   );
@@ -218,7 +218,7 @@ function Step({ step, index, order, returns, act, change }: StepProps): VNode {
             </ul>
           </dd>,
         ])}
-        <Off label="Shut down" list={step.stuck} why="no other host possible" />
+        <Off label="Off" list={step.stuck} why="no other node possible" />
         <Off label="Stopped" list={step.preempted} why="memory needed for others" />
         <dt>Update</dt>
         <dd>
@@ -228,14 +228,14 @@ function Step({ step, index, order, returns, act, change }: StepProps): VNode {
         {back !== null && [
           <dt key="return">Return</dt>,
           <dd key="return time">
-            {returns ? 'the same VMs' : 'to the cluster; the VMs stay where they are'}
+            {returns ? 'the same roles' : 'to the cluster; the roles stay where they are'}
             <Asked {...back} />
           </dd>,
         ]}
         {repair !== null && [
           <dt key="storage">Storage</dt>,
           <dd key="storage time">
-            repair, before the next host
+            repair, before the next node
             <Asked {...repair} />
           </dd>,
         ]}
@@ -288,13 +288,13 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
       <h2 class="heading">
         Steps{' '}
         <span class="quiet">
-          {plan.order ?? 'One host at a time.'} Marked VMs are interrupted, all others move live.
+          {plan.order ?? 'One node at a time.'} Marked roles are interrupted, all others move live.
         </span>
       </h2>
       {plan.left.length > 0 && (
         <p>
           {`Left out: ${plan.left.join(', ')}. `}
-          <LinkButton onClick={() => change({ order: [...order, ...plan.left] })}>Plan all hosts</LinkButton>
+          <LinkButton onClick={() => change({ order: [...order, ...plan.left] })}>Plan all nodes</LinkButton>
         </p>
       )}
       <ol class="steps">
@@ -345,7 +345,7 @@ export function MaintenancePage({ host }: { readonly host: Parameters<typeof use
       <main>
         {refused !== undefined && <Notice>{refused}</Notice>}
         {refused === undefined && !plan && (
-          <Notice>{isStopped ? 'Stopped before the end.' : 'Simulating the maintenance of each host…'}</Notice>
+          <Notice>{isStopped ? 'Stopped before the end.' : 'Simulating the maintenance of each node…'}</Notice>
         )}
         {isReady && <Plan plan={plan} values={values} change={change} act={act} />}
       </main>

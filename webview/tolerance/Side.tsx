@@ -93,15 +93,15 @@ function Facts({ facts }: { readonly facts: readonly ToleranceFact[] }): VNode {
 
 const mostFailures = 3;
 
-/** The smallest combinations of failures that keep one virtual machine down. */
+/** The smallest combinations of failures that keep one service down. */
 function SmallestSets({ state, table, send }: SideProps): VNode | null {
   const details = state.details?.details;
   if (!details) return null;
-  const { machine, sets } = details;
+  const { service, sets } = details;
   const next = table.failures + 1;
   return (
     <section class="box">
-      <h2>{`Smallest sets of failures that keep ${machine} down`}</h2>
+      <h2>{`Smallest sets of failures that keep ${service} down`}</h2>
       {sets.length > 0 ? (
         <ul class="sets">
           {sets.map((set) => (

@@ -10,13 +10,19 @@ import { StateGlyph } from '../simulation/StateGlyph';
 import { LinkButton } from '../ui/controls';
 import { ToolBar, verifyAgain } from './Choices';
 import { Side } from './Side';
-import { cellAt, linesOf, nothingShown, reduceTolerance } from './state';
+import { cellAt, isFailure, linesOf, nothingShown, reduceTolerance } from './state';
 
-/** The glyph of what happens to a virtual machine. */
-const glyphs: Readonly<Record<ToleranceTone, string>> = { restarts: 'pending', waits: 'queued', down: 'failed' };
+/** The glyph of what happens to a service. */
+const glyphs: Readonly<Record<ToleranceTone, string>> = {
+  restarts: 'pending',
+  unprotected: 'offline',
+  waits: 'queued',
+  down: 'failed',
+};
 
 const legend: readonly (readonly [ToleranceTone, string])[] = [
   ['restarts', 'runs again after minutes:seconds'],
+  ['unprotected', 'not protected'],
   ['waits', 'waits for a node'],
   ['down', 'down until the repair'],
 ];
@@ -37,6 +43,16 @@ function Verdict({ table }: { readonly table: ToleranceTable }): VNode {
 
 function contentOf(table: ToleranceTable, at: CellAt): GridCell {
   const cell = cellAt(table, at);
+  if (!cell && table.rows[at.row]?.down === null)
+    return {
+      tone: 'calm',
+      title: 'Not tested',
+      content: (
+        <span class="quiet" aria-label="not tested">
+          ?
+        </span>
+      ),
+    };
   if (!cell) {
     const content = (
       <span class="untouched">
@@ -59,27 +75,28 @@ function headOf(
   row: number,
 ): { readonly title: string; readonly content: ComponentChildren } {
   const { name = '', detail = '', down = 0 } = rows[row] ?? {};
-  const said = `${down.toLocaleString('en')} ${down === 1 ? 'virtual machine' : 'virtual machines'} down`;
+  const count = down?.toLocaleString('en') ?? '?';
+  const said = down === null ? 'not tested' : `${count} ${down === 1 ? 'service' : 'services'} down`;
   const content = (
     <span class="failure">
       <span class="name">{name}</span>
       <span class="quiet">{detail}</span>
       <span class="space" />
-      <span class={down > 0 ? 'count' : 'count quiet'} aria-label={said}>
-        {down.toLocaleString('en')}
+      <span class={down ? 'count' : 'count quiet'} aria-label={said}>
+        {count}
       </span>
     </span>
   );
   return { title: `${name}, ${detail}, ${said}`, content };
 }
 
-/** Widths of the columns, px: a time fits, or a number of virtual machines and a time. */
+/** Widths of the columns, px: a time fits, or a number of services and a time. */
 const narrowColumn = { column: 84, name: 264, narrowName: 196, head: 48 } as const;
 const wideColumn = { ...narrowColumn, column: 148 } as const;
 const scrollBar = 16;
 const rowHeight = 32;
 
-/** The page of *Verify Failure Tolerance…*: what each failure does to each virtual machine. */
+/** The page of *Verify Failure Tolerance…*: what each failure does to each service. */
 export function TolerancePage({ host }: { readonly host: KeepingHost<ToTolerancePage, FromTolerancePage> }): VNode {
   const [state, act] = useReducer(reduceTolerance, nothingShown);
   const send = useCallback((message: FromTolerancePage): void => host.send(message), [host]);
@@ -115,7 +132,7 @@ export function TolerancePage({ host }: { readonly host: KeepingHost<ToTolerance
     send({ type: 'find', words: text });
   };
   const again = (): void => verifyAgain(table, send);
-  const size = table?.columns.some(({ machines }) => machines > 1) === true ? wideColumn : narrowColumn;
+  const size = table?.columns.some(({ services }) => services > 1) === true ? wideColumn : narrowColumn;
   const width = size.name + size.column * (table?.columns.length ?? 0) + scrollBar;
   const height = size.head + rowHeight * lines.length + scrollBar;
 
@@ -142,12 +159,12 @@ export function TolerancePage({ host }: { readonly host: KeepingHost<ToTolerance
             <Verdict table={table} />
             <div class="failures">
               <Grid
-                label="A row for each failure, a column for each virtual machine"
+                label="A row for each failure, a column for each service"
                 corner={
                   <span class="failure">
                     What fails
                     <span class="space" />
-                    VMs down
+                    Down
                   </span>
                 }
                 size={size}
@@ -156,7 +173,7 @@ export function TolerancePage({ host }: { readonly host: KeepingHost<ToTolerance
                 headOf={(row) => headOf(table, row)}
                 cellOf={(cell) => contentOf(table, cell)}
                 selected={position}
-                isFailure={(cell) => (cellAt(table, cell)?.tone ?? 'restarts') !== 'restarts'}
+                isFailure={(cell) => isFailure(cellAt(table, cell))}
                 onSelect={(cell) => act({ type: 'select', cell: idsOf(cell) })}
                 onOpen={(cell) => send({ type: 'simulate', ...idsOf(cell) })}
               />
@@ -170,12 +187,14 @@ export function TolerancePage({ host }: { readonly host: KeepingHost<ToTolerance
             <Side state={state} table={table} send={send} />
           </main>
           <div class="foot">
-            {legend.map(([tone, text]) => (
-              <span key={tone} class="key">
-                <StateGlyph state={glyphs[tone]} size={12} />
-                {text}
-              </span>
-            ))}
+            {legend
+              .filter(([tone]) => table.rows.some(({ cells }) => cells.some((cell) => cell.tone === tone)))
+              .map(([tone, text]) => (
+                <span key={tone} class="key">
+                  <StateGlyph state={glyphs[tone]} size={12} />
+                  {text}
+                </span>
+              ))}
             <span>{table.notes.join(' ')}</span>
             <span class="space" />
             <span class="keys">Arrow keys cell · F next problem · Enter step through</span>

@@ -14,7 +14,7 @@ const isKind = isNameIn<FailingKind>({
   ...{ node: true, disk: true, storage: true, network: true },
   ...{ witness: true, site: true, rack: true },
 });
-const isTone = isNameIn<ToleranceTone>({ restarts: true, waits: true, down: true });
+const isTone = isNameIn<ToleranceTone>({ restarts: true, unprotected: true, waits: true, down: true });
 
 const isFact: Guard<ToleranceFact> = isObject({
   ...{ name: isText, text: isText, share: isEither(isNumber, isNull), causes: isList(isText) },
@@ -24,10 +24,10 @@ const isTable: Guard<ToleranceTable> = isObject({
   ...{ id: isNumber, cluster: isText, failures: isNumber, done: isNumber, total: isNumber, isWorking: isBoolean },
   kinds: isList(isObject({ kind: isKind, count: isNumber, isChosen: isBoolean })),
   verdict: isObject({ state: isText, title: isText, text: isText }),
-  columns: isList(isObject({ id: isText, machines: isNumber, name: isText, detail: isText })),
+  columns: isList(isObject({ id: isText, services: isNumber, name: isText, detail: isText })),
   rows: isList(
     isObject({
-      ...{ id: isText, section: isText, name: isText, detail: isText, down: isNumber },
+      ...{ id: isText, section: isText, name: isText, detail: isText, down: isEither(isNumber, isNull) },
       cells: isList(isObject({ column: isNumber, tone: isTone, word: isText, sentence: isText })),
     }),
   ),
@@ -37,10 +37,10 @@ const isTable: Guard<ToleranceTable> = isObject({
 });
 
 const isDetails: Guard<ToleranceDetails> = isObject({
-  ...{ title: isText, sentences: isList(isText), actions: isList(isText), scenario: isText },
+  ...{ title: isText, sentences: isList(isText), actions: isList(isText), name: isText, scenario: isText },
   steps: isList(isObject({ time: isText, text: isText })),
   links: isLinks,
-  ...{ machine: isText, sets: isList(isText) },
+  ...{ service: isText, sets: isList(isText) },
 });
 
 /** What each message carries besides its type. */

@@ -35,10 +35,15 @@ function hasCell({ rows, columns }: ToleranceTable, cell: ToleranceCellAt | unde
   return rows.some(({ id }) => id === cell?.row) && columns.some(({ id }) => id === cell?.column);
 }
 
+/** Checks whether a cell fails the design. */
+export function isFailure(cell: ToleranceCell | undefined): boolean {
+  return cell?.tone === 'down' || cell?.tone === 'waits';
+}
+
 /** The worst cell of the first failure that keeps something down: what the user will ask about. */
 function firstProblem({ rows, columns }: ToleranceTable): ToleranceCellAt | undefined {
-  const row = rows.find(({ down }) => down > 0);
-  const cell = row?.cells.find(({ tone }) => tone !== 'restarts');
+  const row = rows.find(({ cells }) => cells.some(isFailure));
+  const cell = row?.cells.find(isFailure);
   const column = columns[cell?.column ?? -1];
   return row && column && { row: row.id, column: column.id };
 }
@@ -81,7 +86,7 @@ export function linesOf(rows: readonly ToleranceRow[]): readonly (number | strin
   return rows.flatMap(({ section }, index) => (section === rows[index - 1]?.section ? [index] : [section, index]));
 }
 
-/** A cell by its position; undefined for virtual machines that the failure does not affect. */
+/** A cell by its position; undefined for services that the failure does not affect. */
 export function cellAt({ rows }: ToleranceTable, { row, column }: CellAt): ToleranceCell | undefined {
   return rows[row]?.cells.find((cell) => cell.column === column);
 }

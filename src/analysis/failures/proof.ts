@@ -112,6 +112,16 @@ export class SurvivalProof {
     return traits && new SurvivalProof(simulator, traits, endState(run), faults);
   }
 
+  /** Returns a proof for a state in which every group runs although some nodes are down; undefined if the design allows none. */
+  static inState(
+    simulator: FailureSimulator,
+    state: ClusterState,
+    faults: readonly Fault[],
+  ): SurvivalProof | undefined {
+    const traits = traitsOf(simulator);
+    return traits && new SurvivalProof(simulator, traits, state, faults);
+  }
+
   /** Returns what a fault takes away in this state. */
   damageOf(fault: Fault): Damage {
     const damage = this.#damages.get(fault) ?? this.#computeDamage(fault);

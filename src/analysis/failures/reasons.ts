@@ -10,17 +10,11 @@ import type { Rejection, Run, TraceEvent } from '../../run/trace';
 import { disksOfGroup } from '../placement/disks';
 import type { Service } from './services';
 
-/** Why a placement rejected the nodes, or what else is missing. These words are part of the JSON output. */
-export type Why =
-  | Rejection
-  | 'cut_off'
-  | 'quorum'
-  | 'disk'
-  | 'dependency'
-  | 'no_auto_start'
-  | 'not_clustered'
-  | 'guest_quorum'
-  | 'too_few_hosts';
+/** Why a group does not run: why a placement rejected the nodes, or what else is missing. */
+export type WhyOffline = Rejection | 'cut_off' | 'quorum' | 'disk' | 'dependency' | 'no_auto_start';
+
+/** Why a service stays down. These words are part of the JSON output. */
+export type Why = WhyOffline | 'not_clustered' | 'guest_quorum' | 'too_few_hosts';
 
 /** Each reason in a few words, to follow the name of a service. Findings, commands, pages and reports all use these. */
 export const reasons: Readonly<Record<Why, string>> = {
@@ -65,7 +59,7 @@ const rejections: readonly Rejection[] = [
 const decisive: ReadonlySet<Rejection> = new Set<Rejection>(['threshold', 'memory', 'affinity']);
 
 /** The reason for each obstacle that fails a resource; a missing file counts as its disk. */
-const obstacles: Readonly<Record<string, Why>> = {
+const obstacles: Readonly<Record<string, WhyOffline>> = {
   memory: 'memory',
   disk: 'disk',
   file: 'disk',
@@ -78,7 +72,7 @@ const obstacles: Readonly<Record<string, Why>> = {
 /** The last failure of a resource in a group, and the nodes on which any of them has failed. */
 interface ResourceFailure {
   readonly resource: string;
-  readonly why: Why;
+  readonly why: WhyOffline;
   readonly nodes: ReadonlySet<string>;
 }
 
@@ -117,12 +111,15 @@ function rejectionIn({ placement, failure }: GroupHistory): Rejection | undefine
 }
 
 /** Returns why a group is offline after a resource has failed. A virtual machine depends on its configuration. */
-export function whyAfterFailure(group: Group, { resource, why }: Pick<ResourceFailure, 'resource' | 'why'>): Why {
+export function whyAfterFailure(
+  group: Group,
+  { resource, why }: Pick<ResourceFailure, 'resource' | 'why'>,
+): WhyOffline {
   const failed = group.resources.find(({ name }) => name === resource);
   return failed && isConfiguration(failed) ? 'dependency' : why;
 }
 
-function whyByState(state: ClusterState, group: Group): Why {
+function whyByState(state: ClusterState, group: Group): WhyOffline {
   const status = state.get('group', group.name, 'status');
   if (status === 'anti_affinity_conflict') return 'affinity';
   const owner = state.get('group', group.name, 'owner');
@@ -133,7 +130,7 @@ function whyByState(state: ClusterState, group: Group): Why {
 }
 
 /** Returns why a group is offline in the last state of a run in which the cluster keeps running. */
-export function whyOffline(state: ClusterState, group: Group, history: GroupHistory | undefined): Why {
+export function whyOffline(state: ClusterState, group: Group, history: GroupHistory | undefined): WhyOffline {
   const rejection = history && rejectionIn(history);
   if (rejection && decisive.has(rejection)) return rejection;
   if (history?.failure) return whyAfterFailure(group, history.failure);

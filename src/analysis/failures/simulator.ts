@@ -10,7 +10,7 @@ import type { ClusterState } from '../../run/state';
 import type { Outage, Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
-import { elementsFailedBy, faultAction } from './faults';
+import { elementsFailedBy, faultAction, faultsOf } from './faults';
 import type { FailedElements, Fault } from './faults';
 import { createExplainer, needsAnyDisk } from './reasons';
 import type { Why } from './reasons';
@@ -134,8 +134,13 @@ export class FailureSimulator {
     return worstOutcome(this.failAt(faults, first), ...others.map((time_ms) => this.failAt(faults, time_ms)));
   }
 
-  /** Judges any run over the cluster. `faults`: the elements that are failed or shut down at its end. */
-  evaluate(run: Run, faults: readonly Fault[]): FailureOutcome {
+  /** Whether the load balancer moves virtual machines even without a fault. */
+  get isBalanced(): boolean {
+    return this.atRest.run.events.some(({ details }) => details?.['rule'] === 'load-balancing');
+  }
+
+  /** Judges any run over the cluster. `faults`: the elements that are failed or shut down at its end; by default the nodes that went down. */
+  evaluate(run: Run, faults: readonly Fault[] = nodesLostIn(this.cluster, run)): FailureOutcome {
     const { cluster } = this;
     const lengths = new Map<Service, number>();
     for (const outage of run.outages) {
@@ -176,6 +181,11 @@ export class FailureSimulator {
       return nodes.has(node ?? '') && (hasQuorum || !group) && !needsAnyDisk(cluster, service, disks);
     });
   }
+}
+
+function nodesLostIn(cluster: Cluster, run: Run): readonly Fault[] {
+  const isDown = (state: ClusterState, name: string): boolean => state.get('node', name, 'state') === 'down';
+  return faultsOf(cluster, ['node']).filter(({ name }) => isDown(endState(run), name) && !isDown(run.initial, name));
 }
 
 function isRunning({ name }: Cluster, run: Run): boolean {

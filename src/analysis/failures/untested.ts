@@ -67,7 +67,7 @@ export function untestedAmong(cluster: Cluster, faults: readonly Fault[]): reado
 }
 
 /** Checks whether some faults include all of an untested set. */
-export function includesAll(faults: readonly Fault[], untested: UntestedFaults): boolean {
+export function includesAll(faults: readonly Fault[], untested: Pick<UntestedFaults, 'faults'>): boolean {
   return untested.faults.every((one) => faults.some(({ kind, key }) => kind === one.kind && key === one.key));
 }
 

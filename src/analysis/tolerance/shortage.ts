@@ -12,7 +12,10 @@ type Situation = Pick<Counterexample, 'faults' | 'isAfterSettling'>;
 const snapshots = new WeakMap<FailureSimulator, Map<boolean, PlacementSnapshot>>();
 
 /** Returns the placement that the first fault of a counterexample meets. */
-export function snapshotBefore(simulator: FailureSimulator, { isAfterSettling }: Situation): PlacementSnapshot {
+export function snapshotBefore(
+  simulator: FailureSimulator,
+  { isAfterSettling }: Pick<Situation, 'isAfterSettling'>,
+): PlacementSnapshot {
   const { cluster, atRest } = simulator;
   const known = snapshots.get(simulator) ?? new Map<boolean, PlacementSnapshot>();
   const snapshot =

@@ -54,7 +54,8 @@ export interface CheckedSet {
   readonly result: Counterexample | 'survived' | 'contains a counterexample' | 'skipped';
 }
 
-function counterexampleOf(outcome: FailureOutcome): Counterexample | 'survived' {
+/** Returns an outcome as a counterexample, if a service stays down in it. */
+export function counterexampleOf(outcome: FailureOutcome): Counterexample | 'survived' {
   if (outcome.down.length === 0) return 'survived';
   const { actions } = outcome.run.input;
   return { faults: outcome.faults, actions, isAfterSettling: (actions[0]?.time_ms ?? 0) > 0, lost: lossesOf(outcome) };

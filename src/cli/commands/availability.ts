@@ -1,12 +1,14 @@
-import { assumptions, expectAvailability } from '../../analysis';
-import type { Availability, Expected } from '../../analysis';
+import { availabilityAssumptions as assumptions, expectAvailability } from '../../analysis/availability/availability';
+import type { Availability, ExpectedDowntime } from '../../analysis/availability/availability';
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import { availabilityText } from '../../presentation/availability';
 import { answer, json } from '../call';
 import type { AvailabilityCall, Outcome, Tell } from '../call';
 import { readToRun } from '../design';
 import { readSource } from '../files';
 import { notRun } from '../not-run';
 import { finish } from '../progress';
-import { availabilityText } from '../text/availability';
+import { namedJson, untestedJson } from '../verdict-json';
 
 const minute_ms = 60_000;
 
@@ -19,22 +21,23 @@ function minutes(downtime_ms: number): number {
   return rounded(downtime_ms / minute_ms, 3);
 }
 
-function subjectReport({ subject, downtime_ms, contributions }: Expected): unknown {
+function subjectReport({ subject, downtime_ms, contributions }: ExpectedDowntime): unknown {
   return {
     kind: subject.kind,
     name: subject.name,
     availability: rounded(1 - downtime_ms / assumptions.year_ms, 8),
     downtime_minutes_per_year: minutes(downtime_ms),
     contributions: contributions.map((one) => ({
-      faults: one.faults.map(({ kind, name }) => ({ kind, name })),
+      faults: one.faults.map(namedJson),
       downtime_minutes_per_year: minutes(one.downtime_ms),
       times_per_year: rounded(one.times, 6),
+      needs_administrator: one.needsAdministrator,
     })),
   };
 }
 
 /** Creates the JSON output. */
-function report({ subjects, unrated }: Availability): unknown {
+function report({ subjects, unrated, untested }: Availability): unknown {
   return {
     version: 1,
     subjects: subjects.map(subjectReport),
@@ -42,8 +45,10 @@ function report({ subjects, unrated }: Availability): unknown {
       faults: 'independent',
       faults_at_once: assumptions.together,
       mttr_minutes_where_left_out: minutes(assumptions.mttr_ms),
+      minutes_until_an_administrator_acts: minutes(assumptions.administrator_ms),
       never_failing: unrated.map(({ kind, name }) => `${kind} ${name}`),
     },
+    not_tested: untested.map(untestedJson),
   };
 }
 
@@ -52,6 +57,6 @@ export function availability(call: AvailabilityCall, stdin: Uint8Array, tell: Te
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
   if (errors.length > 0) return notRun(call.format, documents[0]?.file ?? call.file, errors);
-  const found = finish(expectAvailability(cluster, call.kinds), 'combinations simulated', tell);
-  return answer(call.format === 'json' ? json(report(found)) : availabilityText(found), true);
+  const found = finish(expectAvailability(new FailureSimulator(cluster), call.kinds), 'combinations simulated', tell);
+  return answer(call.format === 'json' ? json(report(found)) : availabilityText(cluster, found), true);
 }

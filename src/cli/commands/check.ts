@@ -1,4 +1,4 @@
-import { lateFindings } from '../../analysis';
+import { simulationFindings } from '../../analysis/rules/rules';
 import { checkReport, diagnosticsOf } from '../../interchange/diagnostics';
 import type { CheckReport, FileDiagnostics } from '../../interchange/diagnostics';
 import { toSarif } from '../../interchange/sarif';
@@ -23,7 +23,7 @@ function print(report: CheckReport, format: CheckCall['format']): string {
 
 /** What is found in each file, with the findings that take runs of the simulation. */
 function withLateFindings({ design, findings, files }: CheckedDesign): readonly FileDiagnostics[] {
-  const late = finished(lateFindings(design, findings));
+  const late = finished(simulationFindings(design, findings));
   return late.length === 0 ? files : diagnosticsOf(design.documents, [...findings, ...late]);
 }
 

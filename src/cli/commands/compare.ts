@@ -1,5 +1,5 @@
-import { consequencesOf, nodeFailures, withoutMemory } from '../../analysis';
-import type { Consequence, NodeOutage } from '../../analysis';
+import { consequencesOf, nodeFailures, withoutMemory } from '../../analysis/tolerance/compare';
+import type { Consequence, ServiceOutage } from '../../analysis/tolerance/compare';
 import { compareSettings, designSide, fixScript, importedSide } from '../../interchange/compare';
 import type { ComparedSide, Difference } from '../../interchange/compare';
 import type { Diagnostic } from '../../interchange/diagnostics';
@@ -20,17 +20,19 @@ function differenceJson({ subject, part, setting, a, b, verdict, fix }: Differen
   return { subject, ...(part && { part }), setting: setting ?? null, a, b, verdict, ...(fix !== undefined && { fix }) };
 }
 
-function lostNames(outages: readonly NodeOutage[]): readonly string[] {
-  return outages.filter(({ duration_ms }) => duration_ms === undefined).map(({ name }) => name);
+function lostNames(outages: readonly ServiceOutage[]): readonly string[] {
+  return outages.filter(({ duration_ms }) => duration_ms === undefined).map(({ service }) => service.name);
 }
 
-function interruptions(outages: readonly NodeOutage[]): readonly unknown[] {
-  return outages.flatMap(({ name, duration_ms }) => (duration_ms === undefined ? [] : [{ name, ms: duration_ms }]));
+function interruptions(outages: readonly ServiceOutage[]): readonly unknown[] {
+  return outages.flatMap(({ service, duration_ms }) =>
+    duration_ms === undefined ? [] : [{ name: service.name, ms: duration_ms }],
+  );
 }
 
 function byFault(
   consequences: readonly Consequence[],
-  list: (outages: readonly NodeOutage[]) => readonly unknown[],
+  list: (outages: readonly ServiceOutage[]) => readonly unknown[],
 ): readonly unknown[] {
   return consequences
     .map(({ node, a, b }) => ({ faults: node === '' ? [] : [`node ${node}`], a: list(a), b: list(b) }))

@@ -1,5 +1,7 @@
-import { cutSets as search } from '../../analysis/cut-sets';
-import type { CutSets } from '../../analysis/cut-sets';
+import { cutSets as search } from '../../analysis/availability/cut-sets';
+import type { CutSets } from '../../analysis/availability/cut-sets';
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import { cutSetsText } from '../../presentation/availability';
 import { answer, json } from '../call';
 import type { CutSetsCall, Outcome, Tell } from '../call';
 import { readToRun } from '../design';
@@ -7,12 +9,19 @@ import { readSource } from '../files';
 import { notRun } from '../not-run';
 import { finish } from '../progress';
 import { subjectOfText } from '../scenario';
-import { cutSetsText } from '../text/cut-sets';
+import { untestedJson } from '../verdict-json';
 
 /** Creates the JSON output. Every combination up to the order is checked, so the list is complete. */
-function report({ of, order, sets }: CutSets): unknown {
+function report({ of, order, sets, untested }: CutSets): unknown {
   const named = sets.map((set) => set.map(({ kind, name }) => `${kind} ${name}`));
-  return { version: 1, of: { kind: of.kind, name: of.name }, order, complete: true, cut_sets: named };
+  return {
+    version: 1,
+    of: { kind: of.kind, name: of.name },
+    order,
+    complete: true,
+    cut_sets: named,
+    not_tested: untested.map(untestedJson),
+  };
 }
 
 /** `hacluster cutsets`: lists the smallest combinations of faults that make an element unavailable. The exit status is always 0. */
@@ -22,6 +31,9 @@ export function cutSets(call: CutSetsCall, stdin: Uint8Array, tell: Tell): Outco
   if (errors.length > 0) return notRun(call.format, documents[0]?.file ?? call.file, errors);
   const { order, kinds } = call;
   const of = subjectOfText(cluster, call.of, call.file);
-  const found = finish(search(cluster, { of, order, kinds }), 'combinations checked', tell);
-  return answer(call.format === 'json' ? json(report(found)) : cutSetsText(cluster, found), true);
+  const found = finish(search(new FailureSimulator(cluster), { of, order, kinds }), 'combinations checked', tell);
+  return answer(
+    call.format === 'json' ? json(report(found)) : cutSetsText(cluster, found, kinds.includes('site')),
+    true,
+  );
 }

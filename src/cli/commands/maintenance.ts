@@ -1,78 +1,84 @@
-import { planMaintenance } from '../../analysis';
-import type { Maintenance, MaintenanceMove } from '../../analysis';
+/** `hacluster maintenance`: plans updates of all nodes. */
+import type { Interruption } from '../../analysis/maintenance/interruptions';
+import { planMaintenance, timeWithoutReserve } from '../../analysis/maintenance/plan';
+import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
+import { machineNames } from '../../analysis/maintenance/update-host';
+import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { maintenanceChecklist, maintenanceScenario } from '../../interchange/export/maintenance';
+import { describeObstacles } from '../../presentation/maintenance/sentences';
+import { maintenanceText } from '../../presentation/maintenance/text';
 import { answer, json } from '../call';
 import type { MaintenanceCall, Outcome, Tell } from '../call';
 import { readToRun } from '../design';
 import { readSource } from '../files';
-import { notRun } from '../not-run';
 import { hostNamed } from '../hosts';
+import { notRun } from '../not-run';
 import { finish } from '../progress';
-import { maintenanceText } from '../text/maintenance';
 
 function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
   return { vm: machine, to, mode, ms };
 }
 
-function report({ steps, interrupted, interruptedGroups, displaced }: Maintenance): object {
+function stepReport(step: MaintenanceStep): object {
+  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, risk } = step;
   return {
-    version: 1,
-    steps: steps.map(
-      ({
-        host,
-        from_ms,
-        drained_ms,
-        resumed_ms,
-        returned_ms,
-        to_ms,
-        moves,
-        stuck,
-        atShutdown,
-        preempted,
-        stoppedFirst,
-        risk,
-      }) => ({
-        host,
-        from_ms,
-        drained_ms,
-        resumed_ms,
-        returned_ms,
-        to_ms,
-        moves: moves.map(moveReport),
-        stuck,
-        moved_at_shutdown: atShutdown.map(moveReport),
-        preempted,
-        stopped_first: stoppedFirst,
-        reserve: risk === undefined,
-        risk: risk ? { host: risk.host, vms: risk.machines, groups: risk.groups, why: risk.why } : null,
-      }),
-    ),
-    interrupted: interrupted.map(({ machine, ms, why, during }) => ({ vm: machine, ms, why, during })),
-    interrupted_groups: interruptedGroups,
-    displaced,
-    without_reserve_ms: steps.reduce((sum, { risk, from_ms }) => sum + (risk ? risk.until_ms - from_ms : 0), 0),
-    possible: steps.every(({ stuck }) => stuck.length === 0),
+    host,
+    from_ms,
+    drained_ms,
+    resumed_ms,
+    returned_ms,
+    to_ms,
+    moves: step.moves.map(moveReport),
+    moved_groups: step.roleMoves,
+    stuck: step.stuck,
+    stuck_groups: step.stuckRoles,
+    moved_at_shutdown: step.atShutdown.map(moveReport),
+    preempted: machineNames(step.preempted),
+    stopped_first: step.stoppedFirst.map(({ name }) => name),
+    reserve: risk === undefined,
+    risk: risk ? { host: risk.host, vms: risk.machines, groups: risk.groups, why: risk.why } : null,
   };
 }
 
-/** `hacluster maintenance`: plans updates of all hosts. Exit status 1: a virtual machine has no other host. */
+function outageReport({ ms, why, during, staysDown }: Interruption): object {
+  return { ms, why, during, stays_down: staysDown ?? null };
+}
+
+function report(plan: Maintenance): object {
+  const { steps, interrupted, breakdowns, displaced, isPossible } = plan;
+  const ofKind = (...kinds: readonly string[]): readonly Interruption[] =>
+    interrupted.filter(({ service }) => kinds.includes(service.kind));
+  return {
+    version: 1,
+    steps: steps.map(stepReport),
+    interrupted: ofKind('virtual_machine').map((one) => ({ vm: one.service.name, ...outageReport(one) })),
+    interrupted_groups: ofKind('group').map((one) => ({ group: one.service.name, ...outageReport(one) })),
+    interrupted_clusters: ofKind('guest_cluster', 'nlb_cluster').map((one) => ({
+      kind: one.service.kind,
+      name: one.service.name,
+      ...outageReport(one),
+    })),
+    breakdowns: breakdowns.map((one) => ({ ...one, to_ms: one.to_ms === Infinity ? null : one.to_ms })),
+    displaced,
+    without_reserve_ms: timeWithoutReserve(plan),
+    possible: isPossible,
+  };
+}
+
+/** The exit status is 1 if the plan is not possible. */
 export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, tell: Tell): Outcome {
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
   const format = call.format === 'json' ? 'json' : 'text';
   if (errors.length > 0) return notRun(format, documents[0]?.file ?? call.file, errors);
   for (const name of call.order ?? []) hostNamed(cluster, name);
-  const plan = finish(
-    planMaintenance(cluster, { order: call.order, update_ms: call.updateTime }),
-    'hosts planned',
-    tell,
-  );
-  const isPossible = plan.steps.every(({ stuck }) => stuck.length === 0);
-  if (call.format === 'json') return answer(json(report(plan)), isPossible);
+  const work = planMaintenance(cluster, { order: call.order, update_ms: call.updateTime });
+  const plan = finish(work, 'steps planned and checked', tell);
   const texts = {
-    text: () => maintenanceText(plan, cluster),
+    json: () => json(report(plan)),
+    text: () => maintenanceText(cluster, plan),
     scenario: () => maintenanceScenario(cluster, plan),
-    powershell: () => maintenanceChecklist(plan, cluster),
+    powershell: () => maintenanceChecklist(cluster, plan, describeObstacles(plan)),
   };
-  return answer(texts[call.format](), isPossible);
+  return answer(texts[call.format](), plan.isPossible);
 }

@@ -1,4 +1,4 @@
-import { tryScenario } from '../../analysis';
+import { tryScenario } from '../../analysis/scenarios';
 import { locatorOf } from '../../interchange/diagnostics';
 import { toJunit } from '../../interchange/junit';
 import type { TestTimes } from '../../interchange/junit';

@@ -1,17 +1,56 @@
-import { tryMoves, verify as search, verifyReport } from '../../analysis';
-import type { MoveTest, Verification } from '../../analysis';
-import type { Cluster } from '../../model/cluster';
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import { tryMoves } from '../../analysis/moves/moves';
+import type { MoveTest } from '../../analysis/moves/moves';
+import { reserveOf } from '../../analysis/tolerance/reserve';
+import { hasPlacement } from '../../analysis/tolerance/shortage';
+import { verify as verifyDesign } from '../../analysis/tolerance/verify';
+import type { Verification } from '../../analysis/tolerance/verify';
+import { verificationText } from '../../presentation/tolerance/text';
+import { describeMissingSites, formatAction } from '../../presentation/verdict';
 import { answer, json } from '../call';
 import type { Outcome, Tell, VerifyCall } from '../call';
 import { readToRun } from '../design';
 import { readSource } from '../files';
 import { notRun } from '../not-run';
 import { finish } from '../progress';
-import { verifyText } from '../text/verify';
+import { namedJson, untestedJson } from '../verdict-json';
 
-function verification(cluster: Cluster, { failures, kinds, ordered }: VerifyCall, tell: Tell): Verification {
-  const request = { failures: failures ?? cluster.tolerates, kinds, ordered };
-  return finish(search(cluster, request), ordered ? 'sequences checked' : 'combinations checked', tell);
+function verificationJson(
+  simulator: FailureSimulator,
+  verification: Verification,
+  moves: readonly MoveTest[] | undefined,
+): unknown {
+  const { cluster, atRest, services } = simulator;
+  const { failures, kinds, checked, survived, tolerates, counterexamples, unprotected, untested } = verification;
+  return {
+    version: 1,
+    failures,
+    kinds,
+    checked,
+    survived,
+    exhaustive: true,
+    tolerates,
+    counterexamples: counterexamples.map((one) => ({
+      faults: one.faults.map(namedJson),
+      lost: one.lost.map(({ service, why }) => ({ ...namedJson(service), why })),
+      placement_exists: hasPlacement(simulator, one) ?? null,
+      from: one.isAfterSettling ? 'settled' : 'as_written',
+      actions: one.actions.map(formatAction),
+    })),
+    services: services.length,
+    unprotected: unprotected.map((service) => ({ ...namedJson(service), why: service.unprotected })),
+    not_tested: untested.map(untestedJson),
+    assumptions: kinds.includes('site') ? describeMissingSites(cluster) : [],
+    reserve: reserveOf(cluster, atRest.run.initial, failures),
+    ...(moves && {
+      moves: moves.map(({ group, to, why }) => ({
+        group: group.name,
+        to: to.name,
+        starts: why === undefined,
+        why: why ?? null,
+      })),
+    }),
+  };
 }
 
 /** `hacluster verify`: lists the combinations of faults that the design does not survive, and the moves that fail. */
@@ -19,16 +58,17 @@ export function verify(call: VerifyCall, stdin: Uint8Array, tell: Tell): Outcome
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
   if (errors.length > 0) return notRun(call.format, documents[0]?.file ?? call.file, errors);
-  const found = verification(cluster, call, tell);
-  const moves: readonly MoveTest[] | undefined = call.moves
-    ? finish(tryMoves(cluster), 'moves tested', tell)
-    : undefined;
-  const hasNoHosts = cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0;
+  const { kinds, ordered } = call;
+  const simulator = new FailureSimulator(cluster);
+  const work = verifyDesign(simulator, { failures: call.failures ?? cluster.tolerates, kinds, ordered });
+  const found = finish(work, ordered ? 'sequences checked' : 'combinations checked', tell);
+  const moves = call.moves ? finish(tryMoves(cluster), 'moves tested', tell) : undefined;
+  const lacksNodes = cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0;
   const isFine =
-    !hasNoHosts && found.counterexamples.length === 0 && (moves ?? []).every(({ why }) => why === undefined);
-  if (hasNoHosts && call.format === 'text')
-    return answer('The design has no nodes, so no virtual machine can run. Add node blocks.\n', false);
+    !lacksNodes && found.counterexamples.length === 0 && (moves ?? []).every(({ why }) => why === undefined);
   const text =
-    call.format === 'json' ? json(verifyReport(found, moves)) : verifyText(found, moves, call.ordered, cluster);
+    call.format === 'json'
+      ? json(verificationJson(simulator, found, moves))
+      : verificationText(simulator, found, moves, call.file);
   return answer(text, isFine);
 }

@@ -1,6 +1,7 @@
 import path from 'node:path';
-import { sayConsequence } from '../../analysis';
-import type { Consequence, SideNames } from '../../analysis';
+import { describeConsequence } from '../../presentation/compare';
+import type { Consequence } from '../../analysis/tolerance/compare';
+import type { SideNames } from '../../presentation/compare';
 import type { ComparedSide, Comparison, Difference, ShownValue, Verdict } from '../../interchange/compare';
 import { countOf, someOf } from '../../model/words';
 
@@ -79,7 +80,7 @@ export function compareText(
     ...(unknown > 0 ? [`${String(unknown)} not in the snapshot`] : []),
   ];
   return [
-    ...consequences.map((one) => sayConsequence(one, names)),
+    ...consequences.map((one) => describeConsequence(one, names)),
     ...(withoutMemory.length > 0
       ? [`Node failures are not simulated, because the memory of ${namesText(withoutMemory)} is missing.`]
       : []),

@@ -1,14 +1,40 @@
-import { maintenanceExpectations, plannedActions } from '../../analysis';
-import type { Maintenance, MaintenanceStep } from '../../analysis';
+/** A maintenance plan as a scenario, and as a checklist of PowerShell commands. Both have the actions of its run. */
+import { servicesOf } from '../../analysis/failures/services';
+import type { Service } from '../../analysis/failures/services';
+import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { writeDuration } from '../../language/schema/units';
+import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isPool } from '../../model/pools';
 import { commentText, literal } from './powershell/text';
 
+/** Services with an expectation: a scenario with thousands of lines would not be read. */
+const maxExpectations = 50;
+
+function subjectOf({ kind, name, group }: Service): string {
+  // Something else may have the name of a service that is not a clustered virtual machine.
+  return `${kind === 'virtual_machine' && group ? '' : `${kind} `}${writeName(name)}`;
+}
+
+/** Expects the outages of the run, the longest first. A service that does not come back fails the scenario. */
+function expectations(cluster: Cluster, { interrupted }: Maintenance): readonly string[] {
+  const sums = new Map<Service, number>();
+  for (const { service, ms, staysDown } of interrupted)
+    sums.set(service, (sums.get(service) ?? 0) + (staysDown ? Infinity : ms));
+  const longestFirst = [...sums].sort(([, one], [, other]) => Number(other > one) - Number(other < one));
+  const services = new Set([...longestFirst.map(([service]) => service), ...servicesOf(cluster)]);
+  return [...services].slice(0, maxExpectations).map((service) => {
+    const [subject, ms] = [subjectOf(service), sums.get(service) ?? 0];
+    if (ms === 0) return `expect no outage of ${subject}`;
+    if (ms === Infinity) return `expect no outage of ${subject} # fails: it does not come back`;
+    return `expect outage of ${subject} below ${writeDuration((Math.floor(ms / 1000) + 1) * 1000)}`;
+  });
+}
+
 /** Writes a maintenance plan as a scenario, to be added to the design, stepped through and tested. */
 export function maintenanceScenario(cluster: Cluster, plan: Maintenance, name = 'Maintenance'): string {
-  const actions = plannedActions(plan).map(({ time_ms, text }) => `at ${writeDuration(time_ms)} ${text}`);
-  const lines = [...actions, ...maintenanceExpectations(cluster, plan)].map((line) => `  ${line}`);
+  const actions = plan.actions.map(({ time_ms, text }) => `at ${writeDuration(time_ms)} ${text}`);
+  const lines = [...actions, ...expectations(cluster, plan)].map((line) => `  ${line}`);
   return [`scenario "${name}" {`, ...lines, '}', ''].join('\n');
 }
 
@@ -27,35 +53,41 @@ function moveCommand(group: string, to: string): string {
 
 /** The commands for each host. What happens between them is up to the administrator. */
 function commandsFor(
-  { host, stuck, stoppedFirst, movedFirst }: MaintenanceStep,
+  { host, stuck, stuckRoles, stoppedFirst, movedFirst }: MaintenanceStep,
   drains: boolean,
   hasPool: boolean,
 ): readonly string[] {
   const name = literal(host);
-  const off = commentText(stuck.join(', '));
+  const staying = commentText([...stuck, ...stuckRoles].join(', '));
   return [
     '',
     ...(hasPool ? storageLines.before : []),
-    ...(stuck.length > 0 ? [`# Shut down first, because a drain cannot move them: ${off}`] : []),
+    ...(staying ? [`# A drain cannot move these, and they stop when the node shuts down: ${staying}`] : []),
     ...(stoppedFirst.length > 0 ? ['# This frees memory for the drain:'] : []),
-    ...stoppedFirst.map((group) => `Stop-ClusterGroup -Name ${literal(group)}`),
+    ...stoppedFirst.map((group) => `Stop-ClusterGroup -Name ${literal(group.name)}`),
     ...movedFirst.map(({ group, to }) => moveCommand(group, to)),
     drains ? `Suspend-ClusterNode -Name ${name} -Drain -Wait` : `Stop-ClusterNode -Name ${name}`,
     `# Install the updates on ${commentText(host)}, and restart it.`,
     drains ? `Resume-ClusterNode -Name ${name} -Failback Immediate` : `Start-ClusterNode -Name ${name}`,
     ...movedFirst.map(({ group }) => moveCommand(group, host)),
-    ...(stuck.length > 0 ? [`# Start again: ${off}`] : []),
+    ...(staying ? [`# Check that these run again: ${staying}`] : []),
     ...(stoppedFirst.length > 0 ? ['# When the virtual machines are back:'] : []),
-    ...stoppedFirst.map((group) => `Start-ClusterGroup -Name ${literal(group)}`),
+    ...stoppedFirst.map((group) => `Start-ClusterGroup -Name ${literal(group.name)}`),
     ...(hasPool ? storageLines.after : []),
   ];
 }
 
-/** Writes a maintenance plan as a checklist of PowerShell commands, to be run one at a time. */
-export function maintenanceChecklist({ steps }: Maintenance, { name, profile, storages }: Cluster): string {
+/** Writes a maintenance plan as PowerShell commands, to be run one at a time. `obstacles`: why the plan is not possible. */
+export function maintenanceChecklist(
+  { name, profile, storages }: Cluster,
+  { steps }: Maintenance,
+  obstacles: readonly string[],
+): string {
   const hasPool = storages.all.some(isPool);
   return [
     `# Maintenance of ${commentText(name)}: run these commands one at a time. Continue when all virtual machines are back.`,
+    ...(obstacles.length > 0 ? ['# WARNING: this plan is not possible without an outage.'] : []),
+    ...obstacles.map((obstacle) => `# ${commentText(obstacle)}.`),
     ...steps.flatMap((step) => commandsFor(step, profile.drains, hasPool)),
     '',
   ].join('\n');

@@ -30,7 +30,7 @@ export const clusterBlocks = {
         min: 0,
         max: 63,
         defaultText: '1, or 0 with a single node',
-        doc: 'Number of nodes that may fail so that every virtual machine can still run on the others.',
+        doc: 'Number of nodes that may fail so that every virtual machine and role can still run on the others.',
         source: sources.achievingAvailability,
       },
       same_subnet_delay: {

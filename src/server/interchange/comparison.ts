@@ -1,5 +1,6 @@
-import { consequencesOf, nodeFailures, sayConsequence, withoutMemory } from '../../analysis';
-import type { Consequence, NodeFailure, NodeOutage } from '../../analysis';
+import { consequencesOf, nodeFailures, serviceKey, withoutMemory } from '../../analysis/tolerance/compare';
+import { describeConsequence } from '../../presentation/compare';
+import type { Consequence, NodeFailure, ServiceOutage } from '../../analysis/tolerance/compare';
 import { compareSettings, designSide, fixScript, importedSide } from '../../interchange/compare';
 import type { ComparedSide, Difference, ShownValue } from '../../interchange/compare';
 import { importBlocks } from '../../interchange/import';
@@ -93,8 +94,9 @@ function groupsOf(
 }
 
 /** What happens to an element in one of the clusters when a node fails. */
-function outcomeOf({ name, kind }: NodeOutage, failure: NodeFailure | undefined): Outcome {
-  const outage = failure?.outages.get(`${kind} ${name.toLowerCase()}`);
+function outcomeOf({ service }: ServiceOutage, failure: NodeFailure | undefined): Outcome {
+  const { name } = service;
+  const outage = failure?.outages.get(serviceKey(service));
   if (!outage) return { state: 'online', text: `${name} keeps running` };
   if (outage.duration_ms === undefined)
     return { state: 'failed', text: `${name} down until ${failure?.node ?? ''} is repaired` };
@@ -120,6 +122,8 @@ function failuresView(
   });
 }
 
+const sameOutcome = 'After the failure of any one node, the same services are interrupted or stay down.';
+
 function verdictOf(
   consequences: readonly Consequence[],
   count: number,
@@ -135,17 +139,16 @@ function verdictOf(
       detail: `Failures cannot be compared: the memory of ${incomplete[0] ?? ''} is missing.`,
     };
   if (worst) {
-    const [title = '', rest = ''] = sayConsequence(worst, names).replace(/\.$/, '').split('; ');
+    const [title = '', rest = ''] = describeConsequence(worst, names).replace(/\.$/, '').split('; ');
     const count = consequences.filter(({ node }) => node !== '').length;
-    const more = count > 1 ? ` ${count} host failures end differently.` : '';
+    const more = count > 1 ? ` ${count} node failures end differently.` : '';
     return { state: worst.b.length > 0 ? 'failed' : 'pending', title, detail: `${capitalised(rest)}.${more}` };
   }
-  if (count === 0)
-    return { state: 'online', title: 'No setting differs', detail: 'Every failure of one host has the same result.' };
+  if (count === 0) return { state: 'online', title: 'No setting differs', detail: sameOutcome };
   return {
     state: 'pending',
     title: `${settings} ${count === 1 ? 'differs' : 'differ'}, with the same outcome`,
-    detail: 'Every failure of one host has the same result.',
+    detail: sameOutcome,
   };
 }
 
@@ -165,7 +168,9 @@ export function compareDesign(cluster: Cluster, documents: readonly Document[], 
     const names = isImport
       ? { a: 'as designed', b: 'as built' }
       : { a: 'in this design', b: `in ${compared.files[0]?.name ?? ''}` };
-    const affected = new Set(consequences.flatMap((one) => [...one.a, ...one.b]).map(({ name }) => name.toLowerCase()));
+    const affected = new Set(
+      consequences.flatMap((one) => [...one.a, ...one.b]).map(({ service }) => service.name.toLowerCase()),
+    );
     const members = new Set(
       [...cluster.guestClusters.all, ...cluster.nlbClusters.all]
         .filter(({ key }) => affected.has(key))

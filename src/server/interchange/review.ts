@@ -1,4 +1,8 @@
-import { hostsNeeded, largestHost, verify, withoutMemory } from '../../analysis';
+/** The review of an import: what the files contain, what is missing, and whether the hosts are enough. */
+import { largestNode } from '../../analysis/capacity/equal-nodes';
+import { hostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { createLimitFinder } from '../../analysis/capacity/limit';
+import { withoutMemory } from '../../analysis/tolerance/compare';
 import { importBlocks, writeImport } from '../../interchange/import';
 import type { NewHosts, Remark } from '../../interchange/import';
 import { createDocument } from '../../language/document';
@@ -6,9 +10,9 @@ import { isVersion, versions } from '../../language/schema/version';
 import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
-import { nodeMb } from '../../model/memory';
+import { bytesPerMb } from '../../model/memory';
 import { finished } from '../../model/slices';
-import { countOf, listOf } from '../../model/words';
+import { failedReview, pendingReview, survivedReview } from '../../presentation/capacity/review';
 import type {
   HostChoice,
   ImportReview,
@@ -50,58 +54,14 @@ function newHosts({ count, memory, reserve, processors, first }: HostChoice): Ne
   };
 }
 
-function gigabytes(bytes: number): string {
-  return `${Math.round(bytes / gigabyte).toLocaleString('en-US')} GB`;
-}
-
-/** States whether all virtual machines still run if any one host fails, with the figures that decide it. */
-function verdictOf(cluster: Cluster): Verdict {
-  const hosts = cluster.nodes.all;
-  const machines = cluster.virtualMachines.all.filter(({ values }) => values.state === 'running');
-  const needed = machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0);
-  const demand = `${countOf(machines.length, 'running virtual machine')} ${machines.length === 1 ? 'needs' : 'need'} ${gigabytes(needed)} of memory.`;
-  const incomplete = withoutMemory(cluster);
-  if (hosts.length === 0)
-    return {
-      state: 'pending',
-      title: 'Choose the hosts',
-      detail: `${demand} Enter the number of hosts and their memory.`,
-    };
-  if (incomplete.length > 0)
-    return {
-      state: 'pending',
-      title: `The memory of ${incomplete.length > 2 ? countOf(incomplete.length, 'element') : listOf(incomplete)} is missing`,
-      detail: `Add it to the design to see what fits: ${listOf(incomplete.slice(0, 3))}${incomplete.length > 3 ? ' and others' : ''}.`,
-    };
-  if (hosts.length === 1)
-    return {
-      state: 'pending',
-      title: 'One host cannot take over from another',
-      detail: `${demand} Add a second host.`,
-    };
-  const { counterexamples } = finished(
-    verify(cluster, { failures: 1, kinds: ['node'], ordered: false }),
-    () => undefined,
-  );
-  const others = hosts.length - 1;
-  const memory = hosts.map((host) => nodeMb(host) * 1024 ** 2).sort((one, other) => one - other);
-  const left = gigabytes(memory.slice(0, others).reduce((sum, one) => sum + one, 0));
-  const [worst] = counterexamples.toSorted((one, other) => other.lost.length - one.lost.length);
-  if (!worst)
-    return {
-      state: 'online',
-      title: `${others} of ${hosts.length} hosts ${others === 1 ? 'is' : 'are'} enough`,
-      detail: `${demand} If any one host fails, the other ${others} have ${left} for them, and all run again.`,
-    };
-  const largest = largestHost(cluster);
-  const enough = largest && hostsNeeded(cluster, nodeMb(largest), 1)?.count;
-  const advice = enough !== undefined && enough > hosts.length ? ` ${enough} hosts like these are needed.` : '';
-  const when = worst.faults[0] ? `If ${worst.faults[0].name} fails` : 'Even without a failure';
-  return {
-    state: 'failed',
-    title: `${others} of ${hosts.length} hosts ${others === 1 ? 'is' : 'are'} not enough`,
-    detail: `${demand} ${when}, ${countOf(worst.lost.length, 'virtual machine')} cannot run.${advice}`,
-  };
+/** Returns the verdict of `verify` on the loss of one host, and what `capacity` says if it is not survived. */
+function reviewVerdict(cluster: Cluster): Verdict {
+  const pending = pendingReview(cluster, withoutMemory(cluster));
+  if (pending) return pending;
+  const limit = finished(createLimitFinder(1)(cluster));
+  if (!limit) return survivedReview(cluster);
+  const hostMb = (largestNode(cluster.nodes.all)?.values.memory ?? 0) / bytesPerMb;
+  return failedReview(cluster, limit, finished(hostsNeeded(cluster, hostMb, 1)));
 }
 
 /** Converts the files and says what was found, what is missing, and whether one host may fail. */
@@ -130,7 +90,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       name: cluster.name,
       version: cluster.version,
       versions,
-      verdict: verdictOf(cluster),
+      verdict: reviewVerdict(cluster),
       found: counts,
       remarks: remarksOf(imported.report, text),
       text,

@@ -1,4 +1,4 @@
-import { lateFindings } from '../../analysis';
+import { simulationFindings } from '../../analysis/rules/rules';
 import { inSlices } from '../work/in-slices';
 import type { LateService } from './late';
 
@@ -8,7 +8,7 @@ export function inlineLate(): LateService {
     begin: (design) => {
       let isCancelled = false;
       const findings = inSlices(
-        () => lateFindings(design, []),
+        () => simulationFindings(design),
         () => !isCancelled,
       );
       return {

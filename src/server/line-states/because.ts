@@ -1,4 +1,4 @@
-import { declaredKeys } from '../../analysis';
+import { declaredKeys } from '../../analysis/scenarios';
 import { countUpTo } from '../../debug/history';
 import type { History } from '../../debug/history';
 import { sayMoment } from '../../model/duration';

@@ -1,5 +1,5 @@
-import { declaredKeys, declaredOf } from '../../analysis';
-import type { Declared } from '../../analysis';
+import { declaredKeys, declaredOf } from '../../analysis/scenarios';
+import type { Declared } from '../../analysis/scenarios';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';

@@ -1,4 +1,4 @@
-import type { Declared } from '../../analysis';
+import type { Declared } from '../../analysis/scenarios';
 import type { Cluster } from '../../model/cluster';
 import { sayState } from '../../model/words';
 import type { StateTone } from '../../protocol/line-states';

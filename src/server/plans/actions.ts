@@ -1,24 +1,27 @@
-import type { Maintenance } from '../../analysis';
+/** What the buttons of the planning pages do: edit the design, start a simulation, or save a script. */
+import { extraMachines } from '../../analysis/capacity/extra-machines';
+import type { Progress } from '../../analysis/progress';
 import { setAttribute } from '../../checks/edits/attribute';
 import { maintenanceChecklist, maintenanceScenario } from '../../interchange/export/maintenance';
 import type { Document } from '../../language/document';
 import { writeSize } from '../../language/schema/units';
-import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { describeObstacles, isSavedForPriority } from '../../presentation/maintenance/sentences';
+import { formatAction } from '../../presentation/verdict';
 import type { PlanAction, PlanActionResult, PlanValues } from '../../protocol/plans';
 import type { PlacedEdit } from '../editing/workspace-edit';
 import { placed } from '../placed';
-import { asItIs, replacementOf, requestOf, withMachines } from './capacity';
-import type { CapacityOf, Work } from './capacity';
-import { designWithSpeed } from './maintenance';
+import { ownersOf, replacementOf } from './capacity';
+import type { CapacityPlanner } from './capacity';
+import type { MaintenancePlanner } from './maintenance';
 
 /** What the actions of the pages need. */
 export interface ActionContext {
   readonly design: Design;
   readonly values: PlanValues;
-  readonly capacityOf: CapacityOf;
-  readonly plan: () => Work<Maintenance>;
+  readonly capacity: CapacityPlanner;
+  readonly maintenance: MaintenancePlanner;
   /** Edits as the extension applies them. */
   readonly edit: (edits: readonly PlacedEdit[]) => PlanActionResult;
 }
@@ -36,71 +39,79 @@ function appended(document: Document, text: string): readonly PlacedEdit[] {
 /** A name that no scenario has: `Maintenance`, `Maintenance 2`. */
 function freeName({ scenarios }: Cluster): string {
   for (let number = 1; ; number += 1) {
-    const name = number === 1 ? 'Maintenance' : `Maintenance ${String(number)}`;
+    const name = number === 1 ? 'Maintenance' : `Maintenance ${number}`;
     if (!scenarios.get(name.toLowerCase())) return name;
   }
 }
 
-type Act = (context: ActionContext, document: Document) => Work<PlanActionResult>;
+function changeHost({ design: { cluster, documents }, values, edit }: ActionContext): PlanActionResult {
+  const replacement = replacementOf(cluster, values);
+  const edits =
+    replacement && placed([setAttribute(replacement.node, 'memory', writeSize(replacement.memory))], documents);
+  return edits ? edit(edits) : outdated;
+}
 
-const actions: Readonly<Record<PlanAction, Act>> = {
-  *addMachines({ design, values, capacityOf, edit }, document) {
-    const request = requestOf(design.cluster, values);
-    const { more, hosts } = yield* capacityOf(asItIs(design), request);
-    if (more === undefined) return outdated;
-    return edit(appended(document, withMachines(design, hosts.slice(0, more), request.vmMemory).text));
+type Work = Generator<Progress, PlanActionResult, undefined>;
+
+/** The actions that need an answer first. `document` is the first file of the design. */
+const actions: Readonly<
+  Record<Exclude<PlanAction, 'changeHost'>, (context: ActionContext, document: Document) => Work>
+> = {
+  *addMachines({ design, values, capacity, edit }, document) {
+    const found = yield* capacity.capacity(values);
+    const lines = extraMachines(design.cluster, ownersOf(found), capacity.request(values).vmMemory);
+    return lines.length > 0 ? edit(appended(document, lines.join(''))) : outdated;
   },
-  *stepThroughMore({ design, values, capacityOf }, document) {
-    const request = requestOf(design.cluster, values);
-    const { more = 0, limit, hosts } = yield* capacityOf(asItIs(design), request);
-    const { text } = withMachines(design, hosts, request.vmMemory);
+  *stepThroughMore({ design, values, capacity }, document) {
+    const { limit, tooMany } = yield* capacity.capacity(values);
+    const lines = extraMachines(design.cluster, tooMany, capacity.request(values).vmMemory);
     return {
       kind: 'simulate',
-      name: `With ${String(more + 1)} more VMs`,
-      text: `${document.text()}\n${text}\n`,
-      actions: (limit?.after ?? []).map(({ kind, name }) => `0s fail ${kind} ${writeName(name)}`),
+      name: `With ${lines.length} more VMs`,
+      text: `${document.text()}\n${lines.join('')}`,
+      actions: limit?.actions.map(formatAction) ?? [],
     };
   },
-  // eslint-disable-next-line require-yield -- The other actions calculate first.
-  *changeHost({ design: { cluster, documents }, values, edit }) {
-    const replacement = replacementOf(cluster, values);
-    const edits =
-      replacement && placed([setAttribute(replacement.host, 'memory', writeSize(replacement.memory))], documents);
-    return edits ? edit(edits) : outdated;
-  },
-  *stepThroughPlan({ design, values, plan }) {
-    const { actions: steps } = yield* plan();
-    const [changed, ...others] = designWithSpeed(design, values).documents;
+  *stepThroughPlan({ values, maintenance }) {
+    const { design, plan } = yield* maintenance.plan(values);
+    const [changed, ...others] = design.documents;
     return {
       kind: 'simulate',
       name: 'Maintenance',
       // A copy has no place from which it could include other files.
       text: values.speed === undefined || others.length > 0 ? null : (changed?.text() ?? null),
-      actions: steps.map(({ time_ms, text }) => `${String(Math.ceil(time_ms / 1000))}s ${text}`),
+      actions: plan.actions.map(formatAction),
     };
   },
-  *raisePriority({ design: { cluster, documents }, plan, edit }) {
-    const { interrupted } = yield* plan();
-    const saved = interrupted.filter(({ why }) => why === 'saved');
-    const groups = saved.flatMap(({ machine }) => {
-      const group = cluster.groups.get(cluster.virtualMachines.get(machine.toLowerCase())?.group);
-      return group?.values.priority === 'low' ? [group] : [];
-    });
-    const edits = [...new Set(groups)].map((group) => setAttribute(group, 'priority', 'medium'));
-    const all = edits.length > 0 ? placed(edits, documents) : undefined;
-    return all ? edit(all) : outdated;
+  *raisePriority({ design: { cluster, documents }, values, maintenance, edit }) {
+    const { plan } = yield* maintenance.plan(values);
+    const saved = plan.interrupted.filter((one) => isSavedForPriority(cluster, one));
+    const groups = new Set(saved.flatMap(({ service }) => cluster.groups.get(service.group?.key) ?? []));
+    const low = [...groups].filter((group) => group.values.priority === 'low');
+    const edits =
+      low.length > 0 &&
+      placed(
+        low.map((group) => setAttribute(group, 'priority', 'medium')),
+        documents,
+      );
+    return edits ? edit(edits) : outdated;
   },
-  *addScenario({ design: { cluster }, plan, edit }, document) {
-    return edit(appended(document, maintenanceScenario(cluster, yield* plan(), freeName(cluster))));
+  *addScenario({ design: { cluster }, values, maintenance, edit }, document) {
+    // The scenario runs on the design as it is written, without the speed that was chosen on the page.
+    const { speed: _, ...written } = values;
+    const { plan } = yield* maintenance.plan(written);
+    return edit(appended(document, maintenanceScenario(cluster, plan, freeName(cluster))));
   },
-  *saveChecklist({ design: { cluster }, plan }) {
-    const text = maintenanceChecklist(yield* plan(), cluster);
+  *saveChecklist({ values, maintenance }) {
+    const { design, plan } = yield* maintenance.plan(values);
+    const text = maintenanceChecklist(design.cluster, plan, describeObstacles(plan));
     return { kind: 'save', text, label: 'PowerShell', ending: '-maintenance.ps1' };
   },
 };
 
 /** Calculates what the extension has to do for an action. */
-export function* planAction(action: PlanAction, context: ActionContext): Work<PlanActionResult> {
+export function* planAction(action: PlanAction, context: ActionContext): Work {
   const [document] = context.design.documents;
-  return document ? yield* actions[action](context, document) : outdated;
+  if (!document) return outdated;
+  return action === 'changeHost' ? changeHost(context) : yield* actions[action](context, document);
 }

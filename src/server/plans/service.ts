@@ -1,7 +1,5 @@
-import { capacity, planMaintenance, startAll } from '../../analysis';
-import type { AllStarted, Capacity, Maintenance, Progress } from '../../analysis';
-import { createDesignReader } from '../../model/design';
-import type { DesignReader } from '../../model/design';
+/** Answers the requests of the planning pages, in slices, and cancels work that a newer request replaces. */
+import type { Progress } from '../../analysis/progress';
 import type {
   PlanActionParams,
   PlanActionResult,
@@ -9,7 +7,6 @@ import type {
   PlanProgressParams,
   PlanRequestResult,
   PlanResult,
-  PlanValues,
   StopPlanParams,
 } from '../../protocol/plans';
 import { plannedFiles } from '../editing/workspace-edit';
@@ -17,9 +14,8 @@ import { problemOf } from '../unclear';
 import { inSlices } from '../work/in-slices';
 import type { Analysis, Workspace } from '../workspace';
 import { planAction } from './actions';
-import { hostsPart, morePart, replacedPart } from './capacity';
-import type { CapacityOf, Work } from './capacity';
-import { designWithSpeed, maintenanceRequest, maintenanceView } from './maintenance';
+import { CapacityPlanner } from './capacity';
+import { MaintenancePlanner } from './maintenance';
 
 /** The answers behind the pages *Plan Capacity* and *Plan Maintenance*. */
 export interface Plans {
@@ -32,34 +28,28 @@ export interface Plans {
 /** Time between two messages about the progress, ms. */
 const progressPause_ms = 300;
 
-function isProgress(slice: unknown): slice is Progress {
-  return typeof slice === 'object' && slice !== null && 'done' in slice && 'total' in slice;
+interface Planners {
+  readonly capacity: CapacityPlanner;
+  readonly maintenance: MaintenancePlanner;
 }
 
-/** Calculates once for each version of a design and key. */
-function createMemory<T>(): (analysis: Analysis, key: string, work: () => Work<T>) => Work<T> {
-  const known = new WeakMap<Analysis, Map<string, T>>();
-  return function* (analysis, key, work) {
-    const results = known.get(analysis) ?? new Map<string, T>();
-    known.set(analysis, results);
-    const result = results.get(key) ?? (yield* work());
-    results.set(key, result);
-    return result;
-  };
+type Work<T> = Generator<Progress, T, undefined>;
+
+function answerTo({ capacity, maintenance }: Planners, { part, values }: PlanParams): Work<PlanResult | undefined> {
+  return part === 'maintenance' ? maintenance.view(values) : capacity[part](values);
 }
 
 export function createPlans(workspace: Workspace, report: (progress: PlanProgressParams) => void): Plans {
-  const capacities = createMemory<Capacity>();
-  const starts = createMemory<AllStarted | undefined>();
-  const maintenances = createMemory<Maintenance>();
   const newest = new Map<string, PlanParams>();
-
-  // Variants of a design differ in a few declarations, and one reader converts only those again.
-  const readers = new WeakMap<Analysis, DesignReader>();
-  const readerOf = (analysis: Analysis): DesignReader => {
-    const reader = readers.get(analysis) ?? createDesignReader();
-    readers.set(analysis, reader);
-    return reader;
+  const known = new WeakMap<Analysis, Planners>();
+  const plannersOf = (analysis: Analysis): Planners => {
+    const { design } = analysis;
+    const planners = known.get(analysis) ?? {
+      capacity: new CapacityPlanner(design),
+      maintenance: new MaintenancePlanner(design),
+    };
+    known.set(analysis, planners);
+    return planners;
   };
   const read = async (uri: string): Promise<Analysis | { readonly refused: string }> => {
     await workspace.ready(uri);
@@ -71,46 +61,13 @@ export function createPlans(workspace: Workspace, report: (progress: PlanProgres
     const hasNodes = analysis.design.cluster.nodes.all.length > 0;
     return hasNodes ? analysis : { refused: 'The design has no nodes, so nothing can run there. Add a node block.' };
   };
-  const capacityIn =
-    (analysis: Analysis): CapacityOf =>
-    ({ name, documents }, request) =>
-      capacities(analysis, `${name}, ${String(request.failures)}, ${String(request.vmMemory)}`, () =>
-        capacity(documents, request, readerOf(analysis)),
-      );
-  const maintenanceOf = (analysis: Analysis, values: PlanValues): Work<Maintenance> => {
-    const { order, updateMinutes, speed } = values;
-    return maintenances(analysis, JSON.stringify([order, updateMinutes, speed]), () =>
-      planMaintenance(designWithSpeed(analysis.design, values).cluster, maintenanceRequest(values)),
-    );
-  };
-  const workOn = function* (analysis: Analysis, { part, values }: PlanParams): Work<PlanResult | undefined> {
-    const { design } = analysis;
-    switch (part) {
-      case 'more':
-        return yield* morePart(
-          design,
-          values,
-          capacityIn(analysis),
-          (failures) => starts(analysis, String(failures), () => startAll(design.documents, design.cluster, failures)),
-          readerOf(analysis),
-        );
-      case 'replaced':
-        return yield* replacedPart(design, values, capacityIn(analysis));
-      case 'hosts':
-        return hostsPart(design.cluster, values);
-      case 'maintenance': {
-        const plan = yield* maintenanceOf(analysis, values);
-        return maintenanceView(designWithSpeed(design, values).cluster, plan, values);
-      }
-    }
-  };
 
   /** Reports how far some work has come, unless it ends soon. */
-  const reporting = function* <T>(uri: string, work: Work<T>): Work<T> {
+  const reporting = function* <T>(uri: string, work: Work<T>): Generator<undefined, T, undefined> {
     let last_ms = performance.now();
     for (let next = work.next(); ; next = work.next()) {
       if (next.done) return next.value;
-      if (isProgress(next.value) && performance.now() - last_ms > progressPause_ms) {
+      if (performance.now() - last_ms > progressPause_ms) {
         last_ms = performance.now();
         report({ uri, done: next.value.done, total: next.value.total });
       }
@@ -125,7 +82,7 @@ export function createPlans(workspace: Workspace, report: (progress: PlanProgres
       const analysis = await read(params.uri);
       if ('refused' in analysis) return analysis;
       const result = await inSlices(
-        () => reporting(params.uri, workOn(analysis, params)),
+        () => reporting(params.uri, answerTo(plannersOf(analysis), params)),
         () => newest.get(key) === params,
       );
       if (newest.get(key) === params) newest.delete(key);
@@ -140,8 +97,7 @@ export function createPlans(workspace: Workspace, report: (progress: PlanProgres
       const context = {
         design: analysis.design,
         values,
-        capacityOf: capacityIn(analysis),
-        plan: () => maintenanceOf(analysis, values),
+        ...plannersOf(analysis),
         edit: (edits: Parameters<typeof plannedFiles>[0]): PlanActionResult => ({
           kind: 'edit',
           files: plannedFiles(edits, (file) => workspace.get(file)?.version ?? null),

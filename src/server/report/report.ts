@@ -1,15 +1,16 @@
-import { failuresOf, lateFindings } from '../../analysis';
-import type { Failures, Progress } from '../../analysis';
-import { faultKinds } from '../../analysis/fault-kinds';
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import type { Progress } from '../../analysis/progress';
+import { simulationFindings } from '../../analysis/rules/rules';
+import { reportedFailures } from '../../analysis/tolerance/report';
+import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { placementIn } from '../../diagram/layout/placement';
 import { diagnosticsOf } from '../../interchange/diagnostics';
 import type { FileDiagnostics } from '../../interchange/diagnostics';
-import { reportOf } from '../../interchange/report/content';
-import { htmlReport } from '../../interchange/report/html';
-import { markdownReport } from '../../interchange/report/markdown';
 import type { Finding } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { clusterReport } from '../../presentation/report/content';
+import { htmlReport, markdownReport } from '../../presentation/report/render';
 import type { ReportFormat } from '../../protocol/report';
 import type { LayoutService } from '../layout/layout';
 import { drawingOf } from '../pictures/drawing';
@@ -17,7 +18,7 @@ import { drawingOf } from '../pictures/drawing';
 /** The data of a report. `origin`: name of the program and date. */
 export interface ReportSource {
   readonly cluster: Cluster;
-  readonly failures: Failures;
+  readonly failures: ReportedFailures;
   readonly files: readonly FileDiagnostics[];
   readonly origin: string;
 }
@@ -32,14 +33,11 @@ export function* simulateForReport(
   hidden: ReadonlySet<string> = new Set(),
 ): Generator<Progress, Omit<ReportSource, 'origin'>, undefined> {
   const { cluster, documents } = design;
-  const failures = yield* failuresOf(cluster, faultKinds);
-  const total = failures.single.length + (failures.pairs?.length ?? 0);
-  const work = lateFindings(design, found);
-  let step = work.next();
-  for (; !step.done; step = work.next()) yield { done: total, total };
+  const failures = yield* reportedFailures(new FailureSimulator(cluster));
+  const simulated = yield* simulationFindings(design, found);
   const isKnown = ({ code, message }: Finding): boolean =>
     hidden.has(code) || found.some((one) => one.code === code && one.message === message);
-  const late = step.value.filter((finding) => !isKnown(finding));
+  const late = simulated.filter((finding) => !isKnown(finding));
   return { cluster, failures, files: diagnosticsOf(documents, [...found, ...late]) };
 }
 
@@ -65,7 +63,7 @@ export async function writeReport(
   const diagnostics = files.flatMap(({ file, diagnostics: own }) =>
     own.map((one) => (files.length > 1 ? { file, ...one } : one)),
   );
-  const report = reportOf({ cluster, failures, diagnostics });
+  const report = clusterReport(cluster, failures, diagnostics);
   if (format === 'markdown') return markdownReport(report, origin);
   const { drawing } = await drawingOf(cluster, 'placement', onPage(layout));
   return htmlReport(report, drawing, origin);

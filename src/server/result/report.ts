@@ -1,15 +1,14 @@
-import type { Report, Section, Table } from '../../interchange/report/content';
-import { htmlReport } from '../../interchange/report/html';
-import { markdownReport } from '../../interchange/report/markdown';
+import type { ReportDocument, ReportSection, ReportTable } from '../../presentation/report/document';
+import { htmlReport, markdownReport } from '../../presentation/report/render';
 import type { ReportOptions } from '../../protocol/report';
 import type { ResultView, SavingRow } from '../../protocol/result';
 
 /** A section with one table; none if it has no rows. */
-function section(title: string, table: Table, list: readonly string[] = []): readonly Section[] {
+function section(title: string, table: ReportTable, list: readonly string[] = []): readonly ReportSection[] {
   return table.rows.length > 0 ? [{ title, lead: '', tables: [table], list }] : [];
 }
 
-function sectionsOf(result: ResultView, savings: readonly SavingRow[]): readonly Section[] {
+function sectionsOf(result: ResultView, savings: readonly SavingRow[]): readonly ReportSection[] {
   const { outages, unlisted, expectations, wait, assumptions } = result;
   const assumed = assumptions.map(({ text, page }) => `${text} (manual: ${page})`);
   return [
@@ -48,7 +47,7 @@ export function resultReport(
   { format, origin }: ReportOptions,
 ): string {
   const { scenario, subtitle, verdict, figures } = result;
-  const report: Report = {
+  const report: ReportDocument = {
     kind: 'simulation report',
     name: scenario,
     subtitle,

@@ -1,7 +1,9 @@
+import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Place } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';
 import { sayMoment } from '../../model/duration';
-import { countOf, shortListOf } from '../../model/words';
+import { countOf, formatNumber } from '../../model/words';
+import { formatServiceCount, formatServiceNames, serviceNoun } from '../../presentation/verdict';
 import type { ResultView } from '../../protocol/result';
 import type { ExpectationRow } from '../../protocol/run';
 import { candidatesOf } from '../../run/placements';
@@ -37,21 +39,22 @@ function reactionFigure({ events }: Run): ResultView['figures'][number] {
   return { value: sayMoment(first.time_ms - action.time_ms), label, why: `${first.text}.` };
 }
 
-/** Names in the reason for a figure. */
-const mostNames = 3;
-
 function figuresOf(cluster: Cluster, run: Run, table: OutageTable): ResultView['figures'] {
   const [longest] = table.rows;
-  const machines = cluster.virtualMachines.all.length;
-  const machinesIn = (rows: OutageTable['rows']): readonly string[] =>
-    rows.filter(({ kind }) => kind === 'virtual_machine').map(({ name }) => name);
-  const down = machinesIn(table.down);
-  const { harmed } = table;
+  const simulator = new FailureSimulator(cluster);
+  const { down, unprotected, interrupted } = simulator.evaluate(run);
+  const stopped = [...down, ...unprotected];
+  const affected = [
+    ...stopped,
+    ...interrupted.toSorted((one, other) => other.outage_ms - one.outage_ms).map(({ service }) => service),
+  ];
+  const noun = serviceNoun(simulator.services, 'VM');
+  const exempt = unprotected.length > 0 ? ` Not protected: ${formatServiceNames(unprotected)}.` : '';
   return [
     {
-      value: String(harmed),
-      label: `of ${countOf(machines, 'VM')} had an outage`,
-      why: harmed > 0 ? `${shortListOf(machinesIn(table.rows), mostNames, harmed)}.` : 'No running VM was interrupted.',
+      value: formatNumber(affected.length),
+      label: `of ${formatServiceCount(simulator.services, 'VM')} had an outage`,
+      why: affected.length > 0 ? `${formatServiceNames(affected)}.` : `No running ${noun} was interrupted.`,
     },
     {
       value: longest?.total ?? 'none',
@@ -60,9 +63,10 @@ function figuresOf(cluster: Cluster, run: Run, table: OutageTable): ResultView['
     },
     reactionFigure(run),
     {
-      value: String(down.length),
-      label: 'VMs down at the end',
-      why: down.length > 0 ? `${shortListOf(down, mostNames)}.` : 'Every VM that should run is running.',
+      value: formatNumber(stopped.length),
+      label: `${noun}s down at the end`,
+      why:
+        stopped.length > 0 ? `${formatServiceNames(stopped)}.${exempt}` : `Every ${noun} that should run is running.`,
     },
   ];
 }

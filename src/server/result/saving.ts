@@ -1,8 +1,8 @@
-import type { Tried } from '../../analysis';
+import type { TestedRemedy } from '../../analysis/remedies/remedies';
 import { sayDuration } from '../../model/duration';
 import type { SavingRow } from '../../protocol/result';
 
-const costs: Readonly<Record<Tried['remedy']['cost'], string>> = {
+const costs: Readonly<Record<TestedRemedy['remedy']['cost'], string>> = {
   none: 'no cost',
   setting: 'a setting',
   hardware: 'new hardware',
@@ -10,12 +10,12 @@ const costs: Readonly<Record<Tried['remedy']['cost'], string>> = {
 };
 
 /** Describes the cost of a change. */
-export function costWords({ cost }: Pick<Tried['remedy'], 'cost'>): string {
+export function costWords({ cost }: Pick<TestedRemedy['remedy'], 'cost'>): string {
   return costs[cost];
 }
 
 /** Converts a suggested change to a row of the result page. */
-export function savingRow({ remedy, longest_ms, passed, expectations }: Tried): SavingRow {
+export function savingRow({ remedy, longest_ms, passed, expectations }: TestedRemedy): SavingRow {
   const out = longest_ms === 0 ? 'no outage' : `down for ${sayDuration(longest_ms)}`;
   const met = expectations === 0 ? '' : `, ${passed} of ${expectations} pass`;
   return { title: remedy.title, line: remedy.line ?? null, cost: costWords(remedy), outcome: out + met };

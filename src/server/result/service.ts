@@ -1,5 +1,5 @@
-import { savings, shorterOutages } from '../../analysis';
-import type { Examined, Tried } from '../../analysis';
+import { findRemedies, shorterOutages } from '../../analysis/remedies/remedies';
+import type { CheckedDesign, TestedRemedy } from '../../analysis/remedies/remedies';
 import type { Place } from '../../language/finding';
 import type {
   ResultParams,
@@ -30,19 +30,22 @@ export interface Results {
 }
 
 /** Returns changes that would have prevented the outages, then changes that would have shortened them. */
-function* helpful(design: Examined, run: Run): Generator<unknown, readonly Tried[], undefined> {
-  const saved = yield* savings(design, run);
+function* helpful(design: CheckedDesign, run: Run): Generator<unknown, readonly TestedRemedy[], undefined> {
+  const saved = yield* findRemedies(design, run);
   return [...saved, ...(yield* shorterOutages(design, run))];
 }
 
 /** Creates the service for the running simulations. Suggestions are computed once for each run. */
 export function createResults(simulations: Simulations): Results {
-  const known = new WeakMap<Run, Promise<readonly Tried[] | undefined>>();
+  const known = new WeakMap<Run, Promise<readonly TestedRemedy[] | undefined>>();
   const shown = ({ uri, run }: RunParams): RunningSimulation | undefined => {
     const running = simulations.presentationOf(uri);
     return running?.run === run ? running : undefined;
   };
-  const savingsOf = async ({ session, presentation }: RunningSimulation): Promise<readonly Tried[] | undefined> => {
+  const savingsOf = async ({
+    session,
+    presentation,
+  }: RunningSimulation): Promise<readonly TestedRemedy[] | undefined> => {
     const { run, design } = presentation;
     const isWanted = (): boolean => simulations.presentationIn(session)?.presentation.run === run;
     const work = known.get(run) ?? inSlices(() => helpful(design, run), isWanted);

@@ -1,5 +1,7 @@
-import { roomAfter, savings } from '../../analysis';
-import type { Examined, RoomAfter, Saving } from '../../analysis';
+import { findRemedies } from '../../analysis/remedies/remedies';
+import type { CheckedDesign, TestedRemedy } from '../../analysis/remedies/remedies';
+import { roomAfter } from '../../analysis/room-after';
+import type { RoomAfter } from '../../analysis/room-after';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import type { RoomChangeParams, RoomChangeResult, RoomParams, RoomResult, RoomWaysResult } from '../../protocol/room';
@@ -18,7 +20,7 @@ export interface Rooms {
 }
 
 interface Failure extends BeforeAndAfter {
-  readonly design: Examined;
+  readonly design: CheckedDesign;
   readonly node: ClusterNode;
   readonly room: RoomAfter;
 }
@@ -28,7 +30,7 @@ const mostWays = 4;
 
 /** Uses the current design. The suggestions are computed once for each design and node. */
 export function createRooms(workspace: Workspace): Rooms {
-  const known = new WeakMap<Cluster, Map<string, Promise<readonly Saving[] | undefined>>>();
+  const known = new WeakMap<Cluster, Map<string, Promise<readonly TestedRemedy[] | undefined>>>();
   const clusterAt = (uri: string): Cluster | undefined => {
     const open = workspace.get(uri);
     return open && workspace.analyse(open).design.cluster;
@@ -44,15 +46,15 @@ export function createRooms(workspace: Workspace): Rooms {
     const room = roomAfter(cluster, [{ kind: 'node', name: node.name, key: node.key }], found.run);
     return { ...found, design: { documents, cluster, findings }, node, room };
   };
-  const waysOf = async (params: RoomParams): Promise<readonly Saving[] | undefined> => {
+  const waysOf = async (params: RoomParams): Promise<readonly TestedRemedy[] | undefined> => {
     const failure = failureOf(params);
     if (!failure) return undefined;
     const { design, node, room, run } = failure;
     if (room.stranded.length === 0) return [];
-    const byNode = known.get(design.cluster) ?? new Map<string, Promise<readonly Saving[] | undefined>>();
+    const byNode = known.get(design.cluster) ?? new Map<string, Promise<readonly TestedRemedy[] | undefined>>();
     known.set(design.cluster, byNode);
     const isWanted = (): boolean => clusterAt(params.uri) === design.cluster;
-    const work = byNode.get(node.key) ?? inSlices(() => savings(design, run), isWanted);
+    const work = byNode.get(node.key) ?? inSlices(() => findRemedies(design, run), isWanted);
     byNode.set(node.key, work);
     const ways = await work;
     // The work was canceled. The next request starts it again.
@@ -65,9 +67,7 @@ export function createRooms(workspace: Workspace): Rooms {
       return failure ? roomView(failure.design.cluster, failure.node, failure.room) : null;
     },
     ways: async (params) => {
-      const room = failureOf(params)?.room;
-      const ways = await waysOf(params);
-      return (room && ways?.map((way) => roomWay(way, room))) ?? null;
+      return (await waysOf(params))?.map(roomWay) ?? null;
     },
     change: async (params) => {
       const saving = (await waysOf(params))?.[params.way];

@@ -1,5 +1,6 @@
-import { reasons } from '../../analysis';
-import type { RoomAfter, Saving } from '../../analysis';
+import { reasons } from '../../analysis/failures/reasons';
+import type { TestedRemedy } from '../../analysis/remedies/remedies';
+import type { RoomAfter } from '../../analysis/room-after';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, sayMemory } from '../../model/memory';
@@ -114,15 +115,7 @@ export function roomView(cluster: Cluster, failed: ClusterNode, room: RoomAfter)
   };
 }
 
-/**
- * Describes a change that frees enough memory: on which nodes the virtual machines that could not run are then running.
- */
-export function roomWay({ remedy, homes }: Saving, { stranded }: Pick<RoomAfter, 'stranded'>): RoomWay {
-  const groups = new Set(stranded.map(({ machine }) => machine.group));
-  const [first, ...rest] = homes.filter(({ group }) => groups.has(group.toLowerCase()));
-  const others = rest.length === 0 ? '' : `, ${someOf(rest.map(({ group, node }) => `${group} on ${node}`))}`;
-  const sentence = first
-    ? `${first.group} then runs on ${first.node}${others === '' ? `, which keeps ${sayMemory(first.freeMb)} free` : others}.`
-    : 'All virtual machines then run again.';
-  return { title: remedy.title, sentence, cost: costWords(remedy) };
+/** Describes a change that frees enough memory. */
+export function roomWay({ remedy }: TestedRemedy): RoomWay {
+  return { title: remedy.title, sentence: 'All virtual machines then run again.', cost: costWords(remedy) };
 }

@@ -1,4 +1,4 @@
-import { behindVerdict, declaredKeys, declaredOf, exercisedBy, tryInSlices } from '../../analysis';
+import { behindVerdict, declaredKeys, declaredOf, exercisedBy, tryInSlices } from '../../analysis/scenarios';
 import { actionPlaces } from '../../debug/action-places';
 import type { Place } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';

@@ -2,32 +2,13 @@ import { leavesUnclear } from '../../checks/codes';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Place } from '../../language/finding';
-import type { Group } from '../../model/elements';
-import type { Refusal, StopParams } from '../../protocol/verification';
+import type { LineOf } from '../../presentation/links';
+import type { Refusal, StopParams, WorkState } from '../../protocol/verification';
 import { traceOf } from '../boundary';
 import type { Log } from '../boundary';
 import type { Analysis, OpenDesign, Workspace, WorkspaceChange } from '../workspace';
 import type { Job, JobTypes } from './jobs';
 import type { Running, VerificationService } from './service';
-
-/** Where something is declared, for reading; undefined where the text has changed so much that it is gone. */
-export type LineOf = (place: Place) => { readonly uri: string; readonly line: number } | undefined;
-
-export type Links = readonly { readonly label: string; readonly uri: string; readonly line: number }[];
-
-/** Links to the declarations of elements that the text still has. */
-export function linksTo(
-  lineOf: LineOf,
-  elements: readonly (readonly [label: string, element: Pick<Group, 'declaration' | 'block'>])[],
-): Links {
-  return elements.flatMap(([label, { declaration, block }]) => {
-    const place = lineOf({ declaration, span: block.header });
-    return place ? [{ label, ...place }] : [];
-  });
-}
-
-/** How work ended, or that it has not. */
-export type WorkState = 'working' | 'done' | 'stopped' | { readonly problem: string };
 
 /** Work on a design as it was when the work began, and what has come of it. */
 export interface Begun<T> {

@@ -1,14 +1,14 @@
-import type { EffectsRequest } from '../../analysis';
+import { toleranceSteps } from '../../analysis/tolerance/downtimes';
+import type { ToleranceStep } from '../../analysis/tolerance/downtimes';
+import type { EffectsRequest } from '../../analysis/tolerance/effects';
 import type { Design } from '../../model/design';
 import { rowsInTurn } from '../verify-moves/rows';
 import type { TriedRows } from '../verify-moves/rows';
-import { testedInTurn } from '../verify-tolerance/tested';
-import type { Tested } from '../verify-tolerance/tested';
 
 /** Long work on a design: what it is asked, and the parts in which it reports. */
 export interface JobTypes {
   readonly moves: { readonly request: null; readonly part: TriedRows };
-  readonly tolerance: { readonly request: EffectsRequest; readonly part: Tested };
+  readonly tolerance: { readonly request: EffectsRequest; readonly part: ToleranceStep };
 }
 
 /** A piece of such work. */
@@ -24,7 +24,7 @@ const works: {
   ) => Generator<JobTypes[K]['part'], void, undefined>;
 } = {
   moves: ({ cluster }) => rowsInTurn(cluster),
-  tolerance: ({ cluster }, request) => testedInTurn(cluster, request),
+  tolerance: ({ cluster }, request) => toleranceSteps(cluster, request),
 };
 
 /** Parts are reported at most this often, ms: as often as a reader can follow. */

@@ -1,4 +1,4 @@
-import { tryMove } from '../../analysis';
+import { tryMove } from '../../analysis/moves/moves';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { sayDuration } from '../../model/duration';
@@ -10,8 +10,8 @@ import { listOf } from '../../model/words';
 import type { MoveDetails } from '../../protocol/moves';
 import { candidatesOf } from '../../run/placements';
 import type { TraceEvent, Run } from '../../run/trace';
-import { linksTo } from '../verification/begun';
-import type { LineOf } from '../verification/begun';
+import { linksTo } from '../../presentation/links';
+import type { LineOf } from '../../presentation/links';
 import { verdictOf } from './verdicts';
 
 /** A cell of the table: a group and a node. */

@@ -1,5 +1,5 @@
-import { movableGroups, planMoves } from '../../analysis';
-import type { MovePlan } from '../../analysis';
+import { movableGroups, planMoves } from '../../analysis/moves/moves';
+import type { MovePlan } from '../../analysis/moves/moves';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import type { MoveProgress } from '../../protocol/moves';

@@ -1,4 +1,4 @@
-import { movableGroups } from '../../analysis';
+import { movableGroups } from '../../analysis/moves/moves';
 import type { ClusterNode, Group } from '../../model/elements';
 import type {
   MoveDetailsParams,

@@ -1,4 +1,4 @@
-import { movableGroups } from '../../analysis';
+import { movableGroups } from '../../analysis/moves/moves';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { bytesPerMb, sayMemory } from '../../model/memory';

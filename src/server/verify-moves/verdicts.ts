@@ -1,9 +1,9 @@
-import type { Why } from '../../analysis';
+import type { WhyOffline } from '../../analysis/failures/reasons';
 import { verdictLetter } from '../../protocol/moves';
 import type { MoveVerdict } from '../../protocol/moves';
 
 /** What a cell comes to. */
-export type CellKind = 'starts' | 'here' | 'barred' | Why;
+export type CellKind = 'starts' | 'here' | 'barred' | WhyOffline;
 
 function fails(word: string, reason: string): MoveVerdict {
   return { tone: 'fails', word, sentence: `It does not start there: ${reason}.` };

@@ -1,7 +1,13 @@
-import { questionOf, uncountedMachines } from '../../analysis';
-import type { EffectsRequest } from '../../analysis';
-import { faultKinds } from '../../analysis/fault-kinds';
+import type { ToleranceStep } from '../../analysis/tolerance/downtimes';
+import { planEffects } from '../../analysis/tolerance/effects';
+import { maxFaultsOfKind } from '../../analysis/tolerance/single-faults';
+import type { EffectsRequest } from '../../analysis/tolerance/effects';
+import { faultKinds } from '../../analysis/failures/fault-kinds';
 import type { Cluster } from '../../model/cluster';
+import { toleranceDetails } from '../../presentation/tolerance/details';
+import type { Grouping } from '../../presentation/tolerance/grouping';
+import { toleranceTable } from '../../presentation/tolerance/table';
+import type { ToleranceResults } from '../../presentation/tolerance/verdict';
 import type {
   FindToleranceParams,
   ToleranceChoice,
@@ -16,11 +22,6 @@ import type { Log } from '../boundary';
 import { createBegunWork } from '../verification/begun';
 import type { VerificationService } from '../verification/service';
 import type { Workspace } from '../workspace';
-import { detailsOf } from './details';
-import type { Grouping } from './grouping';
-import { tableOf } from './table';
-import type { Results } from './table';
-import type { Tested } from './tested';
 
 /** What the page of *Verify Failure Tolerance…* asks. */
 export interface ToleranceVerification {
@@ -38,7 +39,7 @@ export interface ToleranceListener {
 }
 
 interface Watched {
-  results: Results;
+  results: ToleranceResults;
   /** The rows and columns that the page shows. */
   grouping: Grouping | undefined;
   /** Until the table is sent again. */
@@ -47,19 +48,16 @@ interface Watched {
   took_ms: number;
 }
 
-/** Kinds with more elements than this only fail if the user selects them. */
-const mostByItself = 500;
-
 /** A table is sent again after this time, ms, or this many times as long as it took to make: requests come in between. */
 const pause = { ms: 150, times: 10 } as const;
 
 /** The kinds of elements in a design, and whether they are to fail. */
 function kindsOf(cluster: Cluster, { kinds }: ToleranceChoice): ToleranceTable['kinds'] {
-  const { faults } = questionOf(cluster, { failures: 1, kinds: faultKinds });
+  const { faults } = planEffects(cluster, { failures: 1, kinds: faultKinds });
   return faultKinds
     .map((kind) => ({ kind, count: faults.filter((fault) => fault.kind === kind).length }))
     .filter(({ count }) => count > 0)
-    .map(({ kind, count }) => ({ kind, count, isChosen: kinds?.includes(kind) ?? count <= mostByItself }));
+    .map(({ kind, count }) => ({ kind, count, isChosen: kinds?.includes(kind) ?? count <= maxFaultsOfKind }));
 }
 
 /** Disks fail last, because there are the most of them. */
@@ -74,15 +72,21 @@ function requestOf(failures: number, kinds: ToleranceTable['kinds']): EffectsReq
 function nothingYet(cluster: Cluster, choice: ToleranceChoice): Watched {
   const { failures } = choice;
   const kinds = kindsOf(cluster, choice);
-  const results: Results = {
-    ...{ cluster, failures, kinds, question: questionOf(cluster, requestOf(failures, kinds)) },
-    ...{ found: [], done: 0, downtimes: undefined, state: 'working', words: '' },
-    leftOut: uncountedMachines(cluster).length,
+  const results: ToleranceResults = {
+    cluster,
+    failures,
+    kinds,
+    plan: planEffects(cluster, requestOf(failures, kinds)),
+    found: [],
+    done: 0,
+    downtimes: undefined,
+    state: 'working',
+    words: '',
   };
   return { results, grouping: undefined, timer: undefined, took_ms: 0 };
 }
 
-function withParts(results: Results, parts: readonly Tested[]): Results {
+function withParts(results: ToleranceResults, parts: readonly ToleranceStep[]): ToleranceResults {
   const found = parts.flatMap((part) => ('found' in part && part.found ? [part.found] : []));
   const done = parts.reduce((last, part) => ('done' in part ? part.done : last), results.done);
   const downtimes = parts.reduce((last, part) => ('downtimes' in part ? part.downtimes : last), results.downtimes);
@@ -99,7 +103,7 @@ export function createToleranceVerification(
   const all = createBegunWork<Watched>(workspace, service, listener.outdated, log);
   const tableNow = (id: number, watched: Watched): ToleranceTable => {
     const start_ms = performance.now();
-    const { table, grouping } = tableOf(id, watched.results);
+    const { table, grouping } = toleranceTable(id, watched.results);
     watched.grouping = grouping;
     watched.took_ms = performance.now() - start_ms;
     return table;
@@ -149,8 +153,8 @@ export function createToleranceVerification(
       if (!begun) return null;
       const { results, grouping } = begun.results;
       const failure = results.found.find(({ faults }) => faults.join('+') === row);
-      const machines = grouping?.columns.find(([first]) => String(first) === column);
-      return failure && machines ? detailsOf(results, failure, machines, begun.lineOf) : null;
+      const services = grouping?.columns.find(([first]) => String(first) === column);
+      return failure && services ? toleranceDetails(results, failure, services, begun.lineOf) : null;
     },
     dispose: all.dispose,
   };

@@ -1,13 +1,14 @@
 /** Virtual machine load balancing: live migrations from full hosts to others. */
 import { clusterBlocks } from '../../language/schema/cluster';
 import { isAtLeast } from '../../language/schema/version';
-import { bytesPerMb } from '../../model/memory';
+import type { Cluster } from '../../model/cluster';
+import { bytesPerMb, machineMb } from '../../model/memory';
 import { siteOf } from '../../model/sites';
 import { canMoveLive } from '../groups/live-migration';
 import { mayMove, moveGroup } from '../groups/moves';
 import type { MoveOrder } from '../groups/moves';
 import { newRivalOn, wouldBreakAffinityRule } from '../placement/affinity';
-import { destinationOf, neededMb } from '../questions/groups';
+import { neededMb } from '../questions/groups';
 import { drawbackOf } from '../questions/networks';
 import { reservedMb, takesGroups, uncommittedMb } from '../questions/nodes';
 import { balancing, ruleDetails } from '../rules';
@@ -35,20 +36,41 @@ interface Host {
   readonly allowedMb: number;
 }
 
-function loadOf({ cluster }: Engine, node: NodeRun): Host {
+/** Returns the memory in MB that groups on their way to another node still have reserved on each owner. */
+function leavingMb({ nodeList }: Engine): ReadonlyMap<NodeRun, number> {
+  const sums = new Map<NodeRun, number>();
+  for (const target of nodeList) {
+    if (target.incoming.size === 0) continue;
+    for (const group of target.incoming) {
+      const { owner } = group;
+      if (owner && owner !== target) sums.set(owner, (sums.get(owner) ?? 0) + reservedMb(group, owner));
+    }
+  }
+  return sums;
+}
+
+function loadOf({ cluster }: Engine, node: NodeRun, leaving: ReadonlyMap<NodeRun, number>): Host {
   const totalMb = (node.node.values.memory ?? 0) / bytesPerMb;
   const level = cluster.settings?.values.auto_balancer_level ?? auto_balancer_level.default;
   const allowedMb = totalMb * (balancing.thresholds[level - 1] ?? 1);
   let usedMb = totalMb - uncommittedMb(node);
-  // Groups that are leaving are only visited if that can matter.
-  if (usedMb > allowedMb) {
-    for (const group of node.groups) if (destinationOf(group) !== node) usedMb -= reservedMb(group, node);
-  }
+  if (usedMb > allowedMb) usedMb -= leaving.get(node) ?? 0;
   return { node, totalMb, usedMb, allowedMb };
 }
 
 function usedShare({ usedMb, totalMb }: Host): number {
   return usedMb / totalMb;
+}
+
+const smallest = new WeakMap<Cluster, number>();
+
+/** Returns the memory in MB that a host has to have spare for anything to move there. */
+function smallestMachineMb(cluster: Cluster): number {
+  const mb =
+    smallest.get(cluster) ??
+    cluster.virtualMachines.all.reduce((least, one) => Math.min(least, machineMb(one)), Infinity);
+  smallest.set(cluster, mb);
+  return mb;
 }
 
 /** A live migration that makes a full host less full. */
@@ -81,9 +103,12 @@ function candidatesOn(engine: Engine, { node, usedMb, allowedMb }: Host): readon
  * possible.
  */
 function nextBalancingMove(engine: Engine): BalancingMove | undefined {
-  const hosts = engine.nodeList.filter(takesGroups).map((node) => loadOf(engine, node));
+  const leaving = leavingMb(engine);
+  const hosts = engine.nodeList.filter(takesGroups).map((node) => loadOf(engine, node, leaving));
   const full = hosts.filter(({ usedMb, allowedMb }) => usedMb > allowedMb);
   if (full.length === 0 || full.length === hosts.length) return undefined;
+  const leastMb = smallestMachineMb(engine.cluster);
+  if (hosts.every(({ usedMb, allowedMb }) => allowedMb - usedMb < leastMb)) return undefined;
   const emptiest = hosts.toSorted((left, right) => usedShare(left) - usedShare(right));
   for (const from of full.toSorted((left, right) => usedShare(right) - usedShare(left))) {
     const site = siteOf(engine.cluster, from.node.node);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { failuresOf } from '../../../src/analysis';
-import { faultKinds } from '../../../src/analysis/fault-kinds';
+import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
 import { element } from '../../../src/diagram/paint/tree';
 import { reportOf } from '../../../src/interchange/report/content';
 import type { Report } from '../../../src/interchange/report/content';

@@ -5,8 +5,8 @@ import type { Finding } from '../../../language/finding';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { shouldRun } from '../../../model/owners';
-import { failures } from '../capacity/claim';
-import type { Tolerance } from '../capacity/tolerance';
+import { ifTheyFail } from '../tolerance';
+import type { Tolerance } from '../tolerance';
 
 /**
  * Finds groups that stay offline after node failures, although the cluster has enough nodes for their anti-affinity class: the remaining
@@ -15,12 +15,12 @@ import type { Tolerance } from '../capacity/tolerance';
 export function unsatisfiableAfter(cluster: Cluster, { conflicts }: Tolerance): readonly Finding[] {
   if (conflicts.length === 0) return [];
   const isCounted = createCounted(cluster);
-  const told = new Set<Group>();
-  return conflicts.flatMap(({ faults, keptApart }) => {
-    const groups = keptApart.filter((group) => !told.has(group) && !classKeysOf(group).some(isCounted));
+  const reported = new Set<Group>();
+  return conflicts.flatMap(({ counterexample, keptApart }) => {
+    const groups = keptApart.filter((group) => !reported.has(group) && !classKeysOf(group).some(isCounted));
     return groups.map((group) => {
-      told.add(group);
-      const message = `${failures(faults)}, ${group.name} stays offline: every remaining node that could own it already runs a group of its enforced anti-affinity class.`;
+      reported.add(group);
+      const message = `${ifTheyFail(counterexample)}, ${group.name} stays offline: every remaining node that could own it already runs a group of its enforced anti-affinity class.`;
       return analysisFinding('affinity/unsatisfiable', { message, place: placeOf(group, classesOf(group)[0] ?? '') });
     });
   });

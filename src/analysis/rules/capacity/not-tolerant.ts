@@ -6,8 +6,8 @@ import type { Finding, Fix } from '../../../language/finding';
 import type { Cluster } from '../../../model/cluster';
 import { machineMb, sayMemory } from '../../../model/memory';
 import { startingMachines } from '../../../model/start';
-import { claimPlace, failures, otherSets } from './claim';
-import type { Shortfall, Tolerance } from './tolerance';
+import { claimPlace, ifTheyFail, otherSets } from '../tolerance';
+import type { Shortfall, Tolerance } from '../tolerance';
 
 /** Finds node failures that the cluster should tolerate, but after which the other nodes have too little memory for all groups. */
 export function notTolerant(cluster: Cluster, { shortfalls }: Tolerance): readonly Finding[] {
@@ -16,18 +16,24 @@ export function notTolerant(cluster: Cluster, { shortfalls }: Tolerance): readon
   if (!first || !place) return [];
   const machines = first.left.flatMap((group) => startingMachines(group));
   const found = {
-    message: `${failures(first.faults)}, ${namesOfSome(machines)} ${machines.length === 1 ? 'finds' : 'find'} no node with enough memory: ${roomText(first)}.${otherSets(shortfalls.length - 1, 'leave virtual machines offline')}`,
+    message: `${ifTheyFail(first.counterexample)}, ${namesOfSome(machines)} ${machines.length === 1 ? 'finds' : 'find'} no node with enough memory: ${describeShortfall(first)}.${otherSets(shortfalls.length - 1, 'leave virtual machines offline')}`,
     place,
     related: machines.map((machine) => ({
       place: labelOf(machine),
-      message: `${machine.name} needs ${sayMemory(machineMb(machine))} and finds no node with enough memory ${failures(first.faults, 'if')}.`,
+      message: `${machine.name} needs ${sayMemory(machineMb(machine))} and finds no node with enough memory ${ifTheyFail(first.counterexample, 'if')}.`,
     })),
     fixes: claimLess(cluster, shortfalls),
   };
   return [analysisFinding('capacity/not-tolerant', found)];
 }
 
-function roomText({ faults, neededMb, freeMb, largestMb, isRestricted }: Shortfall): string {
+function describeShortfall({
+  counterexample: { faults },
+  neededMb,
+  freeMb,
+  largestMb,
+  isRestricted,
+}: Shortfall): string {
   const whose = faults.length === 1 ? `the groups of ${faults[0]?.name ?? ''} need` : 'their groups need';
   const all = isRestricted ? 'possible owners' : 'nodes';
   const where = faults.length === 0 ? `the ${all}` : `the remaining ${all}`;
@@ -39,8 +45,8 @@ function roomText({ faults, neededMb, freeMb, largestMb, isRestricted }: Shortfa
 /** Lowers `tolerates` to what the nodes have memory for. Only the user can decide to add memory or remove virtual machines. */
 function claimLess({ settings }: Cluster, shortfalls: readonly Shortfall[]): readonly Fix[] {
   if (!settings || isBroken(settings.declaration)) return [];
-  const held = Math.min(...shortfalls.map(({ faults }) => faults.length)) - 1;
+  const held = Math.min(...shortfalls.map(({ counterexample }) => counterexample.faults.length)) - 1;
   if (held < 0) return [];
   const edits = [setAttribute(settings, 'tolerates', String(held))];
-  return [{ title: `Set tolerates to ${String(held)}`, preferred: false, edits }];
+  return [{ title: `Set tolerates to ${held}`, preferred: false, edits }];
 }

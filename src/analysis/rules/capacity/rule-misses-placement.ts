@@ -4,21 +4,21 @@ import { releaseName } from '../../../checks/scope/releases';
 import { labelOf } from '../../../checks/names/written';
 import type { Finding } from '../../../language/finding';
 import type { Cluster } from '../../../model/cluster';
-import { claimPlace, failures, otherSets } from './claim';
-import type { Tolerance } from './tolerance';
+import { claimPlace, ifTheyFail, otherSets } from '../tolerance';
+import type { Tolerance } from '../tolerance';
 
 /** After the loss of some nodes every group has a place, and the policy of the release leaves some without one. */
 export function ruleMissesPlacement(cluster: Cluster, { misses }: Tolerance): readonly Finding[] {
   const [first] = misses;
   const place = claimPlace(cluster);
   if (!first || !place) return [];
-  const machines = first.lost.map(({ counted }) => counted.machine);
+  const machines = first.lost.flatMap(({ service }) => service.machine ?? []);
   const found = {
-    message: `${failures(first.faults)}, ${namesOfSome(machines)} ${machines.length === 1 ? 'does' : 'do'} not start, although the other nodes have enough memory: ${releaseName(cluster.version)} places one group after the other and leaves too little memory for the last ones.${otherSets(misses.length - 1, 'end the same way')}`,
+    message: `${ifTheyFail(first)}, ${namesOfSome(machines)} ${machines.length === 1 ? 'does' : 'do'} not start, although the ${first.faults.length > 0 ? 'other ' : ''}nodes have enough memory: ${releaseName(cluster.version)} places one group after the other and leaves too little memory for the last ones.${otherSets(misses.length - 1, 'end the same way')}`,
     place,
     related: machines.map((machine) => ({
       place: labelOf(machine),
-      message: `${machine.name} cannot start ${failures(first.faults, 'if')}. Set preferred owners for other groups, so that they leave enough memory for it.`,
+      message: `${machine.name} cannot start ${ifTheyFail(first, 'if')}. Set preferred owners for other groups, so that they leave enough memory for it.`,
     })),
   };
   return [analysisFinding('capacity/rule-misses-placement', found)];

@@ -121,8 +121,8 @@ export function createTolerancePanel(
       }
       case 'simulate':
         void guard(log, 'step through the failure', async () => {
-          const { actions } = await detailsOf(message);
-          if (actions.length > 0) await vscode.commands.executeCommand(commands.simulateFailover, uri, actions);
+          const { actions, name } = await detailsOf(message);
+          if (actions.length > 0) await vscode.commands.executeCommand(commands.simulateFailover, uri, actions, name);
         });
         return;
       case 'save':

@@ -1,4 +1,4 @@
-import { withoutMemory } from '../../../analysis';
+import { withoutMemory } from '../../../analysis/tolerance/compare';
 import type { Cluster } from '../../../model/cluster';
 import { possibleOwners } from '../../../model/owners';
 import { endState } from '../../../run/state';

@@ -1,0 +1,116 @@
+/** A design with another number of nodes, all with the same memory, in which the cluster places every group itself. */
+import type { Cluster } from '../../model/cluster';
+import { collectionOf } from '../../model/collection';
+import type { ClusterNode, Storage } from '../../model/elements';
+import { nodeMb } from '../../model/memory';
+import { possibleOwners, reaches } from '../../model/owners';
+import { withNodes } from '../../model/paths';
+import { siteOf } from '../../model/sites';
+import { withOwners } from '../placement/with-owners';
+
+/** Returns the node with the most memory for virtual machines. */
+export function largestNode(nodes: readonly ClusterNode[]): ClusterNode | undefined {
+  return nodes.toSorted((one, other) => nodeMb(other) - nodeMb(one))[0];
+}
+
+/** Returns names for further nodes that the design does not have yet. */
+export function extraNodeNames({ nodes }: Cluster, count: number): readonly string[] {
+  const names: string[] = [];
+  for (let number = nodes.all.length + 1; names.length < count; number += 1)
+    if (!nodes.get(`new-node-${number}`)) names.push(`NEW-NODE-${number}`);
+  return names;
+}
+
+/** Returns the nodes of each rack, or else site. */
+function byLocation(cluster: Cluster, nodes: readonly ClusterNode[]): readonly (readonly ClusterNode[])[] {
+  const locationOf = (node: ClusterNode): string => `${siteOf(cluster, node) ?? ''} ${node.values.rack?.key ?? ''}`;
+  return [...new Set(nodes.map(locationOf))].map((key) => nodes.filter((node) => locationOf(node) === key));
+}
+
+/**
+ * Returns the nodes that the design can do without, in the order in which they are removed: the last of the fullest rack or
+ * site first. Every group keeps enough possible owners to fail over, and a virtual machine outside the cluster keeps its host.
+ */
+function removableNodes(cluster: Cluster, failures: number): readonly ClusterNode[] {
+  const { nodes, groups, virtualMachines } = cluster;
+  const lists = [
+    ...new Set(groups.all.map((group) => possibleOwners(cluster, group))),
+    ...virtualMachines.all.flatMap(({ group, values }) => {
+      const host = group === '' ? nodes.get(values.host?.key) : undefined;
+      return host ? [[host]] : [];
+    }),
+  ].filter((list) => list !== nodes.all);
+  const removed = new Set<ClusterNode>();
+  const isNeeded = (node: ClusterNode): boolean =>
+    lists.some((list) => list.includes(node) && list.filter((one) => !removed.has(one)).length <= failures + 1);
+  for (;;) {
+    const left = nodes.all.filter((node) => !removed.has(node));
+    const fullestLast = byLocation(cluster, left).toSorted((one, other) => one.length - other.length);
+    const next = fullestLast.flat().findLast((node) => !isNeeded(node));
+    if (!next || left.length === 1) return [...removed];
+    removed.add(next);
+  }
+}
+
+/** A further node, and the existing one whose networks, storage paths and location it has. */
+interface AddedNode {
+  readonly node: ClusterNode;
+  readonly like: ClusterNode;
+}
+
+/** Each further node is like the largest one in the rack or site with the fewest nodes. */
+function addedNodes(cluster: Cluster, count: number): readonly AddedNode[] {
+  const locations = byLocation(cluster, cluster.nodes.all).map((nodes) => ({ nodes, size: nodes.length }));
+  return extraNodeNames(cluster, count).flatMap((name) => {
+    const [location] = locations.toSorted((one, other) => one.size - other.size);
+    const like = location && largestNode(location.nodes);
+    if (!like) return [];
+    location.size += 1;
+    return [{ node: { ...like, name, key: name.toLowerCase(), values: { ...like.values, node_weight: 1 } }, like }];
+  });
+}
+
+function withPathsOf(storage: Storage, added: readonly AddedNode[]): Storage {
+  const { nodes } = storage.values;
+  const place = nodes?.[0]?.place;
+  if (!nodes || !place) return storage;
+  const more = added
+    .filter(({ like }) => reaches(like, storage))
+    .map(({ node: { name, key } }) => ({ name, key, place }));
+  return { ...storage, values: { ...storage.values, nodes: [...nodes, ...more] } };
+}
+
+/** The clusters of equal nodes for one design. */
+export interface EqualNodes {
+  /** With fewer nodes, a group would lack possible owners, or a virtual machine its host. */
+  readonly minCount: number;
+  /** Memory that each node keeps for itself, bytes: as much as the largest node of the design. */
+  readonly reserve: number;
+  /** Returns the cluster with so many nodes, all of them up. `memory` in bytes. */
+  readonly build: (count: number, memory: number) => Cluster;
+}
+
+export function equalNodes(cluster: Cluster, failures: number): EqualNodes {
+  const existing = cluster.nodes.all;
+  const unplaced = withOwners(cluster, () => undefined);
+  const removable = removableNodes(cluster, failures);
+  const reserve = largestNode(existing)?.values.memory_reserve ?? 0;
+  const build = (count: number, memory: number): Cluster => {
+    const removed = removable.slice(0, Math.max(0, existing.length - count));
+    const added = addedNodes(cluster, count - existing.length);
+    const nodes = [...existing.filter((node) => !removed.includes(node)), ...added.map(({ node }) => node)].map(
+      (node, index): ClusterNode => ({
+        ...node,
+        id: index + 1,
+        values: { ...node.values, memory, memory_reserve: reserve, state: 'up' },
+      }),
+    );
+    return {
+      ...unplaced,
+      nodes: collectionOf(nodes),
+      paths: withNodes(cluster.paths, nodes),
+      storages: collectionOf(cluster.storages.all.map((storage) => withPathsOf(storage, added))),
+    };
+  };
+  return { minCount: existing.length - removable.length, reserve, build };
+}

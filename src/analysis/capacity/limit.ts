@@ -1,0 +1,90 @@
+/** What limits the capacity of a design: the first loss of nodes that it does not survive. */
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode, Group } from '../../model/elements';
+import { machineMb } from '../../model/memory';
+import { nodesThatCanTake } from '../../model/start';
+import { unpluggedFinder } from '../../model/switches';
+import type { TimedAction } from '../../run/input';
+import { endState } from '../../run/state';
+import type { Fault } from '../failures/faults';
+import type { Why } from '../failures/reasons';
+import type { Service } from '../failures/services';
+import { FailureSimulator } from '../failures/simulator';
+import type { FailureOutcome } from '../failures/simulator';
+import { freeMemoryIn, groupMb } from '../placement/snapshot';
+import type { FreeMemory } from '../placement/snapshot';
+import type { Progress } from '../progress';
+import { findCounterexample } from '../tolerance/verify';
+
+export interface Limit {
+  /** Empty if a service is down even without a failure. */
+  readonly after: readonly Fault[];
+  /** The actions with which `simulate` shows it. They are later than 0 s if the load balancer has to move groups first. */
+  readonly actions: readonly TimedAction[];
+  /** The first service that stays down, and the number of the others. */
+  readonly service: Pick<Service, 'kind' | 'name'>;
+  readonly others: number;
+  readonly why: Why;
+  /** Memory that its group needs on a node, MB. */
+  readonly needsMb: number;
+  /** The most free memory on one node at the end, MB; if memory is missing, on one that could take the group. */
+  readonly largestFreeMb: number;
+  /** The nodes that could take it if they had more free memory; undefined if all remaining ones could. */
+  readonly nodes: readonly ClusterNode[] | undefined;
+}
+
+/** Returns the nodes that only lack memory for a group. One with enough is excluded for another reason, such as anti-affinity. */
+function tooFull(cluster: Cluster, group: Group, free: readonly FreeMemory[]): readonly FreeMemory[] {
+  const able = new Set(nodesThatCanTake(cluster, group));
+  const unplugged = unpluggedFinder(cluster, cluster.nodes.all)(group);
+  return free.filter(({ node, mb }) => mb < groupMb(group) && able.has(node) && !unplugged.has(node.key));
+}
+
+function limitOf(cluster: Cluster, { faults, run, down, whyDown }: FailureOutcome): Limit | undefined {
+  const [service] = down;
+  if (!service) return undefined;
+  const { kind, name, group, machine } = service;
+  const why = whyDown(service);
+  const free = freeMemoryIn(cluster, endState(run));
+  const full = why === 'memory' && group ? tooFull(cluster, group, free) : free;
+  return {
+    after: faults,
+    actions: run.input.actions,
+    service: { kind, name },
+    others: down.length - 1,
+    why,
+    needsMb: group ? groupMb(group) : machine ? machineMb(machine) : 0,
+    largestFreeMb: Math.max(0, ...full.map(({ mb }) => mb)),
+    nodes: full.length < free.length ? full.map(({ node }) => node) : undefined,
+  };
+}
+
+/** Verifies a cluster. Returns undefined if it survives. */
+export type LimitFinder = (cluster: Cluster) => Generator<Progress, Limit | undefined, undefined>;
+
+/**
+ * Returns a function that verifies variants of one design against the loss of any `failures` nodes. The loss that the last
+ * variant did not survive is tried first, and the progress counts on from one variant to the next.
+ */
+export function createLimitFinder(failures: number): LimitFinder {
+  let suspect: readonly Fault[] = [];
+  let done = 0;
+  return function* (cluster) {
+    yield { done, total: done + 1 };
+    const simulator = new FailureSimulator(cluster);
+    const isSuspected = suspect.length > 0 && suspect.every(({ key }) => cluster.nodes.get(key));
+    const known =
+      limitOf(cluster, simulator.atRest) ?? (isSuspected ? limitOf(cluster, simulator.fail(suspect)) : undefined);
+    if (known) return known;
+    const before = done;
+    const work = findCounterexample(simulator, failures);
+    let step = work.next();
+    for (; !step.done; step = work.next()) {
+      done = before + step.value.done;
+      yield { done, total: before + step.value.total };
+    }
+    if (!step.value) return undefined;
+    suspect = step.value.faults;
+    return limitOf(cluster, simulator.evaluate(simulator.run(step.value.actions), suspect));
+  };
+}

@@ -1,0 +1,162 @@
+/** How many more virtual machines fit. Every number is that of a design which has been verified. */
+import { setAttribute } from '../../checks/edits/attribute';
+import { edited } from '../../checks/fix';
+import type { Document } from '../../language/document';
+import { writeSize } from '../../language/schema/units';
+import type { Cluster } from '../../model/cluster';
+import { createDesignReader } from '../../model/design';
+import type { DesignReader } from '../../model/design';
+import type { ClusterNode } from '../../model/elements';
+import { bytesPerMb, machineOverheadMb, mbPerGb } from '../../model/memory';
+import { setsOf } from '../failures/combinations';
+import { faultsOf } from '../failures/faults';
+import type { Fault } from '../failures/faults';
+import { runningMachines } from '../failures/services';
+import { FailureSimulator, stateAtStart } from '../failures/simulator';
+import { ownerIn, snapshotOf } from '../placement/snapshot';
+import type { Progress } from '../progress';
+import { distributions } from './distribution';
+import { createExtender, extraNames } from './extra-machines';
+import type { Owners } from './extra-machines';
+import { createLimitFinder } from './limit';
+import type { Limit } from './limit';
+import { findBoundary } from './search';
+
+export interface CapacityRequest {
+  /** Nodes that may fail at once. */
+  readonly failures: number;
+  /** Memory of each extra virtual machine, bytes. */
+  readonly vmMemory: number;
+}
+
+export interface Capacity {
+  /** The verdict of `verify` on the design as it is. If it does not survive, no more fit. */
+  readonly survives: boolean;
+  /** How many more fit with `placement`. */
+  readonly more: number;
+  /** The owner of each of them. Empty if they only fit without owners. */
+  readonly placement: readonly ClusterNode[];
+  /** How many more fit if the cluster places them. */
+  readonly withoutPlacement: number;
+  /** The free memory after the worst loss holds no more than this many. */
+  readonly bound: number;
+  /** Why the design does not survive as it is, or with `tooMany`; undefined if a cluster cannot have more. */
+  readonly limit: Limit | undefined;
+  /** One more than fit. */
+  readonly tooMany: Owners;
+}
+
+/** Virtual machines in a cluster. Source: Hyper-V maximum scale limits, learn.microsoft.com/windows-server/virtualization/hyper-v/maximum-scale-limits. */
+export const maxMachines = 8000;
+
+/** Memory of an extra virtual machine if the design has none to go by, bytes. */
+const defaultMemory = 8 * mbPerGb * bytesPerMb;
+
+/** Returns the memory that most running virtual machines have, bytes; of equally common sizes the largest. If none runs, all count. */
+export function usualMemory(cluster: Cluster): number {
+  const counts = new Map<number, number>();
+  const running = runningMachines(cluster);
+  for (const { values } of running.length > 0 ? running : cluster.virtualMachines.all) {
+    if (values.memory) counts.set(values.memory, (counts.get(values.memory) ?? 0) + 1);
+  }
+  return (
+    [...counts].toSorted(([size, count], [other, often]) => often - count || other - size)[0]?.[0] ?? defaultMemory
+  );
+}
+
+/** Completes a request with what the design suggests. */
+export function capacityRequest(
+  cluster: Cluster,
+  failures: number | undefined,
+  vmMemory: number | undefined,
+): CapacityRequest {
+  return { failures: failures ?? Math.max(1, cluster.tolerates), vmMemory: vmMemory ?? usualMemory(cluster) };
+}
+
+/** Returns the documents of a design in which a node has another memory, bytes. */
+export function withNodeMemory(documents: readonly Document[], node: ClusterNode, memory: number): readonly Document[] {
+  return documents.map((document) => edited(document, [setAttribute(node, 'memory', writeSize(memory))]));
+}
+
+/** Counts the extra virtual machines on each node, in the order of the nodes. */
+export function countsByNode({ placement }: Capacity): readonly { readonly node: string; readonly count: number }[] {
+  const counts = new Map<ClusterNode, number>();
+  for (const node of placement) counts.set(node, (counts.get(node) ?? 0) + 1);
+  return [...counts]
+    .toSorted(([one], [other]) => one.id - other.id)
+    .map(([{ name }, count]) => ({ node: name, count }));
+}
+
+/** Sets of nodes that distributions are planned for. With more, the first ones have to do: all are verified. */
+const maxPlannedLosses = 2100;
+
+function plannedLosses(cluster: Cluster, failures: number): readonly (readonly Fault[])[] {
+  const nodes = faultsOf(cluster, ['node']);
+  const losses: (readonly Fault[])[] = [];
+  for (const set of setsOf(nodes, Math.min(failures, nodes.length))) if (losses.push(set) === maxPlannedLosses) break;
+  return losses;
+}
+
+/** A placement is only worth following, and searching for, if this share more fit with it. */
+const minGain = 0.05;
+
+function withoutOwners(count: number): Owners {
+  return Array.from({ length: count }, () => undefined);
+}
+
+/** Returns the nodes on which the cluster has placed the extra virtual machines. */
+function ownersChosen(before: Cluster, extended: Cluster, count: number): readonly ClusterNode[] {
+  const state = stateAtStart(new FailureSimulator(extended).atRest.run);
+  return extraNames(before, count).flatMap((name) => {
+    const group = extended.groups.get(name.toLowerCase());
+    return before.nodes.get(group && ownerIn(state, group)) ?? [];
+  });
+}
+
+/**
+ * Finds out how many more virtual machines can be added so that the design survives the loss of any `failures` nodes: first
+ * placed by the cluster, then with owners. A `reader` that has read a similar design saves time.
+ */
+export function* capacity(
+  documents: readonly Document[],
+  { failures, vmMemory }: CapacityRequest,
+  reader: DesignReader = createDesignReader(),
+): Generator<Progress, Capacity, undefined> {
+  const design = reader.read(documents);
+  const { cluster } = design;
+  const findLimit = createLimitFinder(failures);
+  const none = { more: 0, placement: [], withoutPlacement: 0, bound: 0, tooMany: [] };
+  const asItIs = yield* findLimit(cluster);
+  const maxCount = maxMachines - cluster.virtualMachines.all.length;
+  if (asItIs || maxCount <= 0) return { ...none, survives: !asItIs, limit: asItIs };
+
+  const snapshot = snapshotOf(cluster, stateAtStart(new FailureSimulator(cluster).atRest.run));
+  const needsMb = vmMemory / bytesPerMb + machineOverheadMb;
+  const losses = plannedLosses(cluster, failures);
+  const { bound, evenly, candidates } = distributions(snapshot, { needsMb, maxCount, losses });
+  const extend = createExtender(design, vmMemory, reader);
+
+  const unplaced = yield* findBoundary({ known: 0, last: maxCount, guess: evenly }, (count) =>
+    findLimit(extend(withoutOwners(count))),
+  );
+  const withoutPlacement = unplaced.value;
+  let best = { more: withoutPlacement, limit: unplaced.failure, tooMany: withoutOwners(withoutPlacement + 1) };
+  for (const { nodes, forecast } of candidates) {
+    const worthwhile = Math.floor(best.more * (1 + minGain)) + 1;
+    if (forecast < worthwhile) break;
+    const trial = (count: number): ReturnType<typeof findLimit> => findLimit(extend(nodes.slice(0, count)));
+    if (yield* trial(worthwhile)) continue;
+    const last = Math.min(nodes.length, maxCount);
+    const { value, failure } = yield* findBoundary({ known: worthwhile, last, guess: forecast }, trial);
+    best = { more: value, limit: failure, tooMany: nodes.slice(0, value + 1) };
+  }
+
+  const found = { ...best, survives: true, withoutPlacement, bound: Math.max(bound, best.more) };
+  if (best.more > withoutPlacement)
+    return { ...found, placement: best.tooMany.slice(0, best.more).filter((node) => node !== undefined) };
+  if (best.more === 0) return { ...found, placement: [] };
+  const placement = ownersChosen(cluster, extend(withoutOwners(best.more)), best.more);
+  // With owners, they are placed before the groups that have none, which can shift those.
+  const canShift = cluster.groups.all.some(({ values }) => !values.owner);
+  return { ...found, placement: canShift && (yield* findLimit(extend(placement))) ? [] : placement };
+}

@@ -1,0 +1,45 @@
+/** Finds the point at which a design stops surviving, with few verifications. */
+
+/** Verifies the design for a value. Returns why it fails; undefined if it survives. */
+export type Trial<S, F> = (value: number) => Generator<S, F | undefined, undefined>;
+
+/** A value that survives, and why the next one does not. */
+export interface Boundary<F> {
+  readonly value: number;
+  /** Undefined if `value` is the last of the range. */
+  readonly failure: F | undefined;
+}
+
+interface Range {
+  /** A value that is known to survive, or the one before the range. It is not tried. */
+  readonly known: number;
+  /** The end of the range. It can be smaller than `known`, to search downwards. */
+  readonly last: number;
+  /** A value that is probably near the result. */
+  readonly guess?: number;
+}
+
+/**
+ * Searches from `known` towards `last`: in growing steps away from the guess, then by bisection. Placement is not
+ * monotonic, so only the result and its neighbor are shown, not the values before or beyond them.
+ */
+export function* findBoundary<S, F>(
+  { known, last, guess }: Range,
+  trial: Trial<S, F>,
+): Generator<S, Boundary<F>, undefined> {
+  const direction = last < known ? -1 : 1;
+  // Distances from `known`.
+  const end = Math.abs(last - known) + 1;
+  let [survived, failed] = [0, end];
+  let failure: F | undefined;
+  let next = guess === undefined ? end >> 1 : (guess - known) * direction;
+  for (let step = guess === undefined ? end : 1; survived + 1 < failed; step *= 3) {
+    const distance = Math.min(Math.max(next, survived + 1), failed - 1);
+    const found = yield* trial(known + distance * direction);
+    if (found === undefined) survived = distance;
+    else [failed, failure] = [distance, found];
+    const middle = (survived + failed) >> 1;
+    next = found === undefined ? Math.min(survived + step, middle) : Math.max(failed - step, middle);
+  }
+  return { value: known + survived * direction, failure };
+}

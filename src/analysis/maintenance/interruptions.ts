@@ -1,0 +1,189 @@
+/** What the run of a maintenance plan does to the services, and why. */
+import type { Cluster } from '../../model/cluster';
+import { isAvailable } from '../../run/outcome';
+import type { Outage, Run, TraceEvent } from '../../run/trace';
+import type { Why } from '../failures/reasons';
+import { findService } from '../failures/services';
+import type { Service } from '../failures/services';
+import type { FailureOutcome } from '../failures/simulator';
+import { machineNames } from './update-host';
+import type { HostUpdate } from './update-host';
+
+/**
+ * Why a service is interrupted, the gravest first. These words are part of the JSON output.
+ * - `quorum`: the cluster stops. `storage`: a pool of Storage Spaces Direct cannot provide its volumes.
+ * - `stuck`: a drain cannot move it. `preempted`: it is stopped to free memory for others.
+ * - `not_running`: it is down before the first action.
+ * - `other`: it does not move itself; for example, its files are on a file server that does.
+ * - `saved`: a virtual machine does not move live. `moved`: a role goes offline to move.
+ * - `member`: a virtual machine of a guest cluster or NLB cluster is interrupted.
+ */
+export const interruptionReasons = [
+  'quorum',
+  'storage',
+  'stuck',
+  'preempted',
+  'not_running',
+  'other',
+  'saved',
+  'moved',
+  'member',
+] as const;
+
+export type InterruptionReason = (typeof interruptionReasons)[number];
+
+/** How long a service is unavailable for one reason, during the whole plan. */
+export interface Interruption {
+  readonly service: Service;
+  readonly why: InterruptionReason;
+  /** An outage that does not end counts until the end of the run. */
+  readonly ms: number;
+  /** During the maintenance of which hosts, and how long each time. */
+  readonly during: readonly { readonly host: string; readonly ms: number }[];
+  /** Whether it is down for all the time that a host is off. */
+  readonly waitsForHost: boolean;
+  /** Why it is still down at the end; undefined if it returns. */
+  readonly staysDown: Why | undefined;
+}
+
+/** A period in which the cluster or a storage pool does not work. */
+export interface Breakdown {
+  readonly kind: 'quorum' | 'storage';
+  /** The host that was being maintained. */
+  readonly host: string;
+  readonly from_ms: number;
+  /** Infinity if it does not end. */
+  readonly to_ms: number;
+  /** The text of its event in the run. */
+  readonly text: string;
+}
+
+function stepAt<T extends HostUpdate>(steps: readonly T[], time_ms: number): T | undefined {
+  return steps.findLast(({ from_ms }) => from_ms <= time_ms);
+}
+
+/** Checks whether a disk of a pool has failed, or is back; undefined for other events. */
+function poolDiskChange(
+  { disks, storages }: Cluster,
+  { changes }: TraceEvent,
+): readonly (readonly [string, boolean])[] {
+  return changes.flatMap(({ subject, property, after }) => {
+    const disk = subject.kind === 'disk' && property === 'state' ? disks.get(subject.name.toLowerCase()) : undefined;
+    const isInPool = storages.get(disk?.values.storage?.key)?.values.kind === 'storage_spaces_direct';
+    return disk && isInPool && (after === 'failed' || after === 'online') ? [[disk.key, after === 'failed']] : [];
+  });
+}
+
+/** Returns the periods in which the cluster is stopped, or disks of a pool have failed. */
+export function breakdownsIn(cluster: Cluster, { events }: Run, steps: readonly HostUpdate[]): readonly Breakdown[] {
+  const all: (Breakdown & { to_ms: number })[] = [];
+  const note = (kind: Breakdown['kind'], isBroken: boolean, { time_ms, text }: TraceEvent): void => {
+    const open = all.find((one) => one.kind === kind && one.to_ms === Infinity);
+    if (open && !isBroken) open.to_ms = time_ms;
+    const host = stepAt(steps, time_ms)?.host ?? '';
+    if (isBroken && !open) all.push({ kind, host, from_ms: time_ms, to_ms: Infinity, text });
+  };
+  const failedDisks = new Set<string>();
+  let ofPool: TraceEvent | undefined;
+  for (const event of events) {
+    const { kind, subject, to } = event;
+    if (kind === 'quorum' && subject.kind === 'cluster' && to !== undefined) note('quorum', to === 'stopped', event);
+    if (kind === 'storage' && event.node === undefined) ofPool = event;
+    if (!ofPool) continue;
+    for (const [disk, hasFailed] of poolDiskChange(cluster, event)) {
+      if (hasFailed) failedDisks.add(disk);
+      else failedDisks.delete(disk);
+      note('storage', failedDisks.size > 0, hasFailed ? ofPool : event);
+    }
+  }
+  return all;
+}
+
+/** Returns the times at which each group began a move, by its name. */
+function moveTimes({ events }: Run): ReadonlyMap<string, readonly number[]> {
+  const times = new Map<string, number[]>();
+  for (const { kind, subject, node, time_ms } of events)
+    if (kind === 'placement' && node !== undefined)
+      times.set(subject.name, [...(times.get(subject.name) ?? []), time_ms]);
+  return times;
+}
+
+/** Returns the reason for an outage of a service. */
+type ReasonFinder = (service: Service, outage: Outage) => InterruptionReason;
+
+export function createReasonFinder(
+  run: Run,
+  steps: readonly HostUpdate[],
+  breakdowns: readonly Breakdown[],
+): ReasonFinder {
+  const moves = moveTimes(run);
+  return ({ kind, name, group, machine }, { from_ms, to_ms }) => {
+    const end_ms = to_ms ?? Infinity;
+    if (from_ms === 0 && !isAvailable(run.initial.get(kind, name, 'state'))) return 'not_running';
+    if (!group && !machine) return 'member';
+    const step = stepAt(steps, from_ms);
+    const isStuck = step !== undefined && [...step.stuck, ...step.stuckRoles].includes(name);
+    if (!group && isStuck) return 'stuck';
+    // An outage that ends earlier has another cause.
+    const outlasted = breakdowns.filter((one) => from_ms <= one.to_ms && end_ms >= one.to_ms);
+    const breakdown = outlasted.find((one) => one.kind === 'quorum') ?? outlasted[0];
+    if (breakdown) return breakdown.kind;
+    if (isStuck) return 'stuck';
+    if (step && machineNames([...step.stoppedFirst, ...step.preempted]).includes(name)) return 'preempted';
+    const isMove = moves
+      .get(group?.name ?? '')
+      ?.some((time_ms) => time_ms <= end_ms && time_ms >= (step?.from_ms ?? 0));
+    if (to_ms === null || !isMove) return 'other';
+    return machine ? 'saved' : 'moved';
+  };
+}
+
+/** Returns the interruptions in a run, in the order of the services. A service has an entry for each reason. */
+export function interruptionsIn(
+  cluster: Cluster,
+  { run, whyDown }: FailureOutcome,
+  steps: readonly HostUpdate[],
+  reasonOf: ReasonFinder,
+): readonly Interruption[] {
+  const found = new Map<string, Interruption>();
+  const end_ms = Math.max(run.end_ms, steps.at(-1)?.to_ms ?? 0);
+  for (const outage of run.outages) {
+    const service = findService(cluster, outage.subject);
+    if (!service) continue;
+    const why = reasonOf(service, outage);
+    const key = `${service.position} ${why}`;
+    const before = found.get(key);
+    const host = stepAt(steps, outage.from_ms)?.host ?? '';
+    const ms = (outage.to_ms ?? end_ms) - outage.from_ms;
+    const during = [...(before?.during ?? [])];
+    const earlier = during.at(-1)?.host === host ? during.pop() : undefined;
+    const spans = ({ drained_ms, resumed_ms }: HostUpdate): boolean =>
+      outage.from_ms <= drained_ms && outage.from_ms + ms >= resumed_ms;
+    found.set(key, {
+      service,
+      why,
+      ms: (before?.ms ?? 0) + ms,
+      during: [...during, { host, ms: (earlier?.ms ?? 0) + ms }],
+      waitsForHost: before?.waitsForHost === true || steps.some(spans),
+      staysDown: outage.to_ms === null ? whyDown(service) : undefined,
+    });
+  }
+  const rank = ({ why }: Interruption): number => interruptionReasons.indexOf(why);
+  return [...found.values()].sort(
+    (one, other) => one.service.position - other.service.position || rank(one) - rank(other),
+  );
+}
+
+/** Returns the services that are down until a host starts again although the cluster and its pools work. */
+export function waitingFor(
+  { started_ms }: HostUpdate,
+  cluster: Cluster,
+  { outages }: Run,
+  reasonOf: ReasonFinder,
+): readonly Service[] {
+  return outages.flatMap((outage) => {
+    const isOpen = outage.from_ms < started_ms && (outage.to_ms ?? Infinity) >= started_ms;
+    const service = isOpen ? findService(cluster, outage.subject) : undefined;
+    return service && !['quorum', 'storage'].includes(reasonOf(service, outage)) ? [service] : [];
+  });
+}

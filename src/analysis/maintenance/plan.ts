@@ -1,0 +1,158 @@
+/**
+ * Plans the maintenance of all hosts as one run, with the load balancer: each host is drained, updated and resumed before the
+ * next follows. Everything that a plan says is read from that run.
+ */
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode } from '../../model/elements';
+import type { TimedAction } from '../../run/input';
+import { endState } from '../../run/state';
+import type { ClusterState } from '../../run/state';
+import type { Run } from '../../run/trace';
+import { StepwiseRun } from '../../simulation/simulate';
+import { FailureSimulator, lossesOf, stateAtStart } from '../failures/simulator';
+import type { Loss } from '../failures/simulator';
+import type { Progress } from '../progress';
+import { breakdownsIn, createReasonFinder, interruptionsIn, waitingFor } from './interruptions';
+import type { Breakdown, Interruption, InterruptionReason } from './interruptions';
+import { SecondFailures } from './second-failure';
+import type { StepRisks } from './second-failure';
+import { bringBack, takeDown } from './update-host';
+import type { Departure, HostUpdate } from './update-host';
+
+export interface MaintenanceRequest {
+  /** Names of the hosts in their order; undefined: those with the fewest groups of high priority first. */
+  readonly order: readonly string[] | undefined;
+  /** Installing updates and restarting one host, ms. */
+  readonly update_ms: number;
+}
+
+export type MaintenanceStep = HostUpdate & StepRisks;
+
+export interface Maintenance {
+  /** Whether the run keeps quorum and pools, and no service has to wait for a host or stays down. */
+  readonly isPossible: boolean;
+  /** What has decided the order: the request, the groups of high priority, or the file if all hosts have as many of them. */
+  readonly orderedBy: 'request' | 'priority' | 'file';
+  readonly steps: readonly MaintenanceStep[];
+  readonly interrupted: readonly Interruption[];
+  readonly breakdowns: readonly Breakdown[];
+  /** Services that are down even without any maintenance. */
+  readonly downAtRest: readonly Loss[];
+  /** Groups that are on another host at the end than at the start. */
+  readonly displaced: readonly { readonly group: string; readonly host: string }[];
+  /** Whether the load balancer has moved virtual machines. */
+  readonly isBalanced: boolean;
+  /** Whether the run had too many events to be simulated to its end. */
+  readonly isCutOff: boolean;
+  /** With these, `simulate` repeats the run. */
+  readonly actions: readonly TimedAction[];
+}
+
+/** Outages for these reasons are not just the time that a move takes. */
+const graveReasons: readonly InterruptionReason[] = ['quorum', 'storage', 'stuck', 'preempted'];
+
+/** Checks whether an interruption makes a plan impossible. */
+function preventsPlan({ why, waitsForHost, staysDown }: Interruption): boolean {
+  return waitsForHost || staysDown !== undefined || graveReasons.includes(why);
+}
+
+/** Returns how long no second node may fail, ms. */
+export function timeWithoutReserve({ steps }: Maintenance): number {
+  return steps.reduce((sum, { risk, from_ms }) => sum + (risk ? risk.until_ms - from_ms : 0), 0);
+}
+
+function hostsInOrder(
+  { groups, nodes }: Cluster,
+  order: MaintenanceRequest['order'],
+  start: ClusterState,
+): Pick<Maintenance, 'orderedBy'> & { readonly hosts: readonly ClusterNode[] } {
+  if (order) return { orderedBy: 'request', hosts: order.flatMap((name) => nodes.get(name.toLowerCase()) ?? []) };
+  const important = new Map<unknown, number>();
+  for (const { name, values } of groups.all) {
+    const owner = start.get('group', name, 'owner');
+    if (values.priority === 'high') important.set(owner, (important.get(owner) ?? 0) + 1);
+  }
+  const countOn = ({ name }: ClusterNode): number => important.get(name) ?? 0;
+  const hosts = nodes.all
+    .filter(({ values }) => values.state === 'up')
+    .toSorted((one, other) => countOn(one) - countOn(other));
+  return { orderedBy: new Set(hosts.map(countOn)).size > 1 ? 'priority' : 'file', hosts };
+}
+
+/**
+ * Takes a host down. If the cluster then stops other groups for virtual machines that it had to save, the step is tried again
+ * with those groups stopped first, so that the virtual machines move live. Returns the run that is continued.
+ */
+function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode): readonly [StepwiseRun, Departure] {
+  const [earlier, { now_ms }] = [[...run.actions], run];
+  const plain = takeDown(cluster, run, host, []);
+  // Preempted groups that find another host are stopped for a short time only.
+  const waiting = plain.preempted.filter(({ name }) => run.state.get('group', name, 'status') === 'queued');
+  if (waiting.length === 0 || waiting.length < plain.preempted.length) return [run, plain];
+  const again = new StepwiseRun(cluster);
+  if (earlier.length > 0) {
+    again.perform(earlier);
+    again.runUntil(now_ms);
+  }
+  const prepared = takeDown(cluster, again, host, waiting);
+  return prepared.stuck.length < plain.stuck.length ? [again, prepared] : [run, plain];
+}
+
+function displacedIn({ groups }: Cluster, start: ClusterState, run: Run): Maintenance['displaced'] {
+  const end = endState(run);
+  return groups.all.flatMap(({ name: group }) => {
+    const host = end.get('group', group, 'owner');
+    return typeof host === 'string' && host !== start.get('group', group, 'owner') ? [{ group, host }] : [];
+  });
+}
+
+/** Plans the maintenance of hosts. The progress counts each host twice: for its step, and for second failures during it. */
+export function* planMaintenance(
+  cluster: Cluster,
+  { order, update_ms }: MaintenanceRequest,
+): Generator<Progress, Maintenance, undefined> {
+  const simulator = new FailureSimulator(cluster);
+  const start = stateAtStart(simulator.atRest.run);
+  const { hosts, orderedBy } = hostsInOrder(cluster, order, start);
+  const total = 2 * hosts.length;
+
+  const updates: HostUpdate[] = [];
+  let running = new StepwiseRun(cluster);
+  for (const host of hosts) {
+    yield { done: updates.length, total };
+    const [continued, departure] = takeDownGently(cluster, running, host);
+    running = continued;
+    updates.push(bringBack(cluster, running, host, departure, update_ms));
+  }
+  const run = running.finish();
+  const breakdowns = breakdownsIn(cluster, run, updates);
+  const reasonOf = createReasonFinder(run, updates, breakdowns);
+  const interrupted = interruptionsIn(cluster, simulator.evaluate(run, []), updates, reasonOf);
+
+  const secondFailures = new SecondFailures(simulator, run);
+  const steps: MaintenanceStep[] = [];
+  for (const update of updates) {
+    const work = secondFailures.risksOf(update, waitingFor(update, cluster, run, reasonOf));
+    let next: ReturnType<typeof work.next>;
+    do {
+      yield { done: hosts.length + steps.length, total };
+      next = work.next();
+    } while (!next.done);
+    steps.push({ ...update, ...next.value });
+  }
+
+  const downAtRest = lossesOf(simulator.atRest);
+  const hasObstacle = breakdowns.length + downAtRest.length > 0 || run.bounded || interrupted.some(preventsPlan);
+  return {
+    isPossible: !hasObstacle && steps.every(({ stuck, stuckRoles }) => stuck.length + stuckRoles.length === 0),
+    orderedBy,
+    steps,
+    interrupted,
+    breakdowns,
+    downAtRest,
+    displaced: displacedIn(cluster, start, run),
+    isBalanced: run.events.some(({ kind, details }) => kind === 'node' && details?.['rule'] === 'load-balancing'),
+    isCutOff: run.bounded,
+    actions: run.input.actions,
+  };
+}

@@ -1,0 +1,176 @@
+/** Whether a second node may fail while one is in maintenance. */
+import type { TimedAction } from '../../run/input';
+import { applyChanges, overlay } from '../../run/state';
+import type { ClusterState } from '../../run/state';
+import type { Run, Subject } from '../../run/trace';
+import { balancing } from '../../simulation/rules';
+import { faultAction, faultsOf } from '../failures/faults';
+import type { Fault } from '../failures/faults';
+import { SurvivalProof } from '../failures/proof';
+import type { Why } from '../failures/reasons';
+import type { Service } from '../failures/services';
+import { FailureSimulator } from '../failures/simulator';
+import { ownerIn } from '../placement/snapshot';
+import { withOwners } from '../placement/with-owners';
+import type { HostUpdate } from './update-host';
+
+/** What stays down if a second node fails during the maintenance of the first. */
+export interface Risk {
+  /** The node whose failure keeps the most down, of the first few whose failure is not survived. */
+  readonly host: string;
+  /** The others of these. */
+  readonly others: readonly string[];
+  readonly machines: number;
+  /** Roles without virtual machines, guest clusters and NLB clusters. */
+  readonly groups: number;
+  /** Why the first of them stays down. */
+  readonly why: Why;
+  /** When the cluster has a reserve again, ms from the start of the plan. */
+  readonly until_ms: number;
+}
+
+export interface StepRisks {
+  /** While the host is off; undefined if any other node may fail. */
+  readonly risk: Risk | undefined;
+  /** While its copies in storage pools are brought up to date. */
+  readonly repairRisk: Risk | undefined;
+}
+
+/** The search ends when so many nodes are found that must not fail: in a large cluster without reserve, these are all. */
+export const maxCriticalNodes = 5;
+
+/** Events of a plan that are simulated again for each second failure. Later steps start from the placement they find. */
+const maxReplayedEvents = 2000;
+
+const second_ms = 1000;
+
+/** Returns a function that advances through a run, and returns the state before a time. Times must not decrease. */
+function createPlayback({ initial, events }: Run): (time_ms: number) => ClusterState {
+  const state = overlay(initial);
+  const groups = new Map<string, Subject>();
+  let next = 0;
+  return (time_ms) => {
+    for (let event = events[next]; event && event.time_ms < time_ms; event = events[(next += 1)]) {
+      const { changes } = event;
+      applyChanges(state, changes);
+      for (const { subject } of changes) if (subject.kind === 'group') groups.set(subject.name, subject);
+    }
+    return { get: (...key) => state.get(...key), changedSince: () => [...groups.values()] };
+  };
+}
+
+/** Repeats the plan from some point on, which is at 0 ms in its runs. */
+interface Replay {
+  readonly simulator: FailureSimulator;
+  readonly offset_ms: number;
+  readonly actions: readonly TimedAction[];
+}
+
+/** The search during one step. */
+interface StepSearch {
+  readonly step: HostUpdate;
+  /** Positions of the services that are off anyway. */
+  readonly excused: ReadonlySet<number>;
+  readonly replay: () => Replay;
+}
+
+/** A node that must not fail. */
+type Critical = Omit<Risk, 'others' | 'until_ms'>;
+
+/** Finds the risks of the steps of one plan. They have to be asked for in their order. */
+export class SecondFailures {
+  readonly #nodes: readonly Fault[];
+  readonly #stateBefore: (time_ms: number) => ClusterState;
+  readonly #stateBeforeStep: (time_ms: number) => ClusterState;
+  readonly #isSurvivedAlone = new Map<Fault, boolean>();
+  /** A node that must not fail in one step often must not in the next either. */
+  #suspects: readonly string[] = [];
+
+  constructor(
+    readonly simulator: FailureSimulator,
+    readonly run: Run,
+  ) {
+    this.#nodes = faultsOf(simulator.cluster, ['node']);
+    this.#stateBefore = createPlayback(run);
+    this.#stateBeforeStep = createPlayback(run);
+  }
+
+  /**
+   * Fails each other node when the host is off, again before it starts if anything has happened since, and during its storage
+   * repair. `offAnyway`: services that wait for the host, so that a second failure is not to blame.
+   */
+  *risksOf(step: HostUpdate, offAnyway: readonly Service[]): Generator<undefined, StepRisks, undefined> {
+    const { host, drained_ms, started_ms, resumed_ms, returned_ms, to_ms } = step;
+    let replay: Replay | undefined;
+    const search: StepSearch = {
+      step,
+      excused: new Set(offAnyway.map(({ position }) => position)),
+      replay: () => (replay ??= this.#replayFor(step)),
+    };
+    const [first_ms, last_ms] = [drained_ms + second_ms, started_ms - second_ms];
+    const hasMoves = this.run.events.some(({ time_ms }) => time_ms >= first_ms && time_ms < last_ms);
+    let critical = yield* this.#criticalAt(search, first_ms);
+    if (critical.length === 0 && hasMoves) critical = yield* this.#criticalAt(search, last_ms);
+    const repair_ms = returned_ms + second_ms;
+    const inRepair = repair_ms < to_ms ? yield* this.#criticalAt(search, repair_ms) : [];
+    if (critical.length > 0) this.#suspects = [host, ...critical.map((one) => one.host)];
+    const riskOf = ([worst, ...others]: readonly Critical[]): Risk | undefined =>
+      worst && { ...worst, others: others.map((one) => one.host), until_ms: inRepair.length > 0 ? to_ms : resumed_ms };
+    return { risk: riskOf(critical.length > 0 ? critical : inRepair), repairRisk: riskOf(inRepair) };
+  }
+
+  #replayFor({ from_ms }: HostUpdate): Replay {
+    const { simulator, run } = this;
+    const { cluster } = simulator;
+    const isEarly = (run.events[maxReplayedEvents]?.time_ms ?? Infinity) >= from_ms;
+    if (isEarly) return { simulator, offset_ms: 0, actions: run.input.actions };
+    const state = this.#stateBeforeStep(from_ms);
+    const placed = withOwners(cluster, (group) => cluster.nodes.get(ownerIn(state, group)));
+    // The load balancer then runs at the same points of the step.
+    const offset_ms = Math.floor((from_ms - 1) / balancing.interval) * balancing.interval;
+    const actions = run.input.actions.filter(({ time_ms }) => time_ms >= from_ms);
+    return { simulator: new FailureSimulator(placed), offset_ms, actions };
+  }
+
+  #survivesAlone(fault: Fault): boolean {
+    const isSurvived = this.#isSurvivedAlone.get(fault) ?? this.simulator.failAt([fault], 0).down.length === 0;
+    this.#isSurvivedAlone.set(fault, isSurvived);
+    return isSurvived;
+  }
+
+  #proofAt(time_ms: number, away: readonly Fault[]): SurvivalProof | undefined {
+    const isAnyDown = this.run.outages.some(
+      ({ from_ms, to_ms }) => from_ms <= time_ms && (to_ms ?? Infinity) > time_ms,
+    );
+    return isAnyDown ? undefined : SurvivalProof.inState(this.simulator, this.#stateBefore(time_ms), away);
+  }
+
+  /** Returns nodes whose failure at a time is not survived, the worst first. */
+  *#criticalAt(
+    { step, excused, replay }: StepSearch,
+    at_ms: number,
+  ): Generator<undefined, readonly Critical[], undefined> {
+    const own = this.#nodes.filter(({ name }) => name === step.host);
+    const away = at_ms < step.started_ms ? own : [];
+    const proof = this.#proofAt(at_ms, away);
+    const isSuspect = ({ name }: Fault): number => Number(this.#suspects.includes(name));
+    const others = this.#nodes.filter((node) => !own.includes(node));
+    const found: Critical[] = [];
+    for (const fault of others.sort((one, other) => isSuspect(other) - isSuspect(one))) {
+      if (found.length === maxCriticalNodes) break;
+      if (proof?.addsNoLoss([fault]) && this.#survivesAlone(fault)) continue;
+      yield;
+      const { simulator, offset_ms, actions } = replay();
+      const all = [...actions.filter(({ time_ms }) => time_ms < at_ms), faultAction(fault, at_ms)];
+      const run = simulator.run(all.map((action) => ({ ...action, time_ms: action.time_ms - offset_ms })));
+      const { down } = simulator.evaluate(run, [...away, fault]);
+      const lost = down.filter(({ position }) => !excused.has(position));
+      if (!lost[0]) continue;
+      const machines = lost.filter(({ machine }) => machine).length;
+      // Until the storage is repaired, the copies on the host count as missing.
+      const why = simulator.evaluate(run, [...own, fault]).whyDown(lost[0]);
+      found.push({ host: fault.name, machines, groups: lost.length - machines, why });
+    }
+    return found.sort((one, other) => other.machines + other.groups - one.machines - one.groups);
+  }
+}

@@ -1,0 +1,256 @@
+/** The maintenance of one host within the run of a plan: it is drained, shut down, updated and resumed. */
+import { parseAction } from '../../language/parser/parse';
+import { writeName } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
+import { isOtherRole } from '../../model/elements';
+import type { ClusterNode, Group } from '../../model/elements';
+import { machinesOf } from '../../model/owners';
+import type { TimedAction } from '../../run/input';
+import type { ClusterState } from '../../run/state';
+import type { TraceEvent } from '../../run/trace';
+import type { StepwiseRun } from '../../simulation/simulate';
+
+/** A virtual machine that leaves a host before the host is updated. */
+export interface MaintenanceMove {
+  readonly machine: string;
+  readonly to: string;
+  /** `saved`: it is saved, moved and restored, and out of service meanwhile. */
+  readonly mode: 'live' | 'saved';
+  readonly ms: number;
+}
+
+/** A group and the node that it moves to. */
+export interface GroupMove {
+  readonly group: string;
+  readonly to: string;
+}
+
+/** What the run did for one host. Times in ms from the start of the plan. */
+export interface HostUpdate {
+  readonly host: string;
+  readonly from_ms: number;
+  /** When its groups have left it, and it is off. */
+  readonly drained_ms: number;
+  /** When it is switched on again. */
+  readonly started_ms: number;
+  readonly resumed_ms: number;
+  /** When its groups are back. */
+  readonly returned_ms: number;
+  /** When its copies in storage pools are up to date again, too: only then may the next host be taken down. */
+  readonly to_ms: number;
+  readonly moves: readonly MaintenanceMove[];
+  /** Roles without virtual machines that move. */
+  readonly roleMoves: readonly GroupMove[];
+  /** Virtual machines that do not run on another host after the drain, including those that are not clustered. */
+  readonly stuck: readonly string[];
+  /** The same for roles without virtual machines. */
+  readonly stuckRoles: readonly string[];
+  /** The stuck virtual machines that the cluster moves when the host shuts down. */
+  readonly atShutdown: readonly MaintenanceMove[];
+  /** Stuck virtual machines and roles that are off until the host is back. */
+  readonly off: readonly string[];
+  /** Groups that the cluster stops to free memory for others. */
+  readonly preempted: readonly Group[];
+  /** Groups that are stopped before the drain, because others can move live only then. */
+  readonly stoppedFirst: readonly Group[];
+  /** Groups that are moved live one by one, and back later, on releases that cannot drain a node. */
+  readonly movedFirst: readonly GroupMove[];
+}
+
+/** Actions are at whole seconds, as a scenario has them. */
+const second_ms = 1000;
+
+function actionAt(time_ms: number, text: string): TimedAction {
+  const { action } = parseAction(text).statement;
+  if (!action) throw new Error(`Not an action: ${text}`);
+  return { time_ms, phrase: action, text, place: undefined };
+}
+
+function roundUp(time_ms: number): number {
+  return Math.ceil(time_ms / second_ms) * second_ms;
+}
+
+/** The first whole second after a time. */
+export function nextSecond(time_ms: number): number {
+  return roundUp(time_ms + 1);
+}
+
+function nextActionTime(run: StepwiseRun): number {
+  return run.actions.length === 0 ? 0 : nextSecond(run.now_ms);
+}
+
+/** Performs actions together, as soon as possible. */
+function perform(run: StepwiseRun, texts: readonly string[]): void {
+  const time_ms = nextActionTime(run);
+  run.perform(texts.map((text) => actionAt(time_ms, text)));
+}
+
+/** Returns the names of the virtual machines in groups. */
+export function machineNames(groups: readonly Group[]): readonly string[] {
+  return groups.flatMap(machinesOf).map(({ name }) => name);
+}
+
+function ownerOf(state: ClusterState, { name }: Group): string {
+  return String(state.get('group', name, 'owner') ?? '');
+}
+
+function isOnline(state: ClusterState, machine: string): boolean {
+  return state.get('resource', machine, 'state') === 'online';
+}
+
+/** Moves groups live one after the other, because these releases refuse a second migration. Returns those that have moved. */
+function moveOneByOne(run: StepwiseRun, groups: readonly Group[], target?: ClusterNode): readonly Group[] {
+  return groups.filter((group) => {
+    const before = ownerOf(run.state, group);
+    perform(run, [`move group ${writeName(group.name)}${target ? ` to ${writeName(target.name)}` : ''} live`]);
+    run.wait(() => ownerOf(run.state, group) !== before);
+    return ownerOf(run.state, group) !== before;
+  });
+}
+
+/** Returns the groups that were preempted by others. */
+function preemptedIn({ groups }: Cluster, events: readonly TraceEvent[]): readonly Group[] {
+  const preempting = new Map<number | null, string>();
+  const names = new Set<string>();
+  for (const { id, kind, subject, cause, details } of events) {
+    if (kind === 'placement' && details?.['rule'] === 'preempt-lowest-first') preempting.set(id, subject.name);
+    else if (kind === 'group' && (preempting.get(cause) ?? subject.name) !== subject.name) names.add(subject.name);
+  }
+  return [...names].flatMap((name) => groups.get(name.toLowerCase()) ?? []);
+}
+
+/** Returns the moves of those virtual machines that now run on another host. */
+function movesOf(
+  { groups, virtualMachines }: Cluster,
+  state: ClusterState,
+  events: readonly TraceEvent[],
+  host: ClusterNode,
+  machines: readonly string[],
+): readonly MaintenanceMove[] {
+  const live = new Map<string, number>();
+  const stopped = new Map<string, number>();
+  const offline = new Map<string, number>();
+  for (const { kind, subject, time_ms, from, to, details } of events) {
+    const duration = details?.['duration_ms'];
+    if (kind === 'group' && typeof duration === 'number') live.set(subject.name, duration);
+    if (kind !== 'resource') continue;
+    if (from === 'online' && !stopped.has(subject.name)) stopped.set(subject.name, time_ms);
+    if (to === 'online') offline.set(subject.name, time_ms - (stopped.get(subject.name) ?? time_ms));
+  }
+  return machines.flatMap((machine): readonly MaintenanceMove[] => {
+    const group = groups.get(virtualMachines.get(machine.toLowerCase())?.group);
+    const to = group && ownerOf(state, group);
+    if (!group || !to || to === host.name || !isOnline(state, machine)) return [];
+    const ms = offline.get(machine);
+    return [{ machine, to, mode: ms === undefined ? 'live' : 'saved', ms: ms ?? live.get(group.name) ?? 0 }];
+  });
+}
+
+/** Waits until none of these groups is starting or stopping. */
+function waitForGroups(run: StepwiseRun, groups: readonly Group[]): void {
+  run.wait(() => groups.every(({ name }) => run.state.get('group', name, 'state') !== 'pending'));
+}
+
+/** Moves the groups of a host to others. Returns those that were moved one by one. */
+function drain(cluster: Cluster, run: StepwiseRun, host: ClusterNode, own: readonly Group[]): readonly Group[] {
+  const { drains, liveMigration } = cluster.profile;
+  const running = own.filter((group) => machineNames([group]).some((name) => isOnline(run.state, name)));
+  const movedFirst = !drains && liveMigration ? moveOneByOne(run, running) : [];
+  // Before Windows Server 2012, nodes cannot be drained: stopping the cluster service moves the groups.
+  perform(run, [`${drains ? 'drain' : 'stop'} node ${writeName(host.name)}`]);
+  run.wait(() => !run.isBeingEmptied(host));
+  waitForGroups(run, own);
+  return movedFirst;
+}
+
+/** The state of a host when it is off. */
+export type Departure = Omit<HostUpdate, 'started_ms' | 'resumed_ms' | 'returned_ms' | 'to_ms' | 'atShutdown' | 'off'>;
+
+/** Drains a host and shuts it down. */
+export function takeDown(
+  cluster: Cluster,
+  run: StepwiseRun,
+  host: ClusterNode,
+  stoppedFirst: readonly Group[],
+): Departure {
+  const { state } = run;
+  const from_ms = nextActionTime(run);
+  const firstEvent = run.events.length;
+  if (stoppedFirst.length > 0) {
+    perform(
+      run,
+      stoppedFirst.map(({ name }) => `offline group ${writeName(name)}`),
+    );
+    waitForGroups(run, stoppedFirst);
+  }
+  const own = cluster.groups.all.filter((group) => ownerOf(state, group) === host.name);
+  const isRoleOnline = ({ name }: Group): boolean => state.get('group', name, 'state') === 'online';
+  const machines = machineNames(own).filter((name) => isOnline(state, name));
+  const roles = own.filter((group) => isOtherRole(group) && isRoleOnline(group));
+  const unclustered = cluster.virtualMachines.all
+    .filter(({ group, values }) => group === '' && values.host?.key === host.key && values.state === 'running')
+    .map(({ name }) => name);
+
+  const movedFirst = drain(cluster, run, host, own);
+  const moveOf = (group: Group): GroupMove => ({ group: group.name, to: ownerOf(state, group) });
+  const moves = movesOf(cluster, state, run.events.slice(firstEvent), host, machines);
+  const moved = new Set(moves.map(({ machine }) => machine));
+  const movedRoles = roles.filter((role) => isRoleOnline(role) && ownerOf(state, role) !== host.name);
+  const drained = {
+    moves,
+    roleMoves: movedRoles.map(moveOf),
+    movedFirst: movedFirst.map(moveOf),
+    stuck: [...machines.filter((name) => !moved.has(name)), ...unclustered],
+    stuckRoles: roles.filter((role) => !movedRoles.includes(role)).map(({ name }) => name),
+  };
+
+  perform(run, [`shutdown node ${writeName(host.name)}`]);
+  run.wait(() => run.isPoweredOff(host));
+  const preempted = preemptedIn(cluster, run.events.slice(firstEvent));
+  return { ...drained, host: host.name, from_ms, drained_ms: roundUp(run.now_ms), preempted, stoppedFirst };
+}
+
+/** Starts a host after its updates, and waits until its groups are back and its storage is repaired. */
+export function bringBack(
+  cluster: Cluster,
+  run: StepwiseRun,
+  host: ClusterNode,
+  departure: Departure,
+  update_ms: number,
+): HostUpdate {
+  const { from_ms, drained_ms, stuck, stuckRoles, stoppedFirst, movedFirst } = departure;
+  const { state } = run;
+  const eventsOfStep = (): readonly TraceEvent[] =>
+    run.events.slice(run.events.findLastIndex(({ time_ms }) => time_ms < from_ms) + 1);
+  const boot_ms = roundUp(host.values.boot_time);
+  // A host is off for a moment at least, however short the updates are.
+  const resumed_ms = drained_ms + Math.max(roundUp(update_ms), boot_ms + 2 * second_ms);
+  const started_ms = resumed_ms - boot_ms;
+  run.runUntil(started_ms - 1);
+  const atShutdown = movesOf(cluster, state, eventsOfStep(), host, stuck);
+  const off = [
+    ...stuck.filter((name) => !atShutdown.some(({ machine }) => machine === name)),
+    ...stuckRoles.filter((name) => state.get('group', name, 'state') !== 'online'),
+  ];
+
+  const name = writeName(host.name);
+  const resume = cluster.profile.drains ? [actionAt(resumed_ms, `resume node ${name} failback`)] : [];
+  run.perform([actionAt(started_ms, `start node ${name}`), ...resume]);
+  run.wait();
+  const returning = movedFirst.flatMap(({ group }) => cluster.groups.get(group.toLowerCase()) ?? []);
+  moveOneByOne(run, returning, host);
+  if (stoppedFirst.length > 0) {
+    perform(
+      run,
+      stoppedFirst.map((group) => `online group ${writeName(group.name)}`),
+    );
+  }
+  run.wait();
+
+  const to_ms = Math.max(resumed_ms, roundUp(run.now_ms));
+  const lastMove = run.events.findLast(({ subject }) => subject.kind !== 'storage');
+  const hasRepair = run.events.at(-1) !== lastMove;
+  const returned_ms = hasRepair ? Math.max(resumed_ms, roundUp(lastMove?.time_ms ?? 0)) : to_ms;
+  const preempted = preemptedIn(cluster, eventsOfStep());
+  return { ...departure, started_ms, resumed_ms, returned_ms, to_ms, atShutdown, off, preempted };
+}

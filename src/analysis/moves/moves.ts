@@ -1,0 +1,193 @@
+/** Planned moves: whether each group starts on each node that may own it. */
+import { antiAffinityClassesOf } from '../../model/affinity';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode, Group } from '../../model/elements';
+import { machinesOf, possibleOwners, shouldRun } from '../../model/owners';
+import { startingMachines } from '../../model/start';
+import type { TimedAction } from '../../run/input';
+import { candidatesOf } from '../../run/placements';
+import { endState } from '../../run/state';
+import type { ClusterState } from '../../run/state';
+import type { Run } from '../../run/trace';
+import { simulate } from '../../simulation/simulate';
+import { actionPhrase } from '../failures/faults';
+import { groupHistories, whyAfterFailure, whyOffline } from '../failures/reasons';
+import type { WhyOffline } from '../failures/reasons';
+import { stateAtStart } from '../failures/simulator';
+import { foreignDisks, looseDisks } from '../placement/disks';
+import { groupMb, isMachineRunning, ownerIn, snapshotOf } from '../placement/snapshot';
+import type { Progress } from '../progress';
+import { nodeShape, shapesOf } from './shapes';
+
+/** A planned move of a group to a node that may own it, and whether it starts there. */
+export interface MoveTest {
+  readonly group: Group;
+  readonly to: ClusterNode;
+  /** Undefined: it starts there. */
+  readonly why: WhyOffline | undefined;
+}
+
+interface Move {
+  readonly group: Group;
+  readonly from: string | undefined;
+  readonly to: ClusterNode;
+}
+
+/** A move that has been tried. */
+export interface TriedMove extends MoveTest {
+  /** Whether it was run itself; otherwise its outcome is that of an alike one that was. */
+  readonly isRun: boolean;
+}
+
+/** All moves there are to try, in the order of the groups, then of the nodes. */
+export interface MovePlan {
+  readonly total: number;
+  /** Key of the node each group is on when a run starts, by the group's key; none for a group that is nowhere. */
+  readonly homes: ReadonlyMap<string, string>;
+  /** Tries one after the other. */
+  readonly each: () => Generator<TriedMove, void, undefined>;
+}
+
+/** Groups with something in them that should run, virtual machines or, in a group without any, its other resources: those that are moved. */
+export function movableGroups(cluster: Cluster): readonly Group[] {
+  return cluster.groups.all.filter((group) => {
+    if (machinesOf(group).length > 0) return startingMachines(group).length > 0;
+    return shouldRun(group) && group.resources.length > 0;
+  });
+}
+
+/** Whether the group runs: its virtual machines that should, or, without any, the group as a whole. */
+function groupRuns(state: ClusterState, group: Group): boolean {
+  const machines = startingMachines(group);
+  if (machines.length === 0) return state.get('group', group.name, 'state') === 'online';
+  return machines.every(({ name }) => isMachineRunning(state, name));
+}
+
+/** Every group that should run, with each other node that may own it. */
+function movesOf(cluster: Cluster, homes: ReadonlyMap<string, string>): readonly Move[] {
+  return movableGroups(cluster).flatMap((group) => {
+    const from = homes.get(group.key);
+    return possibleOwners(cluster, group).flatMap((to) => (to.key === from ? [] : [{ group, from, to }]));
+  });
+}
+
+function homesIn(cluster: Cluster, state: ClusterState): ReadonlyMap<string, string> {
+  return new Map(
+    cluster.groups.all.flatMap((group) => {
+      const owner = ownerIn(state, group);
+      return owner === undefined ? [] : [[group.key, owner] as const];
+    }),
+  );
+}
+
+/** Why the cluster refuses a move: why it rejects the named node, or the file that is not available there. */
+function refusalIn(run: Run, { group, to }: Pick<Move, 'group' | 'to'>): WhyOffline | undefined {
+  const lacking = run.events.map(({ details }) => details?.['lacks_file']).find((name) => typeof name === 'string');
+  if (lacking !== undefined) return whyAfterFailure(group, { resource: lacking, why: 'disk' });
+  const decisions = run.events.filter(({ kind, subject }) => kind === 'placement' && subject.name === group.name);
+  return decisions.flatMap((event) => candidatesOf(event)).find(({ node, chosen }) => node === to.name && !chosen)
+    ?.rejected_by;
+}
+
+/** The question is whether the group starts on its target. The load balancer might move it away again, which is no fault. */
+function runWithoutBalancing(cluster: Cluster, actions: readonly TimedAction[]): Run {
+  return simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined, periodic: false });
+}
+
+function runMove(cluster: Cluster, { group, to }: Pick<Move, 'group' | 'to'>): Run {
+  const phrase = actionPhrase('move group', [
+    ['GROUP', group.name],
+    ['NODE', to.name],
+  ]);
+  return runWithoutBalancing(cluster, [
+    { time_ms: 0, phrase, text: `move group ${group.name} to ${to.name}`, place: undefined },
+  ]);
+}
+
+/** Why a group does not run on the node it was moved to, at the end of the run; undefined where it does. */
+function outcomeIn(cluster: Cluster, run: Run, move: Pick<Move, 'group' | 'to'>): WhyOffline | undefined {
+  const { group, to } = move;
+  const state = endState(run);
+  const isThere = state.get('group', group.name, 'owner') === to.name;
+  if (isThere && groupRuns(state, group)) return undefined;
+  const history = groupHistories(cluster, run).get(group.key);
+  return history?.failure
+    ? whyOffline(state, group, { ...history, placement: undefined })
+    : (refusalIn(run, move) ?? whyOffline(state, group, history));
+}
+
+/** Tries one move from the start of a run; returns the run and its result. */
+export function tryMove(cluster: Cluster, group: Group, to: ClusterNode): { readonly run: Run } & MoveTest {
+  const run = runMove(cluster, { group, to });
+  return { group, to, run, why: outcomeIn(cluster, run, { group, to }) };
+}
+
+/**
+ * What a planned move depends on: the shape of the group, both nodes without what runs on them, and whether there is enough free memory; a planned
+ * move takes nobody's place. A group of an anti-affinity class is like no other, and so is one that is not online yet.
+ */
+function createSigner(cluster: Cluster, state: ClusterState): (move: Move) => string {
+  const shapes = shapesOf(cluster);
+  const free = new Map(snapshotOf(cluster, state).nodes.map(({ node, freeMb }) => [node.key, freeMb]));
+  const hasOwnGuids = (key: string): boolean => cluster.volumes.some(({ values }) => values.guid_on.has(key));
+  // The place of a disk with files of other groups matters, and so does the memory of a group that is not online.
+  const unlike = new Set([
+    ...[...looseDisks(cluster), ...foreignDisks(cluster)].map(({ name }) => state.get('disk', name, 'owner')),
+    ...movableGroups(cluster)
+      .filter(({ name }) => state.get('group', name, 'state') !== 'online')
+      .map(({ name }) => state.get('group', name, 'owner')),
+  ]);
+  const likes = new Map(
+    cluster.nodes.all.map((node) => {
+      const isUnlike = hasOwnGuids(node.key) || unlike.has(node.name);
+      return [node.key, isUnlike ? node.key : nodeShape(cluster, node)];
+    }),
+  );
+  const classesOf = antiAffinityClassesOf(cluster);
+  return ({ group, from, to }) => {
+    const hasMemory = (free.get(to.key) ?? 0) >= groupMb(group);
+    const isOnline = state.get('group', group.name, 'state') === 'online';
+    const isApart = !isOnline || classesOf(group).length > 0;
+    const apart = isApart ? `${group.key} ${to.key}` : '';
+    // A group that has begun elsewhere may go to where files of it are.
+    const isHome = group.values.owner?.key === to.key;
+    return [shapes.get(group.key), likes.get(from ?? ''), likes.get(to.key), hasMemory, isHome, apart].join('\n');
+  };
+}
+
+/** The moves of a design: every group that should run to every other node that may own it, each from the start of a run. Alike ones are run once. */
+export function planMoves(cluster: Cluster, reuseEquivalent = true): MovePlan {
+  const atRest = stateAtStart(runWithoutBalancing(cluster, []));
+  const homes = homesIn(cluster, atRest);
+  const moves = movesOf(cluster, homes);
+  const signatureOf = createSigner(cluster, atRest);
+  return {
+    total: moves.length,
+    homes,
+    each: function* () {
+      const known = new Map<string, { readonly why: WhyOffline | undefined }>();
+      for (const [position, move] of moves.entries()) {
+        const signature = reuseEquivalent ? signatureOf(move) : String(position);
+        const before = known.get(signature);
+        const outcome = before ?? { why: outcomeIn(cluster, runMove(cluster, move), move) };
+        known.set(signature, outcome);
+        yield { group: move.group, to: move.to, why: outcome.why, isRun: before === undefined };
+      }
+    },
+  };
+}
+
+/** Tries all moves of a design. */
+export function* tryMoves(
+  cluster: Cluster,
+  reuseEquivalent = true,
+): Generator<Progress, readonly MoveTest[], undefined> {
+  const { total, each } = planMoves(cluster, reuseEquivalent);
+  const tests: MoveTest[] = [];
+  yield { done: 0, total };
+  for (const { group, to, why } of each()) {
+    tests.push({ group, to, why });
+    yield { done: tests.length, total };
+  }
+  return tests;
+}

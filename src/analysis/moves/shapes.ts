@@ -1,0 +1,135 @@
+/** Groups and nodes without their names, so that equivalent moves are simulated only once. */
+import { affinityRulesOf } from '../../model/affinity';
+import type { Cluster } from '../../model/cluster';
+import { isConfiguration, isVirtualMachine } from '../../model/elements';
+import type { ClusterNode, Disk, Group } from '../../model/elements';
+import { filesOf } from '../../model/owners';
+import { guidInPath, hiddenFrom, hostVolumeOf, resolvePath, sharedVolumePath } from '../../model/paths';
+import type { Resolution } from '../../model/paths';
+import { shareOfPath } from '../../model/shares';
+import { disksOfGroup } from '../placement/disks';
+
+/** A group as a run sees it, without the names of what is its own: two groups of one shape fare alike where all else is alike. */
+type Shape = string;
+
+/** Replaces a name: by its position among the group's own elements, or by itself. */
+type Naming = (key: string) => string;
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}
+
+/**
+ * What a path leads to, as far as it decides which nodes have it: the volume's disk, a drive, a share, or nothing known.
+ */
+function describePath(cluster: Cluster, path: string, nameOf: Naming): string {
+  const found = resolvePath(cluster, path);
+  switch (found.kind) {
+    case 'volume':
+      return [nameOf(found.disk.key), guidInPath(path) ?? '', ...(hiddenFrom(cluster, found) ?? [])].join(' ');
+    case 'local':
+      return `local ${found.drive}`;
+    case 'share':
+      return `share ${nameOf(shareOfPath(cluster, path)?.key ?? '')}`;
+    case 'unknown':
+      return sharedVolumePath.test(path) ? 'elsewhere' : 'undeclared';
+  }
+}
+
+/** Paths of the files that virtual machines of a group and their configurations name. */
+function pathsOf({ resources }: Group): readonly string[] {
+  return resources.flatMap((resource) => {
+    if (isConfiguration(resource)) return resource.values.path ? [resource.values.path.text] : [];
+    return isVirtualMachine(resource) ? filesOf(resource).map(({ path }) => path) : [];
+  });
+}
+
+/** Key of the declared owner of a group some of whose files stay on it when the group moves, since they are on nothing clustered. */
+function homeOfFiles(cluster: Cluster, group: Group): string | undefined {
+  const staysBehind = (found: Resolution): boolean =>
+    found.kind === 'volume' ? !found.disk.values.clustered : found.kind !== 'share';
+  return pathsOf(group).some((path) => staysBehind(resolvePath(cluster, path))) ? group.values.owner?.key : undefined;
+}
+
+/** Keys that say where something is written, not what it means. */
+const positional: ReadonlySet<string> = new Set(['place', 'parenthesized']);
+
+/** A value as plain text, with its names replaced. */
+function plain(cluster: Cluster, value: unknown, nameOf: Naming): unknown {
+  if (value instanceof Map) return plain(cluster, [...value.entries()], nameOf);
+  if (Array.isArray(value)) return value.map((one: unknown) => plain(cluster, one, nameOf));
+  if (!isObject(value)) return value;
+  if (typeof value['key'] === 'string') return nameOf(value['key']);
+  if (typeof value['text'] === 'string') return describePath(cluster, value['text'], nameOf);
+  const entries = Object.entries(value).filter(([key]) => !positional.has(key));
+  return Object.fromEntries(entries.map(([key, one]) => [key, plain(cluster, one, nameOf)]));
+}
+
+/** A disk, with those it is mounted in folders of. */
+function describeDisk(cluster: Cluster, { values, volumes }: Disk, nameOf: Naming): unknown {
+  const hosts = volumes.map((volume) => nameOf(hostVolumeOf(cluster, volume)?.disk ?? ''));
+  return [plain(cluster, [{ ...values, lun: undefined }, volumes.map((volume) => volume.values)], (key) => key), hosts];
+}
+
+/** Disks no other group has to do with, by key: the group that has. */
+function privateDisks(cluster: Cluster): ReadonlyMap<string, string> {
+  const users = new Map<string, Set<string>>();
+  for (const group of cluster.groups.all) {
+    for (const key of disksOfGroup(cluster, group)) users.set(key, (users.get(key) ?? new Set()).add(group.key));
+  }
+  const alone = [...users].filter(([key, groups]) => groups.size === 1 && cluster.disks.get(key));
+  return new Map(alone.flatMap(([key, groups]) => [...groups].map((group): [string, string] => [key, group])));
+}
+
+function nodesNamedBy({ values, resources }: Group): unknown {
+  const lists = [values.preferred_owners, ...resources.map((resource) => resource.values.possible_owners)];
+  return lists.map((list) => list?.map(({ key }) => key));
+}
+
+/**
+ * The shape of every group of a cluster. Names of nodes, of Cluster Shared Volumes and of anti-affinity classes stay as they are: groups that
+ * name different ones are different. A group that an affinity rule names is like no other. Where a group is when a run starts does not
+ * belong to its shape, unless files of it stay there.
+ */
+export function shapesOf(cluster: Cluster): ReadonlyMap<string, Shape> {
+  const ownDisks = privateDisks(cluster);
+  const rulesOf = affinityRulesOf(cluster);
+  const describe = (group: Group): Shape => {
+    const own = new Map(group.resources.map(({ key }, index) => [key, index]));
+    const disks = [...disksOfGroup(cluster, group)].filter((key) => ownDisks.get(key) === group.key);
+    const nameOf: Naming = (key) => {
+      const [resource, disk] = [own.get(key), disks.indexOf(key)];
+      if (disk >= 0) return `disk ${String(disk)}`;
+      return resource === undefined ? key : `resource ${String(resource)}`;
+    };
+    const values = { ...group.values, owner: homeOfFiles(cluster, group) };
+    const resources = group.resources.map((resource) => [
+      resource.kind,
+      'disk' in resource ? nameOf(resource.disk.key) : '',
+      resource.values,
+      'vhds' in resource ? resource.vhds.map((vhd) => [vhd.path, vhd.values]) : [],
+      'vhds' in resource ? resource.passthroughDisks.map(({ disk }) => disk) : [],
+      'vhds' in resource ? resource.workloads.map((workload) => workload.values) : [],
+    ]);
+    const described = disks
+      .map((key) => cluster.disks.get(key))
+      .map((disk) => disk && describeDisk(cluster, disk, nameOf));
+    const ruled = rulesOf(group.key).length > 0 ? group.key : '';
+    return JSON.stringify([plain(cluster, [values, resources], nameOf), described, nodesNamedBy(group), ruled]);
+  };
+  return new Map(cluster.groups.all.map((group) => [group.key, describe(group)]));
+}
+
+/** A value of a node without the places of the names in it. */
+function plainValue(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(plainValue);
+  if (typeof value === 'object' && value !== null && 'key' in value) return value.key;
+  return value;
+}
+
+/** What a node is like, apart from its name and what runs on it: its attributes, and the storages that name it. */
+export function nodeShape(cluster: Cluster, { key, values }: ClusterNode): string {
+  const attributes = Object.entries(values).map(([name, value]) => [name, plainValue(value)]);
+  const storages = cluster.storages.all.filter((storage) => storage.values.nodes?.some((node) => node.key === key));
+  return JSON.stringify([attributes, storages.map((storage) => storage.key)]);
+}

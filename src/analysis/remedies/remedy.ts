@@ -1,0 +1,94 @@
+/** A remedy is one change of a design that might have prevented the outages of a run. It is looked for among the groups that the run affected. */
+import type { Edit, Finding } from '../../language/finding';
+import type { Cluster } from '../../model/cluster';
+import type { Group } from '../../model/elements';
+import { candidatesOf } from '../../run/placements';
+import { findSubject } from '../../run/subjects';
+import type { Candidate, Outage, Run } from '../../run/trace';
+import type { Service } from '../failures/services';
+import type { PlacementSnapshot } from '../placement/snapshot';
+
+/** What a change costs. */
+export type Cost = 'none' | 'setting' | 'hardware' | 'smaller_guest';
+
+/** One change of the design that might have saved a run. */
+export interface Remedy {
+  readonly title: string;
+  /** The line that is written, where it is one: `memory = 48GB`. */
+  readonly line: string | undefined;
+  readonly cost: Cost;
+  readonly edits: readonly Edit[];
+}
+
+/** The design, the run and the groups that remedies are looked for in. */
+export interface RemedyContext {
+  readonly cluster: Cluster;
+  readonly findings: readonly Finding[];
+  readonly run: Run;
+  readonly snapshot: PlacementSnapshot;
+  readonly affected: readonly AffectedGroup[];
+}
+
+/** A kind of remedy: all changes of that kind worth trying, the likeliest first. */
+export type RemedyKind = (context: RemedyContext) => readonly Remedy[];
+
+/** A change that may bring something back sooner. */
+export interface Shortening {
+  readonly remedy: Remedy;
+  /** Names of what it is for: elements of one kind that were out of service. */
+  readonly kind: Outage['subject']['kind'];
+  readonly names: ReadonlySet<string>;
+}
+
+/** A group with an outage or a failed expectation. */
+export interface AffectedGroup {
+  readonly group: Group;
+  /** The nodes of its last placement that found none; empty if there was no such placement. */
+  readonly candidates: readonly Candidate[];
+}
+
+/** Groups that are looked at: what helps the first ones mostly helps all. */
+const maxGroups = 3;
+
+function groupAt(cluster: Cluster, kind: string, name: string): Group | undefined {
+  const key = name.toLowerCase();
+  if (kind === 'group') return cluster.groups.get(key);
+  if (kind === 'workload') return groupAt(cluster, 'virtual_machine', cluster.workloads.get(key)?.machine ?? '');
+  if (kind === 'virtual_machine') return cluster.groups.get(cluster.virtualMachines.get(key)?.group ?? '');
+  return cluster.groups.get(cluster.resources.get(key)?.group ?? '');
+}
+
+/** Groups that failed expectations are about. */
+function withFailedExpectations(cluster: Cluster, { input, verdicts }: Run): readonly (Group | undefined)[] {
+  const failed = input.expectations.filter((_, index) => verdicts[index]?.passed === false);
+  return failed.map(({ statement: { term } }) => {
+    const subject = term && term.kind !== 'cluster' ? findSubject(cluster, term.subject) : undefined;
+    return subject && groupAt(cluster, subject.kind, subject.name);
+  });
+}
+
+/** Groups with an outage, the longest first; one that does not end is the longest. */
+function interrupted(cluster: Cluster, { outages }: Run): readonly (Group | undefined)[] {
+  const lasting = ({ from_ms, to_ms }: Run['outages'][number]): number => (to_ms ?? Infinity) - from_ms;
+  return outages
+    .toSorted((one, other) => (lasting(one) === lasting(other) ? 0 : lasting(other) - lasting(one)))
+    .map(({ subject }) => groupAt(cluster, subject.kind, subject.name));
+}
+
+function rejectedNodes({ events }: Run, { name }: Group): readonly Candidate[] {
+  const last = events.findLast((event) => {
+    if (event.kind !== 'placement' || event.subject.name !== name) return false;
+    return candidatesOf(event).every(({ chosen }) => !chosen);
+  });
+  return last ? candidatesOf(last) : [];
+}
+
+/** Returns the groups to find remedies for: those that stay down, then those of failed expectations, then those with the longest outages. */
+export function affectedGroupsOf(cluster: Cluster, run: Run, down: readonly Service[]): readonly AffectedGroup[] {
+  const all = [
+    ...down.map(({ group }) => group),
+    ...withFailedExpectations(cluster, run),
+    ...interrupted(cluster, run),
+  ].filter((group) => group !== undefined);
+  return [...new Set(all)].slice(0, maxGroups).map((group) => ({ group, candidates: rejectedNodes(run, group) }));
+}

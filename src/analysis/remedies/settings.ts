@@ -1,0 +1,238 @@
+/** Remedies that change a setting: owners, restart policies, the resiliency period, or a witness. */
+import { setAttribute } from '../../checks/edits/attribute';
+import { addToList } from '../../checks/edits/list';
+import { setQuorum } from '../../checks/edits/quorum';
+import { attributeIn } from '../../checks/edits/statement';
+import { splitOf } from '../../checks/scope/guest-quorum';
+import { writeDuration } from '../../language/schema/units';
+import { writeName } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
+import { sayDuration } from '../../model/duration';
+import type { ClusterNode, Group } from '../../model/elements';
+import { machinesOf, possibleOwners } from '../../model/owners';
+import { countOf, listOf } from '../../model/words';
+import type { Run } from '../../run/trace';
+import { groupMb } from '../placement/snapshot';
+import { shortagesOf } from './capacity';
+import type { RemedyContext, Remedy, RemedyKind, Shortening, AffectedGroup } from './remedy';
+
+/** Changes of one kind that are tried for one group. */
+const maxTries = 3;
+
+function ownerLine(node: ClusterNode): string {
+  return `owner = ${writeName(node.name)}`;
+}
+
+/** Other groups that would free enough memory on a node if they were on another one, with a node that can take them. */
+function groupsToMoveAway(
+  { cluster, snapshot }: RemedyContext,
+  { group }: AffectedGroup,
+  name: string,
+  lacksMb: number,
+): readonly { readonly other: Group; readonly to: ClusterNode }[] {
+  const here = snapshot.nodes.find(({ node }) => node.name === name);
+  const others = (here?.groups ?? []).filter((one) => one !== group && groupMb(one) >= lacksMb);
+  return others
+    .toSorted((one, two) => groupMb(one) - groupMb(two))
+    .flatMap((other) => {
+      const may = new Set(possibleOwners(cluster, other).map(({ key }) => key));
+      const target = snapshot.nodes.find(
+        ({ node, freeMb }) => node !== here?.node && may.has(node.key) && freeMb >= groupMb(other),
+      );
+      return target ? [{ other, to: target.node }] : [];
+    })
+    .slice(0, maxTries);
+}
+
+/** A group starts on another node and frees memory on its own. */
+export const moveBeforehand: RemedyKind = (context) =>
+  context.affected.flatMap((affectedGroup) =>
+    shortagesOf(affectedGroup)
+      .flatMap(({ node, lacksMb }) => groupsToMoveAway(context, affectedGroup, node, lacksMb))
+      .slice(0, maxTries)
+      .map(({ other, to }): Remedy => ({
+        title: `Move ${other.name} to ${to.name} before the failure`,
+        line: ownerLine(to),
+        cost: 'none',
+        edits: [setAttribute(other, 'owner', writeName(to.name))],
+      })),
+  );
+
+/** Another node is preferred before all others. */
+export const otherPreference: RemedyKind = ({ cluster, affected }) =>
+  affected.flatMap(({ group }) => {
+    const [first] = group.values.preferred_owners ?? [];
+    const owner = group.values.owner?.key;
+    return possibleOwners(cluster, group)
+      .filter(({ key }) => key !== first?.key && key !== owner)
+      .slice(0, maxTries)
+      .map((node): Remedy => {
+        const rest = (group.values.preferred_owners ?? []).filter(({ key }) => key !== node.key);
+        const names = [node.name, ...rest.map(({ key, name }) => cluster.nodes.get(key)?.name ?? name)];
+        const written = `[${names.map((name) => writeName(name)).join(', ')}]`;
+        return {
+          title: `${group.name} prefers ${node.name}`,
+          line: `preferred_owners = ${written}`,
+          cost: 'setting',
+          edits: [setAttribute(group, 'preferred_owners', written)],
+        };
+      });
+  });
+
+/** A node that was turned down as no possible owner becomes one. */
+export const addPossibleOwner: RemedyKind = ({ cluster, affected }) =>
+  affected.flatMap(({ group, candidates }) =>
+    candidates
+      .filter(({ rejected_by }) => rejected_by === 'not_possible_owner')
+      .slice(0, maxTries)
+      .flatMap(({ node: name }): readonly Remedy[] => {
+        const edits = group.resources.flatMap((resource) => {
+          const list = attributeIn(resource.block, 'possible_owners')?.value;
+          const isOut = resource.values.possible_owners?.every(({ key }) => key !== name.toLowerCase());
+          return list?.kind === 'list' && isOut === true
+            ? [addToList(resource.declaration, list, [writeName(name)])]
+            : [];
+        });
+        const node = cluster.nodes.get(name.toLowerCase());
+        if (!node || edits.length === 0) return [];
+        return [{ title: `Allow ${node.name} to own ${group.name}`, line: undefined, cost: 'setting', edits }];
+      }),
+  );
+
+/** Failovers allowed in a period where the design's own limit was reached: one more than were needed in most runs. */
+const moreFailovers = 5;
+
+/** Findings whose fixes are tried. */
+const maxFindings = 12;
+
+/** A group may fail over more often before it is left failed. */
+export const moreTries: RemedyKind = ({ affected }) =>
+  affected
+    .filter(({ candidates }) => candidates.some(({ rejected_by }) => rejected_by === 'threshold'))
+    .map(({ group }): Remedy => ({
+      title: `Allow ${group.name} to fail over ${String(moreFailovers)} times per failover period`,
+      line: `failover_threshold = ${String(moreFailovers)}`,
+      cost: 'setting',
+      edits: [setAttribute(group, 'failover_threshold', String(moreFailovers))],
+    }));
+
+/** A resource that is left alone when it fails is restarted, and its group fails over. */
+export const restarts: RemedyKind = ({ affected }) =>
+  affected.flatMap(({ group }) =>
+    group.resources
+      .filter(({ values, isImplied }) => values.restart_action !== 'restart_and_fail_over' && isImplied !== true)
+      .map((resource): Remedy => ({
+        title: `Restart ${resource.name}, then fail over if that does not help`,
+        line: 'restart_action = restart_and_fail_over',
+        cost: 'setting',
+        edits: [setAttribute(resource, 'restart_action', 'restart_and_fail_over')],
+      })),
+  );
+
+/** What the checks of the design advise anyway: a witness, a path, a list of owners that all resources share. */
+export const advice: RemedyKind = ({ findings }) =>
+  findings
+    .filter(({ severity }) => severity === 'error' || severity === 'warning')
+    .flatMap(({ fixes }) => fixes.find(({ snippet, edits }) => snippet !== true && edits.length > 0) ?? [])
+    .slice(0, maxFindings)
+    .map(({ title, edits }): Remedy => ({ title, line: undefined, cost: 'setting', edits }));
+
+/** The period of Microsoft's guide for stretched clusters, ms: long enough for a short loss of contact. */
+const shortPeriod = 10_000;
+
+/** Groups that are named one by one; more are a number. */
+const maxNames = 3;
+
+function namesOf(groups: readonly Group[]): string {
+  return groups.length > maxNames ? countOf(groups.length, 'group') : listOf(groups.map(({ name }) => name));
+}
+
+/** Groups that the cluster left on a silent node for a time. */
+function unmonitoredIn(cluster: Cluster, { events }: Run): readonly Group[] {
+  const names = new Set<string>();
+  for (const { changes } of events) {
+    for (const { subject, property, after } of changes) {
+      if (subject.kind === 'group' && property === 'status' && after === 'unmonitored') names.add(subject.name);
+    }
+  }
+  return cluster.groups.all.filter(({ name }) => names.has(name));
+}
+
+/**
+ * Virtual machines of a lost host start elsewhere after 10 s and not after 4 minutes. Groups with a longer period of their own get
+ * the same. What never comes back is left out, since no period helps it.
+ */
+export function shorterPeriod(cluster: Cluster, run: Run): readonly Shortening[] {
+  const { settings } = cluster;
+  if (!settings) return [];
+  const lost = new Set(
+    run.outages
+      .filter(({ subject, to_ms }) => subject.kind !== 'group' && to_ms === null)
+      .map(({ subject }) => subject.name),
+  );
+  const period = settings.values.resiliency_default_period;
+  const periodOf = ({ values }: Group): number => values.resiliency_period ?? period;
+  const waited = unmonitoredIn(cluster, run).filter((group) => periodOf(group) > shortPeriod);
+  const names = new Set(
+    waited
+      .flatMap(machinesOf)
+      .map(({ name }) => name)
+      .filter((name) => !lost.has(name)),
+  );
+  if (names.size === 0) return [];
+  const written = writeDuration(shortPeriod);
+  const own = waited.filter(({ values }) => values.resiliency_period !== undefined);
+  const isDefault = period > shortPeriod;
+  const before = sayDuration(Math.max(...waited.map(periodOf)));
+  const whose = own.length === 0 ? '' : `${isDefault ? ', also' : ''} for ${namesOf(own)}`;
+  return [
+    {
+      remedy: {
+        title: `Resiliency period of ${sayDuration(shortPeriod)} instead of ${before}${whose}`,
+        line: `${isDefault ? 'resiliency_default_period' : 'resiliency_period'} = ${written}`,
+        cost: 'setting',
+        edits: [
+          ...(isDefault ? [setAttribute(settings, 'resiliency_default_period', written)] : []),
+          ...own.map((group) => setAttribute(group, 'resiliency_period', written)),
+        ],
+      },
+      kind: 'virtual_machine',
+      names,
+    },
+  ];
+}
+
+/** A share that no node of the cluster holds; the name is there to be replaced. */
+const share = '"\\\\fileserver\\witness"';
+
+/** A cluster without a witness gets a share as one, which needs no disk that all nodes see. */
+export const shareWitness: RemedyKind = ({ cluster: { settings, quorum, profile } }) => {
+  const model = 'node_and_file_share_majority';
+  if (!settings || quorum?.values.witness || !profile.quorumModels.includes(model)) return [];
+  return [
+    {
+      title: 'Use a file share witness on another server',
+      line: `witness = ${share}`,
+      cost: 'setting',
+      edits: setQuorum({ element: settings, quorum }, model, share),
+    },
+  ];
+};
+
+/** A guest cluster that lost its majority with one host gets a share as its witness. */
+export function guestWitnesses(cluster: Cluster, { outages }: Run): readonly Shortening[] {
+  const harmed = new Set(
+    outages.filter(({ subject }) => subject.kind === 'guest_cluster').map(({ subject }) => subject.name),
+  );
+  return cluster.guestClusters.all.flatMap((guest): readonly Shortening[] => {
+    const split = harmed.has(guest.name) ? splitOf(cluster, guest) : undefined;
+    if (!split) return [];
+    const remedy: Remedy = {
+      title: `Use a file share witness on another server for ${guest.name}`,
+      line: `witness = ${share}`,
+      cost: 'setting',
+      edits: setQuorum(split.scope, 'node_and_file_share_majority', share),
+    };
+    return [{ remedy, kind: 'guest_cluster', names: new Set([guest.name]) }];
+  });
+}

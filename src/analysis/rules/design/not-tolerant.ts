@@ -1,0 +1,85 @@
+/** Node failures that the cluster does not survive and that no other finding explains, and combinations that were not checked. */
+import { analysisFinding } from '../../../checks/codes';
+import { namesOfSome } from '../../../checks/owners/phrases';
+import { adviceOf } from '../../../checks/rules/quorum/advice';
+import { quorumsIn } from '../../../checks/scope/quorum-scope';
+import type { Finding } from '../../../language/finding';
+import type { Cluster } from '../../../model/cluster';
+import type { Design } from '../../../model/design';
+import { reasons } from '../../failures/reasons';
+import type { Why } from '../../failures/reasons';
+import type { Counterexample } from '../../tolerance/verify';
+import { claimPlace, ifTheyFail, isTolerant, otherSets } from '../tolerance';
+import type { Tolerance } from '../tolerance';
+
+/** The areas of rules whose warnings can explain a reason. */
+const areasOf: Partial<Record<Why, readonly string[]>> = {
+  quorum: ['quorum'],
+  guest_quorum: ['guest'],
+  too_few_hosts: ['guest'],
+  disk: ['storage', 'configuration'],
+  no_path: ['storage'],
+  no_network: ['network'],
+  cut_off: ['network'],
+  affinity: ['affinity'],
+  memory: ['capacity'],
+};
+const otherAreas = ['group', 'dependency', 'resource', 'configuration', 'storage', 'network'];
+
+/** Checks whether quorum/model-unsuitable asks for a witness, even if the design hides that finding. */
+export function advisesWitness({ bound, cluster }: Design): boolean {
+  const own = bound.find(({ declaration }) => declaration === cluster.settings?.declaration);
+  const scope = own && quorumsIn(own, cluster).find(({ isHost }) => isHost);
+  return scope !== undefined && adviceOf(scope)?.witness !== undefined;
+}
+
+function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Counterexample[]): readonly Finding[] {
+  const [first, ...others] = all;
+  const place = claimPlace(cluster);
+  const why = first?.lost[0]?.why;
+  if (!first || !why || !place) return [];
+  const services = first.lost.filter((loss) => loss.why === why).map(({ service }) => service);
+  const advice =
+    code === 'quorum'
+      ? 'Give more nodes a vote, or add a node or a witness.'
+      : 'Run Verify Failure Tolerance… to see what happens.';
+  const message = `${ifTheyFail(first)}, ${namesOfSome(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${reasons[why]}.${otherSets(others.length, 'not be survived either')} ${advice}`;
+  return [analysisFinding(`${code}/not-tolerant`, { message, place })];
+}
+
+/** Reports what `hacluster verify` would find while `hacluster check` says nothing. `earlier` returns the findings of the other rules. */
+export function unexplainedFailures(
+  design: Design,
+  { others }: Tolerance,
+  earlier: () => readonly Finding[],
+): readonly Finding[] {
+  if (others.length === 0) return [];
+  const findings = earlier();
+  if (findings.some(({ severity }) => severity === 'error')) return [];
+  const warned = new Set(
+    findings.filter(({ severity }) => severity === 'warning').map(({ code }) => code.split('/')[0]),
+  );
+  if (advisesWitness(design)) warned.add('quorum');
+  const whyOf = ({ lost }: Counterexample): Why => lost[0]?.why ?? 'down';
+  const open = others.filter((one) => !(areasOf[whyOf(one)] ?? otherAreas).some((area) => warned.has(area)));
+  return [
+    ...findingOf(
+      design.cluster,
+      'quorum',
+      open.filter((one) => whyOf(one) === 'quorum'),
+    ),
+    ...findingOf(
+      design.cluster,
+      'design',
+      open.filter((one) => whyOf(one) !== 'quorum'),
+    ),
+  ];
+}
+
+/** Says that combinations of node failures were skipped, unless one that was checked already refutes the claim. */
+export function notVerified(cluster: Cluster, tolerance: Tolerance): readonly Finding[] {
+  const place = claimPlace(cluster);
+  if (tolerance.isComplete || !isTolerant(tolerance) || !place) return [];
+  const message = `Not every combination of ${cluster.tolerates} node failures was checked, because the design is too large for that here. Run Verify Failure Tolerance… or hacluster verify.`;
+  return [analysisFinding('design/not-verified', { message, place })];
+}

@@ -1,0 +1,39 @@
+/** Storages and file share witnesses that name no site in a cluster with several: every verdict about sites rests on an assumption then. */
+import { analysisFinding } from '../../../checks/codes';
+import { setAttribute } from '../../../checks/edits/attribute';
+import { headerOf, isBroken, valueOf } from '../../../checks/names/written';
+import type { Finding, Fix } from '../../../language/finding';
+import { writeName } from '../../../language/tokens';
+import type { Cluster } from '../../../model/cluster';
+import type { ClusterSettings, Storage } from '../../../model/elements';
+import { missingSites } from '../../failures/untested';
+
+/** Only the user knows where an element is, so none of the fixes is preferred. */
+function siteFixes({ sites }: Cluster, element: Storage | ClusterSettings, attribute: string): readonly Fix[] {
+  if (isBroken(element.declaration)) return [];
+  return sites.all.map(({ name }) => ({
+    title: `Set ${attribute} to ${name}`,
+    preferred: false,
+    edits: [setAttribute(element, attribute, writeName(name))],
+  }));
+}
+
+/** Reports each element whose missing site the simulation fills in with an assumption. */
+export function sitesMissing(cluster: Cluster): readonly Finding[] {
+  const { settings, quorum } = cluster;
+  const { storages, witness } = missingSites(cluster);
+  const ofStorages = storages.map((storage) =>
+    analysisFinding('storage/site-missing', {
+      message: `Storage ${storage.name} has no site, so it counts as mirrored between the sites and survives the failure of any of them. If it is in one site, set site.`,
+      place: headerOf(storage),
+      fixes: siteFixes(cluster, storage, 'site'),
+    }),
+  );
+  if (witness === undefined || !settings || !quorum) return ofStorages;
+  const ofWitness = analysisFinding('quorum/witness-site-missing', {
+    message: `The file share witness ${witness} has no site, so it counts as in a third place and survives the failure of any site. If its server is in one of them, set witness_site.`,
+    place: valueOf(quorum, 'witness'),
+    fixes: siteFixes(cluster, settings, 'witness_site'),
+  });
+  return [...ofStorages, ofWitness];
+}

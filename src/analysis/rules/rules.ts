@@ -1,0 +1,39 @@
+/** The rules that need simulations. Their findings come later than the others. */
+import { checkDesign } from '../../checks/check';
+import { leavesUnclear } from '../../checks/codes';
+import { shownLater } from '../../checks/shown/show';
+import type { Finding } from '../../language/finding';
+import type { Design } from '../../model/design';
+import { FailureSimulator } from '../failures/simulator';
+import type { Progress } from '../progress';
+import { unsatisfiableAfter } from './affinity/unsatisfiable-after';
+import { notTolerant } from './capacity/not-tolerant';
+import { ruleMissesPlacement } from './capacity/rule-misses-placement';
+import { notVerified, unexplainedFailures } from './design/not-tolerant';
+import { singlePointsOfFailure } from './design/single-point-of-failure';
+import { sitesMissing } from './design/site-missing';
+import { checkTolerance } from './tolerance';
+
+/**
+ * Runs the rules that need simulations, and applies comments and `rules` to their findings. `found`: the findings of the other rules, if the
+ * caller has them. If they leave the meaning of the design unclear, nothing is simulated.
+ */
+export function* simulationFindings(
+  design: Design,
+  found?: readonly Finding[],
+): Generator<Progress, readonly Finding[], undefined> {
+  const { cluster } = design;
+  if (!cluster.settings || found?.some(({ code }) => leavesUnclear(code))) return [];
+  yield { done: 0, total: 1 };
+  const simulator = new FailureSimulator(cluster);
+  const tolerance = yield* checkTolerance(simulator);
+  return shownLater(design, [
+    ...notTolerant(cluster, tolerance),
+    ...unsatisfiableAfter(cluster, tolerance),
+    ...ruleMissesPlacement(cluster, tolerance),
+    ...unexplainedFailures(design, tolerance, () => found ?? checkDesign(design)),
+    ...notVerified(cluster, tolerance),
+    ...(yield* singlePointsOfFailure(design, simulator, tolerance)),
+    ...sitesMissing(cluster),
+  ]);
+}

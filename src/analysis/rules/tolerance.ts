@@ -1,0 +1,141 @@
+/** Simulates the node failures that a cluster claims to tolerate, and sorts those that it does not survive by the rule that reports them. */
+import { attributeIn } from '../../checks/edits/statement';
+import { headerOf, valueOf } from '../../checks/names/written';
+import type { Place } from '../../language/finding';
+import type { Cluster } from '../../model/cluster';
+import type { Group } from '../../model/elements';
+import { countOf, listOf } from '../../model/words';
+import type { FailureSimulator } from '../failures/simulator';
+import { pack } from '../placement/packing';
+import { placementProblem, snapshotOf } from '../placement/snapshot';
+import type { PlacementProblem } from '../placement/snapshot';
+import type { Progress } from '../progress';
+import { checkNodeFailures } from '../tolerance/node-failures';
+import { snapshotBefore, waitingGroups } from '../tolerance/shortage';
+import { counterexampleAtRest } from '../tolerance/verify';
+import type { Counterexample } from '../tolerance/verify';
+
+/** After these faults the groups do not fit, however they are placed. */
+export interface Shortfall {
+  readonly counterexample: Counterexample;
+  /** Groups that find no node. */
+  readonly left: readonly Group[];
+  /** Memory that is needed, that is free on all nodes, and on the one with the most, MB. */
+  readonly neededMb: number;
+  readonly freeMb: number;
+  readonly largestMb: number;
+  /** Some nodes are not counted, because none of the groups can run there. */
+  readonly isRestricted: boolean;
+}
+
+/** After these faults there is memory for every group, but enforced anti-affinity keeps some from it. */
+export interface Conflict {
+  readonly counterexample: Counterexample;
+  readonly keptApart: readonly Group[];
+}
+
+/** The node failures that a cluster does not survive although it claims to. */
+export interface Tolerance {
+  readonly shortfalls: Shortfall[];
+  readonly conflicts: Conflict[];
+  /** The groups would fit, but the placement policy does not find out how. */
+  readonly misses: Counterexample[];
+  /** Memory is not what is missing. */
+  readonly others: Counterexample[];
+  /** False if some combinations were skipped. */
+  readonly isComplete: boolean;
+}
+
+function shortfallOf(
+  counterexample: Counterexample,
+  { unplaced, places }: PlacementProblem,
+  left: readonly Group[],
+): Shortfall {
+  const able = new Set(unplaced.flatMap((item) => item.places));
+  const free = places.filter((_, position) => able.has(position)).map(({ freeMb }) => Math.max(freeMb, 0));
+  // Groups of high priority preempt others, so the run knows better which are left.
+  const simulated = counterexample.lost.flatMap(({ service, why }) => (why === 'memory' && service.group) || []);
+  return {
+    counterexample,
+    left: simulated.length > 0 ? [...new Set(simulated)] : left,
+    neededMb: unplaced.reduce((sum, { needsMb }) => sum + needsMb, 0),
+    freeMb: free.reduce((sum, one) => sum + one, 0),
+    largestMb: Math.max(0, ...free),
+    isRestricted: free.length < places.length,
+  };
+}
+
+function classify(simulator: FailureSimulator, counterexample: Counterexample, found: Tolerance): void {
+  const { cluster } = simulator;
+  const { faults, lost } = counterexample;
+  const snapshot = snapshotBefore(simulator, counterexample);
+  // Other rules report a group that cannot fail over, or whose declared owner is up and too small.
+  const isConcerned = (group: Group): boolean =>
+    faults.length > 0
+      ? snapshot.reachOf(group).nodes.length > 1 && group.values.failover_threshold !== 0
+      : (cluster.nodes.get(group.values.owner?.key)?.values.state ?? 'down') === 'down' &&
+        lost.some(({ service, why }) => service.group === group && why === 'memory');
+  const problemWith = (affinity: boolean): PlacementProblem => {
+    const waiting = waitingGroups(simulator);
+    const { unplaced, places } = placementProblem(snapshot, faults, { affinity, files: false, waiting });
+    return { unplaced: unplaced.filter(({ group }) => isConcerned(group)), places };
+  };
+  const problem = problemWith(true);
+  const { fits, left } = pack(problem.unplaced, problem.places);
+  const groups = left.map(({ group }) => group);
+  const bare = fits === false ? problemWith(false) : undefined;
+  const fitsWithoutAffinity = bare && pack(bare.unplaced, bare.places).fits;
+  const missed = lost.filter(
+    ({ service: { group, machine }, why }) =>
+      (why === 'memory' || why === 'threshold') && group && machine && isConcerned(group),
+  );
+  if (fitsWithoutAffinity === false) found.shortfalls.push(shortfallOf(counterexample, problem, groups));
+  else if (fitsWithoutAffinity === true) found.conflicts.push({ counterexample, keptApart: groups });
+  else if (fits === true && missed.length > 0) found.misses.push({ ...counterexample, lost: missed });
+  else found.others.push(counterexample);
+}
+
+/** Checks the claim of `tolerates`. */
+export function* checkTolerance(simulator: FailureSimulator): Generator<Progress, Tolerance, undefined> {
+  const { cluster, services } = simulator;
+  const atRest = counterexampleAtRest(simulator);
+  // capacity/node-overcommitted comes first: its fix changes the placement.
+  const isOvercommitted = (): boolean =>
+    snapshotOf(cluster, simulator.atRest.run.initial).nodes.some(
+      ({ node, groups, freeMb }) => freeMb < 0 && groups.length > 0 && node.values.state !== 'down',
+    );
+  const { counterexamples, isComplete } =
+    atRest || services.length === 0 || cluster.tolerates < 1 || isOvercommitted()
+      ? { counterexamples: atRest ? [atRest] : [], isComplete: true }
+      : yield* checkNodeFailures(simulator, cluster.tolerates);
+  const found: Tolerance = { shortfalls: [], conflicts: [], misses: [], others: [], isComplete };
+  for (const [done, counterexample] of counterexamples.entries()) {
+    yield { done, total: counterexamples.length };
+    classify(simulator, counterexample, found);
+  }
+  return found;
+}
+
+/** Checks whether no failure of nodes was found that the cluster does not survive. */
+export function isTolerant({ shortfalls, conflicts, misses, others }: Tolerance): boolean {
+  return shortfalls.length + conflicts.length + misses.length + others.length === 0;
+}
+
+/** Returns the place of `tolerates`, or the header of the cluster if it is not set. */
+export function claimPlace({ settings }: Cluster): Place | undefined {
+  if (!settings) return undefined;
+  return attributeIn(settings.block, 'tolerates') ? valueOf(settings, 'tolerates') : headerOf(settings);
+}
+
+/** Returns `If HV-01 and HV-02 fail at once` or `Even if no node fails`. */
+export function ifTheyFail({ faults, isAfterSettling }: Counterexample, word: 'If' | 'if' = 'If'): string {
+  if (faults.length === 0) return `${word === 'If' ? 'Even' : 'even'} if no node fails`;
+  const when = isAfterSettling ? ' after the cluster has redistributed its groups' : '';
+  return `${word} ${listOf(faults.map(({ name }) => name))} ${faults.length === 1 ? 'fails' : 'fail at once'}${when}`;
+}
+
+/** Returns ` 2 other combinations of node failures … would …`, or an empty text if there are none. */
+export function otherSets(count: number, outcome: string): string {
+  if (count === 0) return '';
+  return ` ${countOf(count, 'other combination')} of node failures that the cluster should tolerate would ${outcome}.`;
+}

@@ -1,0 +1,33 @@
+/** The work behind the page of failure tolerance: the effects of the faults, then the downtime that they cause in a year. */
+import type { Cluster } from '../../model/cluster';
+import { expectAvailability, ratedFaults } from '../availability/availability';
+import type { ExpectedDowntime } from '../availability/availability';
+import { faultsOf } from '../failures/faults';
+import { FailureSimulator } from '../failures/simulator';
+import { failureEffects } from './effects';
+import type { EffectsRequest, EffectsStep } from './effects';
+
+/** The services with the most downtime first, or why there is no estimate. */
+export type Downtimes = 'no mtbf' | 'too many combinations' | readonly ExpectedDowntime[];
+
+/** One step of the work. `downtimes` is undefined until they are calculated. */
+export type ToleranceStep = EffectsStep | { readonly downtimes: Downtimes | undefined };
+
+/** With more elements that have an `mtbf`, their pairs can take minutes. */
+const maxRated = 100;
+
+/** Simulates the faults, then estimates the downtimes, and yields after each run. */
+export function* toleranceSteps(cluster: Cluster, request: EffectsRequest): Generator<ToleranceStep, void, undefined> {
+  const simulator = new FailureSimulator(cluster);
+  yield* failureEffects(simulator, request);
+  const rated = ratedFaults(cluster, faultsOf(cluster, request.kinds)).length;
+  if (rated === 0 || rated > maxRated) {
+    yield { downtimes: rated === 0 ? 'no mtbf' : 'too many combinations' };
+    return;
+  }
+  const work = expectAvailability(simulator, request.kinds);
+  let step = work.next();
+  for (; !step.done; step = work.next()) yield { downtimes: undefined };
+  const services = step.value.subjects.filter(({ subject }) => subject.kind !== 'workload');
+  yield { downtimes: services.sort((one, other) => other.downtime_ms - one.downtime_ms) };
+}

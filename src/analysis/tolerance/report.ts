@@ -1,0 +1,83 @@
+/** The simulations behind the report of a design: every single fault, two nodes at once, and the memory that is left. */
+import type { VirtualMachine } from '../../model/elements';
+import { endState } from '../../run/state';
+import type { Run } from '../../run/trace';
+import { assumptionsIn } from '../../simulation/rules';
+import type { Assumption } from '../../simulation/rules';
+import { faultKinds } from '../failures/fault-kinds';
+import type { Fault } from '../failures/faults';
+import { longestInterruption, stateAtStart } from '../failures/simulator';
+import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
+import { freeMemoryIn, hostIn, isMachineRunning } from '../placement/snapshot';
+import type { FreeMemory } from '../placement/snapshot';
+import type { Progress } from '../progress';
+import { checkNodeFailures } from './node-failures';
+import type { NodeTolerance } from './node-failures';
+import { listSingleFaults } from './single-faults';
+import type { SingleFault, SingleFaults } from './single-faults';
+
+/** The failure of one node. */
+export interface NodeLoss extends SingleFault {
+  /** The longest time for which the cluster waits for the node to return before it moves a virtual machine. */
+  readonly waited_ms: number;
+  /** Of each node that is up at the end. */
+  readonly free: readonly FreeMemory[];
+}
+
+/** Everything that a report says about failures. */
+export interface ReportedFailures extends SingleFaults {
+  readonly nodes: readonly NodeLoss[];
+  /** Undefined if the cluster has fewer than three nodes, or does not even survive the failure of one. */
+  readonly pairs: NodeTolerance | undefined;
+  /** The run of the node failure with the longest interruption. */
+  readonly longest: FailureOutcome | undefined;
+  /** The key of the node on which each virtual machine runs at the start, and the memory that is free then. */
+  readonly hosts: ReadonlyMap<VirtualMachine, string>;
+  readonly free: readonly FreeMemory[];
+  /** Virtual machines that cannot start at once on their node in the design, and that the cluster starts later. */
+  readonly late: readonly VirtualMachine[];
+  /** Whether the load balancer moves virtual machines even without a fault. */
+  readonly isBalanced: boolean;
+  readonly assumptions: readonly Assumption[];
+}
+
+function longestResiliencyPeriod({ events }: Run): number {
+  return events.reduce((longest, { details }) => {
+    const period = details?.['resiliency_period_ms'];
+    return typeof period === 'number' ? Math.max(longest, period) : longest;
+  }, 0);
+}
+
+/** Simulates the failures that a report describes. */
+export function* reportedFailures(simulator: FailureSimulator): Generator<Progress, ReportedFailures, undefined> {
+  const { cluster, atRest, services, isBalanced } = simulator;
+  const assumptions = new Map(assumptionsIn(atRest.run.events).map((one) => [one.text, one]));
+  const details = new Map<Fault, Pick<NodeLoss, 'waited_ms' | 'free'>>();
+  let longest: FailureOutcome | undefined;
+  const single = yield* listSingleFaults(simulator, faultKinds, (outcome) => {
+    const {
+      run,
+      faults: [fault],
+    } = outcome;
+    for (const one of assumptionsIn(run.events)) assumptions.set(one.text, one);
+    if (fault?.kind !== 'node') return;
+    details.set(fault, { waited_ms: longestResiliencyPeriod(run), free: freeMemoryIn(cluster, endState(run)) });
+    if (longestInterruption(outcome) > (longest ? longestInterruption(longest) : 0)) longest = outcome;
+  });
+  const nodes = single.results.flatMap((result) => {
+    const more = details.get(result.fault);
+    return more ? [{ ...result, ...more }] : [];
+  });
+  const survivesOne = atRest.down.length === 0 && nodes.every(({ lost }) => lost.length === 0);
+  const pairs =
+    survivesOne && nodes.length > 2 && services.length > 0 ? yield* checkNodeFailures(simulator, 2, 1) : undefined;
+  const state = stateAtStart(atRest.run);
+  const running = cluster.virtualMachines.all.filter(({ name }) => isMachineRunning(state, name));
+  const hosts = new Map(running.map((machine) => [machine, hostIn(state, machine) ?? '']));
+  const down = new Set(atRest.down);
+  const late = services.flatMap((one) =>
+    one.machine && !hosts.has(one.machine) && !down.has(one) ? [one.machine] : [],
+  );
+  const free = freeMemoryIn(cluster, late.length > 0 ? endState(atRest.run) : state);
+  return { ...single, nodes, pairs, longest, hosts, free, late, isBalanced, assumptions: [...assumptions.values()] };
+}

@@ -1,0 +1,81 @@
+/** What each fault does alone, and which faults are single points of failure. */
+import type { Cluster } from '../../model/cluster';
+import type { TimedAction } from '../../run/input';
+import type { FaultKind } from '../failures/fault-kinds';
+import { elementsFailedBy, faultsOf, isRedundant } from '../failures/faults';
+import type { Fault } from '../failures/faults';
+import type { Service } from '../failures/services';
+import { lossesOf } from '../failures/simulator';
+import type { FailureOutcome, FailureSimulator, Interruption, Loss } from '../failures/simulator';
+import { untestedAmong } from '../failures/untested';
+import type { UntestedFaults } from '../failures/untested';
+import type { Progress } from '../progress';
+
+/** The worst outcome of one fault, without its run and without the services that are down anyway. */
+export interface SingleFault {
+  readonly fault: Fault;
+  /** The action with which `simulate` shows it. Its time is not 0 if the outcome is worse after the cluster has settled. */
+  readonly action: TimedAction;
+  readonly lost: readonly Loss[];
+  readonly unprotected: readonly Service[];
+  readonly interrupted: readonly Interruption[];
+  /** Set if nothing is lost only because the design does not describe the effect of the fault. */
+  readonly untested: UntestedFaults | undefined;
+}
+
+/** The single faults of a design. */
+export interface SingleFaults {
+  /** Services that are down even without a fault. */
+  readonly lostAtRest: readonly Loss[];
+  readonly results: readonly SingleFault[];
+  /** Storages and disks that are not simulated, because their data is in several places. */
+  readonly redundant: readonly Fault[];
+  /** Kinds that are not simulated, because the design has too many elements of them. */
+  readonly skipped: readonly FaultKind[];
+}
+
+/** A kind with more elements is only simulated on request: it would take minutes. */
+export const maxFaultsOfKind = 500;
+
+/** Simulates each fault of some kinds alone. `onOutcome` can read more from each run. */
+export function* listSingleFaults(
+  simulator: FailureSimulator,
+  kinds: readonly FaultKind[],
+  onOutcome?: (outcome: FailureOutcome) => void,
+): Generator<Progress, SingleFaults, undefined> {
+  const { cluster, atRest } = simulator;
+  const all = kinds.flatMap((kind) => faultsOf(cluster, [kind]));
+  const redundant = new Set(all.filter((fault) => isRedundant(cluster, fault)));
+  const others = all.filter((fault) => !redundant.has(fault));
+  const skipped = kinds.filter((kind) => others.filter((fault) => fault.kind === kind).length > maxFaultsOfKind);
+  const faults = others.filter(({ kind }) => !skipped.includes(kind));
+  const downAnyway = new Set(atRest.down);
+  const results: SingleFault[] = [];
+  for (const [done, fault] of faults.entries()) {
+    yield { done, total: faults.length };
+    const outcome = simulator.fail([fault]);
+    const [action] = outcome.run.input.actions;
+    const lost = lossesOf(outcome).filter(({ service }) => !downAnyway.has(service));
+    const unprotected = outcome.unprotected.filter((service) => !downAnyway.has(service));
+    const untested = lost.length === 0 ? untestedAmong(cluster, [fault])[0] : undefined;
+    if (action) results.push({ fault, action, lost, unprotected, interrupted: outcome.interrupted, untested });
+    onOutcome?.(outcome);
+  }
+  return { lostAtRest: lossesOf(atRest), results, redundant: [...redundant], skipped };
+}
+
+/**
+ * Returns the single points of failure: faults that keep a service down alone. An element is left out if it fails with a larger one that is
+ * such a point too, as a disk does with its storage.
+ */
+export function singlePointsAmong<T extends { readonly fault: Fault; readonly lost: readonly unknown[] }>(
+  cluster: Cluster,
+  results: readonly T[],
+): readonly T[] {
+  const points = results.filter(({ fault, lost }) => lost.length > 0 && !isRedundant(cluster, fault));
+  const larger = points.map(({ fault }) => fault).filter(({ kind }) => kind !== 'node' && kind !== 'disk');
+  const failed = larger.map((fault) => elementsFailedBy(cluster, [fault]));
+  return points.filter(({ fault: { kind, key } }) =>
+    failed.every(({ nodes, disks }) => !(kind === 'node' && nodes.has(key)) && !(kind === 'disk' && disks.has(key))),
+  );
+}

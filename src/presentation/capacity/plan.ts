@@ -1,0 +1,210 @@
+/** The answers of the page *Plan Capacity*. */
+import type { MemoryUse } from '../../analysis/capacity/extra-machines';
+import { memoryInUse } from '../../analysis/capacity/hosts-needed';
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import type { Capacity, CapacityRequest } from '../../analysis/capacity/more-machines';
+import type { AllStarted } from '../../analysis/capacity/stopped-machines';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode } from '../../model/elements';
+import { bytesPerMb, mbPerGb, nodeMb, sayMemory } from '../../model/memory';
+import { formatCount, formatNumber, listOf } from '../../model/words';
+import type { Verdict } from '../../protocol/interchange';
+import type { CapacityHosts, CapacityMore, CapacityReplaced, HostBar, PlanReason } from '../../protocol/plans';
+import { describeUncountedMemory } from '../verdict';
+import {
+  describeAllStarted,
+  describeDemand,
+  describeFailure,
+  describePlacement,
+  describeShortage,
+  describeSmaller,
+  describeSurvival,
+  describeWhyNotMore,
+  formatLoss,
+  formatNodes,
+  paragraph,
+  shortageQuestion,
+} from './sentences';
+
+const bytesPerGb = mbPerGb * bytesPerMb;
+
+/** What the page shows at most. */
+const maxShown = { bars: 12, sizes: 12 } as const;
+
+function whyNotMore(found: Capacity): PlanReason {
+  return {
+    question: found.survives ? `Why not ${formatNumber(found.more + 1)}?` : 'Why?',
+    text: describeWhyNotMore(found),
+  };
+}
+
+function moreVerdict(cluster: Cluster, found: Capacity, { failures, vmMemory }: CapacityRequest): Verdict {
+  const { survives, more, limit } = found;
+  if (!survives && limit) return { state: 'failed', title: 'No more VMs', detail: `${describeFailure(limit)}.` };
+  const size = sayMemory(vmMemory / bytesPerMb);
+  const survival = describeSurvival(cluster, failures);
+  if (more === 0) return { state: 'pending', title: 'No more VMs', detail: `Not one of ${size} fits. ${survival}` };
+  const detail = paragraph(`With ${size} each.`, survival, describePlacement(found));
+  return { state: 'online', title: formatCount(more, 'more VM'), detail };
+}
+
+/** Returns one virtual machine of each of the most common sizes. */
+function sizesIn({ virtualMachines }: Cluster): CapacityMore['like'] {
+  const bySize = new Map<number, { readonly name: string; count: number }>();
+  for (const { name, values } of virtualMachines.all) {
+    if (!values.memory) continue;
+    const size = bySize.get(values.memory) ?? { name, count: 0 };
+    size.count += 1;
+    bySize.set(values.memory, size);
+  }
+  return [...bySize]
+    .toSorted(([, one], [, other]) => other.count - one.count)
+    .slice(0, maxShown.sizes)
+    .map(([memory, { name }]) => ({ name, memory: memory / bytesPerGb }))
+    .toSorted((one, other) => one.memory - other.memory);
+}
+
+/** `today`: the use without a failure and without extra virtual machines, which the Placement view shows. */
+function barOf({ node, usedMb, extraMb, freeMb }: MemoryUse, today: readonly MemoryUse[]): HostBar {
+  const all = Math.max(1, usedMb + extraMb + freeMb);
+  const todayMb = today.find((one) => one.node.key === node.key)?.freeMb ?? freeMb;
+  const why = paragraph(
+    `${sayMemory(nodeMb(node))} for VMs, of which ${sayMemory(usedMb + extraMb)} are in use.`,
+    `The node keeps ${sayMemory(node.values.memory_reserve / bytesPerMb)} for itself.`,
+    todayMb !== freeMb && `As the design is now, and without a failure, ${sayMemory(todayMb)} are free.`,
+  );
+  return {
+    host: node.name,
+    used: usedMb / all,
+    added: extraMb / all,
+    free: { text: `${sayMemory(freeMb)} free`, why },
+  };
+}
+
+/** The numbers behind the first question of the page. */
+export interface MoreAnswer {
+  readonly request: CapacityRequest;
+  readonly found: Capacity;
+  readonly started: AllStarted | undefined;
+  /** The memory of the nodes as the design is, and with the extra virtual machines after the loss that limits them. */
+  readonly today: readonly MemoryUse[];
+  readonly afterLoss: readonly MemoryUse[];
+  readonly canStepThrough: boolean;
+}
+
+/** How many more virtual machines fit, and how full the nodes are after the loss that limits it. */
+export function moreView(cluster: Cluster, answer: MoreAnswer): CapacityMore {
+  const { request, found, started, today, afterLoss, canStepThrough } = answer;
+  const { more, limit } = found;
+  const fullest = afterLoss
+    .toSorted((one, other) => one.freeMb - other.freeMb)
+    .slice(0, maxShown.bars)
+    .toSorted((one, other) => one.node.id - other.node.id);
+  const lost = limit?.after.map(({ name }) => name) ?? [];
+  const when = lost.length === 0 ? 'without a failure' : `after the loss of ${listOf(lost)}`;
+  return {
+    part: 'more',
+    about: `${cluster.name}, ${formatCount(cluster.nodes.all.length, 'node')}, ${formatCount(cluster.virtualMachines.all.length, 'VM')}`,
+    verdict: moreVerdict(cluster, found, request),
+    why: whyNotMore(found),
+    vmMemory: request.vmMemory / bytesPerGb,
+    failures: request.failures,
+    more,
+    stopped: started ? describeAllStarted(started, 'VM') : null,
+    canStepThrough,
+    like: sizesIn(cluster),
+    title: more === 0 ? `Memory of the nodes ${when}` : `With ${formatNumber(more)} more, ${when}`,
+    bars: fullest.map((use) => barOf(use, today)),
+    others: afterLoss.length - fullest.length,
+  };
+}
+
+/** The capacity as the design is, with other memory in one node, and with one more node. Memory in bytes. */
+export interface ReplacedAnswer {
+  readonly request: CapacityRequest;
+  readonly now: Capacity;
+  readonly replaced: { readonly node: ClusterNode; readonly memory: number; readonly found: Capacity };
+  readonly added: { readonly memory: number; readonly found: Capacity };
+}
+
+function replacedVerdict({ request, now, replaced: { node, found } }: ReplacedAnswer): Verdict {
+  const gained = found.more - now.more;
+  const title = `${formatCount(found.more, 'more VM')}${gained === 0 ? ', as today' : ` instead of ${formatNumber(now.more)}`}`;
+  if (!found.survives && found.limit)
+    return {
+      state: 'failed',
+      title: 'No more VMs',
+      detail: `${describeFailure(found.limit)}, with the new node${now.survives ? '' : ' either'}.`,
+    };
+  if (!now.survives)
+    return {
+      state: 'online',
+      title: formatCount(found.more, 'more VM'),
+      detail: 'With the new node the design survives, which it does not today.',
+    };
+  if (gained === 0) {
+    const isLimit = found.limit?.after.some(({ key }) => key === node.key) === true;
+    return { state: 'pending', title, detail: `The new node changes nothing${isLimit ? ': it can fail itself' : ''}.` };
+  }
+  const change = `${formatCount(Math.abs(gained), 'VM')} of ${sayMemory(request.vmMemory / bytesPerMb)} ${gained > 0 ? 'more' : 'fewer'}`;
+  return { state: gained > 0 ? 'online' : 'failed', title, detail: `${change} than today.` };
+}
+
+/** What a larger node gains, beside one more node like the largest. */
+export function replacedView(cluster: Cluster, answer: ReplacedAnswer): CapacityReplaced {
+  const { now, replaced, added } = answer;
+  const rows = [
+    ['As it is', now],
+    [`${replaced.node.name} with ${sayMemory(replaced.memory / bytesPerMb)}`, replaced.found],
+    [`One more node with ${sayMemory(added.memory / bytesPerMb)}`, added.found],
+  ] as const;
+  return {
+    part: 'replaced',
+    verdict: replacedVerdict(answer),
+    why: whyNotMore(replaced.found),
+    host: replaced.node.name,
+    hostMemory: replaced.memory / bytesPerGb,
+    hosts: cluster.nodes.all.map(({ name }) => name),
+    rows: rows.map(([label, found]) => ({ label, more: found.more, why: whyNotMore(found) })),
+  };
+}
+
+function hostsRow(totalMb: number, { count, failures, hostMb, usableMb }: HostsNeeded): CapacityHosts['rows'][number] {
+  const memory = hostMb / mbPerGb;
+  if (count === undefined) return { memory, hosts: null, free: null };
+  const left = count - failures;
+  const why = `${formatCount(left, 'remaining node')} ${left === 1 ? 'has' : 'have'} ${sayMemory(left * usableMb)} for VMs, and all running VMs need ${sayMemory(totalMb)}. Each node keeps ${sayMemory(hostMb - usableMb)} for itself.`;
+  return { memory, hosts: count, free: { text: sayMemory(Math.max(0, left * usableMb - totalMb)), why } };
+}
+
+/** How many equal nodes the design needs: with the chosen memory, and with each of `sizes`. */
+export function hostsView(
+  cluster: Cluster,
+  chosen: HostsNeeded,
+  smallestMb: number | undefined,
+  sizes: readonly HostsNeeded[],
+): CapacityHosts {
+  const { count, failures, hostMb, shortage } = chosen;
+  const demand = paragraph(describeDemand(cluster, 'VM'), ...describeUncountedMemory(cluster));
+  const holds = failures === 0 ? 'everything runs while no node fails' : `it survives ${formatLoss(failures)}`;
+  const verdict: Verdict =
+    count === undefined
+      ? { state: 'failed', title: `No number of nodes with ${sayMemory(hostMb)} is enough`, detail: demand }
+      : {
+          state: 'online',
+          title: formatNodes(count, hostMb),
+          detail: paragraph(
+            `If the cluster places all roles itself, ${holds}.`,
+            demand,
+            describeSmaller(chosen, smallestMb),
+          ),
+        };
+  const totalMb = memoryInUse(cluster);
+  return {
+    part: 'hosts',
+    verdict,
+    why: shortage ? { question: shortageQuestion(chosen, shortage), text: describeShortage(shortage, chosen) } : null,
+    newMemory: hostMb / mbPerGb,
+    rows: sizes.map((needed) => hostsRow(totalMb, needed)),
+  };
+}

@@ -1,0 +1,142 @@
+/** Memory in the report of a design: in use and free on each node, today and after the loss of one node. */
+import type { FreeMemory } from '../../analysis/placement/snapshot';
+import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
+import { reasons } from '../../analysis/failures/reasons';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode } from '../../model/elements';
+import { bytesPerMb, machineMb, machineOverheadMb, nodeMb, sayMemory } from '../../model/memory';
+import { sectionTitles } from '../report/document';
+import type { ReportFigure, ReportSection } from '../report/document';
+import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
+
+/** The memory today, or after the failure of a node. */
+interface MemoryCase {
+  readonly fault?: NodeLoss['fault'];
+  readonly free: readonly FreeMemory[];
+}
+
+/** With more nodes, only the worst loss has a column. */
+const maxNodeColumns = 8;
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, one) => total + one, 0);
+}
+
+function freeMb({ free }: MemoryCase): number {
+  return sum(free.map(({ mb }) => mb));
+}
+
+/** Returns the memory in use on a node, MB; undefined if it is down. */
+function usedMb({ hosts }: ReportedFailures, node: ClusterNode, { fault, free }: MemoryCase): number | undefined {
+  const left = free.find((one) => one.node === node);
+  if (left) return nodeMb(node) - left.mb;
+  if (node.values.state !== 'paused' || fault?.key === node.key) return undefined;
+  // A paused node keeps its virtual machines and takes no others.
+  return sum([...hosts].map(([machine, host]) => (host === node.key ? machineMb(machine) : 0)));
+}
+
+function tightestOf(losses: readonly NodeLoss[]): NodeLoss | undefined {
+  return losses.toSorted((one, other) => freeMb(one) - freeMb(other))[0];
+}
+
+function areAlike(losses: readonly NodeLoss[], figureOf: (loss: NodeLoss) => number): boolean {
+  return losses.length > 1 && new Set(losses.map(figureOf)).size === 1;
+}
+
+/** Returns the section *Capacity*. */
+export function capacitySection(cluster: Cluster, failures: ReportedFailures): ReportSection {
+  const nodes = cluster.nodes.all;
+  const losses = failures.nodes;
+  const tightest = tightestOf(losses);
+  const isWide = losses.length <= maxNodeColumns;
+  const shown = isWide || !tightest ? losses : [tightest];
+  const cases: readonly MemoryCase[] = [failures, ...shown];
+  const formatUsed = (node: ClusterNode, one: MemoryCase): string => {
+    const mb = usedMb(failures, node, one);
+    return mb === undefined ? 'down' : `${sayMemory(mb)}${node.values.state === 'paused' ? ', paused' : ''}`;
+  };
+  const worstOn = (node: ClusterNode): readonly string[] => {
+    const used = (one: MemoryCase): number => usedMb(failures, node, one) ?? -1;
+    const [worst] = losses.map((loss) => ({ loss, mb: used(loss) })).sort((one, other) => other.mb - one.mb);
+    return isWide || !worst
+      ? []
+      : [formatUsed(node, worst.loss), worst.mb > used(failures) ? worst.loss.fault.name : ''];
+  };
+  const worstHead = isWide ? [] : ['Worst case', 'After the loss of'];
+  const sumRow = (label: string, first: string, mbOf: (one: MemoryCase) => number): readonly string[] => [
+    label,
+    first,
+    ...cases.map((one) => sayMemory(mbOf(one))),
+    ...worstHead.map(() => ''),
+  ];
+  const head = [
+    'Node',
+    'For virtual machines',
+    'Today',
+    ...shown.map(({ fault }) => `Without ${fault.name}`),
+    ...worstHead,
+  ];
+  const rows = [
+    ...nodes.map((node) => [
+      node.name,
+      sayMemory(nodeMb(node)),
+      ...cases.map((one) => formatUsed(node, one)),
+      ...worstOn(node),
+    ]),
+    sumRow('All nodes', sayMemory(sum(nodes.map(nodeMb))), (one) =>
+      sum(nodes.map((node) => usedMb(failures, node, one) ?? 0)),
+    ),
+    sumRow(nodes.every(({ values }) => values.state === 'up') ? 'Free' : 'Free on nodes that are up', '', freeMb),
+  ];
+  return {
+    title: sectionTitles.capacity,
+    lead: [
+      'Memory in use on each node, today and after the loss of one node.',
+      ...(tightest && !areAlike(losses, freeMb) ? [`The least remains free without ${tightest.fault.name}.`] : []),
+      ...describeUncountedMemory(cluster),
+    ].join(' '),
+    tables: [{ head, numbers: [...head.keys()].slice(1), rows, sums: 2 }],
+    list: [
+      'For virtual machines: the memory of the node, less what it keeps for itself (memory_reserve).',
+      `In use: the memory of each running virtual machine, plus ${sayMemory(machineOverheadMb)} for Hyper-V.`,
+    ],
+  };
+}
+
+/** Returns the figure for the memory in use today. */
+export function memoryFigure(cluster: Cluster, failures: ReportedFailures): ReportFigure {
+  const nodes = cluster.nodes.all;
+  const usable = sum(nodes.map(nodeMb));
+  const installed = sum(nodes.map(({ values }) => (values.memory ?? 0) / bytesPerMb));
+  return {
+    value: sayMemory(sum(nodes.map((node) => usedMb(failures, node, failures) ?? 0))),
+    label: `of ${sayMemory(usable)} in use`,
+    why: `The running virtual machines, plus ${sayMemory(machineOverheadMb)} for each. Of ${sayMemory(installed)} installed, the nodes keep ${sayMemory(installed - usable)}.`,
+    section: sectionTitles.capacity,
+  };
+}
+
+/** Returns the figure for the least free memory after the loss of one node or, if services stay down then, for these. */
+export function reserveFigure({ nodes: losses }: ReportedFailures): ReportFigure {
+  const [worst] = losses.toSorted((one, other) => other.lost.length - one.lost.length);
+  const [first] = worst?.lost ?? [];
+  if (worst && first) {
+    const services = worst.lost.map(({ service }) => service);
+    return {
+      value: formatServiceCount(services, 'VM'),
+      label: 'down with one node lost',
+      why: `Worst case: without ${worst.fault.name}, ${formatServiceNames(services, 2)} ${services.length === 1 ? 'stays' : 'stay'} down: ${reasons[first.why]}.`,
+      section: sectionTitles.tests,
+    };
+  }
+  const tightest = tightestOf(losses);
+  const free = tightest ? freeMb(tightest) : 0;
+  const usableAfter = (loss: NodeLoss): number => sum(loss.free.map(({ node }) => nodeMb(node)));
+  const [left, usable] = tightest ? [tightest.free.length, usableAfter(tightest)] : [0, 0];
+  const others = left === 1 ? 'the remaining node has' : `the remaining ${left} have`;
+  const have = `${others} ${sayMemory(usable)}, and ${sayMemory(usable - free)} are in use`;
+  const isAny = areAlike(losses, freeMb) && areAlike(losses, usableAfter);
+  const when = isAny ? 'Without any one node' : `Worst case: without ${tightest?.fault.name ?? ''}`;
+  const why = tightest ? `${when}, ${left > 0 ? have : 'no node can take virtual machines'}.` : 'No node is up.';
+  return { value: sayMemory(free), label: 'free with one node lost', why, section: sectionTitles.capacity };
+}

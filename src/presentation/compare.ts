@@ -1,0 +1,50 @@
+/** How the failure of a node ends differently in two clusters, in a sentence. */
+import type { Consequence, ServiceOutage } from '../analysis/tolerance/compare';
+import { capitalised, shortListOf } from '../model/words';
+
+/** What the two clusters are called: `as designed`, or `in old.hacluster`. */
+export interface SideNames {
+  readonly a: string;
+  readonly b: string;
+}
+
+/** Services that are named in a sentence. */
+const maxNames = 3;
+
+function formatNames(outages: readonly ServiceOutage[]): string {
+  return shortListOf(
+    outages.map(({ service }) => service.name),
+    maxNames,
+  );
+}
+
+function describeEffect(outages: readonly ServiceOutage[]): string {
+  const stopped = outages.filter(({ duration_ms }) => duration_ms === undefined);
+  const interrupted = outages.filter(({ duration_ms }) => duration_ms !== undefined);
+  return stopped.length > 0 ? `stops ${formatNames(stopped)}` : `interrupts ${formatNames(interrupted)}`;
+}
+
+function describeMissing(outages: readonly ServiceOutage[]): string {
+  return `${formatNames(outages)} ${outages.length === 1 ? 'does' : 'do'} not exist`;
+}
+
+/** States what does not run in one cluster only, whatever fails. */
+function describeDown({ a, b, isNew }: Consequence, names: SideNames): string {
+  const describe = (where: string, outages: readonly ServiceOutage[]): string =>
+    `${where}, ${formatNames(outages)} ${outages.length === 1 ? 'does' : 'do'} not run even without a failure`;
+  if (a.length > 0 && b.length > 0) return `${capitalised(describe(names.b, b))}; ${describe(names.a, a)}.`;
+  const [worse, better, outages] = b.length > 0 ? [names.b, names.a, b] : [names.a, names.b, a];
+  const there = isNew ? describeMissing(outages) : outages.length === 1 ? 'it does' : 'they do';
+  return `${capitalised(describe(worse, outages))}; ${better}, ${there}.`;
+}
+
+/** States a consequence, as in: As built, the failure of HV-02 stops SQL-01; as designed, it does not. */
+export function describeConsequence(consequence: Consequence, names: SideNames): string {
+  const { node, a, b, isNew } = consequence;
+  if (node === '') return describeDown(consequence, names);
+  if (a.length > 0 && b.length > 0)
+    return `The failure of ${node} ${describeEffect(b)} ${names.b}; ${names.a}, it ${describeEffect(a)}.`;
+  const [worse, better, outages] = b.length > 0 ? [names.b, names.a, b] : [names.a, names.b, a];
+  const there = isNew ? describeMissing(outages) : 'it does not';
+  return `${capitalised(worse)}, the failure of ${node} ${describeEffect(outages)}; ${better}, ${there}.`;
+}

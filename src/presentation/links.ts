@@ -1,0 +1,19 @@
+/** Links from a page to declarations in the design. */
+import type { Place } from '../language/finding';
+import type { Group } from '../model/elements';
+
+/** Where something is declared, for reading; undefined where the text has changed so much that it is gone. */
+export type LineOf = (place: Place) => { readonly uri: string; readonly line: number } | undefined;
+
+export type Links = readonly { readonly label: string; readonly uri: string; readonly line: number }[];
+
+/** Links to the declarations of elements that the text still has. */
+export function linksTo(
+  lineOf: LineOf,
+  elements: readonly (readonly [label: string, element: Pick<Group, 'declaration' | 'block'>])[],
+): Links {
+  return elements.flatMap(([label, { declaration, block }]) => {
+    const place = lineOf({ declaration, span: block.header });
+    return place ? [{ label, ...place }] : [];
+  });
+}

@@ -1,0 +1,213 @@
+/** The answer of the page *Plan Maintenance*. */
+import type { Interruption } from '../../analysis/maintenance/interruptions';
+import { timeWithoutReserve } from '../../analysis/maintenance/plan';
+import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
+import { machineNames } from '../../analysis/maintenance/update-host';
+import type { Cluster } from '../../model/cluster';
+import { countOf, listOf } from '../../model/words';
+import type { Verdict } from '../../protocol/interchange';
+import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/plans';
+import { paragraph } from '../capacity/sentences';
+import {
+  describeDisplaced,
+  describeInterruptions,
+  describeObstacles,
+  describeOrder,
+  describePhases,
+  describeRisk,
+  formatLiveRate,
+  formatMoved,
+  formatInterruption,
+  formatSeconds,
+  groupInterruptions,
+  megabitsPerGigabit,
+  migrationSpeed,
+  savedRate,
+  targetsOf,
+} from './sentences';
+
+const minute = 60_000;
+const day = 24 * 60 * minute;
+
+/** What the page shows at most: names for each target, labels on the time line, and interrupted services for each reason. */
+const maxShown = { names: 8, ticks: 8, interrupted: 60 } as const;
+
+/** The time of day after some time: `23:42`, `1:05 (+1 day)`. */
+function clock(start: string, ms: number): string {
+  const [hours = 0, minutes = 0] = start.split(':').map(Number);
+  const at = (hours * 60 + minutes) * minute + ms;
+  const days = Math.floor(at / day);
+  const [hour, rest] = [Math.floor((at % day) / (60 * minute)), Math.floor((at % (60 * minute)) / minute)];
+  const time = `${hour}:${String(rest).padStart(2, '0')}`;
+  return days === 0 ? time : `${time} (+${countOf(days, 'day')})`;
+}
+
+function namesOf(all: readonly string[]): NameList {
+  return { names: all.slice(0, maxShown.names), others: Math.max(0, all.length - maxShown.names) };
+}
+
+/** From one time of day to another; the day is given once. */
+function span(start: string, from_ms: number, to_ms: number): string {
+  const [from, to] = [clock(start, from_ms), clock(start, to_ms)];
+  const [time = '', day] = from.split(' (');
+  return `${day !== undefined && to.endsWith(day) ? time : from} to ${to}`;
+}
+
+/** Says what the times of a step consist of. */
+function stepTimes(
+  cluster: Cluster,
+  step: MaintenanceStep,
+): Pick<MaintenanceStepView, 'drain' | 'update' | 'back' | 'repair'> {
+  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, moves, atShutdown, movedFirst } = step;
+  const speed = `a network of ${migrationSpeed(cluster) / megabitsPerGigabit} Gbit/s`;
+  const live = moves.filter(({ mode }) => mode === 'live');
+  const saved = [...moves, ...atShutdown].filter(({ mode }) => mode === 'saved').map(({ machine }) => machine);
+  const named = (label: string, all: readonly string[]): readonly string[] =>
+    all.length === 0 ? [] : [`${label}: ${all.length > 3 ? countOf(all.length, 'VM') : listOf(all)}.`];
+  const whyDrain = [
+    ...named(
+      'Stopped first',
+      step.stoppedFirst.map(({ name }) => name),
+    ),
+    ...(live.length > 0
+      ? [
+          `Live migrations over ${speed}: ${countOf(live.length, 'VM')} with ${formatMoved(cluster, live)}, at ${formatLiveRate(cluster)}.`,
+        ]
+      : []),
+    ...named('Saved and restored on another node', saved),
+    ...named('Off until the node is back', step.off),
+    ...(saved.length > 0 ? [savedRate] : []),
+  ];
+  const boot = cluster.nodes.get(host.toLowerCase())?.values.boot_time ?? 0;
+  const moveBack = cluster.profile.drains || movedFirst.length > 0;
+  const whyBack = moveBack ? `The same roles move back over ${speed}.` : 'The node joins the cluster again.';
+  return {
+    drain: { text: formatSeconds(drained_ms - from_ms), why: whyDrain.join(' ') || 'No VM has to leave the node.' },
+    update: {
+      text: formatSeconds(resumed_ms - drained_ms),
+      why: `Set above for updates and restart${boot > 0 ? `. The node needs ${formatSeconds(boot)} of it to start (boot_time)` : ''}.`,
+    },
+    back: returned_ms > resumed_ms ? { text: formatSeconds(returned_ms - resumed_ms), why: whyBack } : null,
+    repair:
+      to_ms > returned_ms
+        ? {
+            text: formatSeconds(to_ms - returned_ms),
+            why: `Data on ${host} is brought up to date (repair_time of its storage).`,
+          }
+        : null,
+  };
+}
+
+function riskOf(
+  { breakdowns }: Maintenance,
+  { host, from_ms, to_ms, risk }: MaintenanceStep,
+): MaintenanceStepView['risk'] {
+  const broken = breakdowns.filter((one) => one.host === host).map(({ text }) => `${text}.`);
+  if (broken.length > 0) return { until_ms: to_ms, text: paragraph(...broken) };
+  if (!risk) return null;
+  const { until_ms } = risk;
+  return { until_ms, text: `No reserve for ${formatSeconds(until_ms - from_ms)}: ${describeRisk(risk, 'VM')}.` };
+}
+
+function stepView(cluster: Cluster, plan: Maintenance, start: string, step: MaintenanceStep): MaintenanceStepView {
+  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, roleMoves } = step;
+  const moves = [...step.moves, ...step.atShutdown];
+  const load = [
+    ...(moves.length > 0 ? [countOf(moves.length, 'VM'), formatMoved(cluster, moves)] : []),
+    ...(roleMoves.length > 0 ? [countOf(roleMoves.length, moves.length > 0 ? 'other role' : 'role')] : []),
+  ];
+  return {
+    host,
+    from_ms,
+    drained_ms,
+    resumed_ms,
+    returned_ms,
+    to_ms,
+    stopFirst: namesOf(step.stoppedFirst.map(({ name }) => name)),
+    preempted: namesOf(machineNames(step.preempted)),
+    stuck: namesOf(step.off),
+    when: span(start, from_ms, to_ms),
+    load: load.join(', ') || 'nothing moves',
+    ...stepTimes(cluster, step),
+    targets: targetsOf(moves, roleMoves).map(({ host: target, services }) => ({
+      host: target,
+      machines: services.slice(0, maxShown.names).map(({ name, mode }) => ({ name, isInterrupted: mode !== 'live' })),
+      others: Math.max(0, services.length - maxShown.names),
+    })),
+    risk: riskOf(plan, step),
+  };
+}
+
+function ticksOf(start: string, end_ms: number): MaintenanceView['ticks'] {
+  const step = [5, 10, 15, 30, 60, 120, 240, 480, 1440, 2880, 10_080].find(
+    (one) => end_ms / (one * minute) <= maxShown.ticks,
+  );
+  const step_ms = (step ?? 43_200) * minute;
+  return Array.from({ length: Math.floor(end_ms / step_ms) + 1 }, (_, index) => ({
+    at_ms: index * step_ms,
+    label:
+      step_ms < day || index === 0
+        ? clock(start, index * step_ms).replace(/ \(.*/, '')
+        : `+${countOf((index * step_ms) / day, 'day')}`,
+  }));
+}
+
+function maintenanceVerdict(plan: Maintenance, start: string): Verdict {
+  const { steps, interrupted, isPossible } = plan;
+  if (!isPossible)
+    return {
+      state: 'failed',
+      title: 'Not possible without an outage',
+      detail: `${describeObstacles(plan).join('. ')}.`,
+    };
+  const nodes = steps.length === 1 ? 'The node is' : `All ${steps.length} nodes are`;
+  const without_ms = timeWithoutReserve(plan);
+  const reserve =
+    without_ms === 0
+      ? 'A second node can fail while one is off.'
+      : `For ${formatSeconds(without_ms)} in all, the cluster has no reserve for a second failure.`;
+  return {
+    state: interrupted.length === 0 && without_ms === 0 ? 'online' : 'pending',
+    title: `${nodes} updated by ${clock(start, steps.at(-1)?.to_ms ?? 0)}`,
+    detail: paragraph(describeInterruptions(plan, 'VM'), reserve, describeDisplaced(plan)),
+  };
+}
+
+function interruptionRow(interruption: Interruption): MaintenanceView['interrupted'][number]['machines'][number] {
+  const { service, why, during, staysDown } = interruption;
+  const parts = during.map(({ host, ms }) => `${formatSeconds(ms)} during the maintenance of ${host}`);
+  const explanation = staysDown
+    ? `From the maintenance of ${during.at(-1)?.host ?? ''} on.`
+    : paragraph(`${listOf(parts)}.`, why === 'saved' && savedRate);
+  return { name: service.name, duration: { text: formatInterruption(interruption), why: explanation } };
+}
+
+/** The plan as the page shows it. `start` is a time of day: `22:00`. */
+export function maintenanceView(
+  cluster: Cluster,
+  plan: Maintenance,
+  start: string,
+  updateMinutes: number,
+): MaintenanceView {
+  const { steps } = plan;
+  return {
+    part: 'maintenance',
+    about: `${cluster.name}, ${countOf(steps.length, 'node')}`,
+    verdict: maintenanceVerdict(plan, start),
+    why: plan.isPossible && steps.length > 0 ? { question: 'Why not earlier?', text: describePhases(plan) } : null,
+    updateMinutes,
+    speed: cluster.networks.all.length === 0 ? null : migrationSpeed(cluster) / megabitsPerGigabit,
+    start,
+    returns: cluster.profile.drains || steps.some(({ movedFirst }) => movedFirst.length > 0),
+    order: describeOrder(plan) ?? null,
+    left: cluster.nodes.all.map(({ name }) => name).filter((name) => !steps.some(({ host }) => host === name)),
+    steps: steps.map((step) => stepView(cluster, plan, start, step)),
+    ticks: ticksOf(start, steps.at(-1)?.to_ms ?? 0),
+    interrupted: groupInterruptions(cluster, plan).map(({ explanation, hasLowPriority, interruptions }) => ({
+      why: explanation,
+      canRaise: hasLowPriority,
+      machines: interruptions.slice(0, maxShown.interrupted).map(interruptionRow),
+      others: Math.max(0, interruptions.length - maxShown.interrupted),
+    })),
+  };
+}

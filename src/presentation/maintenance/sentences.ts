@@ -1,0 +1,245 @@
+/** The sentences about a maintenance plan that the command line, the page and the script share. */
+import { reasons } from '../../analysis/failures/reasons';
+import type { Service } from '../../analysis/failures/services';
+import type { Interruption, InterruptionReason } from '../../analysis/maintenance/interruptions';
+import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
+import type { Risk } from '../../analysis/maintenance/second-failure';
+import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
+import { fabricBlocks } from '../../language/schema/fabric';
+import type { Cluster } from '../../model/cluster';
+import { sayDuration } from '../../model/duration';
+import { bytesPerMb, mbPerGb, sayMemory } from '../../model/memory';
+import { carriesHeartbeats } from '../../model/networks';
+import { formatCount, listOf, someOf } from '../../model/words';
+import { timings } from '../../simulation/rules';
+import type { MachineWord } from '../capacity/sentences';
+
+export const megabitsPerGigabit = 1000;
+
+/** Formats a duration in whole seconds: fractions come from calculated migration times. */
+export function formatSeconds(ms: number): string {
+  return sayDuration(Math.round(ms / 1000) * 1000);
+}
+
+/** A statement about some names, in the singular and in the plural. */
+function about(names: readonly string[], one: string, many: string): readonly string[] {
+  const distinct = [...new Set(names)];
+  return distinct.length === 0 ? [] : [`${someOf(distinct)} ${distinct.length === 1 ? one : many}`];
+}
+
+/** Returns what makes a plan impossible, the gravest first, as sentences without a period. */
+export function describeObstacles({
+  downAtRest,
+  breakdowns,
+  interrupted,
+  steps,
+  isCutOff,
+}: Maintenance): readonly string[] {
+  const atRest = new Set(downAtRest.map(({ service }) => service));
+  const namesWith = (test: (one: Interruption) => boolean): readonly string[] =>
+    interrupted.filter((one) => test(one) && !atRest.has(one.service)).map(({ service }) => service.name);
+  const off = new Set(steps.flatMap((step) => step.off));
+  const late = steps.flatMap(({ stuck, stuckRoles }) => [...stuck, ...stuckRoles]).filter((name) => !off.has(name));
+  const isOffMeanwhile = ({ why, service, waitsForHost }: Interruption): boolean =>
+    why === 'stuck' ? off.has(service.name) : waitsForHost && !['quorum', 'storage', 'preempted'].includes(why);
+  const broken = (['quorum', 'storage'] as const).flatMap((kind) => {
+    const hosts = [...new Set(breakdowns.filter((one) => one.kind === kind).map(({ host }) => host))];
+    const what = kind === 'quorum' ? 'The cluster loses quorum' : 'A storage pool goes offline';
+    return hosts.length === 0 ? [] : [`${what} during the maintenance of ${someOf(hosts)}`];
+  });
+  return [
+    ...about(
+      [...atRest].map(({ name }) => name),
+      'does not run even without maintenance',
+      'do not run even without maintenance',
+    ),
+    ...broken,
+    ...about(
+      namesWith(({ staysDown }) => staysDown !== undefined),
+      'does not come back',
+      'do not come back',
+    ),
+    ...about(namesWith(isOffMeanwhile), 'is off while a node restarts', 'are off while a node restarts'),
+    ...about(late, 'cannot be moved by a drain', 'cannot be moved by a drain'),
+    ...about(
+      namesWith(({ why }) => why === 'preempted'),
+      'is stopped to free memory',
+      'are stopped to free memory',
+    ),
+    ...(isCutOff ? ['The plan has too many events to be simulated to its end'] : []),
+  ];
+}
+
+/** Interruptions with one explanation. */
+export interface InterruptionGroup {
+  readonly explanation: string;
+  /** Whether they would move live with a higher priority. */
+  readonly hasLowPriority: boolean;
+  readonly interruptions: readonly Interruption[];
+}
+
+const explanations: Readonly<Record<InterruptionReason, string>> = {
+  quorum: 'The cluster has no quorum while the node is off, and stops all its groups.',
+  storage: 'Their storage pool cannot provide their volume while the node is off.',
+  stuck:
+    'A drain cannot move them to another node. They stop when their node shuts down, and start on another node or when it is back.',
+  preempted: 'They are stopped to free memory for others of higher priority.',
+  not_running: 'They do not run when the plan begins.',
+  other: 'They do not move themselves, but lose something that they need, such as the file server with their files.',
+  saved:
+    'They cannot move live, because their group has other resources than virtual machines and disks: they go offline to move.',
+  moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',
+  member: 'These guest clusters and NLB clusters are unavailable because virtual machines of theirs are interrupted.',
+};
+
+const lowPriority =
+  'Their priority is low: a drain saves them, moves them and restores them. With priority = medium, they move live.';
+
+/** Checks whether a drain saves a virtual machine only because of its priority. */
+export function isSavedForPriority({ profile }: Cluster, { why, service }: Interruption): boolean {
+  const priority = service.group?.values.priority;
+  return why === 'saved' && profile.drains && (priority === 'low' || priority === 'no_auto_start');
+}
+
+function explanationOf(cluster: Cluster, interruption: Interruption): string {
+  const { why, staysDown, service } = interruption;
+  if (staysDown) return `They do not come back: ${reasons[staysDown]}.`;
+  if (why === 'stuck' && !service.group)
+    return 'They are not clustered: they are saved when their node shuts down, and restored when it is back.';
+  if (why === 'saved' && !cluster.profile.drains)
+    return 'This release cannot drain a node: groups that do not move live go offline, move, and come online again.';
+  if (!isSavedForPriority(cluster, interruption)) return explanations[why];
+  return service.group?.values.priority === 'low' ? lowPriority : lowPriority.replace('low', 'no_auto_start');
+}
+
+/** Groups the interruptions of a plan by their explanation, the gravest first. */
+export function groupInterruptions(cluster: Cluster, { interrupted }: Maintenance): readonly InterruptionGroup[] {
+  const order = Object.keys(explanations);
+  const rank = ({ why, staysDown }: Interruption): number => (staysDown ? -1 : order.indexOf(why));
+  const groups = new Map<string, Interruption[]>();
+  for (const one of interrupted.toSorted((left, right) => rank(left) - rank(right))) {
+    const explanation = explanationOf(cluster, one);
+    const group = groups.get(explanation) ?? [];
+    group.push(one);
+    groups.set(explanation, group);
+  }
+  return [...groups].map(([explanation, interruptions]) => ({
+    explanation,
+    hasLowPriority: explanation === lowPriority,
+    interruptions,
+  }));
+}
+
+/** Returns how long an interruption lasts. */
+export function formatInterruption({ ms, staysDown }: Interruption): string {
+  return staysDown ? 'stays down' : formatSeconds(ms);
+}
+
+function countServices(machines: number, others: number, machine: MachineWord): string {
+  return listOf([
+    ...(machines > 0 ? [formatCount(machines, machine)] : []),
+    ...(others > 0 ? [formatCount(others, machines > 0 ? 'other service' : 'service')] : []),
+  ]);
+}
+
+/** Says how many services are interrupted, and for how long at most. */
+export function describeInterruptions({ interrupted }: Maintenance, machine: MachineWord): string {
+  const sums = new Map<Service, number>();
+  for (const { service, ms } of interrupted) sums.set(service, (sums.get(service) ?? 0) + ms);
+  if (sums.size === 0) return 'No service is interrupted.';
+  const machines = [...sums.keys()].filter((service) => service.machine).length;
+  const longest = [...sums.values()].reduce((one, other) => Math.max(one, other));
+  return `${countServices(machines, sums.size - machines, machine)} ${sums.size === 1 ? 'is' : 'are'} interrupted, for ${formatSeconds(longest)} at most.`;
+}
+
+/** Other nodes that must not fail and are named. */
+const maxNamed = 3;
+
+/** Says what happens if a second node fails during the maintenance of the first, and why: the end of a sentence. */
+export function describeRisk({ host, others, machines, groups, why }: Risk, machine: MachineWord): string {
+  const stay = machines + groups === 1 ? 'stays' : 'stay';
+  const more =
+    others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : listOf(others)} must not fail either` : '';
+  return `if ${host} fails meanwhile, ${countServices(machines, groups, machine)} ${stay} down: ${reasons[why]}${more}`;
+}
+
+/** Returns the speed of the fastest network for live migrations, Mbit/s. */
+export function migrationSpeed({ networks }: Cluster): number {
+  const speeds = networks.all.filter(carriesHeartbeats).map(({ values: { speed } }) => speed);
+  return speeds.length > 0 ? Math.max(...speeds) : fabricBlocks.network.attributes.speed.default;
+}
+
+function formatRate(mbPerSecond: number): string {
+  return `${Number((mbPerGb / mbPerSecond).toPrecision(3))} s for each GB`;
+}
+
+/** Returns how fast live migrations are: `12.3 s for each GB`. */
+export function formatLiveRate(cluster: Cluster): string {
+  return formatRate((timings.liveRate * migrationSpeed(cluster)) / megabitsPerGigabit / (1 + timings.liveDirty));
+}
+
+export const savedRate = `Saving and restoring take ${formatRate(timings.saveRate / 2)}, unless offline_action or offline_time is set.`;
+
+/** Returns how much memory these moves transfer. */
+export function formatMoved({ virtualMachines }: Cluster, moves: readonly MaintenanceMove[]): string {
+  const machines = moves.flatMap(({ machine }) => virtualMachines.get(machine.toLowerCase()) ?? []);
+  return sayMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
+}
+
+/** What leaves a node for one other. */
+export interface Target {
+  readonly host: string;
+  readonly services: readonly { readonly name: string; readonly mode: MaintenanceMove['mode'] | 'offline' }[];
+}
+
+/** Groups the moves of virtual machines and roles by their target. */
+export function targetsOf(moves: readonly MaintenanceMove[], roles: MaintenanceStep['roleMoves']): readonly Target[] {
+  const all = [
+    ...moves.map(({ machine, to, mode }) => ({ name: machine, to, mode })),
+    ...roles.map(({ group, to }) => ({ name: group, to, mode: 'offline' as const })),
+  ];
+  return [...new Set(all.map(({ to }) => to))].map((host) => ({ host, services: all.filter(({ to }) => to === host) }));
+}
+
+/** Says why the nodes are in this order; undefined if the user has chosen it. */
+export function describeOrder({ orderedBy, steps }: Maintenance): string | undefined {
+  if (orderedBy === 'request' || steps.length < 2) return undefined;
+  return orderedBy === 'file'
+    ? 'The nodes are in the order of the design.'
+    : 'Nodes with the fewest groups of high priority come first.';
+}
+
+/** Says which groups are not back on their node after the maintenance; undefined if all are. */
+export function describeDisplaced({ displaced, isBalanced }: Maintenance): string | undefined {
+  if (displaced.length === 0) return undefined;
+  const shown = displaced.slice(0, maxNamed).map(({ group, host }) => `${group} is on ${host}`);
+  const rest = displaced.length - shown.length;
+  const all = rest > 0 ? [...shown, `${formatCount(rest, 'other group')} on another node`] : shown;
+  const advice = `move ${displaced.length === 1 ? 'it' : 'them'} back`;
+  return `Afterwards ${listOf(all)}: ${isBalanced ? 'the load balancer moves virtual machines too' : advice}.`;
+}
+
+/** Says which nodes are not in a plan, and why; undefined if all are. */
+export function describeLeftOut({ nodes }: Cluster, { steps }: Maintenance): string | undefined {
+  const left = nodes.all.filter(({ name }) => !steps.some(({ host }) => host === name));
+  if (left.length === 0) return undefined;
+  const away = left
+    .filter(({ values }) => values.state !== 'up')
+    .map(({ name, values }) => `${name} is ${values.state}`);
+  const names = listOf(left.map(({ name }) => name));
+  return `Not in this plan: ${names}.${away.length > 0 ? ` ${listOf(away)}: resume or start it first.` : ''}`;
+}
+
+/** Says what the time for all nodes consists of. */
+export function describePhases({ steps }: Maintenance): string {
+  const sum = (lengthOf: (step: MaintenanceStep) => number): number =>
+    steps.reduce((total, step) => total + lengthOf(step), 0);
+  const phases: readonly (readonly [string, number])[] = [
+    ['for drains', sum(({ from_ms, drained_ms }) => drained_ms - from_ms)],
+    ['for updates and restarts', sum(({ drained_ms, resumed_ms }) => resumed_ms - drained_ms)],
+    ['until the groups are back', sum(({ resumed_ms, returned_ms }) => returned_ms - resumed_ms)],
+    ['for storage repairs', sum(({ returned_ms, to_ms }) => to_ms - returned_ms)],
+  ];
+  const parts = phases.filter(([, ms]) => ms >= 1000).map(([what, ms]) => `${formatSeconds(ms)} ${what}`);
+  return `One node at a time: ${listOf(parts)}.`;
+}

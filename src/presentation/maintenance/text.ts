@@ -1,0 +1,110 @@
+/** The text of `hacluster maintenance`: the verdict, the steps, the interruptions and the assumptions. */
+import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
+import { machineNames } from '../../analysis/maintenance/update-host';
+import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
+import { writeSpeed } from '../../language/schema/units';
+import type { Cluster } from '../../model/cluster';
+import { formatCount, listOf } from '../../model/words';
+import {
+  describeDisplaced,
+  describeInterruptions,
+  describeLeftOut,
+  describeObstacles,
+  describeOrder,
+  describePhases,
+  describeRisk,
+  formatLiveRate,
+  formatMoved,
+  formatInterruption,
+  formatSeconds,
+  groupInterruptions,
+  migrationSpeed,
+  savedRate,
+  targetsOf,
+} from './sentences';
+import type { InterruptionGroup, Target } from './sentences';
+
+/** Interrupted services in one list. */
+const maxListed = 20;
+
+/** Returns `to HV-02: WEB, TEST (saved)`. */
+function targetLine({ host, services }: Target, when = ''): string {
+  return `    to ${host}${when}: ${services.map(({ name, mode }) => (mode === 'live' ? name : `${name} (${mode})`)).join(', ')}`;
+}
+
+function warning(risk: MaintenanceStep['risk']): string {
+  return risk ? `. No reserve: ${describeRisk(risk, 'virtual machine')}` : '';
+}
+
+/** Returns the memory behind the time of a drain: ` (152 GB live, 8 GB saved)`. */
+function loadText(cluster: Cluster, moves: readonly MaintenanceMove[]): string {
+  const parts = (['live', 'saved'] as const).flatMap((mode) => {
+    const own = moves.filter((move) => move.mode === mode);
+    return own.length > 0 ? [`${formatMoved(cluster, own)} ${mode}`] : [];
+  });
+  return parts.length > 0 ? ` (${parts.join(', ')})` : '';
+}
+
+type Line = string | false | undefined;
+
+function stepLines(cluster: Cluster, { breakdowns }: Maintenance, step: MaintenanceStep): readonly Line[] {
+  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, moves, roleMoves, off } = step;
+  const [stoppedFirst, preempted] = [step.stoppedFirst.map(({ name }) => name), machineNames(step.preempted)];
+  const roles = roleMoves.length > 0 ? ` and ${formatCount(roleMoves.length, 'other role')}` : '';
+  const broken = breakdowns.filter((one) => one.host === host);
+  const returns = cluster.profile.drains || step.movedFirst.length > 0;
+  return [
+    `${host}: from ${formatSeconds(from_ms)} to ${formatSeconds(to_ms)}`,
+    `  Drain, ${formatSeconds(drained_ms - from_ms)}: ${formatCount(moves.length, 'virtual machine')}${loadText(cluster, moves)}${roles}`,
+    stoppedFirst.length > 0 && `    Stop first, to free memory: ${listOf(stoppedFirst)}`,
+    ...targetsOf(moves, roleMoves).map((target) => targetLine(target)),
+    ...targetsOf(step.atShutdown, []).map((target) => targetLine(target, ` when ${host} shuts down`)),
+    preempted.length > 0 && `    Stopped to free memory for that: ${listOf(preempted)}`,
+    off.length > 0 && `    No other node can run ${listOf(off)}: off while ${host} restarts.`,
+    `  Update and restart, ${formatSeconds(resumed_ms - drained_ms)}${broken.length > 0 ? '' : warning(step.risk)}`,
+    ...broken.map(({ text }) => `    ${text}.`),
+    returned_ms > resumed_ms &&
+      `  ${returns ? 'Return of the groups' : 'Return to the cluster'}, ${formatSeconds(returned_ms - resumed_ms)}`,
+    to_ms > returned_ms &&
+      `  Storage repair, ${formatSeconds(to_ms - returned_ms)}: no other node can restart before its end${warning(step.repairRisk)}`,
+  ];
+}
+
+function interruptedLines({ explanation, interruptions }: InterruptionGroup): readonly string[] {
+  const names = interruptions.slice(0, maxListed).map((one) => `${one.service.name} (${formatInterruption(one)})`);
+  const rest = interruptions.length - names.length;
+  return [
+    `Interrupted: ${listOf(rest > 0 ? [...names, `${rest} more (--format json lists all)`] : names)}.`,
+    `  ${explanation}`,
+  ];
+}
+
+function verdictLine(plan: Maintenance): string {
+  const { steps, isPossible } = plan;
+  if (!isPossible) return `This plan is not possible without an outage. ${describeObstacles(plan).join('. ')}.`;
+  if (steps.length === 0) return 'No node is up, so there is nothing to plan.';
+  const nodes = steps.length === 1 ? 'The node is' : `All ${steps.length} nodes are`;
+  return `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}. ${describeInterruptions(plan, 'virtual machine')}`;
+}
+
+/** Formats a maintenance plan. */
+export function maintenanceText(cluster: Cluster, plan: Maintenance): string {
+  const { steps } = plan;
+  const order = describeOrder(plan);
+  const isSaved = steps.some(({ moves, stuck }) => stuck.length > 0 || moves.some(({ mode }) => mode === 'saved'));
+  const lines: readonly Line[] = [
+    verdictLine(plan),
+    '',
+    ...steps.flatMap((step) => stepLines(cluster, plan, step)),
+    '',
+    ...groupInterruptions(cluster, plan).flatMap(interruptedLines),
+    describeDisplaced(plan),
+    describeLeftOut(cluster, plan),
+    steps.length > 1 && describePhases(plan),
+    order && `${order} Use --order to change this.`,
+    `Assumed: live migrations share a network of ${writeSpeed(migrationSpeed(cluster))} and take ${formatLiveRate(cluster)}. Set speed in a network block to change this.`,
+    isSaved && savedRate,
+    '',
+  ];
+  return lines.filter((line) => typeof line === 'string').join('\n');
+}

@@ -1,0 +1,172 @@
+/** The report of a design. It answers what a manager, an auditor or a colleague asks: does it survive failures, how much memory is free, what is weak. */
+import { stoppedMachines } from '../../analysis/failures/services';
+import type { ReportedFailures } from '../../analysis/tolerance/report';
+import type { Diagnostic } from '../../interchange/diagnostics';
+import type { Cluster } from '../../model/cluster';
+import { isOtherRole } from '../../model/elements';
+import { size } from '../../diagram/words';
+import { isConnected } from '../../model/networks';
+import { disksOfMachine } from '../../model/owners';
+import { countOf, formatNumber, listOf } from '../../model/words';
+import { capacitySection, memoryFigure, reserveFigure } from '../capacity/report';
+import { describeFailures, longestFailoverSections, singlePointsSection, testsSection } from '../tolerance/report';
+import { nodeVerdict } from '../tolerance/single-faults';
+import { formatRange, formatServiceNames } from '../verdict';
+import { sectionTitles } from './document';
+import type { ReportDocument, ReportFigure, ReportSection } from './document';
+
+/** Virtual machines that are named in a cell or sentence. */
+const maxNames = 12;
+
+function describeStart({ nodes }: Cluster, { late }: ReportedFailures): readonly string[] {
+  const paused = nodes.all.filter(({ values }) => values.state === 'paused').map(({ name }) => name);
+  const [node, them] = late.length === 1 ? ['its node', 'it'] : ['their nodes', 'them'];
+  const [is, takes, it] = paused.length === 1 ? ['is', 'takes', 'it is'] : ['are', 'take', 'they are'];
+  return [
+    ...(late.length > 0
+      ? [
+          `${formatServiceNames(late, maxNames)} cannot start at once on ${node} in the design; the cluster starts ${them} later.`,
+        ]
+      : []),
+    ...(paused.length > 0
+      ? [`${listOf(paused)} ${is} paused and ${takes} no virtual machines until ${it} resumed.`]
+      : []),
+  ];
+}
+
+function machinesFigure(cluster: Cluster, { hosts }: ReportedFailures): ReportFigure {
+  const [all, off, running] = [cluster.virtualMachines.all.length, stoppedMachines(cluster).length, hosts.size];
+  const counts = new Map<string, number>();
+  for (const host of hosts.values()) counts.set(host, (counts.get(host) ?? 0) + 1);
+  const each = counts.size > 1 ? `, ${formatRange([...counts.values()])} on each` : '';
+  const where = `${formatNumber(running)} ${running === 1 ? 'runs' : 'run'} on ${countOf(counts.size, 'node')}${each}.`;
+  const waiting = all - off - running;
+  return {
+    value: formatNumber(all),
+    label: `virtual ${all === 1 ? 'machine' : 'machines'}${off > 0 ? `, ${off} of them off` : ''}`,
+    why: `${running > 0 ? where : 'None runs.'}${waiting > 0 ? ` ${waiting} cannot start at once.` : ''}`,
+    section: sectionTitles.placement,
+  };
+}
+
+function findingsFigure(diagnostics: readonly Diagnostic[]): ReportFigure {
+  const of = (severity: Diagnostic['severity']): readonly Diagnostic[] =>
+    diagnostics.filter((one) => one.severity === severity);
+  const [errors, warnings] = [of('error'), of('warning')];
+  const codes = [...new Set([...errors, ...warnings].map(({ code }) => code))];
+  const notes = diagnostics.length - errors.length - warnings.length;
+  const rules = codes.length > 2 ? countOf(codes.length, 'rule') : listOf(codes);
+  const rest = notes > 0 ? ` ${countOf(notes, 'note')} ${notes === 1 ? 'is' : 'are'} not counted.` : '';
+  return {
+    value: countOf(errors.length, 'error'),
+    label: `and ${countOf(warnings.length, 'warning')}`,
+    why: (codes.length > 0 ? `Found by ${rules}.` : 'No rule found a problem.') + rest,
+    section: sectionTitles.findings,
+  };
+}
+
+function placementSection({ nodes }: Cluster, { hosts }: ReportedFailures): ReportSection {
+  const rows = nodes.all.map(({ name, key }) => {
+    const own = [...hosts].filter(([, host]) => host === key).map(([machine]) => machine);
+    return [name, `${own.length}`, formatServiceNames(own, maxNames)];
+  });
+  const table = { head: ['Node', 'Virtual machines', 'Which'], numbers: [1], rows };
+  return { title: sectionTitles.placement, lead: '', tables: [table], list: [], hasDiagram: true };
+}
+
+function findingsSection(diagnostics: readonly Diagnostic[]): ReportSection {
+  const rows = diagnostics.map(({ severity, message, code, file, range }) => [
+    severity,
+    message,
+    `${file ? `${file}, ` : ''}line ${range.start.line + 1}`,
+    code,
+  ]);
+  return {
+    title: sectionTitles.findings,
+    lead: rows.length > 0 ? 'What the rules found in the design.' : 'The rules found nothing.',
+    tables: rows.length > 0 ? [{ head: ['Severity', 'Finding', 'Place', 'Rule'], numbers: [], rows }] : [],
+    list: [],
+  };
+}
+
+function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): ReportSection {
+  const { nodes, networks, disks, groups, virtualMachines } = cluster;
+  const formatSize = (bytes: number | undefined): string => (bytes === undefined ? '' : size(bytes));
+  const names = (elements: readonly { readonly name: string }[]): string => elements.map(({ name }) => name).join(', ');
+  const tables = [
+    {
+      head: ['Node', 'Memory', 'Processors', 'Networks'],
+      numbers: [1, 2],
+      rows: nodes.all.map((node) => [
+        node.name,
+        formatSize(node.values.memory),
+        `${node.values.processors ?? ''}`,
+        names(networks.all.filter((network) => isConnected(node, network))),
+      ]),
+    },
+    {
+      head: ['Disk', 'Size', 'Storage'],
+      numbers: [1],
+      rows: disks.all.map(({ name, values }) => [name, formatSize(values.size), values.storage?.name ?? '']),
+    },
+    {
+      head: ['Virtual machine', 'Memory', 'Node', 'Disks', 'Priority'],
+      numbers: [1],
+      rows: virtualMachines.all.map((machine) => [
+        machine.name,
+        formatSize(machine.values.memory),
+        nodes.get(hosts.get(machine))?.name ?? '',
+        names(disksOfMachine(cluster, machine)),
+        groups.get(machine.group)?.values.priority ?? '',
+      ]),
+    },
+    {
+      head: ['Other role', 'Node', 'Priority'],
+      numbers: [],
+      rows: groups.all.filter(isOtherRole).map(({ name, values }) => [name, values.owner?.name ?? '', values.priority]),
+    },
+  ];
+  return { title: 'Inventory', lead: '', tables: tables.filter(({ rows }) => rows.length > 0), list: [] };
+}
+
+function assumptionsSection({ assumptions }: ReportedFailures): ReportSection {
+  const list = [
+    ...assumptions.map(({ text }) => text),
+    'Processor load, storage performance and the path from clients to the virtual machines are not part of the design.',
+    'Failures are simulated, not provoked on a real cluster.',
+  ];
+  return { title: 'Assumptions', lead: '', tables: [], list };
+}
+
+/** Returns the report of a design. */
+export function clusterReport(
+  cluster: Cluster,
+  failures: ReportedFailures,
+  diagnostics: readonly Diagnostic[],
+): ReportDocument {
+  const { survives, text } = nodeVerdict(cluster, failures);
+  return {
+    kind: 'failover cluster report',
+    name: cluster.name,
+    subtitle: `Windows Server ${cluster.version}, ${countOf(cluster.nodes.all.length, 'node')}`,
+    isSound: survives,
+    verdict: `${cluster.name} ${text}`,
+    sentences: [...describeFailures(cluster, failures), ...describeStart(cluster, failures)],
+    figures: [
+      machinesFigure(cluster, failures),
+      memoryFigure(cluster, failures),
+      reserveFigure(failures),
+      findingsFigure(diagnostics),
+    ],
+    sections: [
+      placementSection(cluster, failures),
+      capacitySection(cluster, failures),
+      testsSection(cluster, failures),
+      ...longestFailoverSections(failures),
+      singlePointsSection(cluster, failures),
+      findingsSection(diagnostics),
+      inventorySection(cluster, failures),
+      assumptionsSection(failures),
+    ],
+  };
+}

@@ -1,0 +1,53 @@
+/** A report as plain text in parts. HTML and Markdown are both written from it. */
+
+/** A table; `numbers` are the columns that are aligned to the right. */
+export interface ReportTable {
+  readonly head: readonly string[];
+  readonly numbers: readonly number[];
+  readonly rows: readonly (readonly string[])[];
+  /** Number of rows at the end that add up the others. */
+  readonly sums?: number;
+}
+
+export interface ReportSection {
+  readonly title: string;
+  readonly lead: string;
+  readonly tables: readonly ReportTable[];
+  readonly list: readonly string[];
+  /** Whether the diagram of the cluster belongs here. */
+  readonly hasDiagram?: true;
+}
+
+/** A number at the top of a report. */
+export interface ReportFigure {
+  readonly value: string;
+  readonly label: string;
+  /** How it comes about. */
+  readonly why: string;
+  /** Title of the section with the details. */
+  readonly section?: string;
+}
+
+/** The first lines of a report. */
+export interface ReportSummary {
+  readonly isSound: boolean;
+  readonly verdict: string;
+  readonly sentences: readonly string[];
+  readonly figures: readonly ReportFigure[];
+}
+
+export interface ReportDocument extends ReportSummary {
+  /** `failover cluster report` */
+  readonly kind: string;
+  readonly name: string;
+  readonly subtitle: string;
+  readonly sections: readonly ReportSection[];
+}
+
+/** Titles of the sections of a cluster report that its figures lead to. */
+export const sectionTitles = {
+  placement: 'Placement today',
+  capacity: 'Capacity',
+  tests: 'What was tested',
+  findings: 'Findings',
+} as const;

@@ -1,0 +1,214 @@
+/** Writes a report as HTML or Markdown. All text from a design is escaped here. */
+import { element as h, escapeXml, toSvgText } from '../../diagram/paint/tree';
+import type { Tree } from '../../diagram/paint/tree';
+import { plainMarkdown as plain } from '../../model/markdown';
+import { capitalised } from '../../model/words';
+import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
+
+/** The style sheet of an HTML report: light or dark as the reader's system, always light on paper. */
+const reportStyle = `
+:root { color-scheme: light dark; --text: #3b3b3b; --muted: #616161; --page: #fff; --desk: #f8f8f8; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --bad: #cd3131; --accent: #005fb8; }
+@media (prefers-color-scheme: dark) {
+  :root { --text: #ccc; --muted: #9d9d9d; --page: #1f1f1f; --desk: #181818; --line: #3a3a3a; --rule: #2e2e2e; --good: #89d185; --bad: #f14c4c; --accent: #4daafc; }
+}
+* { box-sizing: border-box; }
+body { margin: 0; background: var(--desk); color: var(--text); font: 13px/20px "Segoe UI", "Open Sans", system-ui, sans-serif; font-variant-numeric: tabular-nums; }
+.layout { display: grid; grid-template-columns: 200px minmax(0, 880px); gap: 32px; justify-content: center; padding: 32px 24px; }
+nav { position: sticky; top: 32px; align-self: start; font-size: 12px; }
+nav a { display: block; padding: 4px 8px; border-radius: 4px; color: inherit; text-decoration: none; }
+nav a:hover, nav a:focus-visible { color: var(--accent); text-decoration: underline; }
+main { min-width: 0; padding: 48px; border: 1px solid var(--line); border-radius: 4px; background: var(--page); }
+header { display: flex; justify-content: space-between; gap: 24px; padding-bottom: 12px; border-bottom: 1px solid var(--line); color: var(--muted); font-size: 12px; }
+header b { color: var(--text); font-size: 16px; }
+h1 { margin: 24px 0 8px; padding-left: 14px; border-left: 4px solid var(--good); font-size: 24px; line-height: 30px; font-weight: 600; overflow-wrap: break-word; }
+h1.unsound { border-color: var(--bad); }
+h2 { margin: 32px 0 8px; font-size: 16px; line-height: 24px; font-weight: 600; break-after: avoid; }
+p { margin: 0 0 12px; }
+.lead, footer { color: var(--muted); font-size: 12px; line-height: 18px; }
+.figures { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); margin: 20px 0; border: 1px solid var(--line); border-radius: 8px; }
+.figures div { display: grid; grid-row: span 4; grid-template-rows: subgrid; padding: 10px 14px; overflow-wrap: anywhere; }
+.figures div + div { border-left: 1px solid var(--line); }
+.figures b { display: block; font-size: 16px; line-height: 24px; font-weight: 600; }
+.figures span { font-size: 12px; line-height: 16px; }
+.figures p { margin: 8px 0 6px; color: var(--muted); font-size: 11px; line-height: 16px; }
+.figures a { justify-self: start; color: var(--accent); font-size: 11px; line-height: 16px; }
+.picture { overflow-x: auto; margin: 12px 0; padding: 8px; border-radius: 8px; background: #fff; }
+.picture svg { display: block; min-width: 640px; max-width: 100%; height: auto; margin: auto; }
+summary { margin-bottom: 12px; font-size: 12px; font-weight: 600; cursor: pointer; }
+.scroll { overflow-x: auto; margin-bottom: 20px; }
+table { width: 100%; border-collapse: collapse; font-size: 12px; line-height: 18px; }
+th { color: var(--muted); font-size: 11px; font-weight: 600; text-align: left; vertical-align: bottom; }
+th, td { padding: 6px 12px 6px 0; border-bottom: 1px solid var(--rule); }
+td { vertical-align: top; overflow-wrap: break-word; }
+td:first-child { font-weight: 600; }
+.number { text-align: right; white-space: nowrap; }
+th.number { white-space: normal; }
+.number + :not(.number) { padding-left: 12px; }
+.sum { font-weight: 600; }
+tr:not(.sum):has(+ .sum) td { border-color: var(--muted); }
+ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
+.scroll + ul { margin-top: -8px; color: var(--muted); }
+@media screen and (max-width: 1000px) {
+  .layout { grid-template-columns: minmax(0, 880px); padding: 0; }
+  nav { display: none; }
+  main { padding: 24px; border: 0; }
+}
+@media screen and (max-width: 760px) {
+  header { flex-direction: column; gap: 0; }
+  .figures { grid-auto-flow: row; grid-template-columns: repeat(2, minmax(0, 1fr)); }
+  .figures div:nth-child(odd) { border-left: 0; }
+  .figures div:nth-child(n + 3) { border-top: 1px solid var(--line); }
+}
+@page { size: A4; margin: 14mm; @bottom-right { content: counter(page) " / " counter(pages); color: #616161; font: 10px system-ui, sans-serif; } }
+@media print {
+  :root { color-scheme: light; --text: #3b3b3b; --muted: #616161; --page: #fff; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --bad: #cd3131; --accent: #005fb8; }
+  body { background: none; }
+  .layout { display: block; padding: 0; }
+  nav { display: none; }
+  main { padding: 0; border: 0; }
+  .lead { break-after: avoid; }
+  .scroll, .picture { overflow: visible; }
+  .picture svg { min-width: 0; max-height: 250mm; }
+  thead { display: table-header-group; }
+  tr, .picture, .figures { break-inside: avoid; }
+  * { print-color-adjust: exact; }
+}
+`;
+
+/** Rows of a table that is shown as a whole. A longer one is opened by the reader, and left out on paper. */
+const maxRows = 200;
+
+function tableTree({ head, numbers, rows, sums = 0 }: ReportTable): Tree {
+  // An element without children would be written as one that HTML does not close.
+  const cells = (tag: 'th' | 'td', texts: readonly string[]): readonly Tree[] =>
+    texts.map((text, column) => h(tag, { class: numbers.includes(column) ? 'number' : undefined }, [text]));
+  const table = h('div', { class: 'scroll' }, [
+    h('table', {}, [
+      h('thead', {}, [h('tr', {}, cells('th', head))]),
+      h('tbody', {}, [
+        ...rows.map((row, index) =>
+          h('tr', { class: index < rows.length - sums ? undefined : 'sum' }, cells('td', row)),
+        ),
+        '',
+      ]),
+    ]),
+  ]);
+  if (rows.length <= maxRows) return table;
+  return h('details', {}, [h('summary', {}, [`${head[0] ?? ''}: ${String(rows.length)} rows`]), table]);
+}
+
+function sectionTree(
+  { title, lead, tables, list, hasDiagram }: ReportSection,
+  number: number,
+  diagram: Tree | undefined,
+): Tree {
+  return h('section', {}, [
+    h('h2', { id: `s${String(number)}` }, [`${String(number)} ${title}`]),
+    ...(lead ? [h('p', { class: 'lead' }, [lead])] : []),
+    ...(hasDiagram && diagram ? [h('div', { class: 'picture' }, [diagram])] : []),
+    ...tables.map(tableTree),
+    ...(list.length > 0
+      ? [
+          h(
+            'ul',
+            {},
+            list.map((text) => h('li', {}, [text])),
+          ),
+        ]
+      : []),
+  ]);
+}
+
+/** Keeps numbers and their units on one line of a narrow column. */
+function withUnits(text: string): string {
+  return text.replace(/(?<=\d) (?=[GM]B)/g, '\u00a0');
+}
+
+function figureTree({ value, label, why, section }: ReportFigure, sections: readonly ReportSection[]): Tree {
+  const number = String(sections.findIndex(({ title }) => title === section) + 1);
+  return h('div', {}, [
+    h('b', {}, [value]),
+    h('span', {}, [label]),
+    h('p', {}, [withUnits(why)]),
+    ...(section === undefined ? [] : [h('a', { href: `#s${number}` }, [`See ${section}`])]),
+  ]);
+}
+
+/**
+ * Writes a report as one HTML page without scripts and links to other files. `diagram` shows the cluster, `origin` says what
+ * the report was made of and when.
+ */
+export function htmlReport(report: ReportDocument, diagram: Tree | undefined, origin: string): string {
+  const { kind, name, subtitle, isSound, verdict, sentences, figures, sections } = report;
+  const body = h('div', { class: 'layout' }, [
+    h('nav', { 'aria-label': 'Contents' }, [
+      ...sections.map(({ title }, index) => h('a', { href: `#s${String(index + 1)}` }, [title])),
+      '',
+    ]),
+    h('main', {}, [
+      h('header', {}, [h('div', {}, [`${capitalised(kind)} `, h('b', {}, [name])]), h('div', {}, [subtitle])]),
+      h('h1', { class: isSound ? undefined : 'unsound' }, [verdict]),
+      h('p', {}, [sentences.join(' ')]),
+      h(
+        'div',
+        { class: 'figures' },
+        figures.map((figure) => figureTree(figure, sections)),
+      ),
+      ...sections.map((section, index) => sectionTree(section, index + 1, diagram)),
+      h('footer', {}, [origin]),
+    ]),
+  ]);
+  return [
+    '<!doctype html>',
+    '<html lang="en">',
+    '<head>',
+    '<meta charset="utf-8">',
+    '<meta name="viewport" content="width=device-width">',
+    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
+    `<title>${escapeXml(name)}: ${kind}</title>`,
+    `<style>${reportStyle}</style>`,
+    '</head>',
+    `<body>${toSvgText(body)}</body>`,
+    '</html>',
+    '',
+  ].join('\n');
+}
+
+function tableLines({ head, numbers, rows }: ReportTable): readonly string[] {
+  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+  const rule = head.map((_, column) => (numbers.includes(column) ? '---:' : '---'));
+  return [line(head.map(plain)), line(rule), ...rows.map((row) => line(row.map(plain))), ''];
+}
+
+function sectionLines({ title, lead, tables, list }: ReportSection): readonly string[] {
+  return [
+    `## ${plain(title)}`,
+    '',
+    ...(lead ? [plain(lead), ''] : []),
+    ...tables.flatMap(tableLines),
+    ...(list.length > 0 ? [...list.map((text) => `- ${plain(text)}`), ''] : []),
+  ];
+}
+
+function figureLine({ value, label, why, section }: ReportFigure): string {
+  const link = section === undefined ? '' : ` See [${section}](#${section.toLowerCase().replaceAll(' ', '-')}).`;
+  return `- **${plain(value)}** ${plain(label)}. ${plain(why)}${link}`;
+}
+
+/** Writes a report as Markdown. `origin` says what it was made of and when. */
+export function markdownReport(report: ReportDocument, origin: string): string {
+  const { kind, name, subtitle, verdict, sentences, figures, sections } = report;
+  return [
+    `# ${plain(name)}: ${kind}`,
+    '',
+    plain(subtitle),
+    '',
+    `**${plain(verdict)}.** ${plain(sentences.join(' '))}`.trimEnd(),
+    '',
+    ...figures.map(figureLine),
+    '',
+    ...sections.flatMap(sectionLines),
+    plain(origin),
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,154 @@
+/** The explanation of one cell of the table of failure tolerance. Its faults are simulated again for that. */
+import type { Fault } from '../../analysis/failures/faults';
+import { reasons } from '../../analysis/failures/reasons';
+import type { Service } from '../../analysis/failures/services';
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import type { FailureOutcome } from '../../analysis/failures/simulator';
+import { includesAll } from '../../analysis/failures/untested';
+import { smallestSetsOf } from '../../analysis/tolerance/effects';
+import type { Effect, FailureEffects } from '../../analysis/tolerance/effects';
+import { hasPlacement } from '../../analysis/tolerance/shortage';
+import { writeName, writeString } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
+import { sayMemory } from '../../model/memory';
+import { capitalised, formatCount, listOf } from '../../model/words';
+import type { ToleranceDetails } from '../../protocol/tolerance';
+import { candidatesOf } from '../../run/placements';
+import { endState } from '../../run/state';
+import { declaredSubjects } from '../../run/subjects';
+import type { Run, Subject } from '../../run/trace';
+import { linksTo } from '../links';
+import type { LineOf } from '../links';
+import { outageSteps } from '../outage-steps';
+import { afterSettling, describeWhyUntested, formatAction, serviceNoun } from '../verdict';
+import { toneOf } from './grouping';
+import { describeEffect, faultsIn, formatClock, untestedIn } from './verdict';
+import type { ToleranceResults } from './verdict';
+
+/** Most nodes whose free memory is listed, and most sets of faults. */
+const maxShown = { nodes: 6, sets: 8 } as const;
+
+/** How long a scenario waits for a service, in minutes, if its outage is not longer. */
+const usualWait_min = 10;
+
+/** Says how much memory a group needed and what the nodes had. */
+function describeMemory({ events }: Run, { group }: Service): readonly string[] {
+  const placement = events.findLast(({ kind, subject }) => kind === 'placement' && subject.name === group?.name);
+  const short = (placement ? candidatesOf(placement) : []).filter(({ rejected_by }) => rejected_by === 'memory');
+  const needed = short.find(({ needed_mb }) => needed_mb !== undefined)?.needed_mb;
+  if (needed === undefined) return [];
+  const free = short
+    .toSorted((one, other) => (other.free_mb ?? 0) - (one.free_mb ?? 0))
+    .slice(0, maxShown.nodes)
+    .map(({ node, free_mb }) => `${node} ${sayMemory(Math.max(0, free_mb ?? 0))}`);
+  return [`It needs ${sayMemory(needed)}. Free memory: ${listOf(free)}.`];
+}
+
+function describeOutcome(
+  simulator: FailureSimulator,
+  outcome: FailureOutcome,
+  service: Service,
+  isAfterSettling: boolean,
+): readonly string[] {
+  const { run, faults, down, unprotected, whyDown } = outcome;
+  const others = [...down, ...unprotected].filter((one) => one !== service);
+  if (others.length === down.length + unprotected.length) {
+    const owner = service.group && endState(run).get('group', service.group.name, 'owner');
+    return typeof owner === 'string' ? [`It runs on ${owner} afterwards.`] : [];
+  }
+  const why = whyDown(service);
+  return [
+    `Reason: ${reasons[why]}.`,
+    ...(why === 'memory' ? describeMemory(run, service) : []),
+    ...(why === 'memory' && hasPlacement(simulator, { faults, isAfterSettling }) === true
+      ? ['The remaining nodes have enough memory for all, but the placement policy of the cluster does not find it.']
+      : []),
+    ...(others.length > 0
+      ? [
+          `${formatCount(others.length, `other ${serviceNoun(others)}`)} ${others.length === 1 ? 'does' : 'do'} not run either.`,
+        ]
+      : []),
+  ];
+}
+
+/** Returns a scenario that passes when the service survives the faults. */
+function scenarioOf(
+  { scenarios }: Cluster,
+  { faults, run }: FailureOutcome,
+  service: Service,
+  effect: Effect | undefined,
+): string {
+  const what = faults.length === 0 ? 'No failure' : `Loss of ${listOf(faults.map(({ name }) => name))}`;
+  const title = `${what}: ${service.name}`;
+  let name = title;
+  for (let number = 2; scenarios.get(name.toLowerCase()); number += 1) name = `${title} (${number})`;
+  const wait_min = Math.max(usualWait_min, Math.ceil((effect?.outage_ms ?? 0) / 60_000) + 1);
+  const subject = `${service.machine ? '' : `${service.kind} `}${writeName(service.name)}`;
+  const expected = effect ? `outage of ${subject} below ${wait_min}m` : `no outage of ${subject}`;
+  const actions = run.input.actions.map((action) => `  at ${formatAction(action)}\n`);
+  return `scenario ${writeString(name)} {\n${actions.join('')}  expect ${expected}\n}\n`;
+}
+
+function describeSets({ plan, found }: ToleranceResults, { position }: Service): readonly string[] {
+  const sets = smallestSetsOf(found, position).map(
+    (faults) =>
+      faultsIn(plan, { faults })
+        .map(({ name }) => name)
+        .join(' + ') || 'no failure',
+  );
+  const rest = sets.length - maxShown.sets;
+  return rest > 0 ? [...sets.slice(0, maxShown.sets), `… and ${rest} more`] : sets;
+}
+
+function linksOf(
+  cluster: Cluster,
+  faults: readonly Fault[],
+  service: Service,
+  lineOf: LineOf,
+): ToleranceDetails['links'] {
+  const own: Subject = service.group ? { kind: 'group', name: service.group.name } : service;
+  const elements = [...faults, own].flatMap(({ kind, name }) => {
+    const element = kind === 'witness' ? undefined : declaredSubjects[kind](cluster).get(name.toLowerCase());
+    return element ? [[`${kind} ${name}`, element] as const] : [];
+  });
+  return linksTo(lineOf, elements);
+}
+
+/** Explains what a failure does to the services of a column, by the example of the one that is affected most. */
+export function toleranceDetails(
+  results: ToleranceResults,
+  failure: FailureEffects,
+  column: readonly number[],
+  lineOf: LineOf,
+): ToleranceDetails | null {
+  const { cluster, plan } = results;
+  const members = new Set(column);
+  const effects = failure.effects.filter(({ service }) => members.has(service));
+  const effect = effects.find(({ outcome }) => outcome === 'down') ?? effects.find(({ why }) => why) ?? effects[0];
+  const service = plan.services[effect?.service ?? column[0] ?? -1];
+  if (!service) return null;
+  const faults = faultsIn(plan, failure);
+  const simulator = new FailureSimulator(cluster);
+  const start_ms = effect?.start_ms ?? 0;
+  const outcome = simulator.failAt(faults, start_ms);
+  const { run } = outcome;
+  const names = listOf(faults.map(({ name }) => name));
+  const what = faults.length === 0 ? 'Without a failure' : `${names} ${faults.length === 1 ? 'fails' : 'fail'}`;
+  const untested = effect ? undefined : untestedIn(results).find((one) => includesAll(faults, one));
+  const unaffected = `${service.name} ${untested ? 'was not tested' : 'is not affected'}`;
+  const outage = run.outages.findLast(({ subject }) => subject.kind === service.kind && subject.name === service.name);
+  return {
+    title: `${what}${start_ms > 0 ? ` ${afterSettling}` : ''}: ${effect ? describeEffect([service], toneOf(effect), effect.outage_ms) : unaffected}`,
+    sentences: untested ? [describeWhyUntested(untested)] : describeOutcome(simulator, outcome, service, start_ms > 0),
+    steps:
+      effect && outage
+        ? outageSteps(run, outage).map(({ after_ms, text }) => ({ time: formatClock(after_ms), text }))
+        : [],
+    actions: run.input.actions.map(formatAction),
+    name: capitalised(run.input.actions.map(({ text }) => text).join(', ')),
+    scenario: scenarioOf(cluster, outcome, service, effect),
+    links: linksOf(cluster, faults, service, lineOf),
+    service: service.name,
+    sets: describeSets(results, service),
+  };
+}

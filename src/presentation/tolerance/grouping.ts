@@ -1,0 +1,115 @@
+/** Merges services and faults that are alike, so that the table of failure tolerance stays short in a large design. */
+import type { Effect, FailureEffects } from '../../analysis/tolerance/effects';
+import type { ToleranceTone } from '../../protocol/tolerance';
+
+/** Most services with a column each, and most columns of groups: more cannot be compared at a glance. */
+const maxServices = 48;
+const maxColumns = 24;
+
+/** As many failures that do the same become one row. */
+const fewestAlike = 20;
+
+/** Rows and columns of a table: positions of failures and of services that are shown together. */
+export interface Grouping {
+  readonly rows: readonly (readonly FailureEffects[])[];
+  readonly columns: readonly (readonly number[])[];
+}
+
+/** What an effect looks like in the table. Nodes can take a service that waits, but none has a place for it now. */
+export function toneOf({ outcome, why }: Effect): ToleranceTone {
+  if (outcome !== 'down') return outcome === 'interrupted' ? 'restarts' : 'unprotected';
+  return why === 'memory' || why === 'affinity' ? 'waits' : 'down';
+}
+
+/** Puts items with the same key together, in the order of the first ones. */
+function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string | number): readonly (readonly T[])[] {
+  const groups = new Map<string | number, T[]>();
+  for (const item of items) {
+    const group = groups.get(keyOf(item));
+    if (group) group.push(item);
+    else groups.set(keyOf(item), [item]);
+  }
+  return [...groups.values()];
+}
+
+/** What happens to each service: in which failures, by their names in `nameOf`, with which result. */
+function fatesIn(found: readonly FailureEffects[], nameOf: (failure: FailureEffects) => string): Map<number, string> {
+  const fates = new Map<number, Set<string>>();
+  for (const failure of found) {
+    const name = nameOf(failure);
+    for (const effect of failure.effects) {
+      const fate = fates.get(effect.service) ?? new Set();
+      fates.set(effect.service, fate.add(`${name}:${toneOf(effect)}`));
+    }
+  }
+  return new Map([...fates].map(([service, fate]) => [service, [...fate].toSorted().join(' ')]));
+}
+
+/** What failures do, without the names of services: failures of one kind with the same effects on the same columns. */
+function effectNames(
+  found: readonly FailureEffects[],
+  kindOf: (failure: FailureEffects) => string,
+  columns: readonly (readonly number[])[],
+): ReadonlyMap<FailureEffects, string> {
+  const columnOf = new Map(columns.flatMap((column, position) => column.map((service) => [service, position])));
+  const numbers = new Map<string, number>();
+  return new Map(
+    found.map((failure) => {
+      const effects = new Set(
+        failure.effects.map((effect) => `${String(columnOf.get(effect.service) ?? '')}:${toneOf(effect)}`),
+      );
+      const key = `${kindOf(failure)} ${[...effects].toSorted().join(' ')}`;
+      numbers.set(key, numbers.get(key) ?? numbers.size);
+      return [failure, String(numbers.get(key))];
+    }),
+  );
+}
+
+/**
+ * Divides services by what happens to them when *their* node, *their* disk and so on fails, whichever it is. Each division is
+ * finer than the one before; the last with few enough columns is taken.
+ */
+function alikeServices(
+  found: readonly FailureEffects[],
+  kindOf: (failure: FailureEffects) => string,
+  services: readonly number[],
+): readonly (readonly number[])[] {
+  let columns: readonly (readonly number[])[] = [services];
+  for (;;) {
+    const names = effectNames(found, kindOf, columns);
+    const fates = fatesIn(found, (failure) => names.get(failure) ?? '');
+    const finer = columns.flatMap((column) => groupBy(column, (service) => fates.get(service) ?? ''));
+    if (finer.length === columns.length || finer.length > maxColumns) return columns;
+    columns = finer;
+  }
+}
+
+/**
+ * Few services have a column each. Of more, those that share the fate in every failure have one; if that is not enough, those
+ * that are alike. Failures that do the same to them share a row if there are many.
+ */
+export function groupTable(
+  found: readonly FailureEffects[],
+  kindOf: (failure: FailureEffects) => string,
+  services: readonly number[],
+): Grouping {
+  const columnsOf = (): readonly (readonly number[])[] => {
+    if (services.length <= maxServices) return services.map((service) => [service]);
+    const positions = new Map(found.map((failure, position) => [failure, String(position)]));
+    const fates = fatesIn(found, (failure) => positions.get(failure) ?? '');
+    const columns = groupBy(services, (service) => fates.get(service) ?? '');
+    return columns.length <= maxColumns ? columns : alikeServices(found, kindOf, services);
+  };
+  const columns = columnsOf();
+  const names = effectNames(found, kindOf, columns);
+  const alike = groupBy(found, (failure) => names.get(failure) ?? '');
+  const merged = new Map(
+    alike.filter(({ length }) => length >= fewestAlike).flatMap((group) => group.map((one) => [one, group] as const)),
+  );
+  const rows = found.flatMap((failure) => {
+    const group = merged.get(failure);
+    if (!group) return [[failure]];
+    return group[0] === failure ? [group] : [];
+  });
+  return { rows, columns };
+}

@@ -1,0 +1,227 @@
+/** Failures in the report of a design: the sentences of its summary, what was tested, the longest failover and the single points of failure. */
+import { reasons } from '../../analysis/failures/reasons';
+import { exemptServices } from '../../analysis/failures/services';
+import type { Service } from '../../analysis/failures/services';
+import { longestInterruption } from '../../analysis/failures/simulator';
+import type { ReportedFailures } from '../../analysis/tolerance/report';
+import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
+import type { SingleFault } from '../../analysis/tolerance/single-faults';
+import type { Cluster } from '../../model/cluster';
+import { capitalised, formatCount, formatNumber, listOf } from '../../model/words';
+import { describeRedundant } from '../availability';
+import { outageSteps } from '../outage-steps';
+import { sectionTitles } from '../report/document';
+import type { ReportSection } from '../report/document';
+import {
+  afterSettling,
+  describeMissingSites,
+  describeUntested,
+  formatFault,
+  formatOutage,
+  formatRange,
+  formatServiceCount,
+  formatServiceNames,
+  serviceNoun,
+} from '../verdict';
+
+/** With more nodes, their failures share a row. */
+const maxNodeRows = 8;
+
+/** Services that are named in a cell. */
+const maxNames = 12;
+
+/** Returns all services that a fault keeps down until its repair, protected or not. */
+function downAfter({ lost, unprotected }: SingleFault): readonly Service[] {
+  return [...lost.map(({ service }) => service), ...unprotected];
+}
+
+function stayDown(services: readonly Service[]): string {
+  return `${formatServiceCount(services)} ${services.length === 1 ? 'stays' : 'stay'} down`;
+}
+
+function describeOneNode({ nodes }: ReportedFailures): string {
+  const when = `When one of the ${nodes.length} nodes fails`;
+  const lost = nodes.map((one) => one.lost.length);
+  const most = Math.max(...lost);
+  if (most > 0) {
+    if (nodes.length === 1) return 'When the only node fails, everything is down until it is repaired.';
+    const noun = serviceNoun(nodes.flatMap((one) => one.lost.map(({ service }) => service)));
+    const count = lost.includes(0) ? `up to ${most}` : formatRange(lost);
+    return `${when}, ${count} ${noun}${most === 1 ? ' stays' : 's stay'} down until it is repaired.`;
+  }
+  const longest = Math.max(...nodes.map(longestInterruption));
+  const others = nodes.some(({ unprotected }) => unprotected.length > 0) ? 'protected ' : '';
+  if (longest === 0) return `${when}, no ${others}service is interrupted.`;
+  const waited = Math.max(...nodes.map(({ waited_ms }) => waited_ms));
+  const wait = waited > 0 ? `, including ${formatOutage(waited)} in which Windows waits for the node to return` : '';
+  const noun = serviceNoun(nodes.flatMap(({ interrupted }) => interrupted.map(({ service }) => service)));
+  return `${when}, its ${others}${noun}s are back on the others after ${formatOutage(longest)} at most${wait}.`;
+}
+
+function describeTwoNodes(cluster: Cluster, { pairs }: ReportedFailures): readonly string[] {
+  const [first] = pairs?.counterexamples ?? [];
+  if (first) {
+    const names = listOf(first.faults.map(({ name }) => name));
+    const when = first.isAfterSettling ? ` ${afterSettling}` : '';
+    return [
+      `Two nodes at once are too many: if ${names} fail${when}, ${stayDown(first.lost.map(({ service }) => service))}.`,
+    ];
+  }
+  if (!pairs) return [];
+  if (!pairs.isComplete) return ['Not every pair of nodes was tested, because the design is too large for that here.'];
+  const protectedOnly = exemptServices(cluster).length > 0 ? ' of a protected service' : '';
+  return [`Any two nodes can fail at once without a lasting outage${protectedOnly}.`];
+}
+
+function describePoints(points: readonly SingleFault[]): readonly string[] {
+  const others = points.filter(({ fault }) => fault.kind !== 'node');
+  const [worst] = others.toSorted((one, other) => other.lost.length - one.lost.length);
+  if (!worst) return [];
+  const what = others.length > 1 ? `one of ${others.length} single points of failure` : 'a single point of failure';
+  return [`${capitalised(formatFault(worst.fault))} is ${what}: without it, ${stayDown(downAfter(worst))}.`];
+}
+
+/** Returns the sentences that follow the verdict. If a service is down even without a failure, they only say why. */
+export function describeFailures(cluster: Cluster, failures: ReportedFailures): readonly string[] {
+  const [atRest] = failures.lostAtRest;
+  if (atRest) return [`${atRest.service.name} is down because ${reasons[atRest.why]}.`];
+  if (failures.nodes.length === 0) return [];
+  return [
+    describeOneNode(failures),
+    ...describeTwoNodes(cluster, failures),
+    ...describePoints(singlePointsAmong(cluster, failures.results)),
+    ...describeMissingSites(cluster),
+  ];
+}
+
+/** Says why services stay down after a fault, or why their outage lasts so long. */
+function describeCause(result: SingleFault, { nodes }: ReportedFailures): string {
+  const { fault, action, lost, unprotected } = result;
+  const waited_ms = nodes.find((one) => one.fault === fault)?.waited_ms ?? 0;
+  const when = action.time_ms > 0 ? ` (${afterSettling})` : '';
+  if (lost[0]) return reasons[lost[0].why] + when;
+  if (unprotected.length > 0) return 'not protected';
+  return (
+    (waited_ms > 0 ? `waits ${formatOutage(waited_ms)} for the node, then starts elsewhere` : 'starts elsewhere') + when
+  );
+}
+
+function testRow(name: string, results: readonly SingleFault[], failures: ReportedFailures): readonly string[] {
+  const severityOf = (one: SingleFault): readonly number[] => [
+    one.lost.length,
+    one.unprotected.length,
+    longestInterruption(one),
+  ];
+  const compare = (one: SingleFault, other: SingleFault): number =>
+    severityOf(other)
+      .map((value, at) => value - (severityOf(one)[at] ?? 0))
+      .find((order) => order !== 0) ?? 0;
+  const [worst] = results.toSorted(compare);
+  const affected = formatRange(results.map((one) => downAfter(one).length + one.interrupted.length));
+  if (!worst) return [];
+  if (worst.untested) return [name, '', 'not tested', 'see below'];
+  const down = downAfter(worst);
+  if (down.length + worst.interrupted.length === 0) return [name, affected, 'no outage', ''];
+  const which = results.some((one) => compare(worst, one) !== 0) ? [`worst is ${worst.fault.name}`] : [];
+  const count = down.length > 0 && `${down.length}` !== affected ? [stayDown(down)] : [];
+  const why = [[...which, ...count].join(', '), describeCause(worst, failures)]
+    .filter((part) => part !== '')
+    .join(': ');
+  return [name, affected, down.length > 0 ? 'until repair' : `up to ${formatOutage(longestInterruption(worst))}`, why];
+}
+
+function pairRows({ pairs }: ReportedFailures): readonly (readonly string[])[] {
+  const [first] = pairs?.counterexamples ?? [];
+  const why = first?.lost[0]?.why;
+  if (first && why) {
+    const names = listOf(first.faults.map(({ name }) => name));
+    return [
+      [
+        `two nodes at once, such as ${names}`,
+        '',
+        'until repair',
+        `${stayDown(first.lost.map(({ service }) => service))}: ${reasons[why]}`,
+      ],
+    ];
+  }
+  return pairs?.isComplete ? [['any two nodes at once', '', 'no lasting outage', '']] : [];
+}
+
+/** Returns the section *What was tested*. Nodes have a row each while there are few; other kinds share one. */
+export function testsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
+  const { results, redundant, skipped, isBalanced } = failures;
+  const rows = [...new Set(results.map(({ fault }) => fault.kind))].flatMap((kind) => {
+    const own = results.filter(({ fault }) => fault.kind === kind);
+    const isSplit =
+      own.length === 1 || (kind === 'node' && own.length <= maxNodeRows) || own.some(({ untested }) => untested);
+    return isSplit
+      ? own.map((one) => testRow(`${kind} ${one.fault.name}`, [one], failures))
+      : [testRow(`any one ${kind} (${own.length} tested)`, own, failures)];
+  });
+  const starts = isBalanced ? ' and from the one that the load balancer settles on' : '';
+  return {
+    title: sectionTitles.tests,
+    lead: `Each failure was simulated from the placement today${starts}, until nothing more changed.`,
+    tables: [
+      {
+        head: ['Failure', 'Services affected', 'Out of service', 'Why'],
+        numbers: [1, 2],
+        rows: [...rows, ...pairRows(failures)],
+      },
+    ],
+    list: [
+      ...results.flatMap(({ untested }) => (untested ? [describeUntested(untested)] : [])),
+      ...describeRedundant(cluster, redundant).map((sentence) => `${sentence} Its loss as a whole was not tested.`),
+      ...skipped.map((kind) => `Not tested one by one, because there are too many: each ${kind}.`),
+    ],
+  };
+}
+
+/** Returns the section *Longest failover*, if the loss of a node interrupts anything. */
+export function longestFailoverSections({ longest, nodes }: ReportedFailures): readonly ReportSection[] {
+  if (!longest) return [];
+  const { run, interrupted, faults } = longest;
+  const outage_ms = longestInterruption(longest);
+  const { kind, name = '' } = interrupted.find((one) => one.outage_ms === outage_ms)?.service ?? {};
+  const outage = run.outages.findLast(({ subject }) => subject.kind === kind && subject.name === name);
+  const loss = nodes.find(({ fault }) => fault === faults[0]);
+  if (!outage || !loss) return [];
+  const rows = outageSteps(run, outage).map(({ after_ms, text }) => [formatOutage(after_ms), text]);
+  const wait =
+    'Windows waits for the node to return, because it may only have lost its network (resiliency_default_period).';
+  return [
+    {
+      title: 'Longest failover',
+      lead: `Why ${name} is out of service for ${formatOutage(outage_ms)} after the loss of ${loss.fault.name}. Times above a minute are rounded to 5 s.`,
+      tables: [{ head: ['After', 'Event'], numbers: [], rows }],
+      list: loss.waited_ms > 0 ? [wait] : [],
+    },
+  ];
+}
+
+/** Returns the section *Single points of failure*. */
+export function singlePointsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
+  const points = singlePointsAmong(cluster, failures.results);
+  const exempt = exemptServices(cluster);
+  const rows = points.map((one) => [
+    one.fault.name,
+    one.fault.kind,
+    formatNumber(downAfter(one).length),
+    formatServiceNames(downAfter(one), maxNames),
+    describeCause(one, failures),
+  ]);
+  return {
+    title: 'Single points of failure',
+    lead:
+      points.length > 0
+        ? 'Nothing else can take over for these. Each keeps what is named here down until it is repaired.'
+        : `None: no single failure that was tested keeps a ${exempt.length > 0 ? 'protected ' : ''}service down${failures.lostAtRest.length > 0 ? ' that would run without it' : ''}.`,
+    tables: points.length > 0 ? [{ head: ['Element', 'Kind', 'Down', 'Which', 'Why'], numbers: [2], rows }] : [],
+    list:
+      exempt.length > 0
+        ? [
+            `The design leaves ${formatCount(exempt.length, serviceNoun(exempt))} unprotected; each stays down with its own node: ${formatServiceNames(exempt, maxNames)}.`,
+          ]
+        : [],
+  };
+}

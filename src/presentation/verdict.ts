@@ -1,0 +1,130 @@
+/** Phrases that every verdict shares: how services are named and counted, and what a verdict leaves out or assumes. */
+import type { Fault } from '../analysis/failures/faults';
+import { runningMachines, stoppedMachines } from '../analysis/failures/services';
+import type { Service, ServiceKind } from '../analysis/failures/services';
+import { missingSites } from '../analysis/failures/untested';
+import type { UntestedFaults } from '../analysis/failures/untested';
+import { writeDuration } from '../language/schema/units';
+import type { Cluster } from '../model/cluster';
+import { sayDuration } from '../model/duration';
+import type { VirtualMachine } from '../model/elements';
+import { bytesPerMb, machineMb, sayMemory } from '../model/memory';
+import { formatCount, formatNumber, listOf, someOf } from '../model/words';
+import type { TimedAction } from '../run/input';
+
+/** What each kind of service is called. */
+export const serviceNouns: Readonly<Record<ServiceKind, string>> = {
+  virtual_machine: 'virtual machine',
+  group: 'role',
+  guest_cluster: 'guest cluster',
+  nlb_cluster: 'NLB cluster',
+};
+
+type Kinded = Pick<Service, 'kind'>;
+
+/** Returns one noun for some services: that of their kind, `role` for virtual machines and other roles, else `service`. */
+export function serviceNoun(services: readonly Kinded[], machineNoun = serviceNouns.virtual_machine): string {
+  const [kind, ...others] = new Set(services.map((service) => service.kind));
+  if (kind && others.length === 0) return kind === 'virtual_machine' ? machineNoun : serviceNouns[kind];
+  return kind && [kind, ...others].every((one) => one === 'virtual_machine' || one === 'group') ? 'role' : 'service';
+}
+
+/** Returns `3 virtual machines`, `2 roles` or `5 services`. */
+export function formatServiceCount(services: readonly Kinded[], machineNoun?: string): string {
+  return formatCount(services.length, serviceNoun(services, machineNoun));
+}
+
+/** Returns the names of a few services, and counts the others: `A, B, C and 9 more`. */
+export function formatServiceNames(services: readonly Pick<Service, 'name'>[], most?: number): string {
+  return someOf(
+    services.map(({ name }) => name),
+    most,
+  );
+}
+
+/** Returns `node HV-01`, or `the witness`. */
+export function formatFault({ kind, name }: Pick<Fault, 'kind' | 'name'>): string {
+  return kind === 'witness' ? 'the witness' : `${kind} ${name}`;
+}
+
+/** Returns an action as `--at` and a scenario take it: `1h fail node HV-01`. */
+export function formatAction({ time_ms, text }: TimedAction): string {
+  return `${writeDuration(time_ms)} ${text}`;
+}
+
+/** Returns an outage for a headline. A simulation does not predict single seconds, so more than a minute is rounded to 5 s. */
+export function formatOutage(ms: number): string {
+  const unit = ms < 60_000 ? 1000 : 5000;
+  return sayDuration(Math.max(1, Math.round(ms / unit)) * unit);
+}
+
+/** Follows a fault that is only a problem from the placement that the cluster settles on. */
+export const afterSettling = 'after the cluster has redistributed its roles';
+
+/** Returns `, except 2 virtual machines that are not protected: A and B`, to end a verdict; empty if there are none. */
+export function describeUnprotected(services: readonly Service[], machineNoun?: string): string {
+  if (services.length === 0) return '';
+  const verb = services.length === 1 ? 'is' : 'are';
+  return `, except ${formatServiceCount(services, machineNoun)} that ${verb} not protected: ${formatServiceNames(services)}`;
+}
+
+/** Returns `SQL does not run even without a failure`. */
+export function describeDownAtRest(services: readonly Pick<Service, 'name'>[]): string {
+  return `${formatServiceNames(services)} ${services.length === 1 ? 'does' : 'do'} not run even without a failure`;
+}
+
+/** Says why some faults cannot be judged, and what to do about it. */
+export function describeWhyUntested({ missing, elements }: UntestedFaults): string {
+  const names = someOf(elements);
+  return missing === 'storage_network'
+    ? `The design does not say which network leads to the iSCSI storage ${names}. Test the loss of the storage in its place, and declare a second iSCSI network with role = none if there is one.`
+    : `${names} ${elements.length === 1 ? 'names' : 'name'} no virtual switch on a network. Set virtual_switches in the virtual machines and in their networks.`;
+}
+
+/** Returns the sentences about faults that were not tested. */
+export function describeUntested(untested: UntestedFaults): string {
+  return `Not tested: the loss of ${listOf(untested.faults.map(formatFault))}. ${describeWhyUntested(untested)}`;
+}
+
+/** Says what a verdict about sites assumes in place of a missing site. */
+export function describeMissingSites(cluster: Cluster): readonly string[] {
+  const { storages, witness } = missingSites(cluster);
+  const [has, it] = storages.length === 1 ? ['has', 'it is'] : ['have', 'they are'];
+  return [
+    ...(storages.length > 0
+      ? [
+          `Storage ${formatServiceNames(storages)} ${has} no site, so this assumes that ${it} mirrored between the sites.`,
+        ]
+      : []),
+    ...(witness === undefined
+      ? []
+      : ['The cluster has no witness_site, so this assumes that the witness is in a third place.']),
+  ];
+}
+
+/** Says how much more memory running virtual machines can take than they are counted with; nothing if none has dynamic memory. */
+export function describeDynamicMemory(cluster: Cluster): readonly string[] {
+  const extraOf = ({ values: { memory = 0, maximum_memory = 0 } }: VirtualMachine): number => maximum_memory - memory;
+  const growing = runningMachines(cluster).filter((machine) => extraOf(machine) > 0);
+  if (growing.length === 0) return [];
+  const extraMb = growing.reduce((sum, machine) => sum + extraOf(machine), 0) / bytesPerMb;
+  const [has, counts, its] = growing.length === 1 ? ['has', 'counts', 'its'] : ['have', 'count', 'their'];
+  return [
+    `${formatCount(growing.length, 'virtual machine')} ${has} dynamic memory and ${counts} with ${its} startup memory; up to ${sayMemory(extraMb)} more can be in use.`,
+  ];
+}
+
+/** Says which memory a verdict does not count: that of virtual machines that do not run, and dynamic memory. */
+export function describeUncountedMemory(cluster: Cluster): readonly string[] {
+  const stopped = stoppedMachines(cluster);
+  const memory = sayMemory(stopped.reduce((sum, machine) => sum + machineMb(machine), 0));
+  const [does, needs] = stopped.length === 1 ? ['does', 'it needs'] : ['do', 'they need'];
+  const sentence = `${formatCount(stopped.length, 'virtual machine')} ${does} not run: started, ${needs} another ${memory}.`;
+  return [...(stopped.length > 0 ? [sentence] : []), ...describeDynamicMemory(cluster)];
+}
+
+/** Returns `3`, or `3 to 5`. */
+export function formatRange(numbers: readonly number[]): string {
+  const [least, most] = [Math.min(...numbers), Math.max(...numbers)];
+  return least === most ? formatNumber(least) : `${formatNumber(least)} to ${formatNumber(most)}`;
+}

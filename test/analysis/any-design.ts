@@ -1,0 +1,163 @@
+/** Random small designs with every feature that can change a verdict. Most have only a few of them. */
+import fc from 'fast-check';
+
+/** An attribute that one element in `rarity` has. */
+function sometimes(rarity: number, ...attributes: readonly string[]): fc.Arbitrary<string> {
+  return fc.oneof({ weight: rarity - 1, arbitrary: fc.constant('') }, fc.constantFrom(...attributes));
+}
+
+/** `rarity`: how seldom an element has an unusual attribute. */
+function parameters(rarity: number, nodes: readonly [least: number, most: number]) {
+  const node = fc.record({
+    memory: fc.constantFrom(32, 32, 32, 48, 64),
+    extra: sometimes(rarity * 2, 'state = paused', 'state = down', 'node_weight = 0', 'virtual_switches = []'),
+  });
+  const machine = fc.record({
+    memory: fc.constantFrom(2, 4, 4, 8, 8, 12, 16, 24),
+    owner: fc.option(fc.nat(7), { freq: 8 }),
+    place: fc.constantFrom('CSV1', 'CSV1', 'CSV2', 'own', 'none'),
+    priority: sometimes(3, 'priority = high', 'priority = low'),
+    isClustered: fc.integer({ min: 0, max: rarity * 3 }).map((roll) => roll !== rarity),
+    group: sometimes(
+      rarity,
+      'priority = no_auto_start  state = online',
+      'preferred_owners = [H2, H1]',
+      'auto_failback = true  preferred_owners = [H1]',
+      'anti_affinity_class_names = ["Apart"]',
+      'anti_affinity_class_names = ["Apart"]',
+      'failover_threshold = 0',
+      'failover_threshold = 1',
+      'starts_after = [V1]',
+    ),
+    extra: sometimes(
+      rarity,
+      'possible_owners = [H1, H2]',
+      'pinned',
+      'state = off',
+      'maximum_memory = 32GB',
+      'virtual_switches = [External]',
+      'workload',
+    ),
+  });
+  return fc.record({
+    version: fc.constantFrom('2008R2', '2012', '2012R2', '2016', '2019', '2022', '2022', '2022', '2025', '2025'),
+    setting: sometimes(
+      3,
+      'cluster_enforced_anti_affinity = true',
+      'dynamic_quorum = false',
+      'auto_balancer_mode = off',
+      'auto_balancer_level = 3',
+      'resiliency_default_period = 10s',
+      'resiliency_default_period = 1h',
+      'tolerates = 2',
+    ),
+    witness: fc.constantFrom('share', 'share', 'share', 'disk', 'cloud', 'none', ...(rarity < 10 ? ['machine'] : [])),
+    storage: sometimes(rarity / 2, 'kind = iscsi', 'kind = storage_spaces_direct', 'nodes = [H1, H2]'),
+    layout: sometimes(3, 'sites', 'sites with storage', 'racks'),
+    networks: fc.constantFrom(0, 2, 2, 3),
+    nodes: fc.array(node, { minLength: nodes[0], maxLength: nodes[1] }),
+    machines: fc.array(machine, { maxLength: 12, size: 'max' }),
+    role: sometimes(4, 'owner = H1', 'owner = H2', 'owner = H2  priority = no_auto_start  state = online'),
+    guest: sometimes(3, 'quorum { witness = "\\\\FILES\\Guest" }', 'dynamic_quorum = true', 'storage'),
+    nlb: sometimes(4, 'minimum = 1', 'minimum = 2'),
+    affinity: sometimes(rarity, 'same_node', 'different_node'),
+  });
+}
+
+type Parameters = ReturnType<typeof parameters> extends fc.Arbitrary<infer T> ? T : never;
+
+/** The first release with each word that older ones lack. */
+const since: Readonly<Record<string, string>> = {
+  priority: '2012',
+  cluster_enforced_anti_affinity: '2012',
+  dynamic_quorum: '2012',
+  node_weight: '2012',
+  auto_balancer: '2016',
+  resiliency_default_period: '2016',
+  starts_after: '2016',
+  storage_spaces_direct: '2016',
+  sites: '2016',
+  racks: '2016',
+  cloud: '2016',
+  _node: '2022',
+};
+
+const rates = 'mtbf = 200d  mttr = 8h';
+
+function textOf(design: Parameters): string {
+  const { version, nodes, machines, networks, guest, nlb } = design;
+  const supported = (text: string): string =>
+    Object.entries(since).some(([word, first]) => text.includes(word) && version < first) ? '' : text;
+  const [layout, role, affinity] = [supported(design.layout), supported(design.role), supported(design.affinity)];
+  const hasSites = layout.startsWith('sites');
+  const witness = {
+    share: '"\\\\FILES\\Witness"',
+    machine: '"\\\\V1\\Witness"',
+    disk: 'Witness',
+    cloud: '"account"',
+  }[supported(design.witness)];
+  const location = (at: number): string =>
+    hasSites ? `site = ${at % 2 ? 'West' : 'East'}` : layout && `rack = R${(at % 2) + 1}`;
+  const machineText = (machine: Parameters['machines'][number], at: number): string => {
+    const name = `V${at + 1}`;
+    const owner = `H${((machine.owner ?? 0) % nodes.length) + 1}`;
+    const hasOwnDisk = machine.place === 'own' && machine.isClustered;
+    const folder = hasOwnDisk
+      ? `${'FGHIJKLMNOPQ'.charAt(at)}:`
+      : `C:\\ClusterStorage\\Volume${machine.place === 'CSV2' ? 2 : 1}`;
+    const vhd = machine.place === 'none' ? '' : `vhd "${folder}\\${name}.vhd"`;
+    const memory = `memory = ${machine.memory}GB`;
+    if (!machine.isClustered) return `virtual_machine ${name} { host = ${owner}  ${memory} }`;
+    const extra =
+      { pinned: `possible_owners = [${owner}]`, workload: `workload App${at} { }` }[machine.extra] ?? machine.extra;
+    const isFirstClustered = at > 0 && machines[0]?.isClustered === true;
+    const group = machine.group.includes('starts_after') && !isFirstClustered ? '' : supported(machine.group);
+    return [
+      hasOwnDisk ? `disk D${at} { storage = SAN  volume "${folder}" }` : '',
+      `group ${name} { ${machine.owner === null ? '' : `owner = ${owner}`}  ${group}`,
+      group.includes('priority') ? '' : supported(machine.priority),
+      hasOwnDisk ? `physical_disk D${at}` : '',
+      `virtual_machine ${name} { ${memory}  ${extra}  ${vhd}  ${hasOwnDisk ? `depends_on = D${at}` : ''} } }`,
+    ].join('  ');
+  };
+  const storage = supported(design.storage);
+  const site = layout === 'sites with storage' ? 'site = East' : '';
+  const guestDisk = guest === 'storage' ? 'physical_disk GuestData' : '';
+  return [
+    `cluster C { version = "${version}"  ${supported(design.setting)}  ${witness ? `quorum { witness = ${witness} }` : ''} }`,
+    hasSites ? 'site East { }\nsite West { }' : layout && 'rack R1 { }\nrack R2 { }',
+    ...[
+      'network LAN { role = cluster_and_client  virtual_switches = [External] }',
+      'network Heartbeat { role = cluster }',
+      'network ISCSI { role = none }',
+    ].slice(0, networks),
+    ...nodes.map(
+      ({ memory, extra }, at) =>
+        `node H${at + 1} { memory = ${memory}GB  ${supported(extra)}  ${location(at)}  ${rates} }`,
+    ),
+    `storage SAN { ${site}  ${rates} }`,
+    `storage Shared { ${storage}  ${storage.includes('direct') ? '' : site} }`,
+    design.witness === 'disk' ? 'disk Witness { storage = SAN  size = 1GB }' : '',
+    'disk CSV1 { storage = Shared  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }',
+    'disk CSV2 { storage = Shared  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }',
+    ...machines.map(machineText),
+    role &&
+      `disk Data { storage = SAN  volume "S:" }
+group SQL { ${role}  physical_disk Data  ${networks > 0 ? 'ip_address Address { network = LAN }' : ''}
+  resource Server { type = "SQL Server"  depends_on = Data ${networks > 0 ? 'and Address' : ''} } }`,
+    guestDisk && 'storage Guests { kind = iscsi }\ndisk GuestData { storage = Guests  volume "T:" }',
+    guest && machines.length > 1
+      ? `guest_cluster GC { members = [V1, V2${machines.length > 6 ? ', V7' : ''}]  ${guestDisk ? 'storage = [Guests]' : supported(guest)}
+  group DB { ${guestDisk}  generic_service Database { } } }`
+      : '',
+    nlb && machines.length > 3 ? `nlb_cluster Web { members = [V3, V4]  ${nlb} }` : '',
+    affinity && machines.length > 2 && machines.every(({ isClustered }) => isClustered)
+      ? `affinity_rule Rule { kind = ${affinity}  groups = [V2, V3] }`
+      : '',
+  ]
+    .filter((line) => line !== '')
+    .join('\n');
+}
+
+/** The text of a design that can be simulated. Half of them are larger and more uniform: there, shortcuts take the place of runs. */
+export const anyDesign: fc.Arbitrary<string> = fc.oneof(parameters(6, [2, 4]), parameters(20, [4, 7])).map(textOf);

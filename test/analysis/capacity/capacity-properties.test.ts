@@ -1,0 +1,126 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { answerCapacity } from '../../../src/analysis/capacity/answers';
+import { largestNode } from '../../../src/analysis/capacity/equal-nodes';
+import { extraMachines } from '../../../src/analysis/capacity/extra-machines';
+import type { Owners } from '../../../src/analysis/capacity/extra-machines';
+import { faultAction, faultsOf } from '../../../src/analysis/failures/faults';
+import { exemptServices, findService } from '../../../src/analysis/failures/services';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { verify } from '../../../src/analysis/tolerance/verify';
+import { setAttribute } from '../../../src/checks/edits/attribute';
+import { attributeIn, removeStatement } from '../../../src/checks/edits/statement';
+import { edited } from '../../../src/checks/fix';
+import { sizeUnits } from '../../../src/language/schema/units';
+import type { Cluster } from '../../../src/model/cluster';
+import { readDesign } from '../../../src/model/design';
+import { finished } from '../../../src/model/slices';
+import { capacityText } from '../../../src/presentation/capacity/text';
+import type { TimedAction } from '../../../src/run/input';
+import { simulate } from '../../../src/simulation/simulate';
+import { clusterOf, designOf, documentOf } from '../../support/design';
+import { propertyRuns } from '../../support/property-runs';
+import { anyDesign } from '../any-design';
+
+const later_ms = 6 * 3_600_000;
+
+function staysDown(cluster: Cluster, actions: readonly TimedAction[]): readonly string[] {
+  const { outages } = simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
+  return outages
+    .filter(({ subject, to_ms }) => to_ms === null && findService(cluster, subject))
+    .map(({ subject }) => subject.name);
+}
+
+function passesVerify(cluster: Cluster, failures: number): boolean {
+  const request = { failures, kinds: ['node'], ordered: false } as const;
+  return finished(verify(new FailureSimulator(cluster), request)).counterexamples.length === 0;
+}
+
+/** Expects that `verify` passes, and that plain runs keep no protected service down, at once or hours later. */
+function expectSurvival(text: string, failures: number): void {
+  const cluster = clusterOf(text);
+  expect(passesVerify(cluster, failures), text).toBe(true);
+  const exempt = exemptServices(cluster).map(({ name }) => name);
+  for (const fault of faultsOf(cluster, ['node'])) {
+    const down = [0, later_ms].flatMap((time_ms) => staysDown(cluster, [faultAction(fault, time_ms)]));
+    expect(
+      down.filter((name) => !exempt.includes(name)),
+      text,
+    ).toEqual([]);
+  }
+}
+
+/**
+ * Rewrites a design for equal nodes without owners, as a user would. Undefined if it takes a decision: which nodes to remove,
+ * or where to put further ones.
+ */
+function withEqualNodes(text: string, count: number, memoryMb: number): string | undefined {
+  const document = documentOf(text);
+  const { cluster } = readDesign([document]);
+  const nodes = cluster.nodes.all;
+  const largest = largestNode(nodes);
+  const isPlain = !/possible_owners|host =|site|rack|nodes =|networks|virtual_switches|processor_|local_volumes/.test(
+    text,
+  );
+  if (!largest || (count !== nodes.length && !isPlain)) return undefined;
+  const reserve = `${largest.values.memory_reserve / sizeUnits.MB}MB`;
+  const edits = [
+    ...cluster.groups.all.flatMap(({ block, declaration }) => {
+      const owner = attributeIn(block, 'owner');
+      return owner ? [removeStatement(declaration, owner.span)] : [];
+    }),
+    ...nodes.slice(count).map(({ block, declaration }) => removeStatement(declaration, block.span)),
+    ...nodes
+      .slice(0, count)
+      .flatMap((node) => [
+        setAttribute(node, 'memory', `${memoryMb}MB`),
+        setAttribute(node, 'memory_reserve', reserve),
+        setAttribute(node, 'state', 'up'),
+      ]),
+  ];
+  const added = Array.from(
+    { length: Math.max(0, count - nodes.length) },
+    (_, index) => `node Added${index} { memory = ${memoryMb}MB  memory_reserve = ${reserve} }`,
+  );
+  return [edited(document, edits).text(), ...added].join('\n');
+}
+
+describe('capacity', () => {
+  it('only promises what verify and plain runs show', () => {
+    const seen = { fits: 0, fails: 0, built: 0 };
+    fc.assert(
+      fc.property(anyDesign, fc.constantFrom(1, 1, 1, 2), fc.constantFrom(2, 8, 20), (text, failures, gb) => {
+        const design = designOf(text);
+        const { cluster } = design;
+        const vmMemory = gb * sizeUnits.GB;
+        const hostMemory = largestNode(cluster.nodes.all)?.values.memory ?? 0;
+        const answers = finished(answerCapacity(design, { failures, vmMemory, hostMemory, replace: undefined }));
+        const { now, hosts, smallestMb } = answers;
+        const extended = (owners: Owners): string => `${text}\n${extraMachines(cluster, owners, vmMemory).join('')}`;
+        const unplaced = (length: number): Owners => Array.from({ length }, () => undefined);
+
+        expect(now.survives).toBe(passesVerify(cluster, failures));
+        if (now.limit)
+          expect(staysDown(clusterOf(extended(now.tooMany)), now.limit.actions)).toContain(now.limit.service.name);
+        if (now.survives) {
+          expect([now.placement.length || now.withoutPlacement, now.tooMany.length]).toEqual([now.more, now.more + 1]);
+          expectSurvival(extended(now.placement), failures);
+          expectSurvival(extended(unplaced(now.withoutPlacement)), failures);
+        } else expect(now.more).toBe(0);
+        seen[now.survives ? 'fits' : 'fails'] += 1;
+
+        for (const memoryMb of hosts.count === undefined ? [] : [hosts.hostMb, smallestMb ?? 0]) {
+          const built = withEqualNodes(text, hosts.count ?? 0, memoryMb);
+          if (built === undefined) continue;
+          expectSurvival(built, failures);
+          seen.built += 1;
+        }
+
+        const [, needed, have] = /^You need (\d+) .*? and have (\d+)\./.exec(capacityText(cluster, answers, [])) ?? [];
+        if (needed !== undefined) expect(Number(needed) <= Number(have)).toBe(now.survives);
+      }),
+      { seed: 39, numRuns: propertyRuns(30) },
+    );
+    expect(Math.min(seen.fits, seen.fails, seen.built), JSON.stringify(seen)).toBeGreaterThan(0);
+  });
+});

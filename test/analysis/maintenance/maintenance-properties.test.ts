@@ -1,0 +1,103 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { faultAction, faultsOf } from '../../../src/analysis/failures/faults';
+import { findService, servicesOf } from '../../../src/analysis/failures/services';
+import type { Service } from '../../../src/analysis/failures/services';
+import { planMaintenance } from '../../../src/analysis/maintenance/plan';
+import type { Maintenance } from '../../../src/analysis/maintenance/plan';
+import { maintenanceScenario } from '../../../src/interchange/export/maintenance';
+import type { Cluster } from '../../../src/model/cluster';
+import { finished } from '../../../src/model/slices';
+import { describeObstacles, groupInterruptions } from '../../../src/presentation/maintenance/sentences';
+import { inputOfScenario } from '../../../src/run/input';
+import type { TimedAction } from '../../../src/run/input';
+import type { Run } from '../../../src/run/trace';
+import { simulate } from '../../../src/simulation/simulate';
+import { clusterOf } from '../../support/design';
+import { propertyRuns } from '../../support/property-runs';
+import { anyDesign } from '../any-design';
+
+/** Adds up how long each service is unavailable; Infinity if it stays down. */
+function totals(outages: readonly (readonly [Service | undefined, number])[]): ReadonlyMap<string, number> {
+  const sums = new Map<string, number>();
+  for (const [service, ms] of outages) {
+    const key = service && `${service.kind} ${service.name}`;
+    if (key) sums.set(key, Math.round((sums.get(key) ?? 0) + ms));
+  }
+  return sums;
+}
+
+function expectSameOutages(cluster: Cluster, { interrupted }: Maintenance, { outages }: Run): void {
+  expect(totals(interrupted.map(({ service, ms, staysDown }) => [service, staysDown ? Infinity : ms]))).toEqual(
+    totals(
+      outages.map(({ subject, from_ms, to_ms }) => [findService(cluster, subject), (to_ms ?? Infinity) - from_ms]),
+    ),
+  );
+}
+
+function expectNothingLost(cluster: Cluster, { steps }: Maintenance, { events, outages, verdicts }: Run): void {
+  expect(events.filter(({ subject, to }) => subject.kind === 'cluster' && to === 'stopped')).toEqual([]);
+  expect(
+    events.map(({ text }) => text).filter((text) => /^Pool .* (has lost quorum|cannot provide)/.test(text)),
+  ).toEqual([]);
+  expect(verdicts.filter(({ passed }) => !passed)).toEqual([]);
+  const waitsForHost = outages.filter(({ subject, from_ms, to_ms }) => {
+    const isLong = steps.some((step) => from_ms <= step.drained_ms && (to_ms ?? Infinity) >= step.resumed_ms);
+    return isLong && findService(cluster, subject) !== undefined;
+  });
+  expect(waitsForHost).toEqual([]);
+}
+
+/** Fails each other node in steps that claim a reserve. */
+function expectReserve(cluster: Cluster, { steps, actions }: Maintenance): void {
+  const unprotected = servicesOf(cluster).filter((service) => service.unprotected);
+  for (const { host, drained_ms, started_ms } of steps.filter(({ risk }) => !risk)) {
+    for (const fault of faultsOf(cluster, ['node']).filter(({ name }) => name !== host)) {
+      for (const at_ms of [drained_ms + 1000, started_ms - 1000]) {
+        const all: TimedAction[] = [...actions.filter(({ time_ms }) => time_ms < at_ms), faultAction(fault, at_ms)];
+        const { outages } = simulate(cluster, {
+          scenario: '',
+          seed: 1,
+          actions: all,
+          expectations: [],
+          until_ms: undefined,
+        });
+        const down = outages.flatMap(({ subject, to_ms }) =>
+          to_ms === null ? (findService(cluster, subject) ?? []) : [],
+        );
+        expect(down.filter((service) => !unprotected.includes(service)).map(({ name }) => name)).toEqual([]);
+      }
+    }
+  }
+}
+
+describe('a maintenance plan', () => {
+  it('says what a plain run of its scenario shows', () => {
+    const seen = { possible: 0, impossible: 0, reserve: 0 };
+    fc.assert(
+      fc.property(anyDesign, fc.constantFrom(20, 45), (text, minutes) => {
+        const cluster = clusterOf(text);
+        const plan = finished(planMaintenance(cluster, { order: undefined, update_ms: minutes * 60_000 }));
+        const written = clusterOf(`${text}\n${maintenanceScenario(cluster, plan)}`);
+        const scenario = written.scenarios.get('maintenance');
+        if (!scenario) throw new Error('The scenario was not read.');
+        const run = simulate(written, inputOfScenario(scenario));
+
+        expectSameOutages(cluster, plan, run);
+        expect(run.verdicts.every(({ passed }) => passed)).toBe(plan.interrupted.every(({ staysDown }) => !staysDown));
+        expect(describeObstacles(plan).length === 0).toBe(plan.isPossible);
+        for (const { explanation, interruptions } of groupInterruptions(cluster, plan)) {
+          const blamed = explanation.includes('priority is low') ? interruptions : [];
+          expect(blamed.filter(({ service }) => service.group?.values.priority !== 'low')).toEqual([]);
+        }
+        seen[plan.isPossible ? 'possible' : 'impossible'] += 1;
+        if (!plan.isPossible) return;
+        expectNothingLost(cluster, plan, run);
+        expectReserve(cluster, plan);
+        seen.reserve += plan.steps.filter(({ risk }) => !risk).length;
+      }),
+      { seed: 39, numRuns: propertyRuns(40) },
+    );
+    expect(Math.min(seen.possible, seen.impossible, seen.reserve), JSON.stringify(seen)).toBeGreaterThan(0);
+  });
+});

@@ -1,0 +1,127 @@
+/** The definition of *survives*, written a second time on plain `simulate`, without the analyses and their shortcuts. */
+import type { Fault } from '../../src/analysis/failures/faults';
+import { inputOfActions } from '../../src/cli/scenario';
+import type { Cluster } from '../../src/model/cluster';
+import { isOtherRole } from '../../src/model/elements';
+import type { Group } from '../../src/model/elements';
+import { possibleOwners, shouldRun } from '../../src/model/owners';
+import { endState } from '../../src/run/state';
+import type { Run, Subject } from '../../src/run/trace';
+import { simulate } from '../../src/simulation/simulate';
+
+function actionOf({ kind, name }: Fault, minute: number): string {
+  return `${minute}m fail ${kind} ${kind === 'witness' ? '' : name}`;
+}
+
+function downIn({ outages }: Run): readonly Subject[] {
+  return outages
+    .filter(({ subject, to_ms }) => to_ms === null && subject.kind !== 'workload')
+    .map(({ subject }) => subject);
+}
+
+export class Oracle {
+  readonly #runs = new Map<string, Run>();
+  /** In minutes: at once, and three hours later if everything runs until then. */
+  readonly starts: readonly number[];
+
+  constructor(readonly cluster: Cluster) {
+    this.starts = downIn(this.#run([])).length > 0 ? [0] : [0, 180];
+  }
+
+  #run(actions: readonly string[], until_ms?: number): Run {
+    const key = `${actions.join()} ${until_ms ?? ''}`;
+    const run = this.#runs.get(key) ?? simulate(this.cluster, { ...inputOfActions(actions, '--at'), until_ms });
+    this.#runs.set(key, run);
+    return run;
+  }
+
+  #atOnce(faults: readonly Fault[], start: number): Run {
+    return this.#run(faults.map((fault) => actionOf(fault, start)));
+  }
+
+  #inOrder(faults: readonly Fault[], start: number): Run {
+    const actions: string[] = [];
+    for (const fault of faults)
+      actions.push(actionOf(fault, actions.length === 0 ? start : Math.floor(this.#run(actions).end_ms / 60_000) + 1));
+    return this.#run(actions);
+  }
+
+  /** Returns the names of what stays down after simultaneous faults, from either start. */
+  down(faults: readonly Fault[]): ReadonlySet<string> {
+    return new Set(this.starts.flatMap((start) => downIn(this.#atOnce(faults, start)).map(({ name }) => name)));
+  }
+
+  /** Returns the names of what stays down after faults that follow each other. */
+  downInOrder(faults: readonly Fault[], start: number): ReadonlySet<string> {
+    return new Set(downIn(this.#inOrder(faults, start)).map(({ name }) => name));
+  }
+
+  survives(faults: readonly Fault[]): boolean {
+    return this.starts.every((start) => this.#isSurvived(this.#atOnce(faults, start)));
+  }
+
+  survivesInOrder(faults: readonly Fault[]): boolean {
+    return this.starts.every((start) => this.#isSurvived(this.#inOrder(faults, start)));
+  }
+
+  #groupOf({ kind, name }: Subject): Group | undefined {
+    const { groups, virtualMachines } = this.cluster;
+    return groups.get(kind === 'group' ? name.toLowerCase() : virtualMachines.get(name.toLowerCase())?.group);
+  }
+
+  #isUnprotected(subject: Subject): boolean {
+    const group = this.#groupOf(subject);
+    if (!group) return subject.kind === 'virtual_machine';
+    return group.values.priority === 'no_auto_start' || possibleOwners(this.cluster, group).length < 2;
+  }
+
+  #hasProtectedService(): boolean {
+    const { virtualMachines, groups, guestClusters, nlbClusters } = this.cluster;
+    const subjects: readonly Subject[] = [
+      ...virtualMachines.all
+        .filter(({ values }) => values.state === 'running')
+        .map(({ kind, name }) => ({ kind, name })),
+      ...groups.all.filter((group) => isOtherRole(group) && shouldRun(group)).map(({ kind, name }) => ({ kind, name })),
+    ];
+    return guestClusters.all.length + nlbClusters.all.length > 0 || subjects.some((one) => !this.#isUnprotected(one));
+  }
+
+  #isSurvived(run: Run): boolean {
+    return downIn(run).every(
+      (one) => this.#isUnprotected(one) && this.#hasProtectedService() && this.#lostOnlyItsNode(run, one),
+    );
+  }
+
+  /** Its node went down in the run, while the cluster and all its disks are still there. */
+  #lostOnlyItsNode(run: Run, subject: Subject): boolean {
+    const { cluster } = this;
+    const group = this.#groupOf(subject);
+    const machine = cluster.virtualMachines.get(subject.name.toLowerCase());
+    const end = endState(run);
+    const from_ms = run.outages.findLast((outage) => outage.subject.name === subject.name)?.from_ms ?? 0;
+    const isLost = ({ subject: { kind, name }, property, before }: Run['events'][number]['changes'][number]): boolean =>
+      kind === subject.kind &&
+      name === subject.name &&
+      property === 'state' &&
+      (before === 'serving' || before === 'online');
+    const at = run.events.findLastIndex(({ time_ms, changes }) => time_ms === from_ms && changes.some(isLost));
+    const before = endState({ initial: run.initial, events: run.events.slice(0, Math.max(at, 0)) });
+    const node = String(group ? before.get('group', group.name, 'owner') : machine?.values.host?.name);
+    const isFailed = (kind: Subject['kind'], name: string | undefined): boolean =>
+      run.events.some(
+        ({ subject: one, to }) => one.kind === kind && one.name === name && (to === 'failed' || to === 'down'),
+      );
+    if (at < 0 || !isFailed('node', node)) return false;
+    if (!group) return true;
+    const disks = cluster.disks.all.filter(
+      ({ key, volumes }) =>
+        cluster.diskResources.get(key)?.group === group.key ||
+        machine?.vhds.some(({ path }) => volumes.some(({ name }) => path.text.startsWith(name))),
+    );
+    const isDiskLost = ({ name, values }: (typeof disks)[number]): boolean =>
+      isFailed('storage', values.storage?.name) ||
+      run.input.actions.some(({ text }) => text === `fail disk ${name}`) ||
+      (values.shared_volume && end.get('disk', name, 'state') !== 'online');
+    return end.get('cluster', cluster.name, 'state') === 'running' && !disks.some(isDiskLost);
+  }
+}
