@@ -34,7 +34,7 @@ describe('hacluster capacity', () => {
       more: 0,
       more_without_placement: 0,
       unprotected: [],
-      reason: { kind: 'memory', after: ['node HostA'], vm: 'NEW-1' },
+      reason: { kind: 'memory', after: ['node HostA'], vm: 'VM1' },
       stopped: null,
       hosts_needed: 2,
       host_memory: 8192,
@@ -59,7 +59,7 @@ describe('hacluster capacity', () => {
       'the placement that they need, and the number without it',
       smallDesign(3, ['48@H1']),
       ['--vm-memory', '8GB'],
-      /^7 more .* This needs a certain placement: .* on H2.*\. If the cluster places them, 3 fit\.$/m,
+      /^7 more .* This needs a certain placement: 1 on H1 and 6 on H3\. If the cluster places them, 3 fit\.$/m,
     ],
     [
       'first whether the nodes are enough',
@@ -77,7 +77,7 @@ describe('hacluster capacity', () => {
       'that the nodes are only enough with these owners',
       smallDesign(3, ['24@H1', '24@H1', '40@H2']),
       [],
-      /^Your 3 nodes are enough, but only with the owners that the design has\. .*\nIf the cluster placed all groups itself, 4 nodes with 64 GB would be needed\./,
+      /^Your 3 nodes are enough, but only as the groups are placed now\. .*\nIf the cluster placed all groups itself, 4 nodes with 64 GB would be needed\./,
     ],
     [
       'which services are not protected',

@@ -49,7 +49,7 @@ describe('capacity after the failure of a node', () => {
     const ways = await server.request(methods.roomWays, { uri, node: 'HV-01' });
     const way = ways?.findIndex(({ title }) => title === 'Move FILE1 to HV-02 before the failure') ?? -1;
     expect(ways?.[way]).toMatchObject({
-      sentence: 'ERP1 then runs on HV-03, which keeps 3.9 GB free.',
+      sentence: 'All virtual machines then run again.',
       cost: 'no cost',
     });
     const title = 'Move FILE1 to HV-02 before the failure';

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { savings } from '../../src/analysis';
+import { findRemedies } from '../../src/analysis/remedies/remedies';
 import { roomAfter } from '../../src/analysis/room-after';
 import { checkDesign } from '../../src/checks/check';
 import { finished } from '../../src/model/slices';
@@ -81,7 +81,7 @@ describe.skipIf(!hasBrowser)('nobody is kept out (needs test/workbench)', () => 
       await expect.poll(() => obstacles(page)).toEqual([]);
       await page.getByRole('button', { name: 'Result', exact: true }).click();
       await send(page, { type: 'result', stamp: ofRun, result: resultOf(cluster, run, identity, where) });
-      const found = finished(savings(examined, run)).map(savingRow);
+      const found = finished(findRemedies(examined, run)).map(savingRow);
       await send(page, { type: 'savings', stamp: ofRun, run: identity.run, savings: found });
       await page.getByText('Move FILE1 to HV-02 before the failure').waitFor();
       await page.screenshot({ path: `${pictures}result-${theme}.png` });
@@ -124,7 +124,7 @@ describe.skipIf(!hasBrowser)('nobody is kept out (needs test/workbench)', () => 
     await show(page, await pictureOf(text, 'placement', { state: found.state, before: found.before }));
     await send(page, { type: 'room', stamp, room: roomView(cluster, node, after) });
     await page.getByText('Simulating changes…').waitFor();
-    const ways = finished(savings(examined, found.run)).map((way) => roomWay(way, after));
+    const ways = finished(findRemedies(examined, found.run)).map((way) => roomWay(way));
     await send(page, { type: 'roomWays', stamp, node: 'HV-01', ways });
     await page.getByText('Show change').first().click();
     await expect.poll(() => lastOf(page, 'showWay')).toMatchObject({ node: 'HV-01', way: 0, title: ways[0]?.title });

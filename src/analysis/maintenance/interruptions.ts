@@ -1,5 +1,6 @@
 /** What the run of a maintenance plan does to the services, and why. */
 import type { Cluster } from '../../model/cluster';
+import { isPool } from '../../model/pools';
 import { isAvailable } from '../../run/outcome';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import type { Why } from '../failures/reasons';
@@ -11,14 +12,14 @@ import type { HostUpdate } from './update-host';
 
 /**
  * Why a service is interrupted, the gravest first. These words are part of the JSON output.
- * - `quorum`: the cluster stops. `storage`: a pool of Storage Spaces Direct cannot provide its volumes.
+ * - `quorum`: the cluster stops. `storage`: a pool or a Cluster Shared Volume goes offline.
  * - `stuck`: a drain cannot move it. `preempted`: it is stopped to free memory for others.
  * - `not_running`: it is down before the first action.
- * - `other`: it does not move itself; for example, its files are on a file server that does.
+ * - `other`: it fails, or loses something that it needs, such as the file server with its files.
  * - `saved`: a virtual machine does not move live. `moved`: a role goes offline to move.
  * - `member`: a virtual machine of a guest cluster or NLB cluster is interrupted.
  */
-export const interruptionReasons = [
+const interruptionReasons = [
   'quorum',
   'storage',
   'stuck',
@@ -40,13 +41,13 @@ export interface Interruption {
   readonly ms: number;
   /** During the maintenance of which hosts, and how long each time. */
   readonly during: readonly { readonly host: string; readonly ms: number }[];
-  /** Whether it is down for all the time that a host is off. */
+  /** Whether it is down until a host that is off is back. */
   readonly waitsForHost: boolean;
   /** Why it is still down at the end; undefined if it returns. */
   readonly staysDown: Why | undefined;
 }
 
-/** A period in which the cluster or a storage pool does not work. */
+/** A period in which the cluster, a pool or a Cluster Shared Volume does not work. */
 export interface Breakdown {
   readonly kind: 'quorum' | 'storage';
   /** The host that was being maintained. */
@@ -62,19 +63,18 @@ function stepAt<T extends HostUpdate>(steps: readonly T[], time_ms: number): T |
   return steps.findLast(({ from_ms }) => from_ms <= time_ms);
 }
 
-/** Checks whether a disk of a pool has failed, or is back; undefined for other events. */
-function poolDiskChange(
-  { disks, storages }: Cluster,
-  { changes }: TraceEvent,
-): readonly (readonly [string, boolean])[] {
-  return changes.flatMap(({ subject, property, after }) => {
-    const disk = subject.kind === 'disk' && property === 'state' ? disks.get(subject.name.toLowerCase()) : undefined;
-    const isInPool = storages.get(disk?.values.storage?.key)?.values.kind === 'storage_spaces_direct';
-    return disk && isInPool && (after === 'failed' || after === 'online') ? [[disk.key, after === 'failed']] : [];
-  });
+/** Returns the keys of the disks that all nodes use, with whether they are in a pool. */
+function sharedDisks({ disks, storages }: Cluster): ReadonlyMap<string, boolean> {
+  const shared = new Map<string, boolean>();
+  for (const { key, values } of disks.all) {
+    const storage = storages.get(values.storage?.key);
+    const isInPool = storage !== undefined && isPool(storage);
+    if (isInPool || values.shared_volume) shared.set(key, isInPool);
+  }
+  return shared;
 }
 
-/** Returns the periods in which the cluster is stopped, or disks of a pool have failed. */
+/** Returns the periods in which the cluster is stopped, or Cluster Shared Volumes or disks of a pool have failed. */
 export function breakdownsIn(cluster: Cluster, { events }: Run, steps: readonly HostUpdate[]): readonly Breakdown[] {
   const all: (Breakdown & { to_ms: number })[] = [];
   const note = (kind: Breakdown['kind'], isBroken: boolean, { time_ms, text }: TraceEvent): void => {
@@ -83,28 +83,36 @@ export function breakdownsIn(cluster: Cluster, { events }: Run, steps: readonly 
     const host = stepAt(steps, time_ms)?.host ?? '';
     if (isBroken && !open) all.push({ kind, host, from_ms: time_ms, to_ms: Infinity, text });
   };
+  const shared = sharedDisks(cluster);
   const failedDisks = new Set<string>();
   let ofPool: TraceEvent | undefined;
   for (const event of events) {
     const { kind, subject, to } = event;
     if (kind === 'quorum' && subject.kind === 'cluster' && to !== undefined) note('quorum', to === 'stopped', event);
     if (kind === 'storage' && event.node === undefined) ofPool = event;
-    if (!ofPool) continue;
-    for (const [disk, hasFailed] of poolDiskChange(cluster, event)) {
-      if (hasFailed) failedDisks.add(disk);
-      else failedDisks.delete(disk);
-      note('storage', failedDisks.size > 0, hasFailed ? ofPool : event);
+    for (const { subject: changed, property, after } of event.changes) {
+      const key = changed.kind === 'disk' && property === 'state' ? changed.name.toLowerCase() : '';
+      if (!shared.has(key) || (after !== 'failed' && after !== 'online')) continue;
+      if (after === 'failed') failedDisks.add(key);
+      else failedDisks.delete(key);
+      note('storage', failedDisks.size > 0, after === 'failed' && shared.get(key) && ofPool ? ofPool : event);
     }
   }
   return all;
 }
 
-/** Returns the times at which each group began a move, by its name. */
-function moveTimes({ events }: Run): ReadonlyMap<string, readonly number[]> {
+/** Returns the times of the events that pass a test, by the key of the group that they are about. */
+function timesByGroup(
+  { resources }: Cluster,
+  { events }: Run,
+  test: (event: TraceEvent) => boolean,
+): ReadonlyMap<string, readonly number[]> {
   const times = new Map<string, number[]>();
-  for (const { kind, subject, node, time_ms } of events)
-    if (kind === 'placement' && node !== undefined)
-      times.set(subject.name, [...(times.get(subject.name) ?? []), time_ms]);
+  for (const { subject, time_ms } of events.filter(test)) {
+    const key = subject.name.toLowerCase();
+    const group = subject.kind === 'group' ? key : (resources.get(key)?.group ?? '');
+    times.set(group, [...(times.get(group) ?? []), time_ms]);
+  }
   return times;
 }
 
@@ -112,11 +120,13 @@ function moveTimes({ events }: Run): ReadonlyMap<string, readonly number[]> {
 type ReasonFinder = (service: Service, outage: Outage) => InterruptionReason;
 
 export function createReasonFinder(
+  cluster: Cluster,
   run: Run,
   steps: readonly HostUpdate[],
   breakdowns: readonly Breakdown[],
 ): ReasonFinder {
-  const moves = moveTimes(run);
+  const moves = timesByGroup(cluster, run, ({ kind, node }) => kind === 'placement' && node !== undefined);
+  const failures = timesByGroup(cluster, run, ({ kind, to }) => kind === 'resource' && to === 'failed');
   return ({ kind, name, group, machine }, { from_ms, to_ms }) => {
     const end_ms = to_ms ?? Infinity;
     if (from_ms === 0 && !isAvailable(run.initial.get(kind, name, 'state'))) return 'not_running';
@@ -130,10 +140,9 @@ export function createReasonFinder(
     if (breakdown) return breakdown.kind;
     if (isStuck) return 'stuck';
     if (step && machineNames([...step.stoppedFirst, ...step.preempted]).includes(name)) return 'preempted';
-    const isMove = moves
-      .get(group?.name ?? '')
-      ?.some((time_ms) => time_ms <= end_ms && time_ms >= (step?.from_ms ?? 0));
-    if (to_ms === null || !isMove) return 'other';
+    const happens = (times: typeof moves, since_ms: number): boolean =>
+      times.get(group?.key ?? '')?.some((time_ms) => time_ms >= since_ms && time_ms <= end_ms) === true;
+    if (to_ms === null || !happens(moves, step?.from_ms ?? 0) || happens(failures, from_ms)) return 'other';
     return machine ? 'saved' : 'moved';
   };
 }
@@ -157,8 +166,8 @@ export function interruptionsIn(
     const ms = (outage.to_ms ?? end_ms) - outage.from_ms;
     const during = [...(before?.during ?? [])];
     const earlier = during.at(-1)?.host === host ? during.pop() : undefined;
-    const spans = ({ drained_ms, resumed_ms }: HostUpdate): boolean =>
-      outage.from_ms <= drained_ms && outage.from_ms + ms >= resumed_ms;
+    const spans = ({ started_ms, resumed_ms }: HostUpdate): boolean =>
+      outage.from_ms < started_ms && outage.from_ms + ms >= resumed_ms;
     found.set(key, {
       service,
       why,

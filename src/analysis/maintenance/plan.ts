@@ -79,6 +79,9 @@ function hostsInOrder(
   return { orderedBy: new Set(hosts.map(countOn)).size > 1 ? 'priority' : 'file', hosts };
 }
 
+/** Trying a step again repeats the whole run so far, so it is only done up to this length. */
+const maxRepeatedEvents = 20_000;
+
 /**
  * Takes a host down. If the cluster then stops other groups for virtual machines that it had to save, the step is tried again
  * with those groups stopped first, so that the virtual machines move live. Returns the run that is continued.
@@ -88,7 +91,8 @@ function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode): 
   const plain = takeDown(cluster, run, host, []);
   // Preempted groups that find another host are stopped for a short time only.
   const waiting = plain.preempted.filter(({ name }) => run.state.get('group', name, 'status') === 'queued');
-  if (waiting.length === 0 || waiting.length < plain.preempted.length) return [run, plain];
+  if (waiting.length === 0 || waiting.length < plain.preempted.length || run.events.length > maxRepeatedEvents)
+    return [run, plain];
   const again = new StepwiseRun(cluster);
   if (earlier.length > 0) {
     again.perform(earlier);
@@ -126,7 +130,7 @@ export function* planMaintenance(
   }
   const run = running.finish();
   const breakdowns = breakdownsIn(cluster, run, updates);
-  const reasonOf = createReasonFinder(run, updates, breakdowns);
+  const reasonOf = createReasonFinder(cluster, run, updates, breakdowns);
   const interrupted = interruptionsIn(cluster, simulator.evaluate(run, []), updates, reasonOf);
 
   const secondFailures = new SecondFailures(simulator, run);

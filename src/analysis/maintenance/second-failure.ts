@@ -37,7 +37,7 @@ export interface StepRisks {
 }
 
 /** The search ends when so many nodes are found that must not fail: in a large cluster without reserve, these are all. */
-export const maxCriticalNodes = 5;
+const maxCriticalNodes = 5;
 
 /** Events of a plan that are simulated again for each second failure. Later steps start from the placement they find. */
 const maxReplayedEvents = 2000;

@@ -71,7 +71,7 @@ function roundUp(time_ms: number): number {
 }
 
 /** The first whole second after a time. */
-export function nextSecond(time_ms: number): number {
+function nextSecond(time_ms: number): number {
   return roundUp(time_ms + 1);
 }
 

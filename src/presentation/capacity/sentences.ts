@@ -25,16 +25,16 @@ export function formatLoss(failures: number): string {
   return `the loss of any ${failures === 1 ? 'one node' : `${failures} nodes`}`;
 }
 
-/** Returns `survives the loss of any one node`, or what takes its place if no node may fail. */
-export function formatSurvives(failures: number): string {
-  return failures === 0 ? 'runs while no node fails' : `survives ${formatLoss(failures)}`;
+/** Returns `survives the loss of any one node`, with the services that this leaves out. */
+export function formatSurvives(cluster: Cluster, failures: number): string {
+  if (failures === 0) return 'runs while no node fails';
+  return `survives ${formatLoss(failures)}${describeUnprotected(exemptServices(cluster))}`;
 }
 
-/** Says that a design survives, and names the services that this leaves out. */
+/** Says that a design survives. */
 export function describeSurvival(cluster: Cluster, failures: number): string {
   if (servicesOf(cluster).length === 0) return 'The design has no services yet, so it has nothing to lose.';
-  const except = failures === 0 ? '' : describeUnprotected(exemptServices(cluster));
-  return `The design ${formatSurvives(failures)}${except}.`;
+  return `The design ${formatSurvives(cluster, failures)}.`;
 }
 
 /** Says that a design does not survive; `describeLimit` says why. */
@@ -73,7 +73,7 @@ export function describeWhyNotMore({ more, bound, limit }: Capacity): string {
   const isOpen = more > 0 && more < bound && limit.why === 'memory';
   return paragraph(
     describeLimit(limit),
-    isOpen && `Whatever their placement, the free memory holds no more than ${formatNumber(bound)}.`,
+    isOpen && `With another placement, up to ${formatNumber(bound)} might fit; the free memory holds no more.`,
   );
 }
 

@@ -27,13 +27,13 @@ export type CapacityTopic = 'more' | 'replaced' | 'hosts';
 
 const machine = 'virtual machine';
 
-function moreText(found: Capacity, { vmMemory, failures }: CapacityRequest): string {
+function moreText(cluster: Cluster, found: Capacity, { vmMemory, failures }: CapacityRequest): string {
   const { more, survives, limit } = found;
   const size = sayMemory(vmMemory / bytesPerMb);
   if (!survives && limit) return `No more virtual machines fit. ${describeFailure(limit)}. ${describeLimit(limit)}`;
   if (more === 0) return `No more virtual machines of ${size} fit. ${describeWhyNotMore(found)}`;
   const fit = `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}`;
-  const answer = paragraph(`${fit}: the design still ${formatSurvives(failures)}.`, describePlacement(found));
+  const answer = paragraph(`${fit}: the design still ${formatSurvives(cluster, failures)}.`, describePlacement(found));
   return `${answer}\nWhy not ${formatNumber(more + 1)}? ${describeWhyNotMore(found)}`;
 }
 
@@ -58,7 +58,7 @@ function enoughText(cluster: Cluster, answers: CapacityAnswers): string {
   if (servicesOf(cluster).length === 0) return verdict;
   if (now.survives && isShort) {
     const needed = count === undefined ? 'no number of them would be' : `${formatNodes(count, hostMb)} would be needed`;
-    return `Your ${formatCount(have, 'node')} ${have === 1 ? 'is' : 'are'} enough, but only with the owners that the design has. ${verdict}\nIf the cluster placed all groups itself, ${needed}.`;
+    return `Your ${formatCount(have, 'node')} ${have === 1 ? 'is' : 'are'} enough, but only as the groups are placed now. ${verdict}\nIf the cluster placed all groups itself, ${needed}.`;
   }
   if (count === undefined) return `${neededText(answers)}. ${verdict}`;
   if (now.survives || isShort) return `${neededText(answers)} and have ${have}. ${verdict}`;
@@ -85,9 +85,13 @@ export function capacityText(cluster: Cluster, answers: CapacityAnswers, topics:
       ...(asksForHosts ? [verdictText(cluster, answers)] : [enoughText(cluster, answers), ...details]),
       started && describeAllStarted(started, machine),
     ],
-    more: now.survives ? [moreText(now, request)] : topics[0] === 'more' ? ['No more virtual machines fit.'] : [],
+    more: now.survives
+      ? [moreText(cluster, now, request)]
+      : topics[0] === 'more'
+        ? ['No more virtual machines fit.']
+        : [],
     replaced: replaced
-      ? [`With ${sayMemory(replaced.memoryMb)} in ${replaced.host}: ${moreText(replaced.capacity, request)}`]
+      ? [`With ${sayMemory(replaced.memoryMb)} in ${replaced.host}: ${moreText(cluster, replaced.capacity, request)}`]
       : [],
     hosts: asksForHosts ? [`${neededText(answers)}, if the cluster places all groups itself.`, ...details] : [],
   };

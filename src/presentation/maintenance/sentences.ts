@@ -44,7 +44,7 @@ export function describeObstacles({
     why === 'stuck' ? off.has(service.name) : waitsForHost && !['quorum', 'storage', 'preempted'].includes(why);
   const broken = (['quorum', 'storage'] as const).flatMap((kind) => {
     const hosts = [...new Set(breakdowns.filter((one) => one.kind === kind).map(({ host }) => host))];
-    const what = kind === 'quorum' ? 'The cluster loses quorum' : 'A storage pool goes offline';
+    const what = kind === 'quorum' ? 'The cluster loses quorum' : 'Shared storage goes offline';
     return hosts.length === 0 ? [] : [`${what} during the maintenance of ${someOf(hosts)}`];
   });
   return [
@@ -80,12 +80,13 @@ export interface InterruptionGroup {
 
 const explanations: Readonly<Record<InterruptionReason, string>> = {
   quorum: 'The cluster has no quorum while the node is off, and stops all its groups.',
-  storage: 'Their storage pool cannot provide their volume while the node is off.',
+  storage: 'Their pool or Cluster Shared Volume is offline while the node is off.',
   stuck:
     'A drain cannot move them to another node. They stop when their node shuts down, and start on another node or when it is back.',
   preempted: 'They are stopped to free memory for others of higher priority.',
   not_running: 'They do not run when the plan begins.',
-  other: 'They do not move themselves, but lose something that they need, such as the file server with their files.',
+  other:
+    'They fail, or lose something that they need, such as the file server with their files. Simulate the plan to see why.',
   saved:
     'They cannot move live, because their group has other resources than virtual machines and disks: they go offline to move.',
   moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',

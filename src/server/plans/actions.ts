@@ -73,7 +73,7 @@ const actions: Readonly<
     };
   },
   *stepThroughPlan({ values, maintenance }) {
-    const { design, plan } = yield* maintenance.plan(values);
+    const { design, plan } = yield* maintenance.plan(values, values.speed);
     const [changed, ...others] = design.documents;
     return {
       kind: 'simulate',
@@ -84,7 +84,7 @@ const actions: Readonly<
     };
   },
   *raisePriority({ design: { cluster, documents }, values, maintenance, edit }) {
-    const { plan } = yield* maintenance.plan(values);
+    const { plan } = yield* maintenance.plan(values, values.speed);
     const saved = plan.interrupted.filter((one) => isSavedForPriority(cluster, one));
     const groups = new Set(saved.flatMap(({ service }) => cluster.groups.get(service.group?.key) ?? []));
     const low = [...groups].filter((group) => group.values.priority === 'low');
@@ -98,12 +98,11 @@ const actions: Readonly<
   },
   *addScenario({ design: { cluster }, values, maintenance, edit }, document) {
     // The scenario runs on the design as it is written, without the speed that was chosen on the page.
-    const { speed: _, ...written } = values;
-    const { plan } = yield* maintenance.plan(written);
+    const { plan } = yield* maintenance.plan(values, undefined);
     return edit(appended(document, maintenanceScenario(cluster, plan, freeName(cluster))));
   },
   *saveChecklist({ values, maintenance }) {
-    const { design, plan } = yield* maintenance.plan(values);
+    const { design, plan } = yield* maintenance.plan(values, values.speed);
     const text = maintenanceChecklist(design.cluster, plan, describeObstacles(plan));
     return { kind: 'save', text, label: 'PowerShell', ending: '-maintenance.ps1' };
   },

@@ -42,11 +42,11 @@ export class MaintenancePlanner {
 
   constructor(readonly design: Design) {}
 
-  plan({
-    order,
-    updateMinutes = defaults.updateMinutes,
-    speed,
-  }: PlanValues): Generator<Progress, PlannedDesign, undefined> {
+  /** `speed` in Gbit/s; undefined: as in the design. */
+  plan(
+    { order, updateMinutes = defaults.updateMinutes }: PlanValues,
+    speed: number | undefined,
+  ): Generator<Progress, PlannedDesign, undefined> {
     return this.#plans([order, updateMinutes, speed], () =>
       planFor(withSpeed(this.design, speed), order, updateMinutes),
     );
@@ -54,7 +54,7 @@ export class MaintenancePlanner {
 
   *view(values: PlanValues): Generator<Progress, MaintenanceView, undefined> {
     const { start = defaults.start, updateMinutes = defaults.updateMinutes } = values;
-    const { design, plan } = yield* this.plan(values);
+    const { design, plan } = yield* this.plan(values, values.speed);
     return maintenanceView(design.cluster, plan, start, updateMinutes);
   }
 }

@@ -4,8 +4,8 @@ import { answerCapacity } from '../../../src/analysis/capacity/answers';
 import { largestNode } from '../../../src/analysis/capacity/equal-nodes';
 import { extraMachines } from '../../../src/analysis/capacity/extra-machines';
 import type { Owners } from '../../../src/analysis/capacity/extra-machines';
-import { faultAction, faultsOf } from '../../../src/analysis/failures/faults';
-import { exemptServices, findService } from '../../../src/analysis/failures/services';
+import { faultsOf } from '../../../src/analysis/failures/faults';
+import { findService } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { verify } from '../../../src/analysis/tolerance/verify';
 import { setAttribute } from '../../../src/checks/edits/attribute';
@@ -21,8 +21,7 @@ import { simulate } from '../../../src/simulation/simulate';
 import { clusterOf, designOf, documentOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { anyDesign } from '../any-design';
-
-const later_ms = 6 * 3_600_000;
+import { Oracle } from '../oracle';
 
 function staysDown(cluster: Cluster, actions: readonly TimedAction[]): readonly string[] {
   const { outages } = simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
@@ -36,18 +35,15 @@ function passesVerify(cluster: Cluster, failures: number): boolean {
   return finished(verify(new FailureSimulator(cluster), request)).counterexamples.length === 0;
 }
 
-/** Expects that `verify` passes, and that plain runs keep no protected service down, at once or hours later. */
+/** Expects that `verify` passes, and that plain runs survive the loss of each node, at once and hours later. */
 function expectSurvival(text: string, failures: number): void {
   const cluster = clusterOf(text);
   expect(passesVerify(cluster, failures), text).toBe(true);
-  const exempt = exemptServices(cluster).map(({ name }) => name);
-  for (const fault of faultsOf(cluster, ['node'])) {
-    const down = [0, later_ms].flatMap((time_ms) => staysDown(cluster, [faultAction(fault, time_ms)]));
-    expect(
-      down.filter((name) => !exempt.includes(name)),
-      text,
-    ).toEqual([]);
-  }
+  const oracle = new Oracle(cluster);
+  expect(
+    faultsOf(cluster, ['node']).filter((fault) => !oracle.survives([fault])),
+    text,
+  ).toEqual([]);
 }
 
 /**

@@ -42,7 +42,7 @@ function expectNothingLost(cluster: Cluster, { steps }: Maintenance, { events, o
   ).toEqual([]);
   expect(verdicts.filter(({ passed }) => !passed)).toEqual([]);
   const waitsForHost = outages.filter(({ subject, from_ms, to_ms }) => {
-    const isLong = steps.some((step) => from_ms <= step.drained_ms && (to_ms ?? Infinity) >= step.resumed_ms);
+    const isLong = steps.some((step) => from_ms < step.started_ms && (to_ms ?? Infinity) >= step.resumed_ms);
     return isLong && findService(cluster, subject) !== undefined;
   });
   expect(waitsForHost).toEqual([]);

@@ -282,6 +282,12 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
       false,
       ['V1 quorum'],
     ],
+    [
+      'a Cluster Shared Volume loses its only path',
+      smallDesign(3, [], pool.replace('kind = storage_spaces_direct', 'nodes = [H1]')),
+      false,
+      ['VM storage'],
+    ],
     ['one does not come back', apart, false, ['V1 stuck, stays down: affinity', 'V2 stuck', 'V3 stuck']],
     [
       'the load balancer takes the memory for a later drain',
