@@ -18,11 +18,7 @@ describe('hacluster availability', () => {
       withNode('HostA', 'mtbf = 876h'),
       /^Elements without mtbf are assumed never to fail: node HostB[^\n]*\n\nVM1: 99\.99\d\d %/,
     ],
-    [
-      'nothing runs',
-      'cluster "C" { version = "2022" }',
-      /^The design has no virtual machine that starts by itself\.\n$/,
-    ],
+    ['nothing runs', 'cluster "C" { version = "2022" }', /^The design runs no virtual machine or role\.\n$/],
   ])('prints only what it knows: %s', async (_, text, expected) => {
     const { stdout, status } = await run(['availability', put(folder, 'a.hacluster', text)]);
     expect(stdout).toMatch(expected);

@@ -62,7 +62,7 @@ describe('hacluster cutsets', () => {
   it('says what no single failure takes completely', async () => {
     const args = ['--of', 'DESKTOPS-01', '--order', '1', '--kinds', 'storage'];
     const { stdout } = await run(['cutsets', 'examples/hyper-converged.hacluster', ...args]);
-    expect(stdout).toMatch(/The data of storage \S+ is in several places: no single failure takes all of it\./);
+    expect(stdout).toMatch(/The data of storage \S+ is on several nodes: no single failure takes all of it\./);
   });
 
   it.each([

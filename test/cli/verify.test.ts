@@ -60,19 +60,22 @@ describe('hacluster verify', () => {
 
   it('prints text', async () => {
     expect((await run(['verify', sound, '--moves'])).stdout).toBe(
-      '2 combinations of up to 1 fault (node) checked, 2 survived. All virtual machines that should run survive any one of these faults.\n\n2 moves tested, 0 failed.\n',
+      'C survives every single node failure.\n2 combinations of up to 1 fault (node) checked, 2 survived.\n\n2 moves tested, 0 failed.\n',
     );
     expect((await run(['verify', sound, '--failures', '0'])).stdout).toBe(
-      '0 combinations of up to 0 faults (node) checked, 0 survived. No faults were simulated. Use --failures 1 to simulate each single fault.\n',
+      'No faults were simulated. Use --failures 1 to simulate each single fault.\n',
     );
     expect((await run(['verify', tight, '--moves'])).stdout).toBe(
       [
+        'C does not survive every single node failure.',
         'Not survived:',
         '  After the loss of node HostA:',
         '    VM1: no node has enough free memory',
+        `    To see it: hacluster simulate ${tight} --at "0s fail node HostA"`,
         '  After the loss of node HostB:',
         '    VM2: no node has enough free memory',
-        '2 combinations of up to 1 fault (node) checked, 0 survived. Some virtual machines do not survive every single one of these faults.',
+        `    To see it: hacluster simulate ${tight} --at "0s fail node HostB"`,
+        '2 combinations of up to 1 fault (node) checked, 0 survived.',
         '',
         '  VM1 on HostB: the node has too little free memory',
         '  VM2 on HostA: the node has too little free memory',
@@ -88,21 +91,21 @@ describe('hacluster verify', () => {
       'virtual_machine "VM1" {\n    possible_owners = [HostA]',
     );
     expect((await run(['verify', put(folder, 'bound.hacluster', bound)])).stdout).toBe(
-      '2 combinations of up to 1 fault (node) checked, 2 survived. All virtual machines that should run survive any one of these faults, except VM1, which is not restarted on another node.\n',
+      'C survives every single node failure, except 1 virtual machine that is not protected: VM1.\n2 combinations of up to 1 fault (node) checked, 2 survived.\n',
     );
     expect((await run(['verify', sound, '--kinds', 'site,rack'])).stdout).toBe(
-      '0 combinations of up to 1 fault (site, rack) checked, 0 survived. The design has no site or rack that can fail.\n',
+      'The design has no site or rack that can fail.\n',
     );
   });
 
   it('says which memory is not counted', async () => {
     const growing = soundDesign.replace('memory        = 2GB', 'memory = 2GB  maximum_memory = 6GB');
     expect((await run(['verify', put(folder, 'growing.hacluster', growing)])).stdout).toMatch(
-      / any one of these faults\. 1 virtual machine has dynamic memory and counts with its startup memory; up to 4 GB more can be in use\.\n$/,
+      /\n1 virtual machine has dynamic memory and counts with its startup memory; up to 4 GB more can be in use\.\n$/,
     );
   });
 
-  it('does not claim that a design without virtual machines survives', async () => {
+  it('counts a role without virtual machines', async () => {
     const files = `cluster "C" { version = "2022" }
 node A { memory = 32GB }
 node B { memory = 32GB }
@@ -111,8 +114,59 @@ disk D { storage = S  volume "D:" }
 group FS { owner = A  physical_disk D  network_name FILES { }  file_server Server { depends_on = FILES and D } }
 `;
     const { stdout, status } = await run(['verify', put(folder, 'files.hacluster', files), '--failures', '2']);
-    expect(stdout).toBe('The design has no virtual machine that starts by itself, so no failure was checked.\n');
-    expect(status).toBe(0);
+    expect(stdout).toContain('After the loss of node A:\n    FS: the cluster has lost quorum\n');
+    expect(status).toBe(1);
+  });
+
+  const balanced = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W" } }
+network LAN { }
+network Heartbeat { role = cluster }
+node A { memory = 64GB }
+node B { memory = 64GB }
+node C { memory = 64GB }
+group V1 { owner = B  virtual_machine V1 { memory = 40GB } }
+group V2 { owner = C  virtual_machine V2 { memory = 32GB } }
+group V3 { owner = C  virtual_machine V3 { memory = 24GB } }
+virtual_machine Local { host = B  memory = 1GB }`;
+
+  it.each<readonly [string, string, number, object]>([
+    [
+      'the start and the actions of a counterexample',
+      'node',
+      1,
+      { counterexamples: [{ from: 'settled', actions: ['1h fail node B'] }] },
+    ],
+    [
+      'unprotected services',
+      'node',
+      1,
+      { unprotected: [{ kind: 'virtual_machine', name: 'Local', why: 'not_clustered' }] },
+    ],
+    [
+      'faults that were not tested, which leave the exit status alone',
+      'network',
+      0,
+      {
+        checked: 2,
+        survived: 1,
+        counterexamples: [],
+        not_tested: [{ faults: [{ name: 'LAN' }], missing: 'virtual_switches' }],
+      },
+    ],
+  ])('lists %s', async (_, kinds, status, expected) => {
+    const outcome = await run(['verify', '-', '--kinds', kinds, '--format', 'json'], balanced);
+    expect([outcome.status, JSON.parse(outcome.stdout)]).toMatchObject([status, expected]);
+  });
+
+  it('says that a design without services has nothing to lose', async () => {
+    const { stdout, status } = await run(
+      ['verify', '-'],
+      'cluster C { }\nnode A { memory = 8GB }\nnode B { memory = 8GB }',
+    );
+    expect([status, stdout.split('\n')[0]]).toEqual([
+      0,
+      'C runs no virtual machine or role, so it has nothing to lose.',
+    ]);
   });
 
   it.each<readonly [readonly string[], number, RegExp, RegExp]>([
@@ -137,6 +191,6 @@ group FS { owner = A  physical_disk D  network_name FILES { }  file_server Serve
     if (!('call' in parsed)) throw new Error('The call was not understood.');
     const told: string[] = [];
     await runCall(parsed.call, new Uint8Array(), (progress) => told.push(progress));
-    expect(told).toEqual(['0 of 3 combinations checked', '1 of 3 combinations checked', '2 of 3 combinations checked']);
+    expect(told).toEqual([0, 1, 2, 3].map((done) => `${done} of 3 combinations checked`));
   });
 });

@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { methods } from '../../src/protocol/server';
 import type { ToleranceDetails, ToleranceTable, VerifyToleranceParams } from '../../src/protocol/tolerance';
+import { inputOfScenario } from '../../src/run/input';
+import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 import { atOnce, headOf, machineGroup, runOf } from '../simulation/support';
 import { startClient } from './client';
@@ -74,22 +76,22 @@ describe('the table of failures', () => {
     expect(linesOf(table)).toEqual([
       'HV-01: Big waits',
       'HV-02: Second restarts',
-      'HV-03: Third restarts',
-      'SAN: Big down, Second down, Third down',
+      'HV-03: Third restarts, Tied unprotected',
+      'SAN: Big down, Second down, Third down, Tied down',
       'Witness: ',
       'Big disk: Big down',
       'Second disk: Second down',
       'Third disk: Third down',
-      'Tied disk: ',
+      'Tied disk: Tied down',
     ]);
     expect(table.verdict.title).toBe('Does not survive the loss of HV-01');
-    expect(table.singlePoints.map(({ name, text }) => `${name}: ${text}`)).toEqual(['SAN: all 3 VMs', 'HV-01: Big']);
+    expect(table.singlePoints.map(({ name, text }) => `${name}: ${text}`)).toEqual(['SAN: all 4 VMs', 'HV-01: Big']);
     expect(table.singlePoints.map(({ causes }) => causes.join(' '))).toEqual([
       expect.stringMatching(/^After its loss, .* is down: a necessary disk or file is unavailable\.$/),
       'After its loss, Big is down: no node has enough free memory.',
     ]);
     expect(table.downtimes.facts.map(({ name }) => name)).toContain('Big');
-    expect(table.notes).toEqual(['Not included: 1 virtual machine that is not restarted on another node.']);
+    expect(table.verdict.text).toContain('Not protected, and down with its own node: Tied.');
   });
 
   it('explains a cell: reason, memory, declarations and the smallest sets', async () => {
@@ -121,10 +123,9 @@ describe('the table of failures', () => {
     expect(scenario).toContain(about);
     const cluster = clusterOf(`${design}\n${scenario}`);
     expect(cluster.scenarios.all).toHaveLength(1);
-    const run = runOf(
-      cluster,
-      actions.map((action) => `0s ${action}`),
-    );
+    const run = runOf(cluster, actions);
+    const [saved] = cluster.scenarios.all;
+    expect(saved && simulate(cluster, inputOfScenario(saved)).verdicts.map(({ passed }) => passed)).toEqual([passes]);
     expect(run.outages.some(({ subject, to_ms }) => subject.name === column && to_ms === null)).toBe(!passes);
   });
 

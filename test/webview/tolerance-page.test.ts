@@ -1,14 +1,14 @@
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { questionOf } from '../../src/analysis';
-import { failureEffects } from '../../src/analysis/tolerance/effects';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { failureEffects, planEffects } from '../../src/analysis/tolerance/effects';
 import type { FaultKind } from '../../src/analysis/failures/fault-kinds';
 import type { Cluster } from '../../src/model/cluster';
 import type { FromTolerancePage, ToTolerancePage, ToleranceTable } from '../../src/protocol/tolerance';
-import { detailsOf } from '../../src/server/verify-tolerance/details';
-import { tableOf } from '../../src/server/verify-tolerance/table';
-import type { Results } from '../../src/server/verify-tolerance/table';
+import { toleranceDetails } from '../../src/presentation/tolerance/details';
+import { toleranceTable } from '../../src/presentation/tolerance/table';
+import type { ToleranceResults } from '../../src/presentation/tolerance/verdict';
 import { headOf, machineGroup, nodeName } from '../simulation/support';
 import { clusterOf } from '../support/design';
 import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
@@ -32,28 +32,34 @@ function clusterWith(nodes: number, sizes: readonly number[]): Cluster {
 }
 
 /** What the server knows when all failures of a kind of design are simulated. */
-function resultsOf(cluster: Cluster): Results {
+function resultsOf(cluster: Cluster): ToleranceResults {
   const request = { failures: 1, kinds };
-  const question = questionOf(cluster, request);
-  const found = [...failureEffects(cluster, request)].flatMap((one) => one.found ?? []);
+  const plan = planEffects(cluster, request);
+  const found = [...failureEffects(new FailureSimulator(cluster), request)].flatMap((one) => one.found ?? []);
   return {
-    ...{ cluster, failures: 1, question, found, done: question.total, leftOut: 0, words: '', state: 'done' },
+    cluster,
+    failures: 1,
+    plan,
+    found,
+    done: plan.total,
+    words: '',
+    state: 'done',
     kinds: kinds.map((kind) => ({ kind, count: 1, isChosen: true })),
-    downtimes: question.machines.slice(0, 4).map(({ machine: { name } }, index) => ({
-      name,
+    downtimes: plan.services.slice(0, 4).map((subject, index) => ({
+      subject,
       downtime_ms: 3_600_000 / (index + 1),
-      contributions: question.faults
+      contributions: plan.faults
         .slice(0, 1)
-        .map((fault) => ({ faults: [fault], downtime_ms: 1_800_000, times: 0.5 })),
+        .map((fault) => ({ faults: [fault], downtime_ms: 1_800_000, times: 0.5, needsAdministrator: false })),
     })),
   };
 }
 
 const results = resultsOf(clusterWith(3, [20, 20, 4, 2, 4]));
-const { table, grouping } = tableOf(1, results);
+const { table, grouping } = toleranceTable(1, results);
 
 /** A table that shares columns, as those of large designs do. */
-const large = tableOf(
+const large = toleranceTable(
   1,
   resultsOf(
     clusterWith(
@@ -103,7 +109,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     const failure = results.found.find(({ faults }) => faults.join('+') === row);
     const machines = grouping.columns.find(([first]) => String(first) === column);
     const place = { uri: 'file:///c.hacluster', line: 4 };
-    const details = failure && machines && detailsOf(results, failure, machines, () => place);
+    const details = failure && machines && toleranceDetails(results, failure, machines, () => place);
     if (!details) throw new Error('The cell has no details.');
     await send(page, { type: 'details', row, column, details });
     await page.getByText(details.title).waitFor();

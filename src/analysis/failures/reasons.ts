@@ -2,7 +2,8 @@
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource } from '../../model/elements';
 import type { Group } from '../../model/elements';
-import { disksOfMachine } from '../../model/owners';
+import { disksOfMachine, possibleOwners } from '../../model/owners';
+import { nodesThatCanTake } from '../../model/start';
 import { candidatesOf } from '../../run/placements';
 import { endState } from '../../run/state';
 import type { ClusterState } from '../../run/state';
@@ -64,6 +65,7 @@ const obstacles: Readonly<Record<string, WhyOffline>> = {
   disk: 'disk',
   file: 'disk',
   no_path: 'no_path',
+  network: 'no_network',
   not_possible_owner: 'not_possible_owner',
   health: 'dependency',
   processor: 'already_tried',
@@ -137,6 +139,14 @@ export function whyOffline(state: ClusterState, group: Group, history: GroupHist
   return rejection ?? whyByState(state, group);
 }
 
+/** Returns why a group waits from the start: no placement is recorded for it until a node can take it. */
+function whyNeverPlaced(cluster: Cluster, state: ClusterState, group: Group): WhyOffline | undefined {
+  if (state.get('group', group.name, 'status') !== 'queued') return undefined;
+  const states = nodesThatCanTake(cluster, group).map(({ name }) => state.get('node', name, 'state'));
+  if (states.length === 0) return possibleOwners(cluster, group).length === 0 ? 'not_possible_owner' : 'no_path';
+  return states.includes('up') ? 'memory' : states.includes('paused') ? 'paused' : 'down';
+}
+
 /** Checks whether a service needs one of some disks, by their keys. */
 export function needsAnyDisk(cluster: Cluster, service: Service, disks: ReadonlySet<string>): boolean {
   if (disks.size === 0) return false;
@@ -159,7 +169,10 @@ export function createExplainer(cluster: Cluster, run: Run, disks: ReadonlySet<s
     // A virtual machine that is paused without its storage is still online.
     const isPaused = machine !== undefined && state.get('resource', name, 'state') === 'online';
     if (isPaused || needsAnyDisk(cluster, service, disks)) return 'disk';
-    if (group) return whyOffline(state, group, (histories ??= groupHistories(cluster, run)).get(group.key));
+    if (group) {
+      const history = (histories ??= groupHistories(cluster, run)).get(group.key);
+      return (history ? undefined : whyNeverPlaced(cluster, state, group)) ?? whyOffline(state, group, history);
+    }
     if (!machine) return state.get(kind, name, 'state') === 'stopped' ? 'guest_quorum' : 'dependency';
     if (state.get('node', machine.values.host?.name ?? '', 'state') === 'down') return 'not_clustered';
     return disksOfMachine(cluster, machine).length > 0 && disks.size > 0 ? 'disk' : 'memory';

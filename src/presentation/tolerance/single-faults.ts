@@ -48,7 +48,7 @@ export function nodeVerdict(
 ): NodeVerdict {
   const nodes = results.filter(({ fault }) => fault.kind === 'node');
   const failing = nodes.filter(({ lost }) => lost.length > 0);
-  if (nodes.length === 0) return { survives: servicesOf(cluster).length === 0, text: 'has no nodes' };
+  if (nodes.length === 0) return { survives: false, text: 'has no nodes' };
   if (lostAtRest.length > 0)
     return {
       survives: false,

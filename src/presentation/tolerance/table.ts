@@ -18,7 +18,7 @@ import type {
   ToleranceTone,
 } from '../../protocol/tolerance';
 import { describeContribution } from '../availability';
-import { formatServiceCount, serviceNouns } from '../verdict';
+import { afterSettling, formatServiceCount, serviceNouns } from '../verdict';
 import { groupTable, toneOf } from './grouping';
 import type { Grouping } from './grouping';
 import { describeEffect, faultsIn, formatClock, pluralOfKind, toleranceVerdict, untestedIn } from './verdict';
@@ -59,7 +59,9 @@ function cellOf(plan: EffectsPlan, isMerged: boolean, column: number, effects: r
     column,
     tone,
     word: isMerged ? `${formatServiceCount(services, 'VM')} · ${word}` : word,
-    sentence: describeEffect(services, tone, outage_ms),
+    sentence:
+      describeEffect(services, tone, outage_ms) +
+      (worst.every(({ start_ms }) => start_ms > 0) ? `, ${afterSettling}` : ''),
   };
 }
 

@@ -45,8 +45,7 @@ function quoted(argument: string): string {
 
 /** Says whether the placement policy or the design is the cause of missing memory. */
 function describePlacement(simulator: FailureSimulator, counterexample: Counterexample): readonly string[] {
-  if (!counterexample.lost.some(({ why }) => why === 'memory' || why === 'threshold' || why === 'already_tried'))
-    return [];
+  if (!counterexample.lost.some(({ why }) => why === 'memory')) return [];
   const exists = hasPlacement(simulator, counterexample);
   if (exists === undefined)
     return ['It is unknown whether another placement would fit, because the search took too long.'];

@@ -18,6 +18,7 @@ import {
   describeUntested,
   formatOutage,
   formatServiceCount,
+  formatServiceNames,
   serviceNoun,
 } from '../verdict';
 
@@ -141,7 +142,11 @@ export function toleranceVerdict(results: ToleranceResults, points: readonly Fau
     ...(plan.faults.some(({ kind }) => kind === 'site') ? describeMissingSites(cluster) : []),
     `${formatNumber(done)} of ${formatCount(plan.total, failures === 1 ? 'failure' : 'combination')} simulated.`,
     ...(failing.length === 0 ? describeLongest(results) : describeFailing(results, failing)),
-    ...(exempt.length > 0 ? [`Nodes are judged by all services${describeUnprotected(exempt, 'VM')}.`] : []),
+    ...(exempt.length > 0
+      ? [
+          `Not protected, and down with ${exempt.length === 1 ? 'its' : 'their'} own node: ${formatServiceNames(exempt)}.`,
+        ]
+      : []),
     ...untestedIn(results).map(describeUntested),
   ].join(' ');
   if (state === 'working' && done < plan.total) return { state: 'queued', title: 'Simulating failures…', text };

@@ -8,7 +8,7 @@ import { format } from '../../../src/language/format/format';
 import { blockSchema } from '../../../src/language/schema/schema';
 import type { AttributeSchema } from '../../../src/language/schema/types';
 import type { Attribute, Block } from '../../../src/language/tree';
-import { randomDesigns, textOf } from '../../analysis/random-design';
+import { anyDesign } from '../../analysis/any-design';
 import { clusterOf, documentOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { collected, fileOf, group, machine, machineResources, node } from '../import/collected';
@@ -365,7 +365,7 @@ const folder = 'examples';
 const examples = readdirSync(folder)
   .filter((name) => name.endsWith('.hacluster'))
   .map((name) => readFileSync(`${folder}/${name}`, 'utf8'));
-const designs = fc.oneof(fc.constantFrom(...examples), randomDesigns.map(textOf));
+const designs = fc.oneof(fc.constantFrom(...examples), anyDesign);
 
 describe('any design', () => {
   it('has no difference from itself, in another layout or order', () => {

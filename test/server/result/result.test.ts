@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ResultView } from '../../../src/protocol/result';
 import { inputOfScenario } from '../../../src/run/input';
-import { reportStyle } from '../../../src/interchange/report/style';
 import { resultReport } from '../../../src/server/result/report';
 import { resultOf } from '../../../src/server/result/result';
 import { partsOf } from '../../../src/server/result/waits';
@@ -207,6 +206,6 @@ describe('the result of a run', () => {
     expect(report).toContain('| VM1 | 4 GB | 1 min 26.5 s | moved to HV-02 |');
     const page = resultReport(resultFor(text), undefined, { format: 'html', origin: '' });
     expect(page).toContain('Simulation report <b>A | &lt;b&gt;*x*&lt;/b&gt; [l](u)</b>');
-    expect(page).toContain(reportStyle);
+    expect(page).toMatch(/<style>[^<]+<\/style>/);
   });
 });

@@ -1,29 +1,43 @@
 import { describe, expect, it } from 'vitest';
-import { faultsOf } from '../../src/analysis/failures/faults';
-import type { FaultKind } from '../../src/analysis/failures/fault-kinds';
-import { likenessIn } from '../../src/analysis/likeness';
-import { benchOf, runOf } from '../../src/analysis/outcome';
-import { verifyReport } from '../../src/analysis/report';
-import type { VerifyReport } from '../../src/analysis/report';
-import type { VerifyRequest } from '../../src/analysis/tolerance/verify';
-import { headOf, machineGroup, nodeName, withLocalParent } from '../simulation/support';
-import type { MachinePlan, Plan } from '../simulation/support';
-import { clusterOf } from '../support/design';
-import { finished } from './support';
+import type { FaultKind } from '../../../src/analysis/failures/fault-kinds';
+import type { VerifyRequest } from '../../../src/analysis/tolerance/verify';
+import { run } from '../../cli/run';
+import { headOf, machineGroup, nodeName, withLocalParent } from '../../simulation/support';
+import type { MachinePlan, Plan } from '../../simulation/support';
 
 function designOf(plan: Plan, machines: readonly MachinePlan[]): string {
   return [headOf(plan), ...machines.map(machineGroup)].join('\n');
 }
 
-function verified(design: string, request: Partial<VerifyRequest> = {}): VerifyReport {
-  const whole = { failures: 1, kinds: ['node'] as const, ordered: false, ...request };
-  return verifyReport(finished(clusterOf(design), whole), undefined);
+interface Named {
+  readonly name: string;
+  readonly why?: string;
+}
+
+/** The JSON of `hacluster verify`, as far as it is tested here. */
+interface VerifyReport {
+  readonly checked: number;
+  readonly survived: number;
+  readonly tolerates: number;
+  readonly counterexamples: readonly {
+    readonly faults: readonly Named[];
+    readonly lost: readonly Named[];
+    readonly placement_exists: boolean | null;
+  }[];
+}
+
+async function verified(
+  design: string,
+  { failures = 1, kinds = ['node'], ordered }: Partial<VerifyRequest> = {},
+): Promise<VerifyReport> {
+  const options = ['--failures', `${failures}`, '--kinds', kinds.join(), ...(ordered ? ['--ordered'] : [])];
+  return JSON.parse((await run(['verify', '-', '--format', 'json', ...options], design)).stdout) as VerifyReport;
 }
 
 /** Formats counterexamples: `HV-01 HV-02: VM1 memory`. */
 function shortly({ counterexamples }: VerifyReport): readonly string[] {
   return counterexamples.map(({ faults, lost }) => {
-    const what = lost.map(({ name, why }) => `${name} ${why}`).join(', ');
+    const what = lost.map(({ name, why }) => `${name} ${why ?? ''}`).join(', ');
     return `${faults.map(({ name }) => name).join(' ')}: ${what}`;
   });
 }
@@ -135,12 +149,12 @@ describe('verify', () => {
       1,
     ],
     [
-      'a group that one node alone may own is left out',
+      'a design whose only group has one possible owner does not survive',
       designOf({ nodes: 2 }, [{ name: 'VM1', group: on(1), machine: 'possible_owners = [HV-01]' }]),
       {},
-      [],
-      2,
+      ['HV-01: VM1 not_possible_owner'],
       1,
+      0,
     ],
     [
       'a virtual machine that is off is left out',
@@ -151,8 +165,9 @@ describe('verify', () => {
       1,
     ],
     [
-      'a group that the cluster is not to start after a failure is left out',
+      'a group that the cluster is not to start after a failure does not fail the design',
       designOf({ nodes: 3, version: '2022' }, [
+        { name: 'VM2', group: on(2) },
         { name: 'VM1', group: `${on(1)}  priority = no_auto_start  state = online` },
       ]),
       {},
@@ -168,8 +183,8 @@ describe('verify', () => {
       0,
       0,
     ],
-  ])('%s', (_, design, request, counterexamples, survived, tolerates) => {
-    const report = verified(design, request);
+  ])('%s', async (_, design, request, counterexamples, survived, tolerates) => {
+    const report = await verified(design, request);
     expect(shortly(report)).toEqual(counterexamples);
     expect(report).toMatchObject({ survived, tolerates, exhaustive: true });
   });
@@ -184,20 +199,20 @@ describe('verify', () => {
     [['witness'], 1, false, 1],
     [['site', 'rack'], 2, false, 0],
     [['node'], 0, false, 0],
-  ])('counts all of %j, at most %i, ordered %j: %i', (kinds, failures, ordered, checked) => {
-    expect(verified(designOf({ nodes: 3 }, threeAlike), { kinds, failures, ordered }).checked).toBe(checked);
+  ])('counts all of %j, at most %i, ordered %j: %i', async (kinds, failures, ordered, checked) => {
+    expect((await verified(designOf({ nodes: 3 }, threeAlike), { kinds, failures, ordered })).checked).toBe(checked);
   });
 
-  it('injects the second fault of a sequence after the cluster has handled the first', () => {
+  it('injects the second fault of a sequence after the cluster has handled the first', async () => {
     const design = designOf({ nodes: 3, version: '2022', quorum: 'model = node_majority' }, [
       { name: 'VM1', group: on(1), memory: '2GB' },
     ]);
-    expect(verified(design, { failures: 2 }).tolerates).toBe(1);
-    const ordered = verified(design, { failures: 2, ordered: true });
-    expect(ordered.survived).toBeGreaterThan(verified(design, { failures: 2 }).survived);
+    expect((await verified(design, { failures: 2 })).tolerates).toBe(1);
+    const ordered = await verified(design, { failures: 2, ordered: true });
+    expect(ordered.survived).toBeGreaterThan((await verified(design, { failures: 2 })).survived);
   });
 
-  it('reports whether the placement policy is the cause', () => {
+  it('reports whether the placement policy is the cause', async () => {
     const machines = [
       { name: 'VM1', group: on(1), memory: '6GB' },
       { name: 'VM2', group: on(1), memory: '4GB' },
@@ -205,10 +220,10 @@ describe('verify', () => {
       { name: 'VM4', group: `${on(2)}  preferred_owners = [HV-02, HV-01]`, memory: '20GB' },
       { name: 'VM5', group: `${on(3)}  preferred_owners = [HV-03, HV-01]`, memory: '22GB' },
     ];
-    const report = verified(designOf({ nodes: 3, version: '2022' }, machines));
+    const report = await verified(designOf({ nodes: 3, version: '2022' }, machines));
     const first = report.counterexamples.find(({ faults }) => faults[0]?.name === 'HV-01');
     expect(first?.placement_exists).toBe(true);
-    const tight = verified(
+    const tight = await verified(
       designOf(
         { nodes: 2 },
         threeAlike.slice(0, 2).map((one) => ({ ...one, memory: '20GB' })),
@@ -232,49 +247,22 @@ describe('verify', () => {
         .replace('volume "V:" { }', `volume "V:" { ${guids} }`)
         .replace('vhd "V:', 'vhd "\\\\?\\Volume{1-2}'),
     ],
-  ])('knows of no place for a machine where %s', (_, design) => {
-    expect(verified(design).counterexamples.map(({ placement_exists }) => placement_exists)).toEqual([false]);
+  ])('knows of no place for a machine where %s', async (_, design) => {
+    expect((await verified(design)).counterexamples.map(({ placement_exists }) => placement_exists)).toEqual([false]);
   });
 
-  it('looks for places from where a group runs whose own node is down', () => {
+  it('looks for places from where a group runs whose own node is down', async () => {
     const design = designOf({ nodes: 3, version: '2022' }, [
       { name: 'VM1', group: on(2), memory: '20GB' },
       { name: 'VM2', group: on(3), memory: '20GB' },
     ]).replace('"HV-02" { ', '"HV-02" { state = down  ');
-    const report = verified(design);
+    const report = await verified(design);
     expect(shortly(report)).toEqual(['HV-01: VM1 memory', 'HV-03: VM2 memory']);
     expect(report.counterexamples.map(({ placement_exists }) => placement_exists)).toEqual([false, false]);
   });
 
-  it('finds no node for a virtual machine whose pool has lost quorum', () => {
-    const { counterexamples } = verified(pooled, { failures: 2, ordered: true });
+  it('finds no node for a virtual machine whose pool has lost quorum', async () => {
+    const { counterexamples } = await verified(pooled, { failures: 2, ordered: true });
     expect(new Set(counterexamples.map(({ placement_exists }) => placement_exists))).toEqual(new Set([false]));
-  });
-});
-
-describe('sets of faults that are alike', () => {
-  const likenesses = (design: string, kinds: readonly FaultKind[]): number => {
-    const cluster = clusterOf(design);
-    const likenessOf = likenessIn(cluster, runOf(benchOf(cluster), []).initial);
-    const keys = faultsOf(cluster, kinds).map((fault, index) => likenessOf([fault])?.key ?? `alone ${String(index)}`);
-    return new Set(keys).size;
-  };
-
-  it.each<readonly [string, string, readonly FaultKind[], number]>([
-    ['nodes with the same on them', designOf({ nodes: 3, version: '2022' }, threeAlike), ['node'], 1],
-    ['disks of groups of one shape, and the witness', designOf({ nodes: 3, version: '2022' }, threeAlike), ['disk'], 2],
-    ['no two nodes where the policy goes by number', designOf({ nodes: 3, version: '2008' }, threeAlike), ['node'], 3],
-    [
-      'a node that somebody prefers is like no other',
-      designOf({ nodes: 3, version: '2022' }, [
-        ...threeAlike.slice(0, 2),
-        { name: 'VM3', group: `${on(3)}  preferred_owners = [HV-02]`, memory: '12GB' },
-      ]),
-      ['node'],
-      3,
-    ],
-    ['an idle node is another thing', designOf({ nodes: 3, version: '2022' }, threeAlike.slice(0, 2)), ['node'], 2],
-  ])('%s', (_, design, kinds, count) => {
-    expect(likenesses(design, kinds)).toBe(count);
   });
 });

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { simulationFindings } from '../../src/analysis/rules/rules';
-import { checkDesign } from '../../src/checks/check';
-import { applyEdits } from '../../src/checks/fix';
-import type { Finding } from '../../src/language/finding';
-import { createDocument } from '../../src/language/document';
-import type { Document } from '../../src/language/document';
-import { readDesign } from '../../src/model/design';
-import { finished } from '../../src/model/slices';
-import { offsetsOf, unmark } from '../checks/support';
-import { headOf, machineGroup } from '../simulation/support';
-import type { MachinePlan, Plan } from '../simulation/support';
+import { simulationFindings } from '../../../src/analysis/rules/rules';
+import { checkDesign } from '../../../src/checks/check';
+import { applyEdits } from '../../../src/checks/fix';
+import type { Finding } from '../../../src/language/finding';
+import { createDocument } from '../../../src/language/document';
+import type { Document } from '../../../src/language/document';
+import { readDesign } from '../../../src/model/design';
+import { finished } from '../../../src/model/slices';
+import { offsetsOf, unmark } from '../../checks/support';
+import { headOf, machineGroup } from '../../simulation/support';
+import type { MachinePlan, Plan } from '../../simulation/support';
 
 /** The late findings, except that the only storage of these designs is a single point of failure. */
 function lateOf(text: string): { readonly document: Document; readonly late: readonly Finding[] } {
@@ -202,6 +202,49 @@ describe('the rules about what a design tolerates', () => {
     ]);
     expect(finding.fixes.map(({ title, preferred }) => [title, preferred])).toEqual([['Set tolerates to 0', false]]);
     expect(codes(applyEdits(document, finding.fixes[0]?.edits ?? []))).toEqual([]);
+  });
+
+  const small = (
+    head: string,
+    second = '',
+  ): string => `cluster C { version = "2022"  ${head}  quorum { witness = "\\\\FS\\W" } }
+node A { memory = 64GB }
+node B { memory = 64GB  ${second} }
+group VM1 { owner = A  virtual_machine VM1 { memory = 4GB } }`;
+  const pool = String.raw`node C { memory = 64GB  state = down }
+storage Pool { kind = storage_spaces_direct }
+disk CSV { storage = Pool  shared_volume = true  volume "C:\ClusterStorage\V" }
+group VM2 { owner = A  virtual_machine VM2 { memory = 4GB  vhd "C:\ClusterStorage\V\2.vhdx" } }`;
+  const many = Array.from({ length: 40 }, (_, at) => `node N${at} { memory = 64GB }`).join('\n');
+  const sites = 'site East { }\nsite West { }\nnode C { memory = 64GB  site = West }\nstorage SAN { }';
+
+  it.each<readonly [string, string, readonly string[]]>([
+    ['the only node with a vote', small('', 'node_weight = 0'), ['quorum/not-tolerant warning']],
+    ['a pool that has lost a server already', `${small('')}\n${pool}`, ['design/not-tolerant warning']],
+    ['too many combinations to check', `${small('tolerates = 5')}\n${many}`, ['design/not-verified info']],
+    [
+      'a storage and a witness without a site',
+      `${small('', 'site = East')}\n${sites}`,
+      ['storage/site-missing info', 'quorum/witness-site-missing info'],
+    ],
+  ])('report %s', (_, text, found) => {
+    expect(codes(text)).toEqual(found);
+  });
+
+  it('offer each site as a fix for a missing one', () => {
+    const { document, late } = lateOf(`${small('', 'site = East')}\n${sites}`);
+    expect(late.map(({ fixes }) => fixes.map(({ title }) => title))).toEqual([
+      ['Set site to East', 'Set site to West'],
+      ['Set witness_site to East', 'Set witness_site to West'],
+    ]);
+    expect(
+      codes(
+        applyEdits(
+          document,
+          late.flatMap(({ fixes }) => fixes[0]?.edits ?? []),
+        ),
+      ),
+    ).toEqual([]);
   });
 
   it('gives each step back to whoever asks, and nothing before the last', () => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { shorterOutages } from '../../src/analysis/remedies/remedies';
-import { edited } from '../../src/checks/fix';
-import { finished } from '../../src/model/slices';
-import { inputOfScenario } from '../../src/run/input';
-import { savingRow } from '../../src/server/result/saving';
-import { simulate } from '../../src/simulation/simulate';
-import { headOf, machineGroup } from '../simulation/support';
-import { designOf } from '../support/design';
+import { shorterOutages } from '../../../src/analysis/remedies/remedies';
+import { edited } from '../../../src/checks/fix';
+import { finished } from '../../../src/model/slices';
+import { inputOfScenario } from '../../../src/run/input';
+import { savingRow } from '../../../src/server/result/saving';
+import { simulate } from '../../../src/simulation/simulate';
+import { headOf, machineGroup } from '../../simulation/support';
+import { designOf } from '../../support/design';
 
 interface Tried {
   /** Title, line and outcome of each change, as shown on the result page. */

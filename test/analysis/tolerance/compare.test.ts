@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { consequencesOf, nodeFailures } from '../../src/analysis/tolerance/compare';
-import { describeConsequence } from '../../src/presentation/compare';
-import type { NodeFailure } from '../../src/analysis/node-failures';
-import { finished } from '../../src/model/slices';
-import { clusterOf } from '../support/design';
+import { consequencesOf, nodeFailures } from '../../../src/analysis/tolerance/compare';
+import { describeConsequence } from '../../../src/presentation/compare';
+import type { NodeFailure } from '../../../src/analysis/tolerance/compare';
+import { finished } from '../../../src/model/slices';
+import { clusterOf } from '../../support/design';
 
 const base = `cluster C { version = "2022"  quorum { witness = "\\\\FS\\W" } }
 node HostA { memory = 32GB }
@@ -28,6 +28,15 @@ describe('the failures of nodes that end differently in two clusters', () => {
       fileServer(''),
       fileServer('possible_owners = [HostA]'),
       ['As built, the failure of HostA stops Files; as designed, it does not.'],
+    ],
+    [
+      'a virtual machine that another node interrupts',
+      'group VM2 { owner = HostA  virtual_machine VM2 { memory = 4GB } }',
+      'group VM2 { owner = HostB  virtual_machine VM2 { memory = 4GB } }',
+      [
+        'As built, the failure of HostB interrupts VM2; as designed, it does not.',
+        'As designed, the failure of HostA interrupts VM2; as built, it does not.',
+      ],
     ],
     [
       'a virtual machine that only one has',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { tryMoves } from '../../src/analysis/moves/moves';
-import { finished } from '../../src/model/slices';
-import { headOf, machineGroup } from '../simulation/support';
-import { clusterOf } from '../support/design';
+import { tryMoves } from '../../../src/analysis/moves/moves';
+import { finished } from '../../../src/model/slices';
+import { headOf, machineGroup } from '../../simulation/support';
+import { clusterOf } from '../../support/design';
 
 function moves(design: string, isAlike = true): readonly string[] {
   const tests = finished(tryMoves(clusterOf(design), isAlike));

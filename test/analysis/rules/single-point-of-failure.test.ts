@@ -1,16 +1,13 @@
-import { readFileSync, readdirSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { failuresOf, singlePoints } from '../../src/analysis';
-import { simulationFindings } from '../../src/analysis/rules/rules';
-import { verify } from '../../src/analysis/tolerance/verify';
-import { faultKinds } from '../../src/analysis/failures/fault-kinds';
-import { hasCopies } from '../../src/analysis/struck';
-import { namesOfSome } from '../../src/checks/owners/phrases';
-import type { Design } from '../../src/model/design';
-import { finished } from '../../src/model/slices';
-import { designOf } from '../support/design';
-import { headOf, machineGroup } from '../simulation/support';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { simulationFindings } from '../../../src/analysis/rules/rules';
+import { listSingleFaults, singlePointsAmong } from '../../../src/analysis/tolerance/single-faults';
+import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
+import { namesOfSome } from '../../../src/checks/owners/phrases';
+import type { Design } from '../../../src/model/design';
+import { finished } from '../../../src/model/slices';
+import { designOf } from '../../support/design';
+import { headOf, machineGroup } from '../../simulation/support';
 
 const code = 'design/single-point-of-failure';
 
@@ -60,6 +57,22 @@ describe('single points of failure are found', () => {
         machineGroup({ name: 'VM3' }).replace('storage = SAN', 'storage = Second'),
       ].join('\n'),
       [san, 'storage Second'],
+    ],
+    [
+      'the storage of a role without virtual machines',
+      `${headOf({ nodes: 2, version: '2022' })}\ndisk Data { storage = SAN }\ngroup SQL { physical_disk Data  generic_service Server { depends_on = Data } }`,
+      [san],
+    ],
+    [
+      'a site, however many groups there are',
+      [
+        placed('site', ['A', 'A', 'A', 'B', 'B']),
+        ...Array.from(
+          { length: 2001 },
+          (_, at) => `group Role${at} { owner = HV-04  generic_service Service${at} { } }`,
+        ),
+      ].join('\n'),
+      ['site A'],
     ],
     ['no storage of a single node', [headOf({ nodes: 1, version: '2022' }), ...machines(1)].join('\n'), []],
     ['no pool of Storage Spaces Direct', placed('rack', ['A', 'B'], { storage: pool }), []],
@@ -138,25 +151,12 @@ describe('a report lists neither what has copies nor what is down before any fai
     ],
   ])('%s', (_, text, expected) => {
     const { cluster } = designOf(text);
-    const points = singlePoints(cluster, finished(failuresOf(cluster, faultKinds)));
-    expect(points.map(({ faults, lost }) => `${faults[0]?.name}: ${namesOfSome(lost)}`)).toEqual(expected);
-  });
-});
-
-describe('storages and what needs them are those of the simulation', () => {
-  const folder = path.resolve(import.meta.dirname, '../../examples');
-
-  it.each(readdirSync(folder).filter((file) => file.endsWith('.hacluster')))('%s', (file) => {
-    const design = designOf(readFileSync(path.join(folder, file), 'utf8'));
-    const { cluster } = design;
-    const { counterexamples } = finished(verify(cluster, { failures: 1, kinds: ['storage'], ordered: false }));
-    const single = counterexamples.filter(({ faults }) => !hasCopies(cluster, cluster.storages.get(faults[0]?.key)));
-    const simulated = single.map(
-      ({ faults, lost }) => `${faults[0]?.name}: ${namesOfSome(lost.map(({ counted }) => counted.machine))}`,
+    const points = singlePointsAmong(
+      cluster,
+      finished(listSingleFaults(new FailureSimulator(cluster), faultKinds)).results,
     );
-    const told = pointsOf(design).map(({ message }) =>
-      message.replace(/^Storage (.*) is a single point of failure: if it fails, (.*) stays? offline.*/, '$1: $2'),
-    );
-    expect(told).toEqual(simulated);
+    expect(
+      points.map(({ fault, lost }) => `${fault.name}: ${namesOfSome(lost.map(({ service }) => service))}`),
+    ).toEqual(expected);
   });
 });

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { savings } from '../../src/analysis';
-import type { Saving } from '../../src/analysis';
-import { checkDesign } from '../../src/checks/check';
-import { edited } from '../../src/checks/fix';
-import { readDesign } from '../../src/model/design';
-import { finished } from '../../src/model/slices';
-import { inputOfScenario } from '../../src/run/input';
-import { simulate } from '../../src/simulation/simulate';
-import { headOf, machineGroup } from '../simulation/support';
-import { designOf } from '../support/design';
+import { findRemedies } from '../../../src/analysis/remedies/remedies';
+import type { TestedRemedy } from '../../../src/analysis/remedies/remedies';
+import { checkDesign } from '../../../src/checks/check';
+import { edited } from '../../../src/checks/fix';
+import { readDesign } from '../../../src/model/design';
+import { finished } from '../../../src/model/slices';
+import { inputOfScenario } from '../../../src/run/input';
+import { simulate } from '../../../src/simulation/simulate';
+import { headOf, machineGroup } from '../../simulation/support';
+import { designOf } from '../../support/design';
 
-function savingsOf(text: string): { readonly found: readonly Saving[]; readonly texts: readonly string[] } {
+function remediesOf(text: string): { readonly found: readonly TestedRemedy[]; readonly texts: readonly string[] } {
   const design = designOf(text);
   const { cluster, documents } = design;
   const [scenario] = cluster.scenarios.all;
   if (!scenario) throw new Error('The design of the test has no scenario.');
   const run = simulate(cluster, inputOfScenario(scenario));
-  const found = finished(savings({ documents, cluster, findings: checkDesign(design) }, run));
+  const found = finished(findRemedies({ documents, cluster, findings: checkDesign(design) }, run));
   const texts = found.map(({ remedy }) => documents.map((one) => edited(one, remedy.edits).text()).join('\n'));
   return { found, texts };
 }
@@ -77,11 +77,11 @@ describe('what would have saved a run', () => {
       ['Restart ERP, then fail over if that does not help'],
     ],
   ])('%s', (_, text, titles) => {
-    expect(savingsOf(text).found.map(({ remedy }) => remedy.title)).toEqual(titles);
+    expect(remediesOf(text).found.map(({ remedy }) => remedy.title)).toEqual(titles);
   });
 
   it('a saving is a change of the text with which the same run loses nothing', () => {
-    const { found, texts } = savingsOf(full(''));
+    const { found, texts } = remediesOf(full(''));
     expect(found.length).toBeGreaterThan(0);
     for (const [index, text] of texts.entries()) {
       const { cluster } = readDesign(designOf(text).documents);
@@ -94,7 +94,7 @@ describe('what would have saved a run', () => {
 
   it('a new node takes its place in the lists that name the one it is like', () => {
     const text = `storage "SAN2" { nodes = [HV-01, HV-02, HV-03] }\n${full('')}`;
-    const { found, texts } = savingsOf(text);
+    const { found, texts } = remediesOf(text);
     const last = texts[found.findIndex(({ remedy }) => remedy.title.startsWith('Add a node'))];
     expect(last).toContain('nodes = [HV-01, HV-02, HV-03, HV-04]');
     expect(last).toMatch(/node "HV-04" \{ memory = 32GB +\}/);

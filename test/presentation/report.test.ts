@@ -1,37 +1,36 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { failuresOf } from '../../../src/analysis';
-import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
-import { element } from '../../../src/diagram/paint/tree';
-import { reportOf } from '../../../src/interchange/report/content';
-import type { Report } from '../../../src/interchange/report/content';
-import { htmlReport } from '../../../src/interchange/report/html';
-import { markdownReport } from '../../../src/interchange/report/markdown';
-import { finished } from '../../../src/model/slices';
-import { headOf, machineGroup, nodeName } from '../../simulation/support';
-import { clusterOf } from '../../support/design';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { reportedFailures } from '../../src/analysis/tolerance/report';
+import { element } from '../../src/diagram/paint/tree';
+import { clusterReport } from '../../src/presentation/report/content';
+import type { ReportDocument } from '../../src/presentation/report/document';
+import { htmlReport, markdownReport } from '../../src/presentation/report/render';
+import { finished } from '../../src/model/slices';
+import { headOf, machineGroup, nodeName } from '../simulation/support';
+import { clusterOf } from '../support/design';
 
-function designOf(hosts: number, memory: readonly string[]): string {
+function designOf(nodes: number, memory: readonly string[]): string {
   const groups = memory.map((size, index) =>
     machineGroup({ name: `VM${String(index + 1)}`, group: `owner = ${nodeName(index + 1)}`, memory: size }),
   );
-  return [headOf({ nodes: hosts, version: '2022' }), ...groups].join('\n');
+  return [headOf({ nodes: nodes, version: '2022' }), ...groups].join('\n');
 }
 
-function withLargeHost(hosts: number): string {
-  return designOf(hosts, ['4GB']).replace(/(node "HV-02" \{[^}]*?)32GB/, '$164GB');
+function withLargeHost(nodes: number): string {
+  return designOf(nodes, ['4GB']).replace(/(node "HV-02" \{[^}]*?)32GB/, '$164GB');
 }
 
 const noDisk = 'a necessary disk or file is unavailable';
 
 const localMachine = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';
 
-function reported(design: string): Report {
+function reported(design: string): ReportDocument {
   const cluster = clusterOf(design);
-  return reportOf({ cluster, failures: finished(failuresOf(cluster, faultKinds)), diagnostics: [] });
+  return clusterReport(cluster, finished(reportedFailures(new FailureSimulator(cluster))), []);
 }
 
-function rowsOf({ sections }: Report, title: string): readonly (readonly string[])[] {
+function rowsOf({ sections }: ReportDocument, title: string): readonly (readonly string[])[] {
   return sections
     .filter((section) => section.title === title)
     .flatMap(({ tables }) => tables.flatMap(({ rows }) => rows));
@@ -39,17 +38,22 @@ function rowsOf({ sections }: Report, title: string): readonly (readonly string[
 
 describe('the report of a design', () => {
   it.each<readonly [string, string, string, boolean]>([
-    ['enough room', designOf(3, ['4GB', '4GB']), 'C survives the loss of any one host', true],
-    ['too little room', designOf(2, ['20GB', '20GB']), 'C does not survive the loss of any host', false],
-    ['too large to run at all', designOf(2, ['40GB']), 'VM1 does not run in C', false],
-    ['no host', 'cluster "C" { version = "2022" }', 'C has no hosts', false],
+    ['enough memory', designOf(3, ['4GB', '4GB']), 'C survives the loss of any one node', true],
+    ['too little memory', designOf(2, ['20GB', '20GB']), 'C does not survive the loss of any node', false],
+    [
+      'too large to run at all',
+      designOf(2, ['40GB']),
+      'C is not fully online: VM1 does not run even without a failure',
+      false,
+    ],
+    ['no node', 'cluster "C" { version = "2022" }', 'C has no nodes', false],
     [
       'one outside the cluster',
       `${designOf(2, ['4GB'])}\n${localMachine}`,
-      'C survives the loss of any one host, except PRINT, which only one host can run',
+      'C survives the loss of any one node, except 1 virtual machine that is not protected: PRINT',
       true,
     ],
-    ['one host', designOf(1, ['4GB']), 'C does not survive the loss of HV-01', false],
+    ['one node', designOf(1, ['4GB']), 'C does not survive the loss of HV-01', false],
   ])('gives a verdict: %s', (_, design, verdict, isSound) => {
     expect(reported(design)).toMatchObject({ verdict, isSound });
   });
@@ -59,26 +63,21 @@ describe('the report of a design', () => {
       'why a failover takes minutes',
       designOf(2, ['4GB', '4GB']),
       [
-        'When one of the 2 hosts fails, its virtual machines are back on the others after 5 min 30 s at most, including 4 min in which Windows waits for the host to return.',
+        'When one of the 2 nodes fails, its virtual machines are back on the others after 5 min 30 s at most, including 4 min in which Windows waits for the node to return.',
       ],
     ],
     [
       'how many stay down',
       designOf(2, ['29GB', '4GB']),
-      ['When one of the 2 hosts fails, 1 virtual machine stays down until it is repaired.'],
+      ['When one of the 2 nodes fails, 1 virtual machine stays down until it is repaired.'],
     ],
     [
-      'what nothing else can run',
-      `${designOf(2, ['4GB'])}\n${localMachine}`,
-      ['PRINT stays down until the host is repaired.'],
-    ],
-    [
-      'what two hosts take down, with what only one can run',
+      'what two nodes take down, with what only one can run',
       `${designOf(3, ['15GB', '15GB'])}\n${localMachine}`,
-      ['When two hosts fail at once, 2 to 3 virtual machines stay down until one is repaired.'],
+      ['Two nodes at once are too many: if HV-01 and HV-02 fail, 2 virtual machines stay down.'],
     ],
     [
-      'that a host is paused',
+      'that a node is paused',
       designOf(3, ['4GB']).replace('node "HV-03" {', 'node "HV-03" { state = paused '),
       ['HV-03 is paused and takes no virtual machines until it is resumed.'],
     ],
@@ -94,47 +93,47 @@ describe('the report of a design', () => {
       0,
       '2 virtual machines, 1 of them off',
     ],
-    ['memory is left', designOf(2, ['4GB', '4GB']), 2, '21.9 GB free with one host lost'],
-    ['one outside the cluster', `${designOf(2, ['4GB'])}\n${localMachine}`, 2, '15.9 GB free with one host lost'],
-    ['memory is missing', designOf(2, ['20GB', '20GB']), 2, '20.1 GB of virtual machines down with one host lost'],
+    ['memory is left', designOf(2, ['4GB', '4GB']), 2, '21.9 GB free with one node lost'],
+    ['one outside the cluster', `${designOf(2, ['4GB'])}\n${localMachine}`, 2, '15.9 GB free with one node lost'],
+    ['memory is missing', designOf(2, ['20GB', '20GB']), 2, '1 VM down with one node lost'],
   ])('has figures: %s', (_, design, position, figure) => {
     const { value, label } = reported(design).figures[position] ?? {};
     expect(`${String(value)} ${String(label)}`).toBe(figure);
   });
 
   it.each<readonly [string, string, number, string, string]>([
-    ['hosts', designOf(3, ['4GB', '4GB']), 0, '2 run on 2 hosts, 1 on each.', 'Placement today'],
-    ['too large', designOf(2, ['4GB', '40GB']), 0, '1 runs on 1 host. 1 cannot start at once.', 'Placement today'],
+    ['nodes', designOf(3, ['4GB', '4GB']), 0, '2 run on 2 nodes, 1 on each.', 'Placement today'],
+    ['too large', designOf(2, ['4GB', '40GB']), 0, '1 runs on 1 node. 1 cannot start at once.', 'Placement today'],
     [
       'sum',
       designOf(2, ['4GB']),
       1,
-      'The running virtual machines, plus 64 MB for each. Of 64 GB installed, the hosts keep 4 GB.',
+      'The running virtual machines, plus 64 MB for each. Of 64 GB installed, the nodes keep 4 GB.',
       'Capacity',
     ],
     [
-      'largest host',
+      'largest node',
       withLargeHost(3),
       2,
       'Worst case: without HV-02, the remaining 2 have 60 GB, and 4.1 GB are in use.',
       'Capacity',
     ],
     [
-      'many hosts',
+      'many nodes',
       withLargeHost(9),
       2,
       'Worst case: without HV-02, the remaining 8 have 240 GB, and 4.1 GB are in use.',
       'Capacity',
     ],
-    ['one host', designOf(1, ['4GB']), 2, 'Worst case: without HV-01, no host can take virtual machines.', 'Capacity'],
+    ['one node', designOf(1, []), 2, 'Worst case: without HV-01, no node can take virtual machines.', 'Capacity'],
     [
-      'equal hosts',
+      'equal nodes',
       designOf(2, ['4GB']),
       2,
-      'Without any one host, the remaining host has 30 GB, and 4.1 GB are in use.',
+      'Without any one node, the remaining node has 30 GB, and 4.1 GB are in use.',
       'Capacity',
     ],
-    ['no host', 'cluster "C" { version = "2022" }', 2, 'No host is up.', 'Capacity'],
+    ['no node', 'cluster "C" { version = "2022" }', 2, 'No node is up.', 'Capacity'],
     [
       'too little',
       designOf(2, ['20GB', '20GB']),
@@ -158,11 +157,11 @@ describe('the report of a design', () => {
 
   it.each<readonly [string, string, readonly string[]]>([
     [
-      'few hosts',
+      'few nodes',
       withLargeHost(2),
-      ['HV-01|30 GB|4.1 GB|down|4.1 GB', 'All hosts|92 GB|4.1 GB|4.1 GB|4.1 GB', 'Free||87.9 GB|57.9 GB|25.9 GB'],
+      ['HV-01|30 GB|4.1 GB|down|4.1 GB', 'All nodes|92 GB|4.1 GB|4.1 GB|4.1 GB', 'Free||87.9 GB|57.9 GB|25.9 GB'],
     ],
-    ['many hosts', withLargeHost(9), ['HV-02|62 GB|0 MB|down|4.1 GB|HV-01', 'Free||297.9 GB|235.9 GB||']],
+    ['many nodes', withLargeHost(9), ['HV-02|62 GB|0 MB|down|4.1 GB|HV-01', 'Free||297.9 GB|235.9 GB||']],
   ])('adds up the memory of %s', (_, design, rows) => {
     expect(rowsOf(reported(design), 'Capacity').map((row) => row.join('|'))).toEqual(expect.arrayContaining([...rows]));
   });
@@ -176,17 +175,18 @@ describe('the report of a design', () => {
     ]);
   });
 
-  it.each<readonly [string, readonly string[], string]>([
-    ['one is worst', ['28GB', '28GB', '4GB', '4GB', '4GB'], 'worst is HV-01 and HV-02: no node has enough free memory'],
-    ['all are alike', ['20GB', '4GB', '20GB', '20GB'], '1 virtual machine stays down: no node has enough free memory'],
-  ])('says what two hosts keep down: %s', (_, memory, why) => {
-    expect(rowsOf(reported(designOf(memory.length, memory)), 'What was tested').at(-1)?.[3]).toBe(why);
+  it.each<readonly [string, readonly string[], string, string]>([
+    ['are too many', ['20GB', '4GB', '20GB', '20GB'], 'two nodes at once, such as HV-01 and HV-03', 'until repair'],
+    ['can fail', ['4GB', '4GB', '4GB', '4GB'], 'any two nodes at once', 'no lasting outage'],
+  ])('says whether two nodes %s', (_, memory, failure, outage) => {
+    const [what, , out] = rowsOf(reported(designOf(memory.length, memory)), 'What was tested').at(-1) ?? [];
+    expect([what, out]).toEqual([failure, outage]);
   });
 
   it.each<readonly [string, readonly (readonly string[])[]]>([
     ['hyper-converged', []],
     ['stretched-sites', []],
-    ['node-in-reserve', [['SAN1', 'storage', '3', 'RECORDS-01, IMAGING-01, LAB-01', noDisk]]],
+    ['node-in-reserve', [['SAN1', 'storage', '3', 'RECORDS-01, IMAGING-01 and LAB-01', noDisk]]],
   ])('has the same single points of failure in both tables: %s', (name, points) => {
     const report = reported(readFileSync(`examples/${name}.hacluster`, 'utf8'));
     expect(rowsOf(report, 'Single points of failure')).toEqual(points);
@@ -198,38 +198,58 @@ describe('the report of a design', () => {
 
   it('lists a storage as single point of failure, and not its disks', () => {
     expect(rowsOf(reported(designOf(3, ['4GB', '4GB'])), 'Single points of failure')).toEqual([
-      ['SAN', 'storage', '2', 'VM1, VM2', noDisk],
+      ['SAN', 'storage', '2', 'VM1 and VM2', noDisk],
     ]);
   });
 
-  it('counts file servers, and no virtual machine that somebody has to start', () => {
+  it('names a file server with one possible owner as not protected, and counts the loss of its storage', () => {
     const design = `${designOf(2, ['4GB', '4GB'])}
 disk Data { storage = SAN  volume "E:" { } }
 group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  generic_service Share { depends_on = Data } }`;
     const report = reported(design.replace('owner = HV-02', 'owner = HV-02  priority = no_auto_start'));
-    expect(report.verdict).toBe('C does not survive the loss of HV-01');
-    expect(report.sentences).toContain('Files stays down until the host is repaired.');
-    expect(rowsOf(report, 'Single points of failure')).toEqual([
-      ['HV-01', 'host', '1', 'Files', ''],
-      ['SAN', 'storage', '2', 'VM1, Files', noDisk],
+    expect(report.verdict).toBe('C survives the loss of any one node, except 1 role that is not protected: Files');
+    expect(rowsOf(report, 'What was tested')).toContainEqual([
+      'node HV-01',
+      '2',
+      'until repair',
+      '1 role stays down: not protected',
     ]);
+    expect(rowsOf(report, 'Single points of failure')).toEqual([['SAN', 'storage', '2', 'VM1 and Files', noDisk]]);
     expect(rowsOf(report, 'Inventory')).toContainEqual(['Files', 'HV-01', 'medium']);
   });
 
+  it('does not say that anything survives if the cluster restarts no virtual machine', () => {
+    const report = reported(
+      designOf(3, ['4GB', '4GB']).replace(/owner = \S+/g, '$& priority = no_auto_start state = online'),
+    );
+    expect(report.verdict).toBe('C does not survive the loss of HV-01 or HV-02');
+    expect(report.sentences.join(' ')).not.toContain('Any two');
+  });
+
+  it('lists a network as not tested if no virtual machine names its switch', () => {
+    const report = reported(`${designOf(2, ['4GB'])}\nnetwork LAN { }\nnetwork Heartbeat { role = cluster }`);
+    expect(rowsOf(report, 'What was tested')).toContainEqual(['network LAN', '', 'not tested', 'see below']);
+  });
+
   it.each<readonly [string, string, string, string]>([
-    ['a virtual machine that one host alone can run', localMachine, 'host HV-02', 'nothing else can run it'],
+    [
+      'a virtual machine that one node alone can run',
+      localMachine,
+      'node HV-02',
+      'it is not clustered, and its node is down',
+    ],
     [
       'a file server without its storage',
       'disk Data { storage = SAN  volume "E:" }\ngroup Files { owner = HV-01  physical_disk Data  file_server FS { depends_on = Data } }',
       'storage SAN',
-      '1 role stays down',
+      noDisk,
     ],
   ])('gives only reasons that it knows: %s', (_, text, failure, why) => {
     const rows = rowsOf(reported(`${designOf(3, [])}\n${text}`), 'What was tested');
     expect(rows).toContainEqual([failure, expect.any(String), 'until repair', why]);
   });
 
-  it('counts a virtual machine whose host in the design has no path to its storage', () => {
+  it('counts a virtual machine whose node in the design has no path to its storage', () => {
     const machines = ['64GB', '64GB', '64GB', '56GB'].map(
       (memory, index) =>
         `group VM${String(index + 1)} { owner = N${String(4 - index)}  virtual_machine VM${String(index + 1)} { memory = ${memory}  vhd "\\\\fs\\vms\\${String(index)}.vhdx" { } } }`,
@@ -241,16 +261,16 @@ disk S1 { storage = FS  volume "\\\\fs\\vms" { } }
 ${machines.join('\n')}`);
     expect(report.verdict).toBe('C does not survive the loss of N1, N2 or N3');
     expect(report.sentences).toContain(
-      'VM1 cannot start at once on its host in the design; the cluster starts it later.',
+      'VM1 cannot start at once on its node in the design; the cluster starts it later.',
     );
-    expect(rowsOf(report, 'What was tested')).toContainEqual(['host N4', '0', 'no outage', '']);
+    expect(rowsOf(report, 'What was tested')).toContainEqual(['node N4', '1', 'up to 1 min 30 s', 'starts elsewhere']);
   });
 
   it('says what was interrupted and for how long', () => {
     const rows = rowsOf(reported(designOf(3, ['4GB', '4GB'])), 'What was tested');
-    expect(rows).toContainEqual(['host HV-03', '0', 'no outage', '']);
+    expect(rows).toContainEqual(['node HV-03', '0', 'no outage', '']);
     expect(rows).toContainEqual([
-      'host HV-01',
+      'node HV-01',
       '1',
       expect.stringMatching(/^up to \d/),
       expect.stringMatching(/^waits 4 min for/),

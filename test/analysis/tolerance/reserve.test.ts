@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { benchOf, runOf } from '../../src/analysis/outcome';
-import { reserveOf } from '../../src/analysis/tolerance/reserve';
-import type { Reserve } from '../../src/analysis/tolerance/reserve';
-import { clusterOf } from '../support/design';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { reserveOf } from '../../../src/analysis/tolerance/reserve';
+import type { Reserve } from '../../../src/analysis/tolerance/reserve';
+import { clusterOf } from '../../support/design';
 
 /** Memory in GB of the virtual machines on a host, in groups and outside groups. */
 interface Load {
@@ -24,7 +24,7 @@ function reserve(loads: readonly Load[], failures: number): Reserve {
     return [`node ${name} { memory = 32GB  memory_reserve = 9GB }`, ...groups, ...local].join('\n');
   });
   const cluster = clusterOf(`cluster C { }\n${hosts.join('\n')}\n`);
-  return reserveOf(cluster, runOf(benchOf(cluster), []).initial, failures);
+  return reserveOf(cluster, new FailureSimulator(cluster).atRest.run.initial, failures);
 }
 
 const published: readonly Load[] = [

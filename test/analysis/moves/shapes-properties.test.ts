@@ -1,10 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { tryMoves } from '../../src/analysis/moves/moves';
-import { verifyReport } from '../../src/analysis/report';
-import { finished } from '../../src/model/slices';
-import { clusterOf } from '../support/design';
-import { finished as verified } from './support';
+import { tryMoves } from '../../../src/analysis/moves/moves';
+import { finished } from '../../../src/model/slices';
+import { clusterOf } from '../../support/design';
 
 /** Where the files of a group are stored. This determines on which nodes it can run. */
 const places = [
@@ -107,20 +105,6 @@ function textOf({ nodes, reached, groups }: Design, rule: string): string {
 }
 
 describe('groups that differ in where they can run are not alike', () => {
-  it('for verify', () => {
-    fc.assert(
-      fc.property(designs, fc.integer({ min: 1, max: 2 }), ruleKinds, (design, failures, rule) => {
-        const cluster = clusterOf(textOf(design, rule));
-        const request = { failures, kinds: ['node'], ordered: false } as const;
-        const [once, each] = [true, false].map((isAlike) =>
-          verifyReport(verified(cluster, request, isAlike), undefined),
-        );
-        expect(once).toEqual(each);
-      }),
-      { numRuns: 60, examples: examples.map((design) => [design, 1, '']) },
-    );
-  });
-
   it('for planned moves', () => {
     fc.assert(
       fc.property(designs, ruleKinds, (design, rule) => {

@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isRoomy } from '../../src/analysis/packing';
-import { pack } from '../../src/analysis/placement/packing';
-import type { Item, Place } from '../../src/analysis/placement/packing';
+import { pack } from '../../../src/analysis/placement/packing';
+import type { Item, Place } from '../../../src/analysis/placement/packing';
 
 function itemsOf(
   needs: readonly number[],
@@ -83,21 +82,5 @@ describe('pack', () => {
     expect(pack(itemsOf(needs, places), placesOf(free)).fits).not.toBe(true);
     const tight = needs.reduce((sum, one) => sum + one, 0) / 20;
     expect(pack(itemsOf(needs, places), placesOf(free.map(() => Math.ceil(tight)))).fits).toBe(undefined);
-  });
-
-  it('fits in any order if it reports a fit', () => {
-    fc.assert(
-      fc.property(cases, fc.infiniteStream(fc.nat(5)), ({ free, items }, choices) => {
-        if (!isRoomy(items, placesOf(free))) return;
-        const left = [...free];
-        for (const item of items) {
-          const rooms = item.places.filter((place) => (left[place] ?? 0) >= item.needsMb);
-          expect(rooms.length).toBeGreaterThan(0);
-          const place = rooms[choices.next().value % rooms.length] ?? 0;
-          left[place] = (left[place] ?? 0) - item.needsMb;
-        }
-      }),
-      { numRuns: 500 },
-    );
   });
 });

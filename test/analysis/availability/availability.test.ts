@@ -1,14 +1,13 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sayContribution } from '../../src/analysis';
-import { expectAvailability } from '../../src/analysis/availability/availability';
-import type { Availability } from '../../src/analysis/availability/availability';
-import { faultKinds } from '../../src/analysis/failures/fault-kinds';
-import type { FaultKind } from '../../src/analysis/failures/fault-kinds';
-import { finished } from '../../src/model/slices';
-import { soundDesign } from '../cli/run';
-import { clusterOf } from '../support/design';
-import { clusterText, clusters } from './random-cluster';
+import { expectAvailability } from '../../../src/analysis/availability/availability';
+import type { Availability, Contribution } from '../../../src/analysis/availability/availability';
+import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
+import type { FaultKind } from '../../../src/analysis/failures/fault-kinds';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { finished } from '../../../src/model/slices';
+import { describeContribution } from '../../../src/presentation/availability';
+import { soundDesign } from '../../cli/run';
+import { clusterOf } from '../../support/design';
 
 const hours = 3_600_000;
 
@@ -20,8 +19,12 @@ function designWith(added: Readonly<Record<string, string>>): string {
   );
 }
 
+function estimate(text: string, kinds: readonly FaultKind[]): Availability {
+  return finished(expectAvailability(new FailureSimulator(clusterOf(text)), kinds));
+}
+
 function expected(added: Readonly<Record<string, string>>, kinds: readonly FaultKind[] = faultKinds): Availability {
-  return finished(expectAvailability(clusterOf(designWith(added)), kinds));
+  return estimate(designWith(added), kinds);
 }
 
 /** Returns what causes outages of VM1, with the minutes per year. */
@@ -62,11 +65,9 @@ describe('expected availability', () => {
   it('lets the second host fail when the cluster has adapted to the loss of the first', () => {
     const nodes = ['HV1', 'HV2', 'HV3'].map((name) => `node ${name} { memory = 64GB  mtbf = 365d  mttr = 1d }`);
     const machine = 'group VM1 { owner = HV1  virtual_machine VM1 { memory = 4GB } }';
-    const cluster = clusterOf(
-      ['cluster C { version = "2022"  quorum { witness = "\\\\FS\\W" } }', ...nodes, machine].join('\n'),
-    );
+    const text = ['cluster C { version = "2022"  quorum { witness = "\\\\FS\\W" } }', ...nodes, machine].join('\n');
     // Both at the same time take the quorum, one after the other do not.
-    expect(causes(finished(expectAvailability(cluster, ['node'])))).toEqual([['HV1', 5.5]]);
+    expect(causes(estimate(text, ['node']))).toEqual([['HV1', 5.5]]);
   });
 
   it('counts a server as failed until its data in a storage pool is repaired', () => {
@@ -85,9 +86,7 @@ describe('expected availability', () => {
       disk,
       machine,
     ].join('\n');
-    const pairs = causes(finished(expectAvailability(clusterOf(text), ['node']))).filter(([names]) =>
-      names.includes(' '),
-    );
+    const pairs = causes(estimate(text, ['node'])).filter(([names]) => names.includes(' '));
     // In either order 3.65 times a year, and 7 h 5 min of 100 days: 0.0215 times, for an hour and the start of host and guest.
     expect(pairs.find(([names]) => names === 'N1 N2')).toEqual(['N1 N2', 1.4]);
     expect(pairs).toHaveLength(3);
@@ -99,22 +98,33 @@ describe('expected availability', () => {
     expect(causes(found)).toHaveLength(1);
   });
 
-  it('needs no run with the repair of a node if everything already runs elsewhere', () => {
-    fc.assert(
-      fc.property(clusters, (random) => {
-        const text = clusterText(random).replace(/^node "[^"]*" \{/gm, '$& mtbf = 365d ');
-        const [quick, thorough] = [false, true].map((isThorough) =>
-          finished(expectAvailability(clusterOf(text), ['node'], isThorough)),
-        );
-        expect(quick).toEqual(thorough);
-      }),
-      { seed: 27, numRuns: 8 },
-    );
+  it.each<readonly [string, string, string, readonly (readonly [string, number])[]]>([
+    ['a role', 'group VM1 { owner = A  generic_service Share { } }', '', [['A', 0.2]]],
+    [
+      'an assumed hour after the repair for what only an administrator starts',
+      'group VM1 { owner = A  priority = no_auto_start  state = online  virtual_machine VM1 { memory = 4GB } }',
+      '',
+      [['A', 300]],
+    ],
+    [
+      'the worse of the placement as written and the balanced one',
+      'group VM1 { owner = C  virtual_machine VM1 { memory = 24GB } }',
+      'group VM2 { owner = C  virtual_machine VM2 { memory = 32GB } }',
+      [['A', 5.5]],
+    ],
+  ])('counts %s', (_, group, other, contributions) => {
+    const text = `cluster X { version = "2022"  quorum { witness = "\\\\FS\\W" } }
+node A { memory = 64GB  mtbf = 365d  mttr = 4h }
+node B { memory = 64GB }
+node C { memory = 64GB }
+${group}
+${other}`;
+    expect(causes(estimate(text, ['node']))).toEqual(contributions);
   });
 
   it('counts what does not come up at all as down all year', () => {
     const text = soundDesign.replaceAll('memory        = 2GB', 'memory        = 20GB');
-    const { subjects } = finished(expectAvailability(clusterOf(text), ['node']));
+    const { subjects } = estimate(text, ['node']);
     expect(subjects.map(({ downtime_ms }) => downtime_ms / hours)).toEqual([8760, 8760]);
   });
 });
@@ -123,7 +133,7 @@ const host = { kind: 'node', name: 'HV-01', key: 'hv-01' } as const;
 const storage = { kind: 'storage', name: 'SAN', key: 'san' } as const;
 
 describe('what a downtime consists of', () => {
-  it.each<readonly [string, Parameters<typeof sayContribution>[0]]>([
+  it.each<readonly [string, Omit<Contribution, 'needsAdministrator'>]>([
     ['1 min 30 s from node HV-01 (once a year, 1 min 30 s each)', { faults: [host], downtime_ms: 90_000, times: 1 }],
     ['3 min from node HV-01 (2 times a year, 1 min 30 s each)', { faults: [host], downtime_ms: 180_000, times: 2 }],
     [
@@ -132,6 +142,6 @@ describe('what a downtime consists of', () => {
     ],
     ['365 d from the start: it does not come online', { faults: [], downtime_ms: 365 * 86_400_000, times: 0 }],
   ])('%s', (text, contribution) => {
-    expect(sayContribution(contribution)).toBe(text);
+    expect(describeContribution({ ...contribution, needsAdministrator: false })).toBe(text);
   });
 });

@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { failureEffects, planEffects, smallestSetsOf } from '../../../src/analysis/tolerance/effects';
+import type { EffectsRequest, FailureEffects } from '../../../src/analysis/tolerance/effects';
+import type { Cluster } from '../../../src/model/cluster';
+import { atOnce, headOf, machineGroup } from '../../simulation/support';
+import { clusterOf } from '../../support/design';
+
+function effectsOf(cluster: Cluster, request: EffectsRequest): readonly FailureEffects[] {
+  return [...failureEffects(new FailureSimulator(cluster), request)].flatMap(({ found }) => found ?? []);
+}
+
+/** What is found, as lines: `HV-01: Big memory, Small interrupted`. */
+function linesOf(cluster: Cluster, request: EffectsRequest): readonly string[] {
+  const { faults, services } = planEffects(cluster, request);
+  return effectsOf(cluster, request).map(({ faults: set, effects }) => {
+    const outcomes = effects.map(
+      ({ service, outcome, why = '' }) => `${services[service]?.name ?? '?'} ${outcome === 'down' ? why : outcome}`,
+    );
+    return `${set.map((one) => faults[one]?.name).join(' + ')}: ${outcomes.join(', ')}`;
+  });
+}
+
+describe('the effects of failures', () => {
+  const cluster = clusterOf(
+    [
+      headOf({ nodes: 4, version: '2022', cluster: `${atOnce}  auto_balancer_mode = off` }),
+      machineGroup({ name: 'Big', group: 'owner = HV-01', memory: '20GB' }),
+      machineGroup({ name: 'Other', group: 'owner = HV-02', memory: '20GB' }),
+      machineGroup({ name: 'Third', group: 'owner = HV-03', memory: '20GB' }),
+      machineGroup({ name: 'Small', group: 'owner = HV-02' }),
+      machineGroup({ name: 'Tied', group: 'owner = HV-01', machine: 'possible_owners = [HV-01]' }),
+    ].join('\n'),
+  );
+
+  it.each<readonly [string, EffectsRequest, readonly string[]]>([
+    [
+      'each single failure',
+      { failures: 1, kinds: ['node', 'storage'] },
+      [
+        'HV-01: Big interrupted, Tied unprotected',
+        'HV-02: Other interrupted, Small interrupted',
+        'HV-03: Third interrupted',
+        'HV-04: ',
+        'SAN: Big disk, Other disk, Third disk, Small disk, Tied disk',
+      ],
+    ],
+    [
+      'of two at once those that keep down what survives each alone',
+      { failures: 2, kinds: ['node'] },
+      [
+        'HV-01: Big interrupted, Tied unprotected',
+        'HV-02: Other interrupted, Small interrupted',
+        'HV-03: Third interrupted',
+        'HV-04: ',
+        'HV-01 + HV-02: Big interrupted, Other memory, Small interrupted, Tied unprotected',
+        'HV-01 + HV-03: Big interrupted, Third memory, Tied unprotected',
+        'HV-01 + HV-04: Big memory, Tied unprotected',
+        'HV-02 + HV-03: Other interrupted, Third memory, Small interrupted',
+        'HV-02 + HV-04: Other memory, Small interrupted',
+        'HV-03 + HV-04: Third memory',
+      ],
+    ],
+  ])('are those of %s', (_, request, lines) => {
+    expect(linesOf(cluster, request)).toEqual(lines);
+  });
+
+  it('begin with what is down without any failure', () => {
+    const full = clusterOf(
+      [
+        headOf({ nodes: 2, version: '2022' }),
+        ...['A', 'B', 'C'].map((name) => machineGroup({ name, group: 'owner = HV-01', memory: '20GB' })),
+      ].join('\n'),
+    );
+    expect(linesOf(full, { failures: 1, kinds: ['witness'] })[0]).toBe(': C memory');
+  });
+
+  it('of kinds with too many combinations are those of single failures', () => {
+    const disks = Array.from({ length: 400 }, (_, index) => `disk "D${index}" { storage = SAN }`).join('\n');
+    const large = clusterOf(`${headOf({ nodes: 3 })}\n${disks}`);
+    expect(planEffects(large, { failures: 2, kinds: ['disk', 'node'] })).toMatchObject({ alone: ['disk'], total: 407 });
+    expect(planEffects(large, { failures: 1, kinds: ['disk', 'node'] })).toMatchObject({ alone: [], total: 404 });
+  });
+
+  it('give the smallest sets that keep a service down', () => {
+    const found = effectsOf(cluster, { failures: 2, kinds: ['node'] });
+    expect([0, 3, 4].map((service) => smallestSetsOf(found, service))).toEqual([[[0, 3]], [], [[0]]]);
+  });
+});
