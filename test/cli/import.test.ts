@@ -69,7 +69,7 @@ describe('hacluster import', () => {
     expect(await next()).toBe(`capacity "${output}"`);
     expect(await next('--hosts', '4', '--host-memory', '96GB')).toBe(`capacity "${output}" --host-memory 96GB`);
     const { stdout } = await run(['capacity', output, '--host-memory', '96GB']);
-    expect(stdout).toMatch(/hosts? with 96 GB/);
+    expect(stdout).toMatch(/^You need 2 nodes with 96 GB/);
   });
 
   it('leads from an inventory without hosts to an answer', async () => {
