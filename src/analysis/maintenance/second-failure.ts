@@ -77,6 +77,15 @@ interface StepSearch {
 /** A node that must not fail. */
 type Critical = Omit<Risk, 'others' | 'until_ms'>;
 
+/** The load balancer can move groups until a failover begins, so the groups of the node have to find memory in any placement. */
+function isProved(proof: SurvivalProof, fault: Fault): boolean {
+  if (!proof.addsNoLoss([fault])) return false;
+  const { nodes, largestMb } = proof.damageOf(fault);
+  const largest = nodes.flatMap(({ groups }) => groups).filter((one) => one.needsMb === largestMb.get(one.nodes));
+  const damages = proof.damagesOf([fault]);
+  return largest.every((group) => proof.alwaysPlaces(group, damages));
+}
+
 /** Finds the risks of the steps of one plan. They have to be asked for in their order. */
 export class SecondFailures {
   readonly #nodes: readonly Fault[];
@@ -96,7 +105,7 @@ export class SecondFailures {
   }
 
   /**
-   * Fails each other node when the host is off, again before it starts if anything has happened since, and during its storage
+   * Fails each other node when the host is off, again just before it starts, and during its storage
    * repair. `offAnyway`: services that wait for the host, so that a second failure is not to blame.
    */
   *risksOf(step: HostUpdate, offAnyway: readonly Service[]): Generator<undefined, StepRisks, undefined> {
@@ -108,9 +117,8 @@ export class SecondFailures {
       replay: () => (replay ??= this.#replayFor(step)),
     };
     const [first_ms, last_ms] = [drained_ms + second_ms, started_ms - second_ms];
-    const hasMoves = this.run.events.some(({ time_ms }) => time_ms >= first_ms && time_ms < last_ms);
     let critical = yield* this.#criticalAt(search, first_ms);
-    if (critical.length === 0 && hasMoves) critical = yield* this.#criticalAt(search, last_ms);
+    if (critical.length === 0) critical = yield* this.#criticalAt(search, last_ms);
     const repair_ms = returned_ms + second_ms;
     const inRepair = repair_ms < to_ms ? yield* this.#criticalAt(search, repair_ms) : [];
     if (critical.length > 0) this.#suspects = [host, ...critical.map((one) => one.host)];
@@ -158,7 +166,7 @@ export class SecondFailures {
     const found: Critical[] = [];
     for (const fault of others.sort((one, other) => isSuspect(other) - isSuspect(one))) {
       if (found.length === maxCriticalNodes) break;
-      if (proof?.addsNoLoss([fault]) && this.#survivesAlone(fault)) continue;
+      if (proof && isProved(proof, fault) && this.#survivesAlone(fault)) continue;
       yield;
       const { simulator, offset_ms, actions } = replay();
       const all = [...actions.filter(({ time_ms }) => time_ms < at_ms), faultAction(fault, at_ms)];

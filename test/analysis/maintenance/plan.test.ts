@@ -303,6 +303,15 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
     expect([plan.isPossible, found]).toEqual([isPossible, reasons]);
   });
 
+  it('sees that the load balancer takes the reserve while a host is off', () => {
+    const text = smallDesign(4, ['49@H2', '13@H1', '40@H1']);
+    const risks = [10, 45].map((minutes) => {
+      const request = { order: ['H4'], update_ms: minutes * 60_000 };
+      return finished(planMaintenance(clusterOf(text), request)).steps[0]?.risk?.host;
+    });
+    expect(risks).toEqual([undefined, 'H2']);
+  });
+
   it.each([
     [47, false],
     [48, true],
