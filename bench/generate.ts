@@ -55,3 +55,56 @@ export function ownDesign(nodes: number, machines: number): string {
     `\nscenario "One node is lost" {\n  at 0s fail node ${nodeName(1)}\n  expect cluster running\n}\n`,
   ].join('\n');
 }
+
+/** Sizes of virtual machines in GB, each as often as it is common. */
+const mixedSizes = [1, 2, 2, 4, 4, 4, 4, 8, 8, 8, 8, 12, 16, 16, 32];
+
+/**
+ * A design like a real inventory: Windows Server 2025, virtual machines of mixed sizes and priorities on Cluster Shared Volumes, some guest
+ * clusters and roles, and an `mtbf` for nodes and storage. The virtual machines take 70 % of the memory that is left after a node has failed.
+ */
+export function mixedDesign(nodes: number, machines: number): string {
+  // A fixed sequence (Lehmer's generator), so that every run measures the same design.
+  let seed = 1;
+  const pick = <T>(items: readonly T[]): T | undefined =>
+    items[(seed = (seed * 48_271) % 2_147_483_647) % items.length];
+  const times = (count: number, text: (number: number) => string): readonly string[] =>
+    Array.from({ length: count }, (_, index) => text(index + 1));
+  const sizes = Array.from({ length: machines }, () => pick(mixedSizes) ?? 0);
+  const nodeGb = Math.ceil(sizes.reduce((sum, gb) => sum + gb, 0) / 0.7 / (nodes - 1)) + 4;
+  const volumes = Math.ceil(machines / 125);
+  const folderOf = (volume: number): string => `C:\\ClusterStorage\\Volume${volume}`;
+  const rates = 'mtbf = 500d  mttr = 8h';
+  // Each goes to the node with the least memory in use, as an administrator would place it.
+  const loads = Array.from({ length: nodes }, () => 0);
+  const machine = (number: number): string => {
+    const gb = sizes[number - 1] ?? 0;
+    const node = loads.indexOf(Math.min(...loads));
+    loads[node] = (loads[node] ?? 0) + gb;
+    const priority = pick(['high', 'medium', 'medium', 'medium', 'low']) ?? '';
+    const vhd = `vhd "${folderOf((number % volumes) + 1)}\\VM${number}.vhdx" { size = 60GB }`;
+    return `group VM${number} { owner = HV${node + 1}  priority = ${priority}  virtual_machine VM${number} { memory = ${gb}GB  ${vhd} } }`;
+  };
+  return [
+    'cluster MIXED { version = "2025"  quorum { witness = "\\\\FILES\\Witness" } }',
+    'network LAN { role = cluster_and_client }',
+    'network Heartbeat { role = cluster }',
+    ...times(nodes, (number) => `node HV${number} { memory = ${nodeGb}GB  memory_reserve = 4GB  ${rates} }`),
+    `storage SAN { kind = fibre_channel  ${rates} }`,
+    ...times(
+      volumes,
+      (number) => `disk CSV${number} { storage = SAN  shared_volume = true  volume "${folderOf(number)}" }`,
+    ),
+    ...times(machines, machine),
+    ...times(
+      Math.floor(machines / 100),
+      (number) =>
+        `guest_cluster GC${number} { members = [VM${number * 100 - 1}, VM${number * 100}]  quorum { witness = "\\\\FILES\\GC${number}" }  group App${number} { generic_service Service${number} { } } }`,
+    ),
+    ...times(
+      2,
+      (number) => `group Role${number} { owner = HV${number}  ip_address Address${number} { network = LAN } }`,
+    ),
+    '',
+  ].join('\n');
+}

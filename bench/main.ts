@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
-import { measureAnalysis } from './analysis';
+import { measureCommands } from './commands';
 import { measureCore } from './core';
 import { damage } from './damage';
 import { measureDebug } from './debug';
@@ -23,7 +23,7 @@ const parts: Readonly<Record<string, (nodes: number, machines: number, places: P
     core: measureCore,
     server: measureServing,
     simulation: measureFaults,
-    analysis: measureAnalysis,
+    commands: measureCommands,
     debug: measureDebug,
     timeline: measureTimeline,
     pictures: measurePictures,

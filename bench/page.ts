@@ -1,3 +1,4 @@
+import { commandFigureName, commandSizes, maxTimesCheck, measuredCommands } from './commands';
 import type { Figure } from './measure';
 
 /** The machine of a measurement, and the size of its design. */
@@ -16,15 +17,6 @@ const headlines: readonly (readonly [name: string, what: string])[] = [
   ['edit to picture on the screen, placement', 'keystroke, until the diagram is updated'],
   ['the same, processor time', 'simulate the failure of a node (processor time)'],
   ['events of a long run in a second of processor time', 'simulated events per second (processor time)'],
-  ['verify all pairs of nodes', 'verify all pairs of nodes (processor time)'],
-  ['verify all triples of nodes', 'verify all triples of nodes, with 1,000 virtual machines (processor time)'],
-  ['cut sets of a machine', 'find the pairs of faults that stop a virtual machine, of 1,000 (processor time)'],
-  ['expected downtime', 'expected downtime of all virtual machines (processor time)'],
-  ['capacity', 'plan the capacity of 8 nodes with 300 virtual machines (processor time)'],
-  [
-    'cut sets of up to 9 faults, 16 nodes, this project, calculation',
-    'find 24,312 minimal combinations of faults, 16 nodes (aim: as `scram`)',
-  ],
 ];
 
 const format = (value: number): string =>
@@ -35,6 +27,18 @@ function rowOf(what: string, { unit, median, p95, bar }: Figure, date: string): 
   return `| ${what} | ${format(median)} ${unit} | ${format(p95)} ${unit} | ${aim} | ${date} |`;
 }
 
+/** Returns the row of a command: for each design its time as a multiple of `check`, and its peak memory. */
+function commandRow(label: string, figures: readonly Figure[], date: string): string | undefined {
+  const medianOf = (name: string): number | undefined => figures.find((one) => one.name === name)?.median;
+  const cells = commandSizes.flatMap((size) => {
+    const name = commandFigureName(label, size);
+    const [ms, mb, check] = [name, `${name}, memory`, commandFigureName('check', size)].map(medianOf);
+    if (ms === undefined || mb === undefined || check === undefined) return [];
+    return `${label === 'check' ? `${(ms / 1000).toFixed(1)} s` : `${(ms / check).toFixed(1)} ×`}, ${Math.round(mb)} MB`;
+  });
+  return cells.length === commandSizes.length ? `| \`${label}\` | ${cells.join(' | ')} | ${date} |` : undefined;
+}
+
 /** Returns docs/speed.md with the new figures. Rows that were not measured stay as they are on the `former` page. */
 export function pageOf(setting: Setting, figures: readonly Figure[], former: string): string {
   const { nodes, machines, machine, date } = setting;
@@ -43,11 +47,22 @@ export function pageOf(setting: Setting, figures: readonly Figure[], former: str
     if (figure) return rowOf(what, figure, date);
     return former.split('\n').find((line) => line.startsWith(`| ${what} `)) ?? [];
   });
+  const commandRows = Object.keys(measuredCommands).flatMap(
+    (label) =>
+      commandRow(label, figures, date) ?? former.split('\n').find((line) => line.startsWith(`| \`${label}\` `)) ?? [],
+  );
+  const sizes = commandSizes.map(([count, vms]) => `${count} nodes, ${format(vms)} VMs`);
   return [
     '# Speed',
-    `A design with ${nodes} nodes and ${format(machines)} virtual machines, on ${machine.processors} processors (${machine.model}) with Node.js ${machine.node}.`,
+    `Measured on ${machine.processors} shared processors (${machine.model}) with Node.js ${machine.node}. \`npm run bench -- --page docs/speed.md\` measures again and updates this page. \`--only\` selects parts (see \`scripts/bench.mjs\`), \`--nodes\` and \`--vms\` the size of the design.`,
+    '## In the editor',
+    `The design has ${nodes} nodes and ${format(machines)} virtual machines. An aim applies to the median of repeated runs. _Processor time_ leaves out other work on the computer.`,
     ['| what | median | 95th percentile | aim | measured |', '| --- | --- | --- | --- | --- |', ...rows].join('\n'),
-    `\`npm run bench -- --page docs/speed.md\` measures again and updates this page. The aim applies to the median of repeated runs. _Processor time_ leaves out other work on the computer, starting Node.js and reading the design; with these, \`cutsets\` is slower than \`scram\`, a fault tree analyzer. The benchmark prints all figures.`,
-    `\`--only\` selects parts (see \`scripts/bench.mjs\`), \`--nodes\` and \`--vms\` the size of the design.`,
+    '## Commands',
+    `Each cell is a whole command with its default options: the median of its processor time in three runs, and of its peak memory. The time of \`check\` is in seconds, the others are multiples of it. The aim is at most ${maxTimesCheck} times \`check\` and 1 GB.`,
+    [`| command | ${sizes.join(' | ')} | measured |`, `|${' --- |'.repeat(sizes.length + 2)}`, ...commandRows].join(
+      '\n',
+    ),
+    'The designs (`mixedDesign` in `bench/generate.ts`) have virtual machines of 1 to 32 GB on Cluster Shared Volumes, which take 70 % of the memory that is left after a node has failed. A cluster with little free memory or with many constraints takes longer, because fewer combinations of faults can be [proved harmless](../ARCHITECTURE.md#verdicts) without a run.',
   ].join('\n\n');
 }

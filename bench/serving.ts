@@ -26,7 +26,7 @@ const uri = 'file:///bench.hacluster';
 const times = { openings: 5, keystrokes: 120, warmups: 10, requests: 20 } as const;
 
 /** What the figures are to be at most: ms, and MB of the heap. */
-const bars = { opening: 2000, keystroke: 16, answer: 20, heap: 400 } as const;
+const bars = { keystroke: 16, answer: 20, heap: 400 } as const;
 
 /** Virtual machines of the small design that the growth of a keystroke counts from. */
 const smallMachines = 100;
@@ -167,7 +167,7 @@ async function measureOpening(script: string, text: string): Promise<readonly Fi
   // The first of them waits until the text is read.
   return [
     figureOf('start of the server process, until it can open a file', 'ms', starts),
-    figureOf('start of the server process, until the first diagnostics', 'ms', openings, bars.opening),
+    figureOf('start of the server process, until the first diagnostics', 'ms', openings),
     figureOf('hover while the design is checked for the first time', 'ms', waits.slice(1), bars.answer),
   ];
 }

@@ -159,7 +159,7 @@ function compare(size: (typeof sizes)[number], bundles: string): readonly Figure
       name('this project'),
       'ms',
       times.map((one) => one.ours),
-      theirs.median,
+      size.part === 'process' ? undefined : theirs.median,
     ),
   ];
 }

@@ -76,7 +76,7 @@ function fromState(proof: SurvivalProof, of: Subject, own: readonly GroupTraits[
           lists.map((list) => list.includes(node)),
         ]),
         network === undefined ? [] : networks.map((keys: readonly string[]) => keys.includes(network)),
-        [hasWitness, isPredictable, movingMb, needsRun(damage)],
+        [hasWitness, isPredictable, movingMb, damage.disks.size > 0, needsRun(damage)],
         lists.map((list) => largestMb.get(list)),
         own.map((group) => isAffected(damage, group)),
       ]);

@@ -1,5 +1,6 @@
 /** What a proof of survival (proof.ts) needs to know about a design and its groups, whatever has failed. */
 import { clusterBlocks } from '../../language/schema/cluster';
+import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource, isVirtualMachine } from '../../model/elements';
 import type { ClusterNode, Group, GuestCluster } from '../../model/elements';
@@ -9,7 +10,7 @@ import { disksOfMachine } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { quorumSetup, serverOfShare } from '../../model/quorum';
 import type { ClusterState } from '../../run/state';
-import { balancing, isNever } from '../../simulation/rules';
+import { balancing, firstWithStorageResiliency, isNever } from '../../simulation/rules';
 import type { GroupPart } from '../../simulation/structure/groups';
 import { structureOf } from '../../simulation/structure/structure';
 import { disksOfGroup, foreignDisks, looseDisks } from '../placement/disks';
@@ -28,6 +29,8 @@ export interface GroupTraits {
   readonly nodes: readonly ClusterNode[];
   /** Whether it comes online on any of them that has the memory, and nothing else decides that. */
   readonly isPortable: boolean;
+  /** Whether it tries other nodes when it loses a disk. From 2016 on, a virtual machine is paused on its node unless the disk is in its group. */
+  readonly movesWithoutDisk: boolean;
   /** The guest clusters and NLB clusters that have a member in it, each as kind and name. */
   readonly nested: readonly string[];
 }
@@ -126,6 +129,7 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
       priority: part.priority,
       nodes: reach.nodes,
       isPortable: isUnconstrained && !inFragileGuests.has(group.key) && isPortable(cluster, part),
+      movesWithoutDisk: part.disks.length > 0 || !isAtLeast(cluster.version, firstWithStorageResiliency),
       nested: nestedIn.get(group.key) ?? [],
     };
     groups.set(group, traits);

@@ -8,6 +8,7 @@ import { nodeMb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
 import { endState } from '../../run/state';
 import type { ClusterState } from '../../run/state';
+import type { Subject } from '../../run/trace';
 import { ownerIn, unclusteredMb } from '../placement/snapshot';
 import { elementsFailedBy } from './faults';
 import type { Fault } from './faults';
@@ -62,6 +63,8 @@ export class SurvivalProof {
   readonly nodes: readonly ProofNode[];
   readonly #damages = new Map<Fault, Damage>();
   readonly #earlier: readonly Damage[];
+  /** Guest clusters whose votes are not where they were at the start, so that the loss of a member can end differently. */
+  readonly #withMovedVotes: ReadonlySet<string>;
   /** Memory of all groups, MB. */
   readonly #demandMb: number;
 
@@ -72,8 +75,12 @@ export class SurvivalProof {
     earlier: readonly Fault[],
   ) {
     const { cluster, atRest } = simulator;
-    const changed = state.changedSince?.(atRest.run.initial)?.filter(({ kind }) => kind === 'group') ?? [];
-    const moved = new Set(changed.map(({ name }) => name));
+    const { initial } = atRest.run;
+    const changed = state.changedSince?.(initial) ?? [];
+    const moved = new Set(changed.filter(({ kind }) => kind === 'group').map(({ name }) => name));
+    const hasOtherVotes = ({ kind, name, cluster: guest }: Subject): boolean =>
+      guest !== undefined && state.get(kind, name, 'votes', guest) !== initial.get(kind, name, 'votes', guest);
+    this.#withMovedVotes = new Set(changed.filter(hasOtherVotes).map((one) => `guest_cluster ${one.cluster ?? ''}`));
     const owned = new Map(cluster.nodes.all.map(({ key }): [string | undefined, GroupTraits[]] => [key, []]));
     for (const one of traits.groups.values())
       owned.get(moved.has(one.group.name) ? ownerIn(state, one.group) : one.owner)?.push(one);
@@ -135,8 +142,7 @@ export class SurvivalProof {
     const nodes = this.nodes.filter(({ node }) => failed.nodes.has(node.key));
     const displaced = nodes.flatMap(({ groups }) => groups);
     const diskless = [...new Set([...failed.disks].flatMap((disk) => usersOf.get(disk) ?? []))];
-    // A group without its disk goes from node to node, and takes up memory on two while it moves.
-    const moving = [...displaced, ...diskless, ...diskless];
+    const moving = [...displaced, ...diskless.filter((one) => one.movesWithoutDisk)];
     const largestMb = new Map<readonly ClusterNode[], number>();
     for (const one of moving) largestMb.set(one.nodes, Math.max(one.needsMb, largestMb.get(one.nodes) ?? 0));
     return {
@@ -187,7 +193,9 @@ export class SurvivalProof {
   placesAll(damages: readonly Damage[]): boolean {
     if (!damages.every(({ isPredictable }) => isPredictable)) return false;
     const left = this.#remaining(damages);
-    const movingMb = sum(damages, (damage) => damage.movingMb);
+    // A group that moves without its disk goes from node to node, and takes up memory on two at a time.
+    const copies = damages.some(({ disks }) => disks.size > 0) ? 2 : 1;
+    const movingMb = copies * sum(damages, (damage) => damage.movingMb);
     return damages.every(({ largestMb }) =>
       [...largestMb].every(([nodes, mb]) => this.#fillMb(left, nodes, mb, 'freeMb') > movingMb - mb),
     );
@@ -213,15 +221,24 @@ export class SurvivalProof {
     );
   }
 
-  /** Checks whether some faults certainly take down nothing beyond what each of them, and each earlier one, takes down alone. */
+  /**
+   * Checks whether some faults certainly take down nothing beyond what each of them, and each earlier one, takes down alone. If all of them
+   * are failures of nodes, they take down nothing.
+   */
   addsNoLoss(faults: readonly Fault[]): boolean {
     const damages = this.damagesOf(faults);
     // Roles and guest clusters use networks in ways that votes and memory do not show.
     const usesNetworks = (): boolean => this.simulator.services.at(-1)?.kind !== 'virtual_machine';
     if (damages.some(({ network }) => network !== undefined) && usesNetworks()) return false;
+    // A guest cluster that runs with fewer members comes back when these do, unless it loses them at the same time as the others.
     const hitsDegraded = (one: Damage, other: Damage): boolean =>
-      one !== other &&
-      [...one.degrades].some((name) => other.hasWitness || other.interrupts.has(name) || other.degrades.has(name));
+      [...one.degrades].some((name) =>
+        one === other
+          ? this.#withMovedVotes.has(name) && !this.#earlier.includes(one)
+          : other.hasWitness ||
+            other.degrades.has(name) ||
+            (other.interrupts.has(name) && !this.#earlier.includes(one)),
+      );
     if (damages.some((one) => damages.some((other) => hitsDegraded(one, other)))) return false;
     return this.keepsQuorum(damages) === true && this.placesAll(damages);
   }

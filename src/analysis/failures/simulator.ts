@@ -63,6 +63,9 @@ export function worstOutcome<T extends Pick<FailureOutcome, 'down' | 'interrupte
 
 const minute_ms = 60_000;
 
+/** From how many services on it pays to end a run early, and the events with which one stops after the loss of its disk. */
+const [manyServices, eventsToStop] = [500, 10];
+
 /** Returns the first whole minute after the end of a run: a further action then finds everything at rest. */
 export function timeAfter({ end_ms }: Run): number {
   return (Math.floor(end_ms / minute_ms) + 1) * minute_ms;
@@ -118,14 +121,22 @@ export class FailureSimulator {
     this.starts = run.end_ms > 0 && this.atRest.down.length === 0 ? [0, settled_ms] : [0];
   }
 
-  /** Runs actions until nothing more will happen. */
-  run(actions: readonly TimedAction[]): Run {
-    return simulate(this.cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
+  /** Runs actions until nothing more will happen, or until there are so many events. */
+  run(actions: readonly TimedAction[], events: number = timings.maximumEvents): Run {
+    return simulate(this.cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined, events });
   }
 
   /** Fails elements at the same time, one of {@link starts}. */
   failAt(faults: readonly Fault[], time_ms: number): FailureOutcome {
-    return this.evaluate(this.run(faults.map((fault) => faultAction(fault, time_ms))), faults);
+    const { cluster, services } = this;
+    const actions = faults.map((fault) => faultAction(fault, time_ms));
+    const { disks } = elementsFailedBy(cluster, faults);
+    // Without their disks, the groups of a large cluster try node after node for long. Once all are down, that changes nothing.
+    if (services.length > manyServices && services.every((service) => needsAnyDisk(cluster, service, disks))) {
+      const outcome = this.evaluate(this.run(actions, eventsToStop * services.length), faults);
+      if (!outcome.run.bounded || outcome.down.length === services.length) return outcome;
+    }
+    return this.evaluate(this.run(actions), faults);
   }
 
   /** Fails elements at the same time from each start, and returns the worst outcome. */

@@ -66,8 +66,9 @@ function sizesUpTo(failures: number, { length }: readonly Fault[]): readonly num
 }
 
 /**
- * Checks sets of simultaneous faults, the smallest first, and yields after each. Every single fault is simulated; a larger set only if its
- * survival cannot be proved, and at most `maxRuns` of these. Sets with a fault that is a counterexample alone are not listed.
+ * Checks sets of simultaneous faults, the smallest first, and yields after each. Every single fault is simulated, a larger set only if its
+ * survival is not proved. Sets with a fault that is a counterexample alone are not listed. `maxRuns` is for callers that cannot wait: it
+ * limits the runs of larger sets, and lets the proof decide about single nodes too.
  */
 export function* checkSets(
   simulator: FailureSimulator,
@@ -76,12 +77,13 @@ export function* checkSets(
   maxRuns = Infinity,
 ): Generator<CheckedSet, void, undefined> {
   const failing = new Set<string>();
-  let proofs: readonly SurvivalProof[] | undefined;
+  const isLimited = maxRuns < Infinity;
+  const proofs = failures > 1 || isLimited ? SurvivalProof.fromStarts(simulator) : undefined;
   let runs = 0;
   const check = (set: readonly Fault[]): CheckedSet['result'] => {
     if (set.length > 2 && someSubset(set, (part) => failing.has(faultsKey(part)))) return 'contains a counterexample';
     for (const [index, time_ms] of simulator.starts.entries()) {
-      if (set.length > 1 && proofs?.[index]?.addsNoLoss(set)) continue;
+      if ((set.length > 1 || (isLimited && set[0]?.kind === 'node')) && proofs?.[index]?.addsNoLoss(set)) continue;
       if (set.length > 1 && (runs += 1) > maxRuns) return 'skipped';
       const result = counterexampleOf(simulator.failAt(set, time_ms));
       if (result === 'survived') continue;
@@ -91,7 +93,6 @@ export function* checkSets(
     return 'survived';
   };
   for (const size of sizesUpTo(failures, faults)) {
-    if (size === 2) proofs = SurvivalProof.fromStarts(simulator);
     const harmless = faults.filter((fault) => !failing.has(faultsKey([fault])));
     for (const set of setsOf(harmless, size)) yield { faults: set, result: check(set) };
   }

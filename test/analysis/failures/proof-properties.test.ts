@@ -23,17 +23,20 @@ function setsAt(faults: readonly Fault[], picked: readonly (readonly number[])[]
 }
 
 describe('shortcuts agree with simulate wherever they decide', () => {
-  it('faults that are proved to add no loss take down only what they take down alone', () => {
+  it('faults that are proved to add no loss take down only what those of them that are not nodes take down alone', () => {
     let proved = 0;
     fc.assert(
       fc.property(designs, picks, (text, picked) => {
         const cluster = clusterOf(text);
         const oracle = new Oracle(cluster);
         const proofs = SurvivalProof.fromStarts(new FailureSimulator(cluster));
-        const sets = [...setsOf(faultsOf(cluster, ['node']), 3), ...setsAt(faultsOf(cluster, faultKinds), picked)];
+        const nodes = faultsOf(cluster, ['node']);
+        const sets = [...setsOf(nodes, 1), ...setsOf(nodes, 3), ...setsAt(faultsOf(cluster, faultKinds), picked)];
         for (const set of sets.filter((one) => proofs?.every((proof) => proof.addsNoLoss(one)))) {
           proved += 1;
-          const more = [...oracle.down(set)].filter((name) => !set.some((fault) => oracle.down([fault]).has(name)));
+          const more = [...oracle.down(set)].filter(
+            (name) => !set.some((fault) => fault.kind !== 'node' && oracle.down([fault]).has(name)),
+          );
           expect([set, more]).toEqual([set, []]);
         }
       }),

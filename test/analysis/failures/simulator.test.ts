@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { ownDesign } from '../../../bench/generate';
 import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
 import { faultsOf } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
@@ -83,6 +84,17 @@ describe('what faults do to the services', () => {
     ],
   ])('%s', (_, design, faults, expected) => {
     expect(outcomeOf(design, faults)).toBe(expected);
+  });
+});
+
+describe('the loss of the only storage of a large cluster', () => {
+  it('ends early, with the services down that a whole run leaves down', () => {
+    const simulator = new FailureSimulator(clusterOf(ownDesign(8, 600)));
+    const faults = faultsOf(simulator.cluster, ['storage']);
+    const early = simulator.failAt(faults, 0);
+    const whole = simulator.evaluate(simulator.run(early.run.input.actions), faults);
+    expect(early.down).toEqual(whole.down);
+    expect([early.run.bounded, early.down.length]).toEqual([true, 600]);
   });
 });
 
