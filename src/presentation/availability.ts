@@ -83,10 +83,7 @@ export function describeRedundant(cluster: Cluster, faults: readonly Fault[]): r
       faults.filter((fault) => !isAssumed(fault)),
       'is on several nodes: no single failure takes all of it',
     ),
-    ...describe(
-      faults.filter(isAssumed),
-      'is assumed to be mirrored between the sites, because the storage has no site',
-    ),
+    ...describe(faults.filter(isAssumed), 'counts as being in several sites'),
   ];
 }
 

@@ -40,11 +40,11 @@ function describeDown({ a, b, isNew }: Consequence, names: SideNames): string {
 
 /** States a consequence, as in: As built, the failure of HV-02 stops SQL-01; as designed, it does not. */
 export function describeConsequence(consequence: Consequence, names: SideNames): string {
-  const { node, a, b, isNew } = consequence;
+  const { node, a, b, isNew, isOneSided } = consequence;
   if (node === '') return describeDown(consequence, names);
   if (a.length > 0 && b.length > 0)
     return `The failure of ${node} ${describeEffect(b)} ${names.b}; ${names.a}, it ${describeEffect(a)}.`;
   const [worse, better, outages] = b.length > 0 ? [names.b, names.a, b] : [names.a, names.b, a];
-  const there = isNew ? describeMissing(outages) : 'it does not';
+  const there = isOneSided ? `${node} does not exist` : isNew ? describeMissing(outages) : 'it does not';
   return `${capitalised(worse)}, the failure of ${node} ${describeEffect(outages)}; ${better}, ${there}.`;
 }

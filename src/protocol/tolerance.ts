@@ -15,7 +15,7 @@ export interface ToleranceChoice {
   readonly kinds: readonly FailingKind[] | undefined;
 }
 
-/** What a failure does to services: they come back, stay down with their node by design, wait for a node, or are down until the repair. */
+/** What a failure does to services: they come back, stay down with their node by design, wait for a node, or stay down. */
 export type ToleranceTone = 'restarts' | 'unprotected' | 'waits' | 'down';
 
 export interface ToleranceCell {
@@ -24,7 +24,7 @@ export interface ToleranceCell {
   readonly tone: ToleranceTone;
   /** `5:31`, `waits`, `12 VMs · down` */
   readonly word: string;
-  /** `12 VMs are down until it is repaired` */
+  /** `12 VMs stay down` */
   readonly sentence: string;
 }
 

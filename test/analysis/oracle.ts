@@ -92,7 +92,7 @@ export class Oracle {
     );
   }
 
-  /** Its node went down in the run, while the cluster and all its disks are still there. */
+  /** Its node was made to fail, while the cluster and all its disks are still there. */
   #lostOnlyItsNode(run: Run, subject: Subject): boolean {
     const { cluster } = this;
     const group = this.#groupOf(subject);
@@ -111,7 +111,9 @@ export class Oracle {
       run.events.some(
         ({ subject: one, to }) => one.kind === kind && one.name === name && (to === 'failed' || to === 'down'),
       );
-    if (at < 0 || !isFailed('node', node)) return false;
+    const { site, rack } = cluster.nodes.get(node.toLowerCase())?.values ?? {};
+    const failures = [`fail node ${node}`, `fail site ${site?.name ?? ''}`, `fail rack ${rack?.name ?? ''}`];
+    if (at < 0 || !run.input.actions.some(({ text }) => failures.includes(text))) return false;
     if (!group) return true;
     const disks = cluster.disks.all.filter(
       ({ key, volumes }) =>

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expectAvailability } from '../../src/analysis/availability/availability';
 import { cutSets } from '../../src/analysis/availability/cut-sets';
-import { sequencesOf, setsOf, someSubset } from '../../src/analysis/failures/combinations';
+import { setsOf, someSubset } from '../../src/analysis/failures/combinations';
 import { faultKinds } from '../../src/analysis/failures/fault-kinds';
 import { faultsOf } from '../../src/analysis/failures/faults';
 import type { Fault } from '../../src/analysis/failures/faults';
@@ -29,15 +29,6 @@ function names(elements: readonly { readonly name: string }[]): string {
   return elements.map(({ name }) => name).join(' ');
 }
 
-/** Tries a property on random designs. */
-function forAnyDesign(runs: number, check: (simulator: FailureSimulator, oracle: Oracle, text: string) => void): void {
-  const property = fc.property(anyDesign, (text) => {
-    const { cluster } = designOf(text);
-    check(new FailureSimulator(cluster), new Oracle(cluster), text);
-  });
-  fc.assert(property, { numRuns: propertyRuns(runs) });
-}
-
 /** Returns the sets for which a test is true, and for no part of them. */
 function minimal(sets: readonly (readonly Fault[])[], fails: (set: readonly Fault[]) => boolean): readonly string[] {
   const found = new Set<string>();
@@ -45,117 +36,131 @@ function minimal(sets: readonly (readonly Fault[])[], fails: (set: readonly Faul
   return [...found];
 }
 
-function upToTwo(faults: readonly Fault[], of = setsOf): readonly (readonly Fault[])[] {
-  return [[], ...of(faults, 1), ...of(faults, 2)];
+function upToTwo(faults: readonly Fault[], ordered = false): readonly (readonly Fault[])[] {
+  const inOrder = faults.flatMap((first) => faults.flatMap((second) => (first === second ? [] : [[first, second]])));
+  return [[], ...setsOf(faults, 1), ...(ordered ? inOrder : setsOf(faults, 2))];
 }
 
-describe('on random designs', () => {
-  it('the generator writes designs that can be simulated', () => {
-    forAnyDesign(100, (_simulator, _oracle, text) => {
-      expect(
-        checkDesign(designOf(text)).flatMap(({ code, message }) => (leavesUnclear(code) ? [message] : [])),
-      ).toEqual([]);
-    });
-  });
+/** What has to hold for every design. All checks of a design share the runs of its oracle. */
+const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Oracle, text: string) => void>> = {
+  'the generator writes designs that can be simulated': (_simulator, _oracle, text) => {
+    expect(checkDesign(designOf(text)).flatMap(({ code, message }) => (leavesUnclear(code) ? [message] : []))).toEqual(
+      [],
+    );
+  },
 
-  it('verify and the tolerance table name exactly the smallest sets of faults that simulate does not survive', () => {
-    forAnyDesign(40, (simulator, oracle) => {
-      const request = { failures: 2, kinds: faultKinds };
-      const faults = faultsOf(simulator.cluster, faultKinds);
-      const expected = minimal(upToTwo(faults), (set) => !oracle.survives(set));
-      const { counterexamples } = finished(verify(simulator, { ...request, ordered: false }));
-      expect(counterexamples.map((one) => names(one.faults))).toEqual(expected);
-      const failing = [...failureEffects(simulator, request)].flatMap(({ found }) =>
-        found && servicesDown(found).length > 0 ? [found.faults.flatMap((position) => faults[position] ?? [])] : [],
+  'verify and the tolerance table name exactly the smallest sets of faults that simulate does not survive': (
+    simulator,
+    oracle,
+  ) => {
+    const request = { failures: 2, kinds: faultKinds };
+    const faults = faultsOf(simulator.cluster, faultKinds);
+    const expected = minimal(upToTwo(faults), (set) => !oracle.survives(set));
+    const { counterexamples } = finished(verify(simulator, { ...request, ordered: false }));
+    expect(counterexamples.map((one) => names(one.faults))).toEqual(expected);
+    const failing = [...failureEffects(simulator, request)].flatMap(({ found }) =>
+      found && servicesDown(found).length > 0 ? [found.faults.flatMap((position) => faults[position] ?? [])] : [],
+    );
+    expect(minimal(failing, () => true)).toEqual(expected);
+  },
+
+  'verify --ordered names exactly the shortest sequences that simulate does not survive': (simulator, oracle) => {
+    const kinds = ['node', 'witness', 'disk', 'network'] as const;
+    const sequences = upToTwo(faultsOf(simulator.cluster, kinds), true);
+    const { counterexamples } = finished(verify(simulator, { failures: 2, kinds, ordered: true }));
+    expect(counterexamples.map((one) => names(one.faults))).toEqual(
+      minimal(sequences, (one) => !oracle.survivesInOrder(one)),
+    );
+  },
+
+  'the actions of a counterexample, given to simulate, leave its services down': (simulator) => {
+    for (const ordered of [false, true]) {
+      for (const { actions, lost } of finished(verify(simulator, { failures: 2, kinds: ['node'], ordered }))
+        .counterexamples) {
+        const { outages } = simulate(simulator.cluster, inputOfActions(actions.map(formatAction), '--at'));
+        const down = outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => subject.name);
+        expect(down).toEqual(expect.arrayContaining(lost.map(({ service }) => service.name)));
+      }
+    }
+  },
+
+  'cutsets names exactly the smallest sets of faults after which simulate leaves a service down': (
+    simulator,
+    oracle,
+  ) => {
+    const sets = upToTwo(faultsOf(simulator.cluster, faultKinds));
+    // The first and the last are mostly of different kinds.
+    for (const { kind, name } of simulator.services.filter((_, at, all) => at === 0 || at === all.length - 1)) {
+      const found = finished(cutSets(simulator, { of: { kind, name }, order: 2, kinds: faultKinds }));
+      expect([name, found.sets.map(names)]).toEqual([name, minimal(sets, (set) => oracle.down(set).has(name))]);
+    }
+  },
+
+  'availability covers every service, and every fault and pair in either order after which simulate leaves it down': (
+    simulator,
+    oracle,
+  ) => {
+    const { subjects, unrated } = finished(expectAvailability(simulator, ['node', 'storage']));
+    const rated = faultsOf(simulator.cluster, ['node', 'storage']).filter(
+      ({ name }) => !names(unrated).split(' ').includes(name),
+    );
+    const services = subjects.filter(({ subject }) => subject.kind !== 'workload');
+    expect(names(services.map(({ subject }) => subject))).toBe(names(simulator.services));
+    const sorted = (faults: readonly Fault[]): string =>
+      faults
+        .map(({ name }) => name)
+        .sort()
+        .join(' ');
+    for (const { subject, contributions } of services) {
+      const counted = contributions.map(({ faults }) => sorted(faults));
+      // The figure is that of one start, the worse.
+      const missing = oracle.starts.map((start) =>
+        minimal(upToTwo(rated, true), (set) => oracle.downInOrder(set, start).has(subject.name))
+          .map((set) => set.split(' ').sort().join(' '))
+          .filter((set) => !counted.includes(set)),
       );
-      expect(minimal(failing, () => true)).toEqual(expected);
-    });
-  });
+      expect([subject.name, missing]).toEqual([subject.name, expect.arrayContaining([[]])]);
+    }
+  },
 
-  it('verify --ordered names exactly the shortest sequences that simulate does not survive', () => {
-    forAnyDesign(40, (simulator, oracle) => {
-      const kinds = ['node', 'witness', 'disk', 'network'] as const;
-      const sequences = upToTwo(faultsOf(simulator.cluster, kinds), sequencesOf);
-      const { counterexamples } = finished(verify(simulator, { failures: 2, kinds, ordered: true }));
-      expect(counterexamples.map((one) => names(one.faults))).toEqual(
-        minimal(sequences, (one) => !oracle.survivesInOrder(one)),
-      );
-    });
-  });
+  'check, the report and compare agree with verify on the failure of nodes': (simulator, oracle, text) => {
+    const { cluster } = simulator;
+    const tolerates = (failures: number): boolean =>
+      finished(verify(simulator, { failures, kinds: ['node'], ordered: false })).counterexamples.length === 0;
+    const design = designOf(text);
+    const earlier = checkDesign(design);
+    const later = finished(simulationFindings(design, earlier));
+    const problems = [...earlier, ...later].filter(({ severity }) => severity === 'error' || severity === 'warning');
+    if (tolerates(cluster.tolerates)) expect(later.filter((one) => problems.includes(one))).toEqual([]);
+    else expect(problems).not.toEqual([]);
 
-  it('the actions of a counterexample, given to simulate, leave its services down', () => {
-    forAnyDesign(60, (simulator) => {
-      for (const ordered of [false, true]) {
-        for (const { actions, lost } of finished(verify(simulator, { failures: 2, kinds: ['node'], ordered }))
-          .counterexamples) {
-          const { outages } = simulate(simulator.cluster, inputOfActions(actions.map(formatAction), '--at'));
-          const down = outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => subject.name);
-          expect(down).toEqual(expect.arrayContaining(lost.map(({ service }) => service.name)));
+    const report = clusterReport(cluster, finished(reportedFailures(simulator)), []);
+    expect(report.isSound).toBe(tolerates(1));
+    const isSaid = report.sentences.some((sentence) => sentence.startsWith('Any two nodes'));
+    expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);
+
+    const [, ...failures] = finished(nodeFailures(cluster));
+    for (const [at, fault] of faultsOf(cluster, ['node']).entries()) {
+      const outages = [...(failures[at]?.outages.values() ?? [])];
+      const down = outages.filter(({ duration_ms }) => duration_ms === undefined).map(({ service }) => service.name);
+      expect(down.sort()).toEqual([...oracle.down([fault])].filter((name) => !oracle.down([]).has(name)).sort());
+    }
+  },
+};
+
+describe('every command agrees with simulate and with the others', () => {
+  it('on random designs', () => {
+    const property = fc.property(anyDesign, (text) => {
+      const { cluster } = designOf(text);
+      const [simulator, oracle] = [new FailureSimulator(cluster), new Oracle(cluster)];
+      for (const [title, check] of Object.entries(checks)) {
+        try {
+          check(simulator, oracle, text);
+        } catch (cause) {
+          throw new Error(`It is not true that ${title}.`, { cause });
         }
       }
     });
-  });
-
-  it('cutsets names exactly the smallest sets of faults after which simulate leaves a service down', () => {
-    forAnyDesign(40, (simulator, oracle) => {
-      const sets = upToTwo(faultsOf(simulator.cluster, faultKinds));
-      // The first and the last are mostly of different kinds.
-      for (const { kind, name } of simulator.services.filter((_, at, all) => at === 0 || at === all.length - 1)) {
-        const found = finished(cutSets(simulator, { of: { kind, name }, order: 2, kinds: faultKinds }));
-        expect([name, found.sets.map(names)]).toEqual([name, minimal(sets, (set) => oracle.down(set).has(name))]);
-      }
-    });
-  });
-
-  it('availability covers every service, and every fault and pair in either order after which simulate leaves it down', () => {
-    forAnyDesign(40, (simulator, oracle) => {
-      const { subjects, unrated } = finished(expectAvailability(simulator, ['node', 'storage']));
-      const rated = faultsOf(simulator.cluster, ['node', 'storage']).filter(
-        ({ name }) => !names(unrated).split(' ').includes(name),
-      );
-      const services = subjects.filter(({ subject }) => subject.kind !== 'workload');
-      expect(names(services.map(({ subject }) => subject))).toBe(names(simulator.services));
-      const sorted = (faults: readonly Fault[]): string =>
-        faults
-          .map(({ name }) => name)
-          .sort()
-          .join(' ');
-      for (const { subject, contributions } of services) {
-        const counted = contributions.map(({ faults }) => sorted(faults));
-        // The figure is that of one start, the worse.
-        const missing = oracle.starts.map((start) =>
-          minimal(upToTwo(rated, sequencesOf), (set) => oracle.downInOrder(set, start).has(subject.name))
-            .map((set) => set.split(' ').sort().join(' '))
-            .filter((set) => !counted.includes(set)),
-        );
-        expect([subject.name, missing]).toEqual([subject.name, expect.arrayContaining([[]])]);
-      }
-    });
-  });
-
-  it('check, the report and compare agree with verify on the failure of nodes', () => {
-    forAnyDesign(80, (simulator, oracle, text) => {
-      const { cluster } = simulator;
-      const tolerates = (failures: number): boolean =>
-        finished(verify(simulator, { failures, kinds: ['node'], ordered: false })).counterexamples.length === 0;
-      const design = designOf(text);
-      const earlier = checkDesign(design);
-      const later = finished(simulationFindings(design, earlier));
-      const problems = [...earlier, ...later].filter(({ severity }) => severity === 'error' || severity === 'warning');
-      if (tolerates(cluster.tolerates)) expect(later.filter((one) => problems.includes(one))).toEqual([]);
-      else expect(problems).not.toEqual([]);
-
-      const report = clusterReport(cluster, finished(reportedFailures(simulator)), []);
-      expect(report.isSound).toBe(tolerates(1));
-      const isSaid = report.sentences.some((sentence) => sentence.startsWith('Any two nodes'));
-      expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);
-
-      const [, ...failures] = finished(nodeFailures(cluster));
-      for (const [at, fault] of faultsOf(cluster, ['node']).entries()) {
-        const outages = [...(failures[at]?.outages.values() ?? [])];
-        const down = outages.filter(({ duration_ms }) => duration_ms === undefined).map(({ service }) => service.name);
-        expect(down.sort()).toEqual([...oracle.down([fault])].filter((name) => !oracle.down([]).has(name)).sort());
-      }
-    });
+    fc.assert(property, { numRuns: propertyRuns(40) });
   });
 });

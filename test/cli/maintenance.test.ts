@@ -98,7 +98,7 @@ describe('hacluster maintenance', () => {
     const old = put(folder, 'r2.hacluster', design.replace('"2022"', witness));
     const { stdout } = await run(['maintenance', old]);
     expect(stdout).toContain('    to B: VM\n');
-    expect(stdout).toMatch(/^All 2 nodes are updated after .*\. No service is interrupted\.\n/);
+    expect(stdout).toMatch(/^Both nodes are updated after .*\. No service is interrupted\.\n/);
     expect(stdout).not.toContain('Afterwards');
     const checklist = (await run(['maintenance', old, '--format', 'powershell'])).stdout;
     const move = "Move-ClusterVirtualMachineRole -Name 'VM' -Node";
@@ -143,7 +143,7 @@ group FS { owner = B  physical_disk D  network_name FILES { }  file_server Serve
       await run(['maintenance', fixed, '--format', 'powershell']),
     ];
     expect(text.stdout.split('\n')[0]).toBe(`This plan is not possible without an outage. ${why}`);
-    expect(text.stdout).not.toContain('priority is low');
+    expect(text.stdout).not.toContain('priority = low');
     expect(script.stdout).toContain(`# WARNING: this plan is not possible without an outage.\n# ${why}\n`);
     expect([text.status, script.status]).toEqual([1, 1]);
   });

@@ -69,7 +69,7 @@ describe('the report of a design', () => {
     [
       'how many stay down',
       designOf(2, ['29GB', '4GB']),
-      ['When one of the 2 nodes fails, 1 virtual machine stays down until it is repaired.'],
+      ['When one of the 2 nodes fails, 1 virtual machine stays down.'],
     ],
     [
       'what two nodes take down, with what only one can run',

@@ -24,7 +24,7 @@ const legend: readonly (readonly [ToleranceTone, string])[] = [
   ['restarts', 'runs again after minutes:seconds'],
   ['unprotected', 'not protected'],
   ['waits', 'waits for a node'],
-  ['down', 'down until the repair'],
+  ['down', 'stays down'],
 ];
 
 function Verdict({ table }: { readonly table: ToleranceTable }): VNode {

@@ -29,18 +29,6 @@ export function* setsOf<T>(all: readonly T[], size: number): Generator<readonly 
   }
 }
 
-/** All sequences of `size` different elements. */
-export function* sequencesOf<T>(all: readonly T[], size: number): Generator<readonly T[], void, undefined> {
-  if (size === 0) {
-    yield [];
-    return;
-  }
-  for (const one of all) {
-    const others = all.filter((other) => other !== one);
-    for (const rest of sequencesOf(others, size - 1)) yield [one, ...rest];
-  }
-}
-
 /** Checks whether any subsequence of a list passes a test, including the empty one and the list itself. */
 export function someSubset<T>(list: readonly T[], test: (part: readonly T[]) => boolean): boolean {
   const [first, ...rest] = list;

@@ -78,7 +78,6 @@ function recoversWithItsMembers({ groups, quorum }: GuestCluster): boolean {
 function isPortable(cluster: Cluster, { group, parts, machines, affinityRules }: GroupPart): boolean {
   const { resources, values } = group;
   const wait_ms =
-    values.resiliency_period ??
     cluster.settings?.values.resiliency_default_period ??
     clusterBlocks.cluster.attributes.resiliency_default_period.default;
   return (
@@ -89,7 +88,8 @@ function isPortable(cluster: Cluster, { group, parts, machines, affinityRules }:
     isPlacedAgain(group) &&
     !values.starts_after &&
     affinityRules.length === 0 &&
-    // Otherwise the load balancer can use up the free memory while the group waits.
+    // Otherwise the load balancer can use up the free memory while the group waits, or waits longer than others.
+    values.resiliency_period === undefined &&
     wait_ms < balancing.interval / 2
   );
 }

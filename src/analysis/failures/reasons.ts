@@ -35,7 +35,7 @@ export const reasons: Readonly<Record<Why, string>> = {
   quorum: 'the cluster has lost quorum',
   disk: 'a necessary disk or file is unavailable',
   dependency: 'a resource it depends on does not come online',
-  no_auto_start: 'its group is moved but not started: its priority is no_auto_start',
+  no_auto_start: 'its priority is no_auto_start, so it is moved but not started',
   not_clustered: 'it is not clustered, and its node is down',
   guest_quorum: 'the guest cluster has lost quorum',
   too_few_hosts: 'too few of its virtual machines are available',
@@ -164,6 +164,7 @@ export function createExplainer(cluster: Cluster, run: Run, disks: ReadonlySet<s
   return (service) => {
     const { kind, name, group, machine } = service;
     if (kind === 'nlb_cluster') return 'too_few_hosts';
+    if (group && cluster.nodes.all.length === 0) return 'not_possible_owner';
     if (group && state.get('cluster', cluster.name, 'state') !== 'running') return 'quorum';
     if (state.get(kind, name, 'state') === 'cut_off') return 'cut_off';
     // A virtual machine that is paused without its storage is still online.

@@ -26,7 +26,7 @@ function networkFaults(networks: readonly Network[]): readonly Fault[] {
   return networks.map(({ name, key }) => ({ kind: 'network', name, key }));
 }
 
-/** iSCSI belongs on networks that the cluster does not use. Without such a network it can be on any. */
+/** iSCSI is taken to be on the networks named after it, or else on those that nothing else uses, or else on any. */
 function storageNetworks(cluster: Cluster): UntestedFaults {
   const { storages, disks, networks } = cluster;
   const usersOf = ({ key }: Storage): readonly Service[] => {
@@ -37,31 +37,37 @@ function storageNetworks(cluster: Cluster): UntestedFaults {
     .filter(({ values }) => values.kind === 'iscsi')
     .map((storage) => ({ name: storage.name, users: usersOf(storage) }))
     .filter(({ users }) => users.length > 0);
+  const named = networks.all.filter(({ key }) => key.includes('iscsi'));
   const dedicated = networks.all.filter((network) => !carriesHeartbeats(network) && !network.values.virtual_switches);
   return {
-    faults: networkFaults(dedicated.length > 0 ? dedicated : networks.all),
+    faults: networkFaults([named, dedicated].find(({ length }) => length > 0) ?? networks.all),
     missing: 'storage_network',
     elements: used.map(({ name }) => name),
     services: [...new Set(used.flatMap(({ users }) => users))],
   };
 }
 
-function clientNetworks(cluster: Cluster): UntestedFaults {
+/** A virtual machine without a switch needs one of the networks for clients, or one of those with a switch. */
+function clientNetworks(cluster: Cluster): readonly UntestedFaults[] {
   const services = servicesOf(cluster).filter(
     ({ machine }) => machine && networksBySwitch(cluster, machine).length === 0,
   );
-  return {
-    faults: networkFaults(cluster.networks.all.filter(carriesClients)),
+  const forClients = networkFaults(cluster.networks.all.filter(carriesClients));
+  const switched = networkFaults(cluster.networks.all.filter(({ values }) => values.virtual_switches));
+  const isImplied = switched.length > 0 && includesAll(forClients, { faults: switched });
+  const elements = services.map(({ name }) => name);
+  return (isImplied ? [switched] : [forClients, switched]).map((faults) => ({
+    faults,
     missing: 'virtual_switches',
-    elements: services.map(({ name }) => name),
+    elements,
     services,
-  };
+  }));
 }
 
 /** Returns the smallest sets among some faults that cannot be judged. */
 export function untestedAmong(cluster: Cluster, faults: readonly Fault[]): readonly UntestedFaults[] {
   if (!faults.some(({ kind }) => kind === 'network')) return [];
-  return [storageNetworks(cluster), clientNetworks(cluster)].filter(
+  return [storageNetworks(cluster), ...clientNetworks(cluster)].filter(
     (untested) => untested.faults.length > 0 && untested.services.length > 0 && includesAll(faults, untested),
   );
 }

@@ -34,7 +34,7 @@ const interruptionReasons = [
 export type InterruptionReason = (typeof interruptionReasons)[number];
 
 /** How long a service is unavailable for one reason, during the whole plan. */
-export interface Interruption {
+export interface PlannedOutage {
   readonly service: Service;
   readonly why: InterruptionReason;
   /** An outage that does not end counts until the end of the run. */
@@ -153,8 +153,8 @@ export function interruptionsIn(
   { run, whyDown }: FailureOutcome,
   steps: readonly HostUpdate[],
   reasonOf: ReasonFinder,
-): readonly Interruption[] {
-  const found = new Map<string, Interruption>();
+): readonly PlannedOutage[] {
+  const found = new Map<string, PlannedOutage>();
   const end_ms = Math.max(run.end_ms, steps.at(-1)?.to_ms ?? 0);
   for (const outage of run.outages) {
     const service = findService(cluster, outage.subject);
@@ -177,7 +177,7 @@ export function interruptionsIn(
       staysDown: outage.to_ms === null ? whyDown(service) : undefined,
     });
   }
-  const rank = ({ why }: Interruption): number => interruptionReasons.indexOf(why);
+  const rank = ({ why }: PlannedOutage): number => interruptionReasons.indexOf(why);
   return [...found.values()].sort(
     (one, other) => one.service.position - other.service.position || rank(one) - rank(other),
   );

@@ -13,7 +13,7 @@ import { FailureSimulator, lossesOf, stateAtStart } from '../failures/simulator'
 import type { Loss } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { breakdownsIn, createReasonFinder, interruptionsIn, waitingFor } from './interruptions';
-import type { Breakdown, Interruption, InterruptionReason } from './interruptions';
+import type { Breakdown, PlannedOutage, InterruptionReason } from './interruptions';
 import { SecondFailures } from './second-failure';
 import type { StepRisks } from './second-failure';
 import { bringBack, takeDown } from './update-host';
@@ -34,7 +34,7 @@ export interface Maintenance {
   /** What has decided the order: the request, the groups of high priority, or the file if all hosts have as many of them. */
   readonly orderedBy: 'request' | 'priority' | 'file';
   readonly steps: readonly MaintenanceStep[];
-  readonly interrupted: readonly Interruption[];
+  readonly interrupted: readonly PlannedOutage[];
   readonly breakdowns: readonly Breakdown[];
   /** Services that are down even without any maintenance. */
   readonly downAtRest: readonly Loss[];
@@ -52,7 +52,7 @@ export interface Maintenance {
 const graveReasons: readonly InterruptionReason[] = ['quorum', 'storage', 'stuck', 'preempted'];
 
 /** Checks whether an interruption makes a plan impossible. */
-function preventsPlan({ why, waitsForHost, staysDown }: Interruption): boolean {
+function preventsPlan({ why, waitsForHost, staysDown }: PlannedOutage): boolean {
   return waitsForHost || staysDown !== undefined || graveReasons.includes(why);
 }
 

@@ -24,6 +24,8 @@ export interface Shortfall {
   readonly neededMb: number;
   readonly freeMb: number;
   readonly largestMb: number;
+  /** Whether any node is up that could take one of the groups. */
+  readonly hasNode: boolean;
   /** Some nodes are not counted, because none of the groups can run there. */
   readonly isRestricted: boolean;
 }
@@ -61,6 +63,7 @@ function shortfallOf(
     neededMb: unplaced.reduce((sum, { needsMb }) => sum + needsMb, 0),
     freeMb: free.reduce((sum, one) => sum + one, 0),
     largestMb: Math.max(0, ...free),
+    hasNode: able.size > 0,
     isRestricted: free.length < places.length,
   };
 }
@@ -130,7 +133,7 @@ export function claimPlace({ settings }: Cluster): Place | undefined {
 /** Returns `If HV-01 and HV-02 fail at once` or `Even if no node fails`. */
 export function ifTheyFail({ faults, isAfterSettling }: Counterexample, word: 'If' | 'if' = 'If'): string {
   if (faults.length === 0) return `${word === 'If' ? 'Even' : 'even'} if no node fails`;
-  const when = isAfterSettling ? ' after the cluster has redistributed its groups' : '';
+  const when = isAfterSettling ? ' after the cluster has redistributed its roles' : '';
   return `${word} ${listOf(faults.map(({ name }) => name))} ${faults.length === 1 ? 'fails' : 'fail at once'}${when}`;
 }
 

@@ -73,6 +73,8 @@ export interface Consequence {
   readonly node: string;
   /** Whether only one cluster has the services that are named here. */
   readonly isNew: boolean;
+  /** Whether only one cluster has the node. Then only the services that stay down are named. */
+  readonly isOneSided: boolean;
   /** The services for which it is worse in the first cluster, and in the second. */
   readonly a: readonly ServiceOutage[];
   readonly b: readonly ServiceOutage[];
@@ -95,9 +97,21 @@ export function consequencesOf(a: readonly NodeFailure[], b: readonly NodeFailur
     const isNew = [...a, ...b].every(({ service }) =>
       [failure, other].some(({ services }) => !services.has(serviceKey(service))),
     );
-    return a.length + b.length > 0 ? [{ node: failure.node, isNew, a, b }] : [];
+    return a.length + b.length > 0 ? [{ node: failure.node, isNew, isOneSided: false, a, b }] : [];
   });
+  const oneSided = (
+    own: readonly NodeFailure[],
+    other: readonly NodeFailure[],
+    side: 'a' | 'b',
+  ): readonly Consequence[] =>
+    own.flatMap(({ node, outages }) => {
+      const down = [...outages.values()].filter(({ duration_ms }) => duration_ms === undefined);
+      const isShared = other.some((one) => one.node.toLowerCase() === node.toLowerCase());
+      return isShared || down.length === 0
+        ? []
+        : [{ node, isNew: false, isOneSided: true, a: [], b: [], [side]: down }];
+    });
   const stops = (outages: readonly ServiceOutage[]): boolean => outages.some((one) => one.duration_ms === undefined);
   const rankOf = ({ a, b }: Consequence): number => [stops(b), stops(a), b.length > 0, true].indexOf(true);
-  return found.toSorted((one, other) => rankOf(one) - rankOf(other));
+  return [...found, ...oneSided(a, b, 'a'), ...oneSided(b, a, 'b')].sort((one, other) => rankOf(one) - rankOf(other));
 }

@@ -178,7 +178,9 @@ export function* verify(
     tolerates: smallest === undefined ? sizes.length : Math.max(smallest - 1, 0),
     counterexamples,
     untested: [...untested],
-    unprotected: exemptServices(cluster),
+    unprotected: faults.some(({ kind }) => kind === 'node' || kind === 'site' || kind === 'rack')
+      ? exemptServices(cluster)
+      : [],
   };
 }
 

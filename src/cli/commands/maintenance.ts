@@ -1,5 +1,5 @@
 /** `hacluster maintenance`: plans updates of all nodes. */
-import type { Interruption } from '../../analysis/maintenance/interruptions';
+import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import { planMaintenance, timeWithoutReserve } from '../../analysis/maintenance/plan';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
@@ -40,13 +40,13 @@ function stepReport(step: MaintenanceStep): object {
   };
 }
 
-function outageReport({ ms, why, during, staysDown }: Interruption): object {
+function outageReport({ ms, why, during, staysDown }: PlannedOutage): object {
   return { ms, why, during, stays_down: staysDown ?? null };
 }
 
 function report(plan: Maintenance): object {
   const { steps, interrupted, breakdowns, displaced, isPossible } = plan;
-  const ofKind = (...kinds: readonly string[]): readonly Interruption[] =>
+  const ofKind = (...kinds: readonly string[]): readonly PlannedOutage[] =>
     interrupted.filter(({ service }) => kinds.includes(service.kind));
   return {
     version: 1,

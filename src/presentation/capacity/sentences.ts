@@ -39,7 +39,7 @@ export function describeSurvival(cluster: Cluster, failures: number): string {
 
 /** Says that a design does not survive; `describeLimit` says why. */
 export function describeFailure({ after }: Limit): string {
-  if (after.length === 0) return 'The design does not run even without a failure';
+  if (after.length === 0) return 'Not everything in the design can run';
   return `The design does not survive every loss of ${after.length === 1 ? 'one node' : `${after.length} nodes`}`;
 }
 

@@ -1,5 +1,5 @@
 /** The answer of the page *Plan Maintenance*. */
-import type { Interruption } from '../../analysis/maintenance/interruptions';
+import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import { timeWithoutReserve } from '../../analysis/maintenance/plan';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
@@ -160,7 +160,8 @@ function maintenanceVerdict(plan: Maintenance, start: string): Verdict {
       title: 'Not possible without an outage',
       detail: `${describeObstacles(plan).join('. ')}.`,
     };
-  const nodes = steps.length === 1 ? 'The node is' : `All ${steps.length} nodes are`;
+  const nodes =
+    steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
   const without_ms = timeWithoutReserve(plan);
   const reserve =
     without_ms === 0
@@ -173,7 +174,7 @@ function maintenanceVerdict(plan: Maintenance, start: string): Verdict {
   };
 }
 
-function interruptionRow(interruption: Interruption): MaintenanceView['interrupted'][number]['machines'][number] {
+function interruptionRow(interruption: PlannedOutage): MaintenanceView['interrupted'][number]['machines'][number] {
   const { service, why, during, staysDown } = interruption;
   const parts = during.map(({ host, ms }) => `${formatSeconds(ms)} during the maintenance of ${host}`);
   const explanation = staysDown

@@ -1,7 +1,7 @@
 /** The sentences about a maintenance plan that the command line, the page and the script share. */
 import { reasons } from '../../analysis/failures/reasons';
 import type { Service } from '../../analysis/failures/services';
-import type { Interruption, InterruptionReason } from '../../analysis/maintenance/interruptions';
+import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { Risk } from '../../analysis/maintenance/second-failure';
 import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
@@ -36,11 +36,11 @@ export function describeObstacles({
   isCutOff,
 }: Maintenance): readonly string[] {
   const atRest = new Set(downAtRest.map(({ service }) => service));
-  const namesWith = (test: (one: Interruption) => boolean): readonly string[] =>
+  const namesWith = (test: (one: PlannedOutage) => boolean): readonly string[] =>
     interrupted.filter((one) => test(one) && !atRest.has(one.service)).map(({ service }) => service.name);
   const off = new Set(steps.flatMap((step) => step.off));
   const late = steps.flatMap(({ stuck, stuckRoles }) => [...stuck, ...stuckRoles]).filter((name) => !off.has(name));
-  const isOffMeanwhile = ({ why, service, waitsForHost }: Interruption): boolean =>
+  const isOffMeanwhile = ({ why, service, waitsForHost }: PlannedOutage): boolean =>
     why === 'stuck' ? off.has(service.name) : waitsForHost && !['quorum', 'storage', 'preempted'].includes(why);
   const broken = (['quorum', 'storage'] as const).flatMap((kind) => {
     const hosts = [...new Set(breakdowns.filter((one) => one.kind === kind).map(({ host }) => host))];
@@ -75,49 +75,47 @@ export interface InterruptionGroup {
   readonly explanation: string;
   /** Whether they would move live with a higher priority. */
   readonly hasLowPriority: boolean;
-  readonly interruptions: readonly Interruption[];
+  readonly interruptions: readonly PlannedOutage[];
 }
 
 const explanations: Readonly<Record<InterruptionReason, string>> = {
   quorum: 'The cluster has no quorum while the node is off, and stops all its groups.',
-  storage: 'Their pool or Cluster Shared Volume is offline while the node is off.',
-  stuck:
-    'A drain cannot move them to another node. They stop when their node shuts down, and start on another node or when it is back.',
-  preempted: 'They are stopped to free memory for others of higher priority.',
-  not_running: 'They do not run when the plan begins.',
-  other:
-    'They fail, or lose something that they need, such as the file server with their files. Simulate the plan to see why.',
-  saved:
-    'They cannot move live, because their group has other resources than virtual machines and disks: they go offline to move.',
+  storage: 'The pool or Cluster Shared Volume with the data is offline while the node is off.',
+  stuck: 'What a drain cannot move stops when its node shuts down, and starts again when a node can take it.',
+  preempted: 'The memory is needed for roles of higher priority.',
+  not_running: 'The outage is there before the plan begins.',
+  other: 'A resource fails, or something that it needs does, such as a file server. Simulate the plan to see why.',
+  saved: 'A group with other resources than virtual machines and disks cannot move live: it goes offline to move.',
   moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',
-  member: 'These guest clusters and NLB clusters are unavailable because virtual machines of theirs are interrupted.',
+  member: 'A guest cluster or NLB cluster is unavailable while too many of its virtual machines are interrupted.',
 };
 
-const lowPriority =
-  'Their priority is low: a drain saves them, moves them and restores them. With priority = medium, they move live.';
+function describePriority(priority: string): string {
+  return `With priority = ${priority}, a drain saves, moves and restores a virtual machine. With priority = medium, it moves live.`;
+}
 
 /** Checks whether a drain saves a virtual machine only because of its priority. */
-export function isSavedForPriority({ profile }: Cluster, { why, service }: Interruption): boolean {
+export function isSavedForPriority({ profile }: Cluster, { why, service }: PlannedOutage): boolean {
   const priority = service.group?.values.priority;
   return why === 'saved' && profile.drains && (priority === 'low' || priority === 'no_auto_start');
 }
 
-function explanationOf(cluster: Cluster, interruption: Interruption): string {
+function explanationOf(cluster: Cluster, interruption: PlannedOutage): string {
   const { why, staysDown, service } = interruption;
-  if (staysDown) return `They do not come back: ${reasons[staysDown]}.`;
+  if (staysDown) return `The outage does not end: ${reasons[staysDown]}.`;
   if (why === 'stuck' && !service.group)
-    return 'They are not clustered: they are saved when their node shuts down, and restored when it is back.';
+    return 'A virtual machine that is not clustered is saved when its node shuts down, and restored when the node is back.';
   if (why === 'saved' && !cluster.profile.drains)
     return 'This release cannot drain a node: groups that do not move live go offline, move, and come online again.';
   if (!isSavedForPriority(cluster, interruption)) return explanations[why];
-  return service.group?.values.priority === 'low' ? lowPriority : lowPriority.replace('low', 'no_auto_start');
+  return describePriority(service.group?.values.priority ?? 'low');
 }
 
 /** Groups the interruptions of a plan by their explanation, the gravest first. */
 export function groupInterruptions(cluster: Cluster, { interrupted }: Maintenance): readonly InterruptionGroup[] {
   const order = Object.keys(explanations);
-  const rank = ({ why, staysDown }: Interruption): number => (staysDown ? -1 : order.indexOf(why));
-  const groups = new Map<string, Interruption[]>();
+  const rank = ({ why, staysDown }: PlannedOutage): number => (staysDown ? -1 : order.indexOf(why));
+  const groups = new Map<string, PlannedOutage[]>();
   for (const one of interrupted.toSorted((left, right) => rank(left) - rank(right))) {
     const explanation = explanationOf(cluster, one);
     const group = groups.get(explanation) ?? [];
@@ -126,13 +124,13 @@ export function groupInterruptions(cluster: Cluster, { interrupted }: Maintenanc
   }
   return [...groups].map(([explanation, interruptions]) => ({
     explanation,
-    hasLowPriority: explanation === lowPriority,
+    hasLowPriority: explanation === describePriority('low'),
     interruptions,
   }));
 }
 
 /** Returns how long an interruption lasts. */
-export function formatInterruption({ ms, staysDown }: Interruption): string {
+export function formatInterruption({ ms, staysDown }: PlannedOutage): string {
   return staysDown ? 'stays down' : formatSeconds(ms);
 }
 

@@ -83,7 +83,8 @@ function verdictLine(plan: Maintenance): string {
   const { steps, isPossible } = plan;
   if (!isPossible) return `This plan is not possible without an outage. ${describeObstacles(plan).join('. ')}.`;
   if (steps.length === 0) return 'No node is up, so there is nothing to plan.';
-  const nodes = steps.length === 1 ? 'The node is' : `All ${steps.length} nodes are`;
+  const nodes =
+    steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
   return `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}. ${describeInterruptions(plan, 'virtual machine')}`;
 }
 

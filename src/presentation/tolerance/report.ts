@@ -3,7 +3,7 @@ import { reasons } from '../../analysis/failures/reasons';
 import { exemptServices } from '../../analysis/failures/services';
 import type { Service } from '../../analysis/failures/services';
 import { longestInterruption } from '../../analysis/failures/simulator';
-import type { ReportedFailures } from '../../analysis/tolerance/report';
+import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
 import type { SingleFault } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
@@ -39,20 +39,32 @@ function stayDown(services: readonly Service[]): string {
   return `${formatServiceCount(services)} ${services.length === 1 ? 'stays' : 'stay'} down`;
 }
 
+/** Returns the resiliency period if it is a part of the longest interruption, else 0. */
+function waitIn(loss: NodeLoss | undefined): number {
+  return loss && loss.waited_ms <= longestInterruption(loss) ? loss.waited_ms : 0;
+}
+
+/** A repair is not enough for a group that only an administrator starts. */
+function formatUntil(down: readonly Service[]): string {
+  return down.some(({ group }) => group?.values.priority === 'no_auto_start')
+    ? 'until repair and manual start'
+    : 'until repair';
+}
+
 function describeOneNode({ nodes }: ReportedFailures): string {
-  const when = `When one of the ${nodes.length} nodes fails`;
+  const when = nodes.length === 1 ? 'When the only node fails' : `When one of the ${nodes.length} nodes fails`;
   const lost = nodes.map((one) => one.lost.length);
   const most = Math.max(...lost);
   if (most > 0) {
-    if (nodes.length === 1) return 'When the only node fails, everything is down until it is repaired.';
     const noun = serviceNoun(nodes.flatMap((one) => one.lost.map(({ service }) => service)));
-    const count = lost.includes(0) ? `up to ${most}` : formatRange(lost);
-    return `${when}, ${count} ${noun}${most === 1 ? ' stays' : 's stay'} down until it is repaired.`;
+    const count = lost.includes(0) && most > 1 ? `up to ${most}` : formatRange(lost.filter((one) => one > 0));
+    return `${when}, ${count} ${noun}${most === 1 ? '' : 's'} ${lost.includes(0) ? 'can stay' : most === 1 ? 'stays' : 'stay'} down.`;
   }
-  const longest = Math.max(...nodes.map(longestInterruption));
+  const slowest = nodes.reduce((one, other) => (longestInterruption(other) > longestInterruption(one) ? other : one));
+  const longest = longestInterruption(slowest);
   const others = nodes.some(({ unprotected }) => unprotected.length > 0) ? 'protected ' : '';
   if (longest === 0) return `${when}, no ${others}service is interrupted.`;
-  const waited = Math.max(...nodes.map(({ waited_ms }) => waited_ms));
+  const waited = waitIn(slowest);
   const wait = waited > 0 ? `, including ${formatOutage(waited)} in which Windows waits for the node to return` : '';
   const noun = serviceNoun(nodes.flatMap(({ interrupted }) => interrupted.map(({ service }) => service)));
   return `${when}, its ${others}${noun}s are back on the others after ${formatOutage(longest)} at most${wait}.`;
@@ -97,7 +109,7 @@ export function describeFailures(cluster: Cluster, failures: ReportedFailures): 
 /** Says why services stay down after a fault, or why their outage lasts so long. */
 function describeCause(result: SingleFault, { nodes }: ReportedFailures): string {
   const { fault, action, lost, unprotected } = result;
-  const waited_ms = nodes.find((one) => one.fault === fault)?.waited_ms ?? 0;
+  const waited_ms = waitIn(nodes.find((one) => one.fault === fault));
   const when = action.time_ms > 0 ? ` (${afterSettling})` : '';
   if (lost[0]) return reasons[lost[0].why] + when;
   if (unprotected.length > 0) return 'not protected';
@@ -127,7 +139,12 @@ function testRow(name: string, results: readonly SingleFault[], failures: Report
   const why = [[...which, ...count].join(', '), describeCause(worst, failures)]
     .filter((part) => part !== '')
     .join(': ');
-  return [name, affected, down.length > 0 ? 'until repair' : `up to ${formatOutage(longestInterruption(worst))}`, why];
+  return [
+    name,
+    affected,
+    down.length > 0 ? formatUntil(down) : `up to ${formatOutage(longestInterruption(worst))}`,
+    why,
+  ];
 }
 
 function pairRows({ pairs }: ReportedFailures): readonly (readonly string[])[] {
@@ -194,7 +211,7 @@ export function longestFailoverSections({ longest, nodes }: ReportedFailures): r
       title: 'Longest failover',
       lead: `Why ${name} is out of service for ${formatOutage(outage_ms)} after the loss of ${loss.fault.name}. Times above a minute are rounded to 5 s.`,
       tables: [{ head: ['After', 'Event'], numbers: [], rows }],
-      list: loss.waited_ms > 0 ? [wait] : [],
+      list: waitIn(loss) > 0 ? [wait] : [],
     },
   ];
 }
@@ -214,7 +231,7 @@ export function singlePointsSection(cluster: Cluster, failures: ReportedFailures
     title: 'Single points of failure',
     lead:
       points.length > 0
-        ? 'Nothing else can take over for these. Each keeps what is named here down until it is repaired.'
+        ? 'Nothing else can take over for these. Each keeps what is named here down, at least until it is repaired.'
         : `None: no single failure that was tested keeps a ${exempt.length > 0 ? 'protected ' : ''}service down${failures.lostAtRest.length > 0 ? ' that would run without it' : ''}.`,
     tables: points.length > 0 ? [{ head: ['Element', 'Kind', 'Down', 'Which', 'Why'], numbers: [2], rows }] : [],
     list:

@@ -158,7 +158,7 @@ const endings: Readonly<Record<ToleranceTone, readonly [one: string, many: strin
   restarts: ['is back', 'are back'],
   unprotected: ['is not protected and stays down with its node', 'are not protected and stay down with their node'],
   waits: ['waits for a node that can take it', 'wait for a node that can take them'],
-  down: ['is down until the repair', 'are down until the repair'],
+  down: ['stays down', 'stay down'],
 };
 
 /** Returns `ERP1 waits for a node that can take it`, or `12 virtual machines are back after 5 min 30 s at most`. */

@@ -96,10 +96,10 @@ function groupsOf(
 /** What happens to an element in one of the clusters when a node fails. */
 function outcomeOf({ service }: ServiceOutage, failure: NodeFailure | undefined): Outcome {
   const { name } = service;
-  const outage = failure?.outages.get(serviceKey(service));
+  if (!failure) return { state: 'online', text: 'The node does not exist' };
+  const outage = failure.outages.get(serviceKey(service));
   if (!outage) return { state: 'online', text: `${name} keeps running` };
-  if (outage.duration_ms === undefined)
-    return { state: 'failed', text: `${name} down until ${failure?.node ?? ''} is repaired` };
+  if (outage.duration_ms === undefined) return { state: 'failed', text: `${name} stays down` };
   return { state: 'pending', text: `${name} back after ${sayDuration(outage.duration_ms)}` };
 }
 
@@ -129,6 +129,7 @@ function verdictOf(
   count: number,
   names: { readonly a: string; readonly b: string },
   incomplete: readonly string[],
+  hasSameNodes: boolean,
 ): Verdict {
   const settings = countOf(count, 'setting');
   const [worst] = consequences;
@@ -144,6 +145,13 @@ function verdictOf(
     const more = count > 1 ? ` ${count} node failures end differently.` : '';
     return { state: worst.b.length > 0 ? 'failed' : 'pending', title, detail: `${capitalised(rest)}.${more}` };
   }
+  if (!hasSameNodes)
+    return {
+      state: 'pending',
+      title: `${settings} ${count === 1 ? 'differs' : 'differ'}, and so do the nodes`,
+      detail:
+        'No failure of a node keeps more services down on one side. Only the nodes that both have can be compared in full.',
+    };
   if (count === 0) return { state: 'online', title: 'No setting differs', detail: sameOutcome };
   return {
     state: 'pending',
@@ -178,6 +186,13 @@ export function compareDesign(cluster: Cluster, documents: readonly Document[], 
     );
     const isCause = (name: string): boolean => affected.has(name.toLowerCase()) || members.has(name.toLowerCase());
     const count = differences.filter(({ verdict }) => verdict !== 'unknown').length;
+    const [nodesOfA, nodesOfB] = clusters.map(({ nodes }) =>
+      nodes.all
+        .map(({ key }) => key)
+        .sort()
+        .join('\n'),
+    );
+    const hasSameNodes = nodesOfA === nodesOfB;
     const comparison: ComparisonView = {
       cluster: cluster.name,
       a: capitalised(names.a),
@@ -185,7 +200,7 @@ export function compareDesign(cluster: Cluster, documents: readonly Document[], 
       isImport,
       other: chosen ?? b.cluster.name,
       others: available,
-      verdict: verdictOf(consequences, count, names, incomplete),
+      verdict: verdictOf(consequences, count, names, incomplete, hasSameNodes),
       failures: failuresView(consequences, all, others),
       settings: groupsOf(differences, documents, isCause, edits),
       state: groupsOf(state, documents, () => false, edits),

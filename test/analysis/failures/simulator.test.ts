@@ -108,6 +108,12 @@ describe('faults that cannot be judged', () => {
     ['the last client network of virtual machines without a switch', base + other, ['LAN']],
     ['two client networks only together', `${base + other}network LAN2 { role = cluster_and_client }`, ['LAN LAN2']],
     ['none if they name a switch', switched, []],
+    [
+      'the only network with a switch',
+      `${base + other}network VMs { role = none  virtual_switches = [External] }`,
+      ['LAN', 'VMs'],
+    ],
+    ['an iSCSI network that the cluster uses too', `${iscsi}network iSCSI-A { role = cluster }`, ['iSCSI-A', 'LAN']],
     ['none without virtual machines', base + role, []],
     ['the only iSCSI network', `${iscsi}network ISCSI { role = none }`, ['ISCSI', 'LAN']],
     [

@@ -87,7 +87,7 @@ describe('a maintenance plan', () => {
         expect(run.verdicts.every(({ passed }) => passed)).toBe(plan.interrupted.every(({ staysDown }) => !staysDown));
         expect(describeObstacles(plan).length === 0).toBe(plan.isPossible);
         for (const { explanation, interruptions } of groupInterruptions(cluster, plan)) {
-          const blamed = explanation.includes('priority is low') ? interruptions : [];
+          const blamed = explanation.includes('priority = low') ? interruptions : [];
           expect(blamed.filter(({ service }) => service.group?.values.priority !== 'low')).toEqual([]);
         }
         seen[plan.isPossible ? 'possible' : 'impossible'] += 1;

@@ -221,6 +221,11 @@ group VM2 { owner = A  virtual_machine VM2 { memory = 4GB  vhd "C:\ClusterStorag
   it.each<readonly [string, string, readonly string[]]>([
     ['the only node with a vote', small('', 'node_weight = 0'), ['quorum/not-tolerant warning']],
     ['a pool that has lost a server already', `${small('')}\n${pool}`, ['design/not-tolerant warning']],
+    [
+      'an NLB cluster with too few hosts, although another rule warns about it',
+      `${small('')}\ngroup VM2 { owner = A  virtual_machine VM2 { memory = 4GB  state = off } }\nnlb_cluster Web { members = [VM1, VM2]  minimum = 2 }`,
+      ['design/not-tolerant warning'],
+    ],
     ['too many combinations to check', `${small('tolerates = 5')}\n${many}`, ['design/not-verified info']],
     [
       'a storage and a witness without a site',

@@ -39,6 +39,12 @@ describe('the failures of nodes that end differently in two clusters', () => {
       ],
     ],
     [
+      'a node that only one has',
+      '',
+      'node HostC { memory = 8GB }\nvirtual_machine New { host = HostC  memory = 1GB }',
+      ['As built, the failure of HostC stops New; as designed, HostC does not exist.'],
+    ],
+    [
       'a virtual machine that only one has',
       '',
       'virtual_machine New { host = HostB  memory = 1GB }',

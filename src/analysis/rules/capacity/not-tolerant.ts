@@ -32,11 +32,13 @@ function describeShortfall({
   neededMb,
   freeMb,
   largestMb,
+  hasNode,
   isRestricted,
 }: Shortfall): string {
   const whose = faults.length === 1 ? `the groups of ${faults[0]?.name ?? ''} need` : 'their groups need';
   const all = isRestricted ? 'possible owners' : 'nodes';
   const where = faults.length === 0 ? `the ${all}` : `the remaining ${all}`;
+  if (!hasNode) return `${whose} ${sayMemory(neededMb)}, but every node that could take them is down or paused`;
   if (freeMb === 0)
     return `${whose} ${sayMemory(neededMb)}, but no memory is free on ${faults.length === 0 ? 'any node' : 'other nodes'}`;
   return `${whose} ${sayMemory(neededMb)}, but ${where} have only ${sayMemory(freeMb)} free, at most ${sayMemory(largestMb)} on one node`;

@@ -8,15 +8,16 @@ import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import { reasons } from '../../failures/reasons';
 import type { Why } from '../../failures/reasons';
+import type { Loss } from '../../failures/simulator';
 import type { Counterexample } from '../../tolerance/verify';
 import { claimPlace, ifTheyFail, isTolerant, otherSets } from '../tolerance';
 import type { Tolerance } from '../tolerance';
 
-/** The areas of rules whose warnings can explain a reason. */
+/** The areas of rules whose warnings can explain a reason, if they name the service. */
 const areasOf: Partial<Record<Why, readonly string[]>> = {
   quorum: ['quorum'],
-  guest_quorum: ['guest'],
-  too_few_hosts: ['guest'],
+  guest_quorum: [],
+  too_few_hosts: [],
   disk: ['storage', 'configuration'],
   no_path: ['storage'],
   no_network: ['network'],
@@ -56,12 +57,18 @@ export function unexplainedFailures(
   if (others.length === 0) return [];
   const findings = earlier();
   if (findings.some(({ severity }) => severity === 'error')) return [];
-  const warned = new Set(
-    findings.filter(({ severity }) => severity === 'warning').map(({ code }) => code.split('/')[0]),
-  );
-  if (advisesWitness(design)) warned.add('quorum');
-  const whyOf = ({ lost }: Counterexample): Why => lost[0]?.why ?? 'down';
-  const open = others.filter((one) => !(areasOf[whyOf(one)] ?? otherAreas).some((area) => warned.has(area)));
+  const warnings = findings.filter(({ severity }) => severity === 'warning');
+  const isExplained = ({ service, why }: Loss): boolean => {
+    const related = warnings.filter(({ code }) => (areasOf[why] ?? otherAreas).includes(code.split('/')[0] ?? ''));
+    if (why === 'quorum') return related.length > 0 || advisesWitness(design);
+    return related.some(
+      ({ message }) => message.includes(service.name) || message.includes(service.group?.name ?? service.name),
+    );
+  };
+  const open = others
+    .map((one) => (one.faults.length === 0 ? one : { ...one, lost: one.lost.filter((loss) => !isExplained(loss)) }))
+    .filter(({ lost }) => lost.length > 0);
+  const whyOf = ({ lost }: Counterexample): Why | undefined => lost[0]?.why;
   return [
     ...findingOf(
       design.cluster,
