@@ -15,21 +15,17 @@ import type {
 } from './high-availability';
 import type {
   DesignChangedParams,
-  FindOnMapParams,
-  FindOnMapResult,
+  DiagramParams,
+  DiagramResult,
+  DiagramTextParams,
+  DiagramTextResult,
   LocateParams,
   LocateResult,
-  PictureParams,
-  PictureResult,
-  PicturePartsParams,
-  PicturePartsResult,
-  PictureTextParams,
-  PictureTextResult,
   ShapeAtParams,
   ShapeAtResult,
   ShapeDetailsParams,
   ShapeDetailsResult,
-} from './pictures';
+} from './diagram';
 import type { DebugEndParams, DebugMessageParams, MomentParams, SameDesignParams, SameDesignResult } from './sessions';
 import type {
   ResultParams,
@@ -107,13 +103,11 @@ export interface ServerOptions {
 }
 
 export const methods = {
-  picture: 'hacluster/picture',
+  diagram: 'hacluster/diagram',
   locate: 'hacluster/locate',
   shapeAt: 'hacluster/shapeAt',
   shapeDetails: 'hacluster/shapeDetails',
-  pictureParts: 'hacluster/pictureParts',
-  pictureText: 'hacluster/pictureText',
-  findOnMap: 'hacluster/findOnMap',
+  diagramText: 'hacluster/diagramText',
   faults: 'hacluster/faults',
   looseMachines: 'hacluster/looseMachines',
   highAvailabilityPlan: 'hacluster/highAvailabilityPlan',
@@ -167,13 +161,11 @@ export const methods = {
 
 /** Requests from the extension to the server. */
 export interface ServerRequests {
-  readonly [methods.picture]: { readonly params: PictureParams; readonly result: PictureResult };
+  readonly [methods.diagram]: { readonly params: DiagramParams; readonly result: DiagramResult };
   readonly [methods.locate]: { readonly params: LocateParams; readonly result: LocateResult };
   readonly [methods.shapeAt]: { readonly params: ShapeAtParams; readonly result: ShapeAtResult };
   readonly [methods.shapeDetails]: { readonly params: ShapeDetailsParams; readonly result: ShapeDetailsResult };
-  readonly [methods.pictureParts]: { readonly params: PicturePartsParams; readonly result: PicturePartsResult };
-  readonly [methods.pictureText]: { readonly params: PictureTextParams; readonly result: PictureTextResult };
-  readonly [methods.findOnMap]: { readonly params: FindOnMapParams; readonly result: FindOnMapResult };
+  readonly [methods.diagramText]: { readonly params: DiagramTextParams; readonly result: DiagramTextResult };
   readonly [methods.faults]: { readonly params: FaultsParams; readonly result: FaultsResult };
   readonly [methods.scenarios]: { readonly params: ScenariosParams; readonly result: ScenariosResult };
   readonly [methods.runScenario]: { readonly params: RunScenarioParams; readonly result: RunScenarioResult };

@@ -1,0 +1,88 @@
+/** What a diagram is asked for, and the finished diagram. The panel, the command line and the report all use these. */
+
+import type { Tree } from './paint/tree';
+import type { FindingCount, ShapeKind } from './scene';
+
+export type ViewName = 'overview' | 'dependencies' | 'storage';
+
+/** What the reader has chosen. The same design, state and options always give the same diagram. */
+export interface DiagramOptions {
+  readonly view: ViewName;
+  /** In px. The diagram is exactly this wide, including a margin of 12 px on both sides. */
+  readonly width: number;
+  /** In px. During a simulation, the Overview leaves out details until it fits, as far as it can. */
+  readonly height?: number | undefined;
+  /** The `toggle.id` of everything that the reader has unfolded. */
+  readonly unfolded?: readonly string[] | undefined;
+  /** Elements whose names contain this text leave their merged cards and are marked; the rest is dimmed. */
+  readonly search?: string | undefined;
+  /**
+   * Id of an element or of a merged card. An element leaves its merged card. In the Dependencies view, everything that
+   * needs it is marked and the rest is dimmed.
+   */
+  readonly selected?: string | undefined;
+}
+
+/** In px from the top left corner of the diagram. */
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** A part of a diagram that can be focused and clicked. */
+export interface Shape extends Box {
+  /** Unique in the diagram. It stays the same while the text is edited, and when a role moves to another node. */
+  readonly id: string;
+  /**
+   * Id of the element of the design, such as `node:HV-01`, to select it, go to its text or ask for its details. Several
+   * shapes can show one element. undefined for merged cards and other shapes without a declaration.
+   */
+  readonly element: string | undefined;
+  readonly kind: ShapeKind;
+  readonly name: string;
+  /** For screen readers: kind, name, state, details and findings. */
+  readonly accessibleName: string;
+  /** A state of `paint/states.ts`. */
+  readonly state: string | undefined;
+  readonly findings: FindingCount | undefined;
+  /** A click adds `id` to `DiagramOptions.unfolded`, or removes it if `unfolded` is true. */
+  readonly toggle: { readonly id: string; readonly unfolded: boolean } | undefined;
+  /** Whether the shape matches the search. */
+  readonly isMatch: boolean;
+}
+
+/** An element that needs the selected one. */
+export interface Dependent {
+  readonly element: string;
+  readonly kind: ShapeKind;
+  readonly name: string;
+  /** Such as "Virtual machine on LAB-02". */
+  readonly detail: string;
+}
+
+export interface Diagram {
+  readonly view: ViewName;
+  /** For screen readers, such as "Overview of LAB-CLUSTER". */
+  readonly title: string;
+  /**
+   * The sentence above the diagram; `lead` is its bold beginning. In the Overview `rest` is empty and `lead` has no
+   * period ("4 roles run on 3 nodes"), so that a verdict can follow.
+   */
+  readonly sentence: { readonly lead: string; readonly rest: string };
+  readonly width: number;
+  readonly height: number;
+  /**
+   * The `<svg>` element. Each shape is a direct child `<g data-id="…" transform="translate(x y)">` whose key is its id.
+   * Lines are children without `data-id`. The selection is drawn; focus and hover are not.
+   */
+  readonly drawing: Tree;
+  /** In reading order, frames before their contents. Empty if the design has nothing to draw. */
+  readonly shapes: readonly Shape[];
+  /** The number of elements that match the search, including those that are still merged. */
+  readonly matches: number;
+  /** Dependencies view: what needs the selected element. `listed` holds at most 50 of `count`. */
+  readonly dependents:
+    { readonly name: string; readonly count: number; readonly listed: readonly Dependent[] } | undefined;
+}
