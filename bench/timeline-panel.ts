@@ -1,4 +1,4 @@
-import { historyOf } from '../src/debug/history';
+import { historyOf } from '../src/run/history';
 import type { Cluster } from '../src/model/cluster';
 import type { Moment, ToPanel } from '../src/protocol/panel';
 import type { RunView } from '../src/protocol/run';

@@ -5,7 +5,7 @@ import type { Range } from '../language/span';
 import type { Cluster } from '../model/cluster';
 import type { ClusterState } from '../run/state';
 import type { TraceEvent, Run } from '../run/trace';
-import type { History } from './history';
+import type { History } from '../run/history';
 import type { Playback } from './playback';
 
 /** A file and a range in it. */

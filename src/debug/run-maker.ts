@@ -1,7 +1,7 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { Run } from '../run/trace';
 import { progressEvents } from './events';
-import { historyInSlices } from './history';
+import { historyInSlices } from '../run/history';
 import type { SessionHost } from './host';
 import { UserProblem } from './launch';
 import type { RunSlices } from './runs';

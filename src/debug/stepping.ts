@@ -2,7 +2,7 @@ import type { StopAt } from '../protocol/sessions';
 import { causesOf } from '../run/trace';
 import type { StateValue, TraceEvent } from '../run/trace';
 import { groupAt } from './at-hand';
-import { countUpTo } from './history';
+import { countUpTo } from '../run/history';
 import type { Recording } from './recording';
 
 /** The debugger commands that move through a run. */

@@ -5,7 +5,7 @@ import type { ObservedMoment } from '../../src/debug/expression/moment';
 import { parseExpression } from '../../src/debug/expression/parse';
 import { sayValue } from '../../src/debug/expression/values';
 import { stateWords } from '../../src/debug/expression/words';
-import { historyOf } from '../../src/debug/history';
+import { historyOf } from '../../src/run/history';
 import { thingsOf } from '../../src/debug/things';
 import { readDesign } from '../../src/model/design';
 import { inputOfScenario } from '../../src/run/input';

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { historyOf } from '../../src/debug/history';
+import { historyOf } from '../../src/run/history';
 import type { FromBranchPage, ToBranchPage } from '../../src/protocol/difference';
 import { inputOfScenario } from '../../src/run/input';
 import { differenceOf } from '../../src/server/branch/difference';

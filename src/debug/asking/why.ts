@@ -4,7 +4,7 @@ import type { WhyAnswer } from '../../protocol/sessions';
 import { candidatesOf } from '../../run/placements';
 import { causesOf, decisionIn, eventOf } from '../../run/trace';
 import type { Subject, TraceEvent } from '../../run/trace';
-import { countUpTo } from '../history';
+import { countUpTo } from '../../run/history';
 import { UserProblem } from '../launch';
 import type { Playback } from '../playback';
 import { sayCandidate } from '../variables/step';

@@ -1,4 +1,4 @@
-import { countUpTo } from '../history';
+import { countUpTo } from '../../run/history';
 import type { Recording } from '../recording';
 import { conditionSieve, hitSieve } from './conditions';
 import type { Sieve } from './conditions';

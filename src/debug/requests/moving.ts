@@ -1,7 +1,7 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { watchedAt } from '../breakpoints/lines';
 import { stepsOf } from '../breakpoints/watched';
-import { countUpTo } from '../history';
+import { countUpTo } from '../../run/history';
 import { UserProblem } from '../launch';
 import type { Playback } from '../playback';
 import type { Movement } from '../stepping';

@@ -1,6 +1,6 @@
 import { declaredKeys } from '../../analysis';
-import { countUpTo } from '../../debug/history';
-import type { History } from '../../debug/history';
+import { countUpTo } from '../../run/history';
+import type { History } from '../../run/history';
 import { sayMoment } from '../../model/duration';
 import { causesOf } from '../../run/trace';
 import type { Subject, TraceEvent, Run } from '../../run/trace';

@@ -2,6 +2,7 @@ import type { Declared } from '../../analysis';
 import type { Cluster } from '../../model/cluster';
 import { sayState } from '../../model/words';
 import type { StateTone } from '../../protocol/line-states';
+import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { freeMemory } from '../../run/subjects';
 import type { StateProperty } from '../../run/trace';
@@ -18,7 +19,6 @@ const tones: Readonly<Record<string, StateTone>> = {
   up: 'well',
   online: 'well',
   running: 'well',
-  serving: 'well',
   joining: 'changing',
   paused: 'changing',
   pending: 'changing',
@@ -34,12 +34,13 @@ const tones: Readonly<Record<string, StateTone>> = {
  */
 export function stateWords(cluster: Cluster, state: ClusterState): (one: Declared) => StateWords | undefined {
   let free: ReadonlyMap<string, number> | undefined;
-  return ({ subject: { kind, name } }) => {
+  return ({ subject }) => {
+    const { kind, name } = subject;
     const word = (property: StateProperty): string | undefined => {
       const value = state.get(kind, name, property);
       return value === null || value === '' ? undefined : String(value);
     };
-    const now = word('state');
+    const now = observedState(cluster, state, subject);
     if (now === undefined) return undefined;
     const place = kind === 'resource' ? word('on') : word('owner');
     const votes = kind === 'cluster' || kind === 'guest_cluster' ? word('present') : undefined;
@@ -48,7 +49,7 @@ export function stateWords(cluster: Cluster, state: ClusterState): (one: Declare
     const left = node?.values.memory === undefined ? undefined : free?.get(node.key);
     const parts = [
       place === undefined ? sayState(now) : `${sayState(now)} on ${place}`,
-      word('status'),
+      word('status') === now ? undefined : word('status'),
       votes === undefined ? undefined : `${votes} of ${word('votes') ?? '0'} votes, ${word('needed') ?? '0'} needed`,
       left === undefined ? undefined : sayFree(left),
     ];

@@ -1,6 +1,6 @@
-import { countWhile } from '../run/columns';
-import type { ClusterState } from '../run/state';
-import type { StateProperty, StateValue, Subject, SubjectKind, Run } from '../run/trace';
+import { countWhile } from './columns';
+import type { ClusterState } from './state';
+import type { StateProperty, StateValue, Subject, SubjectKind, Run } from './trace';
 
 /**
  * Index of all state changes in a run. The state at any step is looked up instead of replayed, so going to a step takes

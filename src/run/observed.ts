@@ -1,0 +1,127 @@
+/**
+ * The state of an element as its users experience it. The recorded state can lag behind: a role is still "online" in the
+ * events that follow the loss of its node, and while its virtual machine boots or is paused. Diagrams, the editor and
+ * the time line all show the observed state, so that they agree at every step.
+ */
+
+import type { Cluster } from '../model/cluster';
+import { isVirtualMachine } from '../model/elements';
+import type { Group, VirtualMachine } from '../model/elements';
+import { findGroup, guestOf } from '../model/guest-clusters';
+import { shouldRun } from '../model/owners';
+import type { ClusterState } from './state';
+import type { StateProperty, Subject, SubjectKind } from './trace';
+
+function read(state: ClusterState, kind: SubjectKind, name: string, property: StateProperty): string | undefined {
+  const value = state.get(kind, name, property);
+  return typeof value === 'string' && value !== '' ? value : undefined;
+}
+
+/** States of a virtual machine in which its guest operating system runs. */
+const running: ReadonlySet<string> = new Set(['online', 'starting', 'cut_off', 'unmonitored']);
+
+/** Returns `down` or `cut_off` if the owner of a group cannot serve it; undefined if it can. */
+function ownerProblem(cluster: Cluster, state: ClusterState, group: Group): string | undefined {
+  const owner = read(state, 'group', group.name, 'owner');
+  if (owner === undefined) return 'down';
+  const member = guestOf(cluster, group) && cluster.virtualMachines.get(owner.toLowerCase());
+  if (!member) return read(state, 'node', owner, 'state') === 'down' ? 'down' : undefined;
+  const own = machineState(cluster, state, member);
+  if (own === 'cut_off') return own;
+  return own === 'online' || own === 'unmonitored' ? undefined : 'down';
+}
+
+function guestSystemState(state: ClusterState, name: string): string {
+  const guest = read(state, 'virtual_machine', name, 'state') ?? 'stopped';
+  if (guest === 'serving') return 'online';
+  return guest === 'stopped' ? 'down' : guest;
+}
+
+function machineState(cluster: Cluster, state: ClusterState, machine: VirtualMachine): string {
+  const { name, values } = machine;
+  const group = cluster.groups.get(machine.group);
+  const isWanted = values.state === 'running' && (!group || shouldRun(group));
+  const guest = guestSystemState(state, name);
+  if (!group) return guest === 'down' && !isWanted ? 'offline' : guest;
+  const own = read(state, 'resource', name, 'state') ?? 'offline';
+  if (own === 'offline' && !isWanted) return own;
+  const status = read(state, 'group', group.name, 'status');
+  if (status !== undefined) return status;
+  if (ownerProblem(cluster, state, group)) return 'down';
+  if (own === 'online') return guest;
+  if (own !== 'offline') return own === 'failed' ? own : 'pending';
+  const whole = read(state, 'group', group.name, 'state');
+  return whole === 'pending' || whole === 'offline' || whole === 'failed' ? whole : 'down';
+}
+
+/** A role is online only while all of its virtual machines are available. */
+function groupState(cluster: Cluster, state: ClusterState, group: Group): string {
+  const own = read(state, 'group', group.name, 'state') ?? 'offline';
+  if (own === 'offline' && !shouldRun(group)) return own;
+  const problem = read(state, 'group', group.name, 'status') ?? ownerProblem(cluster, state, group);
+  if (problem !== undefined) return problem;
+  const machines = group.resources.filter(isVirtualMachine).filter(({ values }) => values.state === 'running');
+  const states = machines.map((machine) => machineState(cluster, state, machine));
+  const [first] = states;
+  if (first !== undefined && first !== 'online' && states.every((one) => one === first)) return first;
+  if (own !== 'online' || states.every((one) => one === 'online')) return own;
+  return states.every((one) => running.has(one)) && states.includes('starting') ? 'starting' : 'partial_online';
+}
+
+function resourceState(cluster: Cluster, state: ClusterState, name: string): string | undefined {
+  const resource = cluster.resources.get(name.toLowerCase());
+  if (resource && isVirtualMachine(resource)) return machineState(cluster, state, resource);
+  const own = read(state, 'resource', name, 'state');
+  const group = findGroup(cluster, resource?.group);
+  if (!group || own === 'failed' || (own === 'offline' && !shouldRun(group))) return own;
+  return ownerProblem(cluster, state, group) ?? own;
+}
+
+function workloadState(cluster: Cluster, state: ClusterState, name: string): string | undefined {
+  const own = read(state, 'workload', name, 'state');
+  const machine = cluster.virtualMachines.get(cluster.workloads.get(name.toLowerCase())?.machine);
+  const host = machine && machineState(cluster, state, machine);
+  if (host !== undefined && host !== 'online' && own !== 'failed') return host;
+  if (own === 'serving') return 'online';
+  return own === 'stopped' ? 'down' : own;
+}
+
+function diskState(cluster: Cluster, state: ClusterState, name: string): string | undefined {
+  const own = read(state, 'disk', name, 'state');
+  const resource = cluster.diskResources.get(name.toLowerCase());
+  return own !== 'failed' && resource && resourceState(cluster, state, resource.name) === 'down' ? 'down' : own;
+}
+
+/** A guest cluster that runs is only partially online while one of its roles is not online. */
+const guestClusterStates: Readonly<Record<string, string>> = {
+  serving: 'online',
+  running: 'partial_online',
+  stopped: 'down',
+};
+
+/** Returns the observed state of an element; undefined if the run has no state for it. */
+export function observedState(cluster: Cluster, state: ClusterState, { kind, name }: Subject): string | undefined {
+  const recorded = read(state, kind, name, 'state');
+  switch (kind) {
+    case 'group': {
+      const group = findGroup(cluster, name.toLowerCase());
+      return group && groupState(cluster, state, group);
+    }
+    case 'virtual_machine': {
+      const machine = cluster.virtualMachines.get(name.toLowerCase());
+      return machine && machineState(cluster, state, machine);
+    }
+    case 'resource':
+      return resourceState(cluster, state, name);
+    case 'workload':
+      return workloadState(cluster, state, name);
+    case 'disk':
+      return diskState(cluster, state, name);
+    case 'guest_cluster':
+      return guestClusterStates[recorded ?? 'stopped'];
+    case 'nlb_cluster':
+      return recorded === 'serving' ? 'online' : recorded === 'offline' ? 'down' : recorded;
+    default:
+      return recorded;
+  }
+}
