@@ -1,6 +1,5 @@
 import { Command, CommanderError, Option } from 'commander';
 import { faultKinds } from '../analysis/fault-kinds';
-import { drawnViews } from '../diagram/build-scene';
 import { refusal } from './call';
 import type {
   AvailabilityCall,
@@ -21,7 +20,7 @@ import type {
   TestCall,
   VerifyCall,
 } from './call';
-import { formatOfFile, graphFormats } from './graph-formats';
+import { defaultImageWidth, formatOfFile, graphFormats, graphViews, imageWidth } from './graph-formats';
 import { duration, hostAndMemory, hostCount, kindsOf, list, memory, namesOf, size, wholeNumber } from './option-values';
 import { version } from './version';
 
@@ -220,7 +219,7 @@ function addMaintenance(program: Command, take: Take): void {
     });
 }
 
-interface GraphOptions extends Pick<GraphCall, 'view'> {
+interface GraphOptions extends Pick<GraphCall, 'view' | 'width'> {
   readonly format?: GraphCall['format'];
   readonly after?: readonly string[];
   readonly cards?: boolean;
@@ -232,7 +231,11 @@ function addGraph(program: Command, take: Take): void {
     .command('graph')
     .description('draw a diagram of a design')
     .argument(...fileArgument)
-    .addOption(new Option('--view <view>', 'diagram to draw').choices([...drawnViews]).makeOptionMandatory())
+    .addOption(
+      new Option('--view <view>', 'diagram to draw; placement is the same as overview')
+        .choices(graphViews)
+        .makeOptionMandatory(),
+    )
     .addOption(
       new Option(
         '--format <format>',
@@ -244,14 +247,15 @@ function addGraph(program: Command, take: Take): void {
       'draw the state after an action, for example "0s fail node HostA"; can be repeated',
       collect,
     )
-    .option(
-      '--cards',
-      'svg, png: draw every element as a card, also in large designs, which are drawn as a map otherwise',
-    )
+    .option('--width <pixels>', 'svg, png: width to which the diagram is laid out', imageWidth, defaultImageWidth)
+    .option('--cards', 'svg, png: draw every element as a card, instead of merging those that are alike')
     .option('-o, --output <file>', 'write to a file instead of standard output; required for png')
     .action(
-      (file: string, { output, format = formatOfFile(output), view, after = [], cards = false }: GraphOptions) => {
-        take({ command: 'graph', file, format, view, after, cards, output });
+      (
+        file: string,
+        { output, format = formatOfFile(output), view, width, after = [], cards = false }: GraphOptions,
+      ) => {
+        take({ command: 'graph', file, format, view, width, after, cards, output });
       },
     );
 }

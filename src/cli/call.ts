@@ -1,5 +1,5 @@
 import type { FaultKind } from '../analysis/fault-kinds';
-import type { ViewName } from '../diagram/scene';
+import type { ViewName } from '../diagram/diagram';
 import { escapedJson, visible } from './terminal';
 
 /** A command with its options, as plain data. A file is a path, or `-` for standard input. */
@@ -80,8 +80,10 @@ export interface GraphCall {
   readonly command: 'graph';
   readonly file: string;
   readonly format: 'json' | 'svg' | 'png' | 'mermaid' | 'dot';
-  readonly view: ViewName;
-  /** Whether an image has a card for each element, also in large designs. */
+  readonly view: ViewName | 'placement';
+  /** Width of an image in px. */
+  readonly width: number;
+  /** Whether an image has a card for each element, so that nothing is merged. */
   readonly cards: boolean;
   /** Actions after which the diagram is drawn. */
   readonly after: readonly string[];

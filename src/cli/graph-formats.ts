@@ -1,6 +1,22 @@
+/** The values of the options of `hacluster graph`. */
+
+import { InvalidArgumentError } from 'commander';
 import type { GraphCall } from './call';
+import { wholeNumber } from './option-values';
 
 type GraphFormat = GraphCall['format'];
+
+export const graphViews: readonly GraphCall['view'][] = ['overview', 'dependencies', 'storage', 'placement'];
+
+/** In px. A PNG file has twice as many pixels. */
+export const defaultImageWidth = 900;
+const imageWidths = { min: 320, max: 8000 } as const;
+
+export function imageWidth(text: string): number {
+  const width = wholeNumber(text);
+  if (width >= imageWidths.min && width <= imageWidths.max) return width;
+  throw new InvalidArgumentError(`Expected a width from ${imageWidths.min} to ${imageWidths.max}.`);
+}
 
 /** What `hacluster graph` can answer with. */
 export const graphFormats: readonly GraphFormat[] = ['json', 'svg', 'png', 'mermaid', 'dot'];

@@ -1,198 +1,212 @@
+/** Connects the text with the diagrams: where an element is declared, and which shape shows it in a view. */
+
 import type { Declaration } from '../language/declaration';
 import type { Finding, Place } from '../language/finding';
 import { touches } from '../language/span';
 import type { Cluster } from '../model/cluster';
-import type { Group, Resource, VirtualMachine } from '../model/elements';
-import type { Dependency } from '../model/values';
+import { isConfiguration, isDiskResource, isVirtualMachine } from '../model/elements';
+import type { Group, VirtualMachine } from '../model/elements';
+import { allGroups } from '../model/guest-clusters';
+import { quorumSetup } from '../model/quorum';
+import type { ViewName } from './diagram';
 import { filesOf } from './files';
-import { ids, machineId, resourceId, volumeId, withoutMoment } from './ids';
-import type { FindingCount, ViewName } from './scene';
-import { serviceId, servicesOf } from './views/services';
-
-/**
- * Where a shape of a view is declared. A shape can have several anchors, for example a file that two virtual machines
- * use.
- */
-export interface Anchor {
-  readonly id: string;
-  readonly place: Place;
-}
+import { groupBy } from './filter/group-by';
+import { ids, machineId, resourceId, roleId, serviceId, servicesOf, soleMachineOf, volumeId } from './ids';
+import type { FindingCount } from './scene';
 
 interface Declared {
+  readonly name: string;
   readonly declaration: Declaration;
   readonly block: { readonly span: Place['span'] };
 }
 
-function anchor(id: string, { declaration, block }: Declared): Anchor {
-  return { id, place: { declaration, span: block.span } };
+/** A declared element. `id` is that of the shape which shows it: its own, or that of its role. */
+export interface Anchor {
+  readonly id: string;
+  readonly element: Declared;
 }
 
-function* gates(resource: string, dependency: Dependency, path: readonly number[]): Generator<Anchor> {
-  if (dependency.kind === 'resource') return;
-  yield { id: ids.gate(resource, path), place: dependency.place };
-  for (const [index, operand] of dependency.operands.entries()) yield* gates(resource, operand, [...path, index]);
+function placeOf({ declaration, block }: Declared): Place {
+  return { declaration, span: block.span };
 }
 
-function* resourceAnchors(resource: Resource): Generator<Anchor> {
-  yield anchor(resourceId(resource), resource);
-  if (resource.values.depends_on) yield* gates(resource.name, resource.values.depends_on, []);
+/** Whether the Dependencies view draws a group as one card: it has only a virtual machine and its configuration. */
+export function isOneCard(group: Group): boolean {
+  return group.resources.length <= 2 && !group.resources.some(isDiskResource) && soleMachineOf(group) !== undefined;
 }
 
-function* dependencyAnchors(cluster: Cluster): Generator<Anchor> {
-  const groups: readonly Group[] = [
-    ...cluster.groups.all,
-    ...cluster.guestClusters.all.flatMap((guest) => guest.groups),
-  ];
-  for (const group of groups) {
-    yield anchor(ids.group(group.name), group);
-    for (const resource of group.resources) yield* resourceAnchors(resource);
-  }
-  for (const machine of cluster.virtualMachines.all)
-    if (machine.group === '') yield anchor(machineId(machine), machine);
+/** Returns the id of a group in the Dependencies view: that of its only card, or of its frame. */
+export function frameOrCardId(group: Group): string {
+  return isOneCard(group) ? roleId(group) : ids.group(group.name);
 }
 
-function* machineAnchors(cluster: Cluster, machine: VirtualMachine): Generator<Anchor> {
-  const whole = anchor(machineId(machine), machine);
-  yield whole;
-  for (const { path, place } of filesOf(cluster, machine)) {
-    // An implied configuration file is not written in the design: its place is the machine's name. It gets the place of
-    // the whole machine, so that a cursor on the name selects the machine.
-    const isImplied = place.span.start === machine.block.header.start;
-    yield { id: ids.file(path), place: isImplied ? whole.place : place };
-  }
-  for (const passthrough of machine.passthroughDisks) {
-    const disk = cluster.disks.get(passthrough.disk.key);
-    if (disk) yield anchor(ids.passthrough(disk.name), passthrough);
-  }
-}
-
-function* storageAnchors(cluster: Cluster): Generator<Anchor> {
-  for (const node of cluster.nodes.all) yield anchor(ids.node(node.name), node);
-  for (const disk of cluster.disks.all) {
-    yield anchor(ids.disk(disk.name), disk);
-    for (const volume of disk.volumes) yield anchor(volumeId(disk, volume), volume);
-  }
-  for (const resource of cluster.diskResources.all) {
-    const disk = cluster.disks.get(resource.disk.key);
-    if (disk && cluster.diskResources.get(disk.key) === resource) yield anchor(ids.disk(disk.name), resource);
-  }
-  for (const machine of cluster.virtualMachines.all) yield* machineAnchors(cluster, machine);
-  for (const guest of cluster.guestClusters.all) yield anchor(ids.guestCluster(guest.name), guest);
-  for (const resource of cluster.resources.all) {
-    if (resource.kind === 'virtual_machine_configuration' && resource.values.path) {
-      yield anchor(ids.file(resource.values.path.text), resource);
+function groupAnchors(cluster: Cluster, group: Group, view: ViewName): readonly Anchor[] {
+  const isDetailed = view === 'dependencies';
+  const whole = isDetailed ? frameOrCardId(group) : roleId(group);
+  const anchors: Anchor[] = [{ id: whole, element: group }];
+  for (const resource of group.resources) {
+    const disk = view === 'storage' && isDiskResource(resource) ? cluster.disks.get(resource.disk.key) : undefined;
+    const id = disk ? ids.disk(disk.name) : isDetailed && !isOneCard(group) ? resourceId(resource) : whole;
+    if (resource.isImplied !== true) anchors.push({ id, element: resource });
+    if (!isVirtualMachine(resource)) continue;
+    for (const workload of resource.workloads) {
+      anchors.push({ id: isDetailed ? ids.workload(workload.name) : whole, element: workload });
     }
   }
+  return anchors;
 }
 
-function* placementAnchors(cluster: Cluster): Generator<Anchor> {
-  for (const site of cluster.sites.all) yield anchor(ids.site(site.name), site);
-  for (const rack of cluster.racks.all) yield anchor(ids.rack(rack.name), rack);
-  for (const node of cluster.nodes.all) yield anchor(ids.node(node.name), node);
-  for (const machine of cluster.virtualMachines.all) yield anchor(machineId(machine), machine);
-  for (const service of servicesOf(cluster)) {
-    const id = serviceId(service);
-    yield anchor(id, service);
-    for (const { key } of service.values.members ?? []) {
-      const machine = cluster.virtualMachines.get(key);
-      if (machine) yield anchor(ids.member(id, machineId(machine)), machine);
-    }
+/** Returns the elements that a view shows; only those in the declarations that are `wanted`. */
+export function anchorsOf(
+  cluster: Cluster,
+  view: ViewName,
+  wanted: (declaration: Declaration) => boolean = () => true,
+): readonly Anchor[] {
+  const anchors: Anchor[] = [];
+  const add = <T extends Declared>(elements: readonly T[], idOf: (element: T) => string): void => {
+    for (const element of elements) if (wanted(element.declaration)) anchors.push({ id: idOf(element), element });
+  };
+  const { witness, disk: witnessDisk } = quorumSetup(cluster);
+  if (view !== 'storage') {
+    add(cluster.settings ? [cluster.settings] : [], () => ids.cluster(cluster.name));
+    add(cluster.quorum ? [{ ...cluster.quorum, name: witness ?? '' }] : [], ({ name }) =>
+      view === 'overview' && witnessDisk !== undefined ? ids.disk(name) : ids.witness(name),
+    );
+    add(cluster.networks.all, ({ name }) => ids.network(name));
+    add(servicesOf(cluster), serviceId);
   }
-}
-
-const anchorsByView: Readonly<Record<ViewName, (cluster: Cluster) => Generator<Anchor>>> = {
-  dependencies: dependencyAnchors,
-  storage: storageAnchors,
-  placement: placementAnchors,
-};
-
-/** Returns the anchors of all shapes of a view, containers before their contents. */
-export function anchorsOf(cluster: Cluster, view: ViewName): readonly Anchor[] {
-  return [...anchorsByView[view](cluster)];
-}
-
-/** Returns where the element of a shape is declared; undefined if the shape shows nothing that is declared. */
-export function placeOfShape(cluster: Cluster, id: string): Place | undefined {
-  const own = withoutMoment(id).replace(/^coordinator:/, 'disk:');
-  for (const view of ['storage', 'dependencies', 'placement'] as const) {
-    const found = anchorsOf(cluster, view).find((candidate) => candidate.id === own);
-    if (found) return found.place;
+  if (view === 'overview') {
+    add(cluster.sites.all, ({ name }) => ids.site(name));
+    add(cluster.racks.all, ({ name }) => ids.rack(name));
   }
-  return undefined;
+  if (view !== 'dependencies') add(cluster.nodes.all, ({ name }) => ids.node(name));
+  add(cluster.storages.all, ({ name }) => ids.storage(name));
+  add(cluster.disks.all, ({ name, key }) => {
+    const resource = view === 'dependencies' ? cluster.diskResources.get(key) : undefined;
+    return resource ? resourceId(resource) : ids.disk(name);
+  });
+  add(
+    cluster.virtualMachines.all.filter(({ group }) => group === ''),
+    machineId,
+  );
+  for (const group of allGroups(cluster)) {
+    if (wanted(group.declaration)) for (const anchor of groupAnchors(cluster, group, view)) anchors.push(anchor);
+  }
+  return anchors;
 }
 
 function innermost(anchors: readonly Anchor[], offset: number): string | undefined {
+  const lengthOf = ({ element: { block } }: Anchor): number => block.span.end - block.span.start;
   let best: Anchor | undefined;
-  for (const candidate of anchors) {
-    if (!touches(candidate.place.span, offset)) continue;
-    const length = candidate.place.span.end - candidate.place.span.start;
-    if (!best || length < best.place.span.end - best.place.span.start) best = candidate;
+  for (const anchor of anchors) {
+    if (touches(anchor.element.block.span, offset) && (!best || lengthOf(anchor) < lengthOf(best))) best = anchor;
   }
   return best?.id;
 }
 
-function byDeclaration(anchors: readonly Anchor[]): ReadonlyMap<Declaration, readonly Anchor[]> {
-  const map = new Map<Declaration, Anchor[]>();
-  for (const candidate of anchors) {
-    const list = map.get(candidate.place.declaration);
-    if (list) list.push(candidate);
-    else map.set(candidate.place.declaration, [candidate]);
-  }
-  return map;
-}
-
-/**
- * Returns the id of the innermost shape whose declaration contains `offset` (UTF-16 units from the start of
- * `declaration`).
- */
+/** Returns the id of the innermost element whose declaration contains `offset`, counted from the start of `declaration`. */
 export function shapeAt(
   cluster: Cluster,
   view: ViewName,
   declaration: Declaration,
   offset: number,
 ): string | undefined {
-  const here = anchorsOf(cluster, view).filter((candidate) => candidate.place.declaration === declaration);
-  return innermost(here, offset);
+  return innermost(
+    anchorsOf(cluster, view, (other) => other === declaration),
+    offset,
+  );
 }
 
-const weights = { error: 3, warning: 2, info: 1, hint: 0 } as const;
-
 /**
- * Returns a function that finds the shape on which a finding is shown: the innermost one at the place of the finding.
- * If the view does not show that element (for example a storage), it is the shape of the first related place; undefined
- * if there is none.
+ * Returns a function that finds the element on which a finding is shown: the innermost one at its place or, if the view
+ * does not show that, at a related place. It is faster if `findings` lists those that will be asked for.
  */
-export function shapesOfFindings(cluster: Cluster, view: ViewName): (finding: Finding) => string | undefined {
-  const anchors = byDeclaration(anchorsOf(cluster, view));
-  const shapeAtPlace = ({ declaration, span }: Place): string | undefined =>
-    innermost(anchors.get(declaration) ?? [], span.start);
-  return ({ place, related }) => {
-    for (const one of [place, ...related.map((other) => other.place)]) {
-      const id = shapeAtPlace(one);
+export function shapesOfFindings(
+  cluster: Cluster,
+  view: ViewName,
+  findings?: readonly Finding[],
+): (finding: Finding) => string | undefined {
+  const placesOf = ({ place, related }: Finding): readonly Place[] => [place, ...related.map((other) => other.place)];
+  const wanted = findings && new Set(findings.flatMap(placesOf).map(({ declaration }) => declaration));
+  const all = anchorsOf(cluster, view, (declaration) => wanted?.has(declaration) ?? true);
+  const anchors = groupBy(all, ({ element }) => element.declaration);
+  return (finding) => {
+    for (const { declaration, span } of placesOf(finding)) {
+      const id = innermost(anchors.get(declaration) ?? [], span.start);
       if (id !== undefined) return id;
     }
     return undefined;
   };
 }
 
-/** Counts errors and warnings by the id of the shape on which they are shown. */
+const weights = { error: 3, warning: 2, info: 1, hint: 0 } as const;
+
+/** Adds two counts. Notes are only counted where there is no error or warning. */
+export function addFindings(one: FindingCount | undefined, other: FindingCount): FindingCount {
+  if (!one) return other;
+  const [high, low] = weights[other.severity] > weights[one.severity] ? [other, one] : [one, other];
+  return low.severity === 'info' && high.severity !== 'info' ? high : { ...high, count: one.count + other.count };
+}
+
+/** Counts findings, except hints, by the id of the element on which they are shown. */
 export function findingCounts(
   cluster: Cluster,
   view: ViewName,
   findings: readonly Finding[],
 ): ReadonlyMap<string, FindingCount> {
   const counts = new Map<string, FindingCount>();
-  const shown = findings.filter((finding) => finding.severity === 'error' || finding.severity === 'warning');
+  const shown = findings.filter(({ severity }) => severity !== 'hint');
   if (shown.length === 0) return counts;
-  const shapeOf = shapesOfFindings(cluster, view);
+  const shapeOf = shapesOfFindings(cluster, view, shown);
   for (const finding of shown) {
     const { severity, message } = finding;
     const id = shapeOf(finding);
-    if (id === undefined) continue;
-    const known = counts.get(id);
-    if (!known) counts.set(id, { severity, count: 1, message });
-    else if (weights[severity] > weights[known.severity]) counts.set(id, { severity, count: known.count + 1, message });
-    else counts.set(id, { ...known, count: known.count + 1 });
+    if (id !== undefined) counts.set(id, addFindings(counts.get(id), { severity, count: 1, message }));
   }
   return counts;
+}
+
+type Declares = readonly [id: string, place: Place];
+
+function* machinePlaces(cluster: Cluster, machine: VirtualMachine): Generator<Declares> {
+  yield [machineId(machine), placeOf(machine)];
+  for (const { path, place } of filesOf(cluster, machine)) {
+    // An implied configuration file is not written in the design, so it gets the place of the whole machine.
+    yield [ids.file(path), place.span.start === machine.block.header.start ? placeOf(machine) : place];
+  }
+  for (const passthrough of machine.passthroughDisks) {
+    const disk = cluster.disks.get(passthrough.disk.key);
+    if (disk) yield [ids.passthrough(disk.name), placeOf(passthrough)];
+  }
+}
+
+/** Lists the ids of all elements with the places that declare them. A file that two machines use has two places. */
+export function* declaredPlaces(cluster: Cluster): Generator<Declares> {
+  if (cluster.settings) yield [ids.cluster(cluster.name), placeOf(cluster.settings)];
+  if (cluster.quorum) yield [ids.witness(quorumSetup(cluster).witness ?? ''), placeOf(cluster.quorum)];
+  for (const kind of ['network', 'site', 'rack', 'node', 'storage', 'workload'] as const) {
+    for (const element of cluster[`${kind}s`].all) yield [ids[kind](element.name), placeOf(element)];
+  }
+  for (const service of servicesOf(cluster)) yield [serviceId(service), placeOf(service)];
+  for (const disk of cluster.disks.all) {
+    yield [ids.disk(disk.name), placeOf(disk)];
+    const resource = cluster.diskResources.get(disk.key);
+    if (resource) yield [ids.disk(disk.name), placeOf(resource)];
+    for (const volume of disk.volumes) yield [volumeId(disk, volume), placeOf(volume)];
+  }
+  for (const machine of cluster.virtualMachines.all) yield* machinePlaces(cluster, machine);
+  for (const group of allGroups(cluster)) {
+    yield [ids.group(group.name), placeOf(group)];
+    for (const resource of group.resources) {
+      yield [resourceId(resource), placeOf(resource)];
+      if (isConfiguration(resource) && resource.values.path)
+        yield [ids.file(resource.values.path.text), placeOf(resource)];
+    }
+  }
+}
+
+/** Returns where an element is declared; undefined if it is not. */
+export function placeOfShape(cluster: Cluster, id: string): Place | undefined {
+  for (const [candidate, place] of declaredPlaces(cluster)) if (candidate === id) return place;
+  return undefined;
 }

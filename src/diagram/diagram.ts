@@ -8,7 +8,7 @@ export type ViewName = 'overview' | 'dependencies' | 'storage';
 /** What the reader has chosen. The same design, state and options always give the same diagram. */
 export interface DiagramOptions {
   readonly view: ViewName;
-  /** In px. The diagram is exactly this wide, including a margin of 12 px on both sides. */
+  /** In px. The diagram is exactly this wide, including a margin of 16 px on both sides. */
   readonly width: number;
   /** In px. During a simulation, the Overview leaves out details until it fits, as far as it can. */
   readonly height?: number | undefined;
@@ -17,10 +17,12 @@ export interface DiagramOptions {
   /** Elements whose names contain this text leave their merged cards and are marked; the rest is dimmed. */
   readonly search?: string | undefined;
   /**
-   * Id of an element or of a merged card. An element leaves its merged card. In the Dependencies view, everything that
-   * needs it is marked and the rest is dimmed.
+   * Id of an element. It leaves its merged card. In the Dependencies view, everything that needs it is marked and the
+   * rest is dimmed.
    */
   readonly selected?: string | undefined;
+  /** Every element gets a card of its own. */
+  readonly unmerged?: boolean | undefined;
 }
 
 /** In px from the top left corner of the diagram. */

@@ -1,7 +1,12 @@
+/** The files of virtual machines, and where they are stored. */
+
 import type { Place } from '../language/finding';
 import type { Cluster } from '../model/cluster';
 import type { VirtualMachine } from '../model/elements';
+import { resolveInGroup, type Resolution } from '../model/paths';
+import { shareOfPath } from '../model/shares';
 import type { PathValue } from '../model/values';
+import { groupBy } from './filter/group-by';
 
 /** A file of a virtual machine. `parent` is the path of the parent of a differencing disk. */
 export interface MachineFile {
@@ -38,4 +43,68 @@ export function filesOf(cluster: Cluster, machine: VirtualMachine): readonly Mac
     files.push({ path: vhd.path.text, role: vhd.values.kind, size: vhd.values.size, parent: parent?.text, place });
   }
   return files;
+}
+
+/** A path that is on no declared disk. */
+export type OffDisk = Exclude<Resolution, { readonly kind: 'volume' }>;
+
+/** The drive, share or volume of such a path. */
+export interface Root {
+  readonly name: string;
+  readonly detail: string;
+}
+
+export function rootOf(found: OffDisk): Root {
+  switch (found.kind) {
+    case 'share':
+      return { name: `\\\\${found.server}\\${found.share}`, detail: 'file share' };
+    case 'local':
+      return { name: found.drive.toUpperCase(), detail: 'local, not on a cluster disk' };
+    case 'unknown':
+      return { name: found.volume, detail: 'not declared' };
+  }
+}
+
+/** Where a file is: the key of a declared disk, or else a root. */
+export type FileLocation = string | Root;
+
+export function locationOf(cluster: Cluster, path: string, group: string): FileLocation {
+  const found = resolveInGroup(cluster, path, group);
+  if (found.kind === 'volume') return found.disk.key;
+  return (found.kind === 'share' ? shareOfPath(cluster, path)?.key : undefined) ?? rootOf(found);
+}
+
+export interface LocatedFile extends MachineFile {
+  readonly location: FileLocation;
+}
+
+const located = new WeakMap<VirtualMachine, { readonly paths: object; readonly files: readonly LocatedFile[] }>();
+
+/** Returns the files with their locations. Cached, because an edit changes few of thousands of virtual machines. */
+export function locatedFilesOf(cluster: Cluster, machine: VirtualMachine): readonly LocatedFile[] {
+  const known = located.get(machine);
+  if (known?.paths === cluster.paths) return known.files;
+  const files = filesOf(cluster, machine).map((file) => ({
+    ...file,
+    location: locationOf(cluster, file.path, machine.group),
+  }));
+  located.set(machine, { paths: cluster.paths, files });
+  return files;
+}
+
+/** Sorts files so that each parent is followed by its differencing disks. `depth` counts the parents above a file. */
+export function inTreeOrder<T>(
+  files: readonly T[],
+  parentOf: (file: T) => T | undefined,
+): readonly { readonly file: T; readonly depth: number }[] {
+  const children = groupBy(files, parentOf);
+  const depths = new Map<T, number>();
+  // Files in a cycle have no root, so every file is a start in the end.
+  const stack = [...(children.get(undefined) ?? []), ...files].map((file) => ({ file, depth: 0 })).reverse();
+  for (let next = stack.pop(); next; next = stack.pop()) {
+    if (depths.has(next.file)) continue;
+    depths.set(next.file, next.depth);
+    for (const file of children.get(next.file)?.toReversed() ?? []) stack.push({ file, depth: next.depth + 1 });
+  }
+  return [...depths].map(([file, depth]) => ({ file, depth }));
 }

@@ -1,13 +1,20 @@
-import type { Disk, Resource, VirtualMachine, Volume } from '../model/elements';
+/** The ids by which diagrams, the panel and the editor refer to elements: kind and name, as declared. */
 
-const leftPrefix = 'left:';
+import type { Cluster } from '../model/cluster';
+import { isConfiguration, isDiskResource, isVirtualMachine } from '../model/elements';
+import type { Disk, Group, GuestCluster, NlbCluster, Resource, VirtualMachine, Volume } from '../model/elements';
 
-/** Ids of a scene: kind and name, as written in the declaration. Clicks and marks refer to shapes by these ids. */
 export const ids = {
+  cluster: (name: string) => `cluster:${name}`,
+  network: (name: string) => `network:${name}`,
   node: (name: string) => `node:${name}`,
+  site: (name: string) => `site:${name}`,
+  rack: (name: string) => `rack:${name}`,
+  storage: (name: string) => `storage:${name}`,
   disk: (name: string) => `disk:${name}`,
   group: (name: string) => `group:${name}`,
   resource: (name: string) => `resource:${name}`,
+  workload: (name: string) => `workload:${name}`,
   file: (path: string) => `file:${path.toLowerCase()}`,
   passthrough: (disk: string) => `passthrough:${disk}`,
   witness: (name: string) => `witness:${name}`,
@@ -18,46 +25,22 @@ export const ids = {
   gate: (resource: string, path: readonly number[]) => ['gate:' + resource, ...path].join('/'),
   /** A dependency that is named but not declared. */
   absent: (name: string) => `absent:${name}`,
-  lane: (name: string) => `lane:${name}`,
-  site: (name: string) => `site:${name}`,
-  rack: (name: string) => `rack:${name}`,
   guestCluster: (name: string) => `guest_cluster:${name}`,
   farm: (name: string) => `nlb_cluster:${name}`,
-  /** A virtual machine, shown as a member of a guest cluster or NLB cluster. */
-  member: (of: string, machine: string) => `member:${of}>${machine}`,
-  /** The part of a disk that is shown in the column of a host. */
-  cell: (disk: string, node: string) => `cell:${disk}>${node}`,
-  bar: (node: string) => `bar:${node}`,
-  /** The former place of a virtual machine that has moved. */
-  left: (id: string) => `${leftPrefix}${id}`,
+  /** The place that an element had when the simulation started. */
+  left: (id: string) => `left:${id}`,
 } as const;
 
-/** The lane of all nodes that own nothing, if they share one. */
-export const sharedLane = ids.lane('nodes');
-
-/** Containers for everything that no node owns. */
-export const gatherings = {
-  sharedVolumes: 'gathering:shared volumes', // words-ok: ids are part of the JSON
-  witness: 'gathering:witness',
-  available: 'gathering:available storage',
-  noFiles: 'gathering:no files',
-  noOwner: 'gathering:no owner',
-  notClustered: 'gathering:not clustered',
-  noRoom: 'gathering:no room', // words-ok: ids are part of the JSON
-  noNode: 'gathering:no node',
-} as const;
-
-/** Matches the start of the id of a virtual machine that is also shown on another disk. */
-const onFurtherDisk = /^member:disk:[^>]*>/;
-
-/** Returns the id of the element itself for a shape that shows its former place, or shows it again on another disk. */
-export function withoutMoment(id: string): string {
-  return id.startsWith(leftPrefix) ? id.slice(leftPrefix.length) : id.replace(onFurtherDisk, '');
+/** Splits an id into its kind and the key of its name. */
+export function parseId(id: string): { readonly kind: string; readonly key: string } {
+  const colon = id.indexOf(':');
+  return { kind: id.slice(0, colon), key: id.slice(colon + 1).toLowerCase() };
 }
 
-/** Returns the id of the virtual machine that is shown as this member of `of`. */
-export function machineOfMember(id: string, of: string): string {
-  return id.slice(ids.member(of, '').length);
+/** Keeps the first of several items with the same id, because references to that name also find the first. */
+export function firstOfEach<T extends { readonly id: string }>(items: readonly T[]): readonly T[] {
+  const seen = new Set<string>();
+  return items.filter(({ id }) => !seen.has(id) && seen.add(id));
 }
 
 /** Returns the id of a volume: its disk and its path, or its GUID if it has no path. */
@@ -70,11 +53,29 @@ export function machineId(machine: VirtualMachine): string {
   return machine.group === '' ? `virtual_machine:${machine.name}` : ids.resource(machine.name);
 }
 
-/** Whether an element is a virtual machine that belongs to a group. */
-export function isMachineInGroup(id: string, kind: string): boolean {
-  return kind === 'virtual_machine' && id.startsWith('resource:');
-}
-
 export function resourceId(resource: Resource): string {
   return resource.kind === 'virtual_machine' ? machineId(resource) : ids.resource(resource.name);
+}
+
+/** Returns the virtual machine of a group that holds only one, with its configuration and disks. */
+export function soleMachineOf({ resources }: Group): VirtualMachine | undefined {
+  const [first, second] = resources.filter((resource) => !isConfiguration(resource) && !isDiskResource(resource));
+  return first && !second && isVirtualMachine(first) ? first : undefined;
+}
+
+/** A role that is one virtual machine is shown as that machine. */
+export function roleId(group: Group): string {
+  const machine = soleMachineOf(group);
+  return machine ? machineId(machine) : ids.group(group.name);
+}
+
+/** A cluster whose members are virtual machines. */
+export type Service = GuestCluster | NlbCluster;
+
+export function servicesOf({ guestClusters, nlbClusters }: Cluster): readonly Service[] {
+  return [...guestClusters.all, ...nlbClusters.all];
+}
+
+export function serviceId({ kind, name }: Service): string {
+  return kind === 'guest_cluster' ? ids.guestCluster(name) : ids.farm(name);
 }

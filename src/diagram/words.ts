@@ -1,4 +1,7 @@
+/** Sizes, kinds and types as diagrams write them. */
+
 import type { Resource, ResourceKind } from '../model/elements';
+import type { ShapeKind } from './scene';
 
 export { sayDuration, sayMoment } from '../model/duration';
 
@@ -59,4 +62,69 @@ const typeNames: Readonly<Record<ResourceKind, string>> = {
 /** Returns the name of a resource's type. */
 export function typeName(resource: Resource): string {
   return (resource.kind === 'resource' ? resource.values.type : undefined) ?? typeNames[resource.kind];
+}
+
+/** The kind of shape for each kind of resource. */
+export const resourceKinds: Readonly<Record<ResourceKind, ShapeKind>> = {
+  physical_disk: 'disk',
+  storage_class: 'disk',
+  virtual_machine: 'virtual_machine',
+  virtual_machine_configuration: 'configuration',
+  ip_address: 'ip_address',
+  network_name: 'network_name',
+  file_server: 'file_server',
+  file_share: 'file_share',
+  generic_service: 'service',
+  generic_application: 'application',
+  generic_script: 'script',
+  resource: 'resource',
+};
+
+/** What each kind of shape is called. */
+export const kindNames: Readonly<Record<ShapeKind, string>> = {
+  cluster: 'Cluster',
+  network: 'Network',
+  node: 'Node',
+  storage: 'Storage',
+  disk: 'Disk',
+  passthrough: 'Pass-through disk',
+  volume: 'Volume',
+  mount_point: 'Mount point',
+  shared_volume: 'Cluster Shared Volume',
+  vhd: 'Virtual hard disk',
+  differencing: 'Differencing disk',
+  configuration: 'Configuration',
+  virtual_machine: 'Virtual machine',
+  workload: 'Workload',
+  group: 'Role',
+  network_name: 'Network name',
+  ip_address: 'IP address',
+  file_server: 'File server',
+  file_share: 'File share',
+  service: 'Service',
+  application: 'Application',
+  script: 'Script',
+  resource: 'Resource',
+  witness: 'Witness',
+  gate: 'Condition',
+  lane: 'Container',
+  site: 'Site',
+  rack: 'Rack',
+  guest_cluster: 'Guest cluster',
+  nlb_cluster: 'NLB cluster',
+};
+
+/** Formats a count with its noun: `1 VM`, `8,000 VMs`. */
+export function formatCount(count: number, noun: string): string {
+  return `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+export function formatNumber(count: number): string {
+  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+}
+
+/** Names a list by its ends: `CSV1, CSV2`, `CSV1 to CSV8`. */
+export function formatRange(items: readonly { readonly name: string }[]): string {
+  if (items.length <= 2) return items.map(({ name }) => name).join(', ');
+  return `${items[0]?.name ?? ''} to ${items.at(-1)?.name ?? ''}`;
 }

@@ -12,12 +12,12 @@ import { createInterchange } from './interchange/interchange';
 import type { InterchangeWork } from './interchange/work';
 import { lineStates } from './line-states/line-states';
 import { createMoves } from './runs/moves';
+import type { Diagrams } from './diagram/diagrams';
 import type { LayoutService } from './layout/layout';
-import type { Pictures } from './pictures/pictures';
 import { createPlans } from './plans/service';
 import { designReport } from './report/service';
 import { createResults } from './result/service';
-import { createRooms } from './room/service';
+import { listFindings, singleFaultsOf } from './overview/overview';
 import { createRuns } from './runs/runs';
 import { isSameDesign } from './runs/simulations';
 import type { Simulations } from './runs/simulations';
@@ -36,7 +36,7 @@ export interface OwnServices {
   readonly boundary: Boundary<About>;
   readonly workspace: Workspace;
   readonly simulations: Simulations;
-  readonly pictures: Pictures;
+  readonly diagrams: Diagrams;
   readonly traces: Traces;
   readonly warming: Warming;
   readonly layout: LayoutService;
@@ -49,10 +49,9 @@ type Result<M extends Method> = ServerRequests[M]['result'];
 
 /** Registers the requests in `src/protocol/server.ts` that other modules do not register. */
 export function registerOwnRequests(services: OwnServices): void {
-  const { connection, boundary, workspace, simulations, pictures, traces, warming, layout, interchangeWork } = services;
+  const { connection, boundary, workspace, simulations, diagrams, traces, warming, layout, interchangeWork } = services;
   const runs = createRuns(simulations);
   const results = createResults(simulations);
-  const rooms = createRooms(workspace);
   const moves = createMoves(workspace, simulations);
   const highAvailability = createHighAvailability(workspace);
   const interchange = createInterchange(workspace, interchangeWork);
@@ -90,18 +89,16 @@ export function registerOwnRequests(services: OwnServices): void {
     connection.onRequest(method, boundary.orElse<Params<M>, Result<M> | null>(what, null, handle));
   };
 
-  answer(methods.picture, 'The diagram', (params) => pictures.picture(params));
-  answer(methods.pictureText, 'The diagram as text', async (params) => {
-    const text = await pictures.text(params);
+  answer(methods.diagram, 'The diagram', (params) => diagrams.draw(params));
+  answer(methods.diagramText, 'The diagram as text', async (params) => {
+    const text = await diagrams.text(params);
     const warning = text !== null && params.format === 'mermaid' ? mermaidWarning(text) : undefined;
     if (warning !== undefined) connection.window.showWarningMessage(warning);
     return text;
   });
-  answer(methods.locate, 'The declaration of a shape', (params) => pictures.locate(params));
-  answerOrNothing(methods.shapeAt, 'The shape at the cursor', (params) => pictures.shapeAt(params));
-  answerOrNothing(methods.pictureParts, 'The contents of map tiles', (params) => pictures.parts(params));
-  answerOrNothing(methods.findOnMap, 'The search on a map', (params) => pictures.find(params));
-  answerOrNothing(methods.shapeDetails, 'The details of a shape', (params) => pictures.details(params));
+  answer(methods.locate, 'The declaration of a shape', (params) => diagrams.locate(params));
+  answerOrNothing(methods.shapeAt, 'The shape at the cursor', (params) => diagrams.shapeAt(params));
+  answerOrNothing(methods.shapeDetails, 'The details of a shape', (params) => diagrams.details(params));
 
   answer(methods.faults, 'The list of faults', faults);
   answer(methods.moves, 'The groups that can be moved', (params) => moves.groups(params));
@@ -126,9 +123,8 @@ export function registerOwnRequests(services: OwnServices): void {
   answer(methods.openTrace, 'The saved trace', (params) => traces.open(params));
   answer(methods.saveTrace, 'Saving the trace', (params) => saveTrace(simulations, params));
 
-  answer(methods.room, 'The capacity after a failure', (params) => rooms.room(params));
-  answer(methods.roomWays, 'The ways to add capacity', (params) => rooms.ways(params));
-  answer(methods.roomChange, 'A change that adds capacity', (params) => rooms.change(params));
+  answer(methods.findings, 'The findings', (params) => listFindings(workspace, params));
+  answer(methods.singleFaults, 'The outcomes of single faults', () => singleFaultsOf());
   answer(methods.reviewImport, 'The import', (params) => interchange.review(params));
   answer(methods.compare, 'The comparison', (params) => interchange.compare(params));
   answer(methods.exportDesign, 'The export', (params) => interchange.export(params));

@@ -23,7 +23,7 @@ import { registerOwnRequests } from './own-requests';
 import type { About } from './own-requests';
 import { clientSettings } from './personal/configuration';
 import { withPersonalRules } from './personal/workspace';
-import { createPictures } from './pictures/pictures';
+import { createDiagrams } from './diagram/diagrams';
 import { answerDiagnostics } from './diagnostics/pull';
 import { pushDiagnostics } from './diagnostics/push';
 import { refreshShown, sayWhichChanged } from './diagnostics/refresh';
@@ -102,7 +102,7 @@ export function serve(
     log,
     (uri, design) => traces.runOf(uri, design),
   );
-  const pictures = createPictures(
+  const diagrams = createDiagrams(
     workspace,
     simulations,
     layout,
@@ -111,9 +111,6 @@ export function serve(
     },
     log,
   );
-  workspace.onDidChange(({ uri, cause }) => {
-    if (cause === 'close') pictures.forget(uri);
-  });
   const warming = createWarming(
     workspace,
     () => options.knowsMethods === true,
@@ -168,7 +165,7 @@ export function serve(
     boundary,
     workspace,
     simulations,
-    pictures,
+    diagrams,
     traces,
     warming,
     layout,

@@ -1,21 +1,21 @@
-import { anchorsOf } from '../../diagram/anchors';
-import type { SceneOptions } from '../../diagram/build-scene';
+import { declaredPlaces } from '../../diagram/anchors';
+import type { ViewName } from '../../diagram/diagram';
+import { drawDiagram } from '../../diagram/draw';
 import { toDot } from '../../diagram/formats/dot';
 import { sceneToJson } from '../../diagram/formats/json';
 import { mermaidWarning, toMermaid } from '../../diagram/formats/mermaid';
 import { scaleFor, sizeOf } from '../../diagram/formats/pixels';
+import { buildScene } from '../../diagram/formats/scene/build-scene';
+import { imageOf } from '../../diagram/paint/paint';
 import { toSvgText } from '../../diagram/paint/tree';
+import type { DiagramSource } from '../../diagram/views/input';
 import { locatorOf } from '../../interchange/diagnostics';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import type { Range } from '../../language/span';
-import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { RunInput } from '../../run/input';
-import { endState } from '../../run/state';
-import type { ClusterState } from '../../run/state';
+import { sourceAtStart, sourceInRun } from '../../server/diagram/source';
 import { inlineLayout } from '../../server/layout/inline';
-import { drawingOf, sceneOf } from '../../server/pictures/drawing';
-import { startState } from '../../server/runs/start-state';
 import { simulate } from '../../simulation/simulate';
 import { answer, json, Unusable } from '../call';
 import type { GraphCall, Outcome } from '../call';
@@ -32,13 +32,9 @@ function inputOf({ after, file }: GraphCall, { cluster }: Design): RunInput | un
   return input;
 }
 
-function stateAfter(input: RunInput, { cluster }: Design): ClusterState {
-  return endState(simulate(cluster, input));
-}
-
-function rangesOf({ cluster, documents }: Design, view: GraphCall['view']): (id: string) => Range | undefined {
+function rangesOf({ cluster, documents }: Design): (id: string) => Range | undefined {
   const locate = locatorOf(documents);
-  const places = new Map(anchorsOf(cluster, view).map(({ id, place }) => [id, place]));
+  const places = new Map(declaredPlaces(cluster));
   return (id) => {
     const place = places.get(id);
     return place && locate(place).range;
@@ -54,8 +50,6 @@ interface Drawn {
 /** Consoles treat output as text and damage binary data. */
 const needsFile = 'PNG output needs a file. Add -o diagram.png.';
 
-const asMap = 'The design is large, so it is drawn as a map. Add --cards to draw every element as a card.';
-
 const withoutLetters =
   'The font for PNG files lacks some characters, which are missing in the diagram. Use --format svg to show them.';
 
@@ -64,33 +58,29 @@ function atScale(scale: number): string {
   return `The diagram is too large for a PNG file and is drawn at ${share} % of its size. Use --format svg for the full size.`;
 }
 
-async function drawPicture(
-  cluster: Cluster,
-  { view, cards, format }: GraphCall,
-  options: SceneOptions,
-): Promise<Drawn> {
-  const { drawing, isMap } = await drawingOf(cluster, view, inlineLayout(), { ...options, cards });
-  const svg = toSvgText(drawing);
-  const notes = isMap ? [asMap] : [];
-  if (format !== 'png') return { content: `${svg}\n`, notes };
+/** `placement` is the name that the Overview had in earlier releases. */
+function viewOf({ view }: GraphCall): ViewName {
+  return view === 'placement' ? 'overview' : view;
+}
+
+async function drawImage(source: DiagramSource, call: GraphCall): Promise<Drawn> {
+  const options = { view: viewOf(call), width: call.width, unmerged: call.cards };
+  const image = imageOf(await drawDiagram(source, options, inlineLayout()));
+  const svg = toSvgText(image);
+  if (call.format !== 'png') return { content: `${svg}\n` };
   const { hasUnknownLetters, toPng } = await import('../png');
-  const scale = scaleFor(sizeOf(drawing));
-  if (scale < 1) notes.push(atScale(scale));
-  if (hasUnknownLetters(svg)) notes.push(withoutLetters);
+  const scale = scaleFor(sizeOf(image));
+  const notes = [...(scale < 1 ? [atScale(scale)] : []), ...(hasUnknownLetters(svg) ? [withoutLetters] : [])];
   return { content: await toPng(svg, scale), notes };
 }
 
-async function draw(design: Design, call: GraphCall, options: SceneOptions): Promise<Drawn> {
-  const { format, view } = call;
-  if (format === 'svg' || format === 'png') {
-    // With --after, the diagram also shows where each virtual machine moved from.
-    const start = options.state && startState(design.cluster);
-    return drawPicture(design.cluster, call, { ...options, before: start && { state: start } });
-  }
-  const scene = sceneOf(design.cluster, view, options);
+async function draw(design: Design, call: GraphCall, source: DiagramSource): Promise<Drawn> {
+  const { format } = call;
+  if (format === 'svg' || format === 'png') return drawImage(source, call);
+  const scene = buildScene(design.cluster, viewOf(call), source.state, source.findings);
   switch (format) {
     case 'json':
-      return { content: json(sceneToJson(scene, rangesOf(design, view))) };
+      return { content: json(sceneToJson(scene, call.view, rangesOf(design))) };
     case 'mermaid': {
       const content = toMermaid(scene);
       const warning = mermaidWarning(content);
@@ -122,8 +112,9 @@ export async function graph(call: GraphCall, stdin: Uint8Array): Promise<Outcome
   const input = inputOf(call, design);
   const errors = errorsBeforeRun(checked);
   if (input ? errors.length > 0 : design.cluster.settings === undefined) return refused(call, source.name, errors);
-  const state = input && stateAfter(input, design);
-  const { content, notes = [] } = await draw(design, call, { state, findings });
+  const { cluster } = design;
+  const shown = input ? sourceInRun(cluster, findings, simulate(cluster, input)) : sourceAtStart(cluster, findings);
+  const { content, notes = [] } = await draw(design, call, shown);
   const stderr = notes.map((note) => `hacluster: ${note}\n`).join('');
   if (call.output === undefined) return { ...answer(String(content), true), stderr };
   const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;

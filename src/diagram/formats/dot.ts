@@ -1,4 +1,4 @@
-import type { Scene, SceneEdge, SceneNode } from '../scene';
+import type { Scene, SceneEdge, SceneNode } from './scene/scene';
 import { shortNames } from './mermaid';
 
 /** Quotes a string of the DOT language, in which only quotes and backslashes have a special meaning. */
@@ -16,11 +16,11 @@ const styles: Readonly<Partial<Record<SceneEdge['kind'], string>>> = {
 };
 
 /**
- * Whether an element becomes a cluster of Graphviz: groups in the dependencies view, all containers in the placement
- * view.
+ * Whether an element becomes a cluster of Graphviz: groups in the dependencies view, all containers in the
+ * Overview.
  */
 function isCluster({ view }: Scene, { parent }: SceneNode, inside: readonly SceneNode[]): boolean {
-  return view === 'dependencies' ? parent === undefined : view === 'placement' && inside.length > 0;
+  return view === 'dependencies' ? parent === undefined : view === 'overview' && inside.length > 0;
 }
 
 /** Returns the scene as a Graphviz graph. */

@@ -1,5 +1,5 @@
 import type { Range } from '../../language/span';
-import type { Scene, SceneEdge } from '../scene';
+import type { Scene, SceneEdge } from './scene/scene';
 
 /** An element of a scene in the output of `hacluster graph --format json`. */
 export interface SceneJsonNode {
@@ -54,13 +54,13 @@ function withoutGates(scene: Scene): readonly SceneJsonEdge[] {
   return scene.edges.filter(({ from }) => !gates.has(from)).flatMap((edge) => follow(edge.from, edge, undefined));
 }
 
-/** Returns the scene as data. `locate` returns the range in which an element is declared. */
-export function sceneToJson(scene: Scene, locate: (id: string) => Range | undefined): SceneJson {
+/** Returns the scene as data. `view` is its name in the call; `locate` returns the range in which an element is declared. */
+export function sceneToJson(scene: Scene, view: string, locate: (id: string) => Range | undefined): SceneJson {
   const nodes = scene.nodes
     .filter(({ kind }) => kind !== 'gate')
     .map(({ id, kind, label, detail, parent = null, state = null }) => {
       const range = locate(id) ?? null;
       return { id, kind, label, detail, parent, state, range };
     });
-  return { version: 1, view: scene.view, nodes, edges: withoutGates(scene) };
+  return { version: 1, view, nodes, edges: withoutGates(scene) };
 }

@@ -1,4 +1,4 @@
-import type { Scene, SceneEdge, SceneNode } from '../scene';
+import type { Scene, SceneEdge, SceneNode } from './scene/scene';
 
 /** Returns a short name for each id, because Mermaid and DOT allow only some characters in names. */
 export function shortNames(nodes: readonly SceneNode[]): ReadonlyMap<string, string> {

@@ -9,7 +9,7 @@ export interface Size {
 /** `scale`: pixels for each px of an image. `longest`: longest side that browsers can draw (Chromium: 16,384 px). */
 const limits = { scale: 2, longest: 16_000 } as const;
 
-/** Returns the size that a drawing declares. For a map, this is smaller than the area of its coordinates. */
+/** Returns the size that a drawing declares. */
 export function sizeOf({ attributes: { width, height } }: Tree): Size {
   return { width: Number(width), height: Number(height) };
 }

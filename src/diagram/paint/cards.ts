@@ -1,250 +1,138 @@
-import { isGroundOnly } from '../picture';
-import type { Caption, Picture, Route, Shape, ShapeForm } from '../picture';
+/** Paints a card, relative to its top left corner. */
+
+import { detailGap, detailStyle, type CardStyle, type CardText, type TextLine } from '../layout/card';
+import type { PlacedCard } from '../layout/blocks';
 import type { FindingCount } from '../scene';
-import { badge } from './badge';
-import { card, gate } from './card';
-import { container, lane } from './container';
-import { edge, halo } from './edges';
-import { eyeFor, farPen, headsFromAfar, routesFromAfar } from './far';
-import type { Pen } from './pen';
-import { band, bar, block, chip, host, pill } from './placement';
-import { cell, column, machineName, shelf } from './storage-column';
-import { hoverText, nameOf, nodeNames, spokenName } from './spoken';
-import { fixedInk, fonts, panelInk, type Ink, type Theme } from './theme';
-import { canToggle, toggle } from './toggle';
+import { icon } from './icons';
+import { label, stroke } from './marks';
+import { stateGlyph, stateLook } from './states';
+import { panelInk as ink, type Role } from './theme';
 import { element, type Tree } from './tree';
-import { note, row, volume } from './volume';
 
-export interface PaintOptions {
-  /** Colours for an SVG file. Left out: the style sheet of the panel defines them. */
-  readonly theme?: Theme;
-  /**
-   * Colours for a canvas, which has no style sheet. Shapes are then drawn without hidden parts, such as those that
-   * appear under the pointer.
-   */
-  readonly canvas?: Ink;
-  /** Ids of the elements that the current step has changed. */
-  readonly changed?: ReadonlySet<string>;
-  readonly selected?: string | undefined;
-  /** Id of the shape with the keyboard focus. There is always exactly one, so that Tab enters the diagram once. */
-  readonly focused?: string | undefined;
-  /** Id of the shape under the pointer. Only needed for a canvas. */
-  readonly pointed?: string | undefined;
-  /** Ids of the search results. */
-  readonly hits?: ReadonlySet<string>;
-  /**
-   * Px on the screen for each px of the diagram. At small scales, less detail is drawn, and text is never smaller than
-   * 11 px.
-   */
-  readonly scale?: number | undefined;
-  /** The complete diagram, if only its visible part is drawn. Containers show the totals of all their contents. */
-  readonly whole?: Picture | undefined;
+interface BoxLook {
+  readonly fill: Role | undefined;
+  readonly line: Role | undefined;
+  readonly radius: number;
 }
 
-/** Rings around a shape. For a row of a volume, the ring is inside, so that it does not leave the volume. */
-const rings = { around: { outside: 2.5, radius: 8 }, row: { outside: -1.5, radius: 4 } } as const;
-
-function outline({ form, width, height }: Shape, className: string, weight: number, pen: Pen): Tree {
-  const ring = form === 'row' || form === 'name' ? rings.row : rings.around;
-  return element('rect', {
-    class: className,
-    x: -ring.outside,
-    y: -ring.outside,
-    width: width + 2 * ring.outside,
-    height: height + 2 * ring.outside,
-    rx: ring.radius,
-    fill: 'none',
-    stroke: pen.ink('accent'),
-    'stroke-width': weight,
-  });
-}
-
-/** Forms that are in the background of others. They are drawn before the lines. */
-const isGround: Readonly<Partial<Record<ShapeForm, true>>> = {
-  ...{ lane: true, container: true },
-  ...{ host: true, bar: true, band: true },
-  ...{ shelf: true, cell: true },
+const boxes: Readonly<Record<CardStyle, BoxLook>> = {
+  card: { fill: 'card', line: 'card-line', radius: 6 },
+  moved: { fill: 'moved-tint', line: 'accent', radius: 6 },
+  ghost: { fill: undefined, line: 'faint', radius: 6 },
+  frame: { fill: 'lane', line: 'card-line', radius: 8 },
+  outline: { fill: undefined, line: 'card-line', radius: 8 },
+  bar: { fill: 'card', line: 'card-line', radius: 13 },
+  pill: { fill: 'muted', line: undefined, radius: 11 },
+  gate: { fill: 'card', line: 'edge', radius: 9 },
+  plain: { fill: undefined, line: undefined, radius: 4 },
+  note: { fill: undefined, line: undefined, radius: 4 },
+  link: { fill: undefined, line: undefined, radius: 4 },
 };
 
-/** Level of each form in the tree that screen readers present. */
-const levels: Readonly<Record<ShapeForm, number>> = {
-  ...{ lane: 1, container: 1, card: 2, volume: 2, row: 3, gate: 2, note: 2 },
-  ...{ host: 2, bar: 2, block: 3, chip: 3, band: 2, pill: 3 },
-  ...{ column: 1, shelf: 1, cell: 2, name: 2 },
-};
-
-/** Information about a shape that comes from its contents or its container. */
-interface Context {
-  readonly found: ReadonlyMap<string, readonly FindingCount[]>;
-  /** Paths of Cluster Shared Volumes, by id. */
-  readonly shared: ReadonlyMap<string, string>;
+/** Whether the card shows where something was. */
+export function isFormer({ style }: PlacedCard): boolean {
+  return style === 'ghost' || style === 'note';
 }
 
-function inside(shape: Shape, { found, shared }: Context, pen: Pen): readonly Tree[] {
-  switch (shape.form) {
-    case 'lane':
-      return lane(shape, pen);
-    case 'container':
-      return container(shape, found.get(shape.id) ?? [], pen);
-    case 'volume':
-      return volume(shape, pen);
-    case 'note':
-      return note(shape, pen);
-    case 'row':
-      return row(shape, shared.get(shape.parent ?? ''), pen);
-    case 'gate':
-      return gate(shape, pen);
-    case 'card':
-      return card(shape, pen);
-    case 'host':
-      return host(shape, pen);
-    case 'bar':
-      return bar(shape, pen);
-    case 'block':
-      return block(shape, pen);
-    case 'chip':
-      return chip(shape, pen);
-    case 'band':
-      return band(shape, pen);
-    case 'pill':
-      return pill(shape, pen);
-    case 'column':
-      return column(shape, pen);
-    case 'shelf':
-      return shelf(shape, pen);
-    case 'cell':
-      return cell(shape, pen);
-    case 'name':
-      return machineName(shape, pen);
-  }
+/** Whether the card is dark with light text: the owner of a disk, and every gate but AND. */
+function isInverted({ style, name }: PlacedCard): boolean {
+  return style === 'pill' || (style === 'gate' && name !== 'AND');
 }
 
-/** Returns errors and warnings by the container they are in, including its own. */
-function findingsInside(shapes: readonly Shape[]): ReadonlyMap<string, readonly FindingCount[]> {
-  const map = new Map<string, FindingCount[]>();
-  for (const { id, form, parent, findings } of shapes) {
-    const home = form === 'container' ? id : parent;
-    if (!findings || home === undefined) continue;
-    map.set(home, [...(map.get(home) ?? []), findings]);
-  }
-  return map;
+function boxOf(card: PlacedCard): BoxLook {
+  const box = boxes[card.style ?? 'card'];
+  const state = stateLook(card.state);
+  if (isInverted(card)) return { ...box, fill: 'muted', line: undefined };
+  if (state?.tint && box.line) return { ...box, fill: box.fill && state.tint, line: state.role };
+  return card.emphasis === 'marked' && box.line ? { ...box, fill: box.fill && 'moved-tint', line: 'accent' } : box;
 }
 
-function caption({ x, y, text, role, width }: Caption, pen: Pen): Tree {
-  const style = { size: 11, bold: role !== 'hint', role: 'muted' } as const;
-  return pen.words(text, x, y, width === undefined ? style : { ...style, width });
-}
-
-/** Returns a key for a line that changes when its course does. */
-export function wayOf({ id, points }: Route): string {
-  return `${id} ${points.map(({ x, y }) => `${x},${y}`).join(' ')}`;
-}
-
-function paintEdges(routes: readonly Route[], options: PaintOptions, pen: Pen): readonly Tree[] {
-  return routes.map((route) => {
-    const moving = options.changed?.has(route.to) === true && (route.kind === 'owns' || route.kind === 'stores');
-    const named = options.theme ? {} : { 'data-edge': route.id };
-    return element('g', { class: 'edge', ...named }, edge(route, moving, pen), wayOf(route));
+function paintBox(card: PlacedCard): readonly Tree[] {
+  const { width, height, style, toggle } = card;
+  const { fill, line, radius } = boxOf(card);
+  const box = element('rect', {
+    x: 0.5,
+    y: 0.5,
+    width: width - 1,
+    height: height - 1,
+    rx: radius,
+    fill: fill ? ink(fill) : 'none',
+    stroke: line && ink(line),
+    'stroke-dasharray': style === 'ghost' ? '3 3' : undefined,
+    'pointer-events': 'all',
   });
+  const isPile = toggle?.unfolded === false && line !== undefined && style !== 'ghost';
+  const inset = radius - 2;
+  return isPile ? [stroke(`M${inset} 0q1-2.5 4-2.5H${width - inset - 4}q3 0 4 2.5`, line), box] : [box];
 }
 
-/** Draws a diagram with shapes; see `paint`. */
-export function paintCards(picture: Picture, options: PaintOptions): Tree {
-  const { theme, canvas, selected, focused, hits, whole = picture } = options;
-  const { ink, pen, afar } = eyeFor(whole, theme ? fixedInk(theme) : (canvas ?? panelInk), options.scale ?? 1);
-  const context: Context = {
-    found: findingsInside(whole.shapes),
-    shared: new Map(whole.shapes.flatMap(({ id, kind, label }) => (kind === 'shared_volume' ? [[id, label]] : []))),
-  };
-  const nodes = nodeNames(whole);
-  const homes = new Set(whole.shapes.map(({ parent }) => parent));
-  const isToggleSeen = ({ id, inside: closed }: Shape): boolean =>
-    !canvas || closed !== undefined || id === focused || id === options.pointed;
-  const paintShape = (shape: Shape): Tree => {
-    const place = { transform: `translate(${shape.x} ${shape.y})` };
-    const drawing = afar?.(shape) ?? inside(shape, context, afar ? farPen(shape, ink, options.scale ?? 1) : pen);
-    if (isGroundOnly(shape)) return element('g', { ...place, class: 'shape' }, drawing, shape.id);
-    if (theme) {
-      return element('g', place, [element('title', {}, [hoverText(shape, nodes)]), ...drawing], shape.id);
-    }
-    const toggled = canToggle(shape, homes);
-    return element(
-      'g',
-      {
-        ...place,
-        class: `shape ${shape.form}`,
-        'data-id': shape.id,
-        role: 'treeitem',
-        tabindex: shape.id === focused ? 0 : -1,
-        'aria-label': spokenName(shape, nodes),
-        'aria-level': levels[shape.form],
-        'aria-selected': shape.id === selected ? 'true' : 'false',
-        'aria-expanded': toggled ? String(shape.inside === undefined) : undefined,
-      },
-      [
-        ...(hits?.has(shape.id) ? [outline(shape, 'hit', 1.5, pen)] : []),
-        ...(options.changed?.has(shape.id) ? [outline(shape, 'changed', 1, pen)] : []),
-        ...(shape.id === selected ? [outline(shape, 'selection', 2, pen)] : []),
-        ...(!canvas || (shape.id === focused && shape.id !== selected) ? [outline(shape, 'focus', 2, pen)] : []),
-        ...drawing,
-        ...(toggled && !afar && isToggleSeen(shape) ? toggle(shape, pen) : []),
-      ],
-      shape.id,
-    );
-  };
-
-  // Blocks touch each other, so a badge would be covered by the next block. All badges are drawn later.
-  const badgeOnTop = ({ form, id, x, y, width, height, findings }: Shape): readonly Tree[] =>
-    form === 'block' && findings
-      ? [element('g', {}, [badge(findings, x + width - 2, y + Math.min(2, height / 2), pen)], id)]
-      : [];
-  const grounds = picture.shapes.filter(({ form }) => isGround[form] === true);
-  const heads = picture.shapes.filter(({ form }) => form === 'column');
-  const foreground = picture.shapes.filter(({ form }) => isGround[form] !== true && form !== 'column');
-  const badges = foreground.flatMap(badgeOnTop);
-  const routes = afar ? routesFromAfar(picture, whole, options.scale ?? 1) : picture.edges;
-  const shown = routes.filter((route) => !route.onSelection || route.from === selected || route.to === selected);
-  const front = shown.filter(({ kind }) => kind === 'parent_of' || kind === 'holds');
-  const back = shown.filter(({ kind }) => kind !== 'parent_of' && kind !== 'holds');
-  const dashed = back.filter(({ kind, missing }) => kind === 'reaches' && !missing);
-  const solid = back.filter((route) => !dashed.includes(route));
-  const halos = dashed.length === 0 ? [] : solid.filter(({ kind }) => kind === 'owns').map((route) => halo(route, pen));
-  const hidden = { 'aria-hidden': 'true' } as const;
-  const layers = [
-    element('g', { class: 'grounds' }, grounds.map(paintShape), 'grounds'),
-    element(
-      'g',
-      { ...hidden, class: 'captions' },
-      (afar ? headsFromAfar(picture, options.scale ?? 1) : picture.captions).map((one) => caption(one, pen)),
-      'captions',
-    ),
-    element('g', { ...hidden, class: 'back' }, [...paintEdges(dashed, options, pen), ...halos], 'back'),
-    element('g', { ...hidden, class: 'edges' }, paintEdges(solid, options, pen), 'edges'),
-    element('g', { class: 'things' }, foreground.map(paintShape), 'things'),
-    ...(badges.length > 0 ? [element('g', { ...hidden, class: 'badges' }, badges, 'badges')] : []),
-    element('g', { ...hidden, class: 'front' }, paintEdges(front, options, pen), 'front'),
-  ];
-  if (heads.length > 0) {
-    const height = Math.max(...heads.map(({ y, height: high }) => y + high)) + 2;
-    const ground = element('rect', { width: picture.width, height, fill: ink('canvas') });
-    layers.push(element('g', { class: 'heads' }, [ground, ...heads.map(paintShape)], 'heads'));
-  }
-  const name = nameOf(picture);
-  if (!theme) {
-    return element('g', { role: 'tree', 'aria-label': name, 'font-family': fonts.panel }, layers);
-  }
-  const { width, height } = picture;
-  const ground = element('rect', { width, height, fill: pen.ink('canvas') });
+function paintLine(card: PlacedCard, x: number, { text, y, size, bold, isDetail, detail }: TextLine): Tree {
+  const detailColor = card.detailColor ?? 'muted';
+  const plain: Role = isFormer(card) ? 'muted' : card.style === 'link' ? 'accent-text' : 'text';
+  const color = isDetail ? detailColor : isInverted(card) ? 'canvas' : plain;
+  const behind = { dx: detailGap, 'font-size': detailStyle.size, 'font-weight': 400, fill: ink(detailColor) };
+  const place =
+    card.style === 'gate'
+      ? { x: card.width / 2, 'text-anchor': 'middle' }
+      : card.style === 'link'
+        ? { x: card.width - 18, 'text-anchor': 'end' }
+        : { x };
   return element(
-    'svg',
-    {
-      xmlns: 'http://www.w3.org/2000/svg',
-      width,
-      height,
-      viewBox: `0 0 ${width} ${height}`,
-      role: 'img',
-      'font-family': fonts.file,
-    },
-    [element('title', {}, [name]), ground, ...layers],
+    'text',
+    { ...place, y, 'font-size': size, 'font-weight': bold === true ? 600 : undefined, fill: ink(color) },
+    [text, ...(detail === undefined ? [] : [element('tspan', behind, [detail])])],
   );
+}
+
+function chevron(x: number, y: number, isUp: boolean): Tree {
+  return stroke(isUp ? `M${x - 4} ${y + 2}l4-4 4 4` : `M${x - 4} ${y - 2}l4 4 4-4`, 'accent-text', 1.4);
+}
+
+/** Returns the icon, or the chevron of something that folds. */
+function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
+  const { style, toggle, kind, width } = card;
+  if (style === 'gate') return [];
+  if (style === 'link') return [chevron(width - 9, height / 2, toggle?.unfolded === true)];
+  if (toggle && (toggle.unfolded || style === 'plain')) return [chevron(x - 14, height / 2, toggle.unfolded)];
+  return [icon(kind, x - 22, height / 2 - 8, isInverted(card) ? 'canvas' : isFormer(card) ? 'muted' : 'text', ink)];
+}
+
+/** Draws the number of findings around `x`, 0: errors in a red disc, warnings in a triangle, notes as a blue "i". */
+function paintBadge({ severity, count }: FindingCount, x: number): Tree {
+  const color = severity === 'error' || severity === 'warning' ? severity : 'accent-text';
+  const look = { fill: ink(color), stroke: ink('canvas'), 'stroke-width': 1.5, 'stroke-linejoin': 'round' };
+  const isWarning = severity === 'warning';
+  const sign = isWarning
+    ? element('path', { d: 'M0-11L10.5 7.5h-21z', ...look })
+    : element('circle', { r: 8, ...look });
+  const text = color === 'accent-text' ? 'i' : count > 9 ? '!' : String(count);
+  const figure = label(text, 0, isWarning ? 5.5 : 4, { color: 'canvas', anchor: 'middle', bold: true });
+  return element('g', { transform: `translate(${x} -1)` }, [sign, figure]);
+}
+
+/** What the reader has pointed out, and what the checks have found. */
+export interface CardMarks {
+  readonly findings: FindingCount | undefined;
+  readonly isSelected: boolean;
+  readonly isMatch: boolean;
+}
+
+export function paintCard(card: PlacedCard, { findings, isSelected, isMatch }: CardMarks): readonly Tree[] {
+  const { text, width, height } = card;
+  const parts = [...paintBox(card)];
+  if (text) {
+    const state = stateLook(card.state);
+    parts.push(...paintIcon(card, text), ...text.lines.map((line) => paintLine(card, text.x, line)));
+    if (state) parts.push(stateGlyph(state, width - text.x + 8, text.height / 2 - 7, ink));
+  }
+  parts.push(...card.marks);
+  if (isSelected || isMatch) {
+    const ring = { x: -1.5, y: -1.5, width: width + 3, height: height + 3, rx: boxOf(card).radius + 2 };
+    const dashes = isSelected ? undefined : '5 2';
+    parts.push(
+      element('rect', { ...ring, fill: 'none', stroke: ink('accent'), 'stroke-width': 2, 'stroke-dasharray': dashes }),
+    );
+  }
+  if (findings) parts.push(paintBadge(findings, width - 3));
+  return parts;
 }

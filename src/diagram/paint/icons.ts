@@ -18,6 +18,13 @@ const sheet = path('M3 1.5h6.5L13 5v9.5H3zM9.5 1.5V5H13');
 const platterTop: Stroke = ['ellipse', { cx: 8, cy: 4, rx: 5.5, ry: 2.2 }];
 const platterSide = path('M2.5 4v8c0 1.2 2.5 2.2 5.5 2.2s5.5-1 5.5-2.2V4');
 const folder = 'M1.5 12.5v-9H6l1.5 2h7v7z';
+const network = [
+  rect(6, 1.5, 4, 4, 0.6),
+  rect(1.5, 10.5, 4, 4, 0.6),
+  rect(10.5, 10.5, 4, 4, 0.6),
+  path('M8 5.5V8M3.5 10.5V8h9v2.5'),
+];
+const script = [rect(2, 2.5, 12, 11, 1), path('M2 5.5h12M5 8.5L7 10l-2 1.5M8.5 11.5H11')];
 
 /** Icons of 16 by 16 px, with strokes of 1.2 px. */
 const icons: Readonly<Record<ShapeKind, readonly Stroke[]>> = {
@@ -53,20 +60,23 @@ const icons: Readonly<Record<ShapeKind, readonly Stroke[]>> = {
     path('M8 1.8v2M8 12.2v2M1.8 8h2M12.2 8h2M3.6 3.6L5 5M11 11l1.4 1.4M3.6 12.4L5 11M11 5l1.4-1.4'),
   ],
   application: [rect(2, 2.5, 12, 11, 1), path('M2 5.5h12')],
-  script: [rect(2, 2.5, 12, 11, 1), path('M2 5.5h12M5 8.5L7 10l-2 1.5M8.5 11.5H11')],
+  script,
+  workload: script,
   resource: [rect(3, 3, 10, 10, 2), path('M8 6v4M6 8h4')],
   witness: [rect(2, 6.5, 12, 8, 1), path('M5.5 6.5V2h5v4.5M5 9.5h6')],
   gate: [],
-  site: [path('M2.5 14.5v-11h6v11M8.5 6.5h5v8M1 14.5h14M4.8 6h1.4M4.8 8.5h1.4M4.8 11h1.4M11 9.5h.01M11 12h.01')],
+  site: [path('M8 14.5s4.5-4.4 4.5-8a4.5 4.5 0 0 0-9 0c0 3.6 4.5 8 4.5 8z'), circle(8, 6.5, 1.6)],
   rack: [rect(3, 1.5, 10, 13, 1), path('M3 5h10M3 8.2h10M3 11.4h10M5.2 3.3h.01M5.2 6.6h.01M5.2 9.8h.01')],
   guest_cluster: [
     path('M6.5 9.5l3-3M7 5l1.5-1.5a2.5 2.5 0 0 1 3.5 3.5l-1.5 1.5M9 11l-1.5 1.5A2.5 2.5 0 0 1 4 9l1.5-1.5'),
   ],
-  nlb_cluster: [
-    rect(6, 1.5, 4, 4, 0.6),
-    rect(1.5, 10.5, 4, 4, 0.6),
-    rect(10.5, 10.5, 4, 4, 0.6),
-    path('M8 5.5V8M3.5 10.5V8h9v2.5'),
+  nlb_cluster: network,
+  network,
+  cluster: [
+    rect(5, 1.5, 6, 5, 1),
+    rect(1, 9.5, 6, 5, 1),
+    rect(9, 9.5, 6, 5, 1),
+    path('M5 5.5L3.5 9.5M11 5.5l1.5 4M7 12h2'),
   ],
   lane: [['rect', { x: 2, y: 3, width: 12, height: 10, rx: 2, 'stroke-dasharray': '2.5 2' }]],
 };

@@ -1,17 +1,103 @@
-import type { Picture } from '../picture';
-import { paintCards, type PaintOptions } from './cards';
-import { mapFile } from './map';
-import { nameOf } from './spoken';
-import type { Tree } from './tree';
+/** Turns placed cards and lines into the shapes and the SVG tree of a diagram. */
 
-export type { PaintOptions } from './cards';
+import { countOf } from '../../model/words';
+import { addFindings } from '../anchors';
+import type { Diagram, Shape } from '../diagram';
+import type { Canvas, PlacedCard } from '../layout/blocks';
+import type { FindingCount } from '../scene';
+import type { ViewInput } from '../views/input';
+import { kindNames } from '../words';
+import { isFormer, paintCard } from './cards';
+import { dimmedOpacity, paintLines } from './lines';
+import { stateLook } from './states';
+import { fonts, lightTheme, panelInk, roles } from './theme';
+import { element, type Tree } from './tree';
 
-/**
- * Draws a diagram as a tree of SVG elements, for the panel, files and tests. In the panel, each shape is a focusable
- * element with a name for screen readers; in a file, it has a title. The same input always has the same result.
- */
-export function paint(picture: Picture, options: PaintOptions = {}): Tree {
-  const { map } = picture;
-  if (options.theme && map) return mapFile({ ...picture, map }, nameOf(picture), options.theme);
-  return paintCards(picture, options);
+/** Returns the ids of the elements that a card stands for. An unfolded card leaves that to its members. */
+function elementsOf(card: PlacedCard): readonly { readonly id: string }[] {
+  const { element: own, members, toggle, style } = card;
+  if (isFormer(card) || style === 'pill' || toggle?.unfolded === true) return [];
+  return own === undefined ? (members ?? []) : [{ id: own }];
+}
+
+function accessibleName(card: PlacedCard, findings: FindingCount | undefined): string {
+  const { kind, name, state, detail, description } = card;
+  const problems = findings && countOf(findings.count, findings.severity === 'info' ? 'note' : findings.severity);
+  const title = card.element === undefined || card.style === 'pill' ? name : `${kindNames[kind]} ${name}`;
+  const parts = [title, stateLook(state)?.word, detail, description, problems];
+  return [...new Set(parts.filter((part) => part !== undefined && part !== ''))].join(', ');
+}
+
+export function paint(
+  canvas: Canvas,
+  { options, findings: counts, matches, selected }: ViewInput,
+  { title, width, height }: Pick<Diagram, 'title' | 'width' | 'height'>,
+): Pick<Diagram, 'shapes' | 'drawing'> {
+  const shapes: Shape[] = [];
+  const groups: Tree[] = [];
+  const uses = new Map<string, number>();
+  for (const card of canvas.cards) {
+    // A design with errors can declare a name twice.
+    const use = (uses.get(card.id) ?? 0) + 1;
+    uses.set(card.id, use);
+    const id = use === 1 ? card.id : `${card.id}#${use}`;
+    let findings: FindingCount | undefined;
+    let isMatch = false;
+    for (const one of counts.size > 0 || matches.size > 0 ? elementsOf(card) : []) {
+      const own = counts.get(one.id);
+      if (own) findings = addFindings(findings, own);
+      isMatch ||= matches.has(one.id);
+    }
+    const { kind, name, state, toggle, x, y } = card;
+    const box = { x, y, width: card.width, height: card.height };
+    const spoken = accessibleName(card, findings);
+    shapes.push({
+      id,
+      element: card.element,
+      kind,
+      name,
+      accessibleName: spoken,
+      state,
+      findings,
+      toggle,
+      isMatch,
+      ...box,
+    });
+    const isSelected = selected !== undefined && card.element === selected && elementsOf(card).length > 0;
+    const isPassedOver = Boolean(options.search) && !isMatch && card.style !== 'frame' && card.style !== 'outline';
+    const opacity = card.emphasis === 'dimmed' || (isPassedOver && matches.size > 0) ? dimmedOpacity : undefined;
+    const parts = paintCard(card, { findings, isSelected, isMatch });
+    groups.push(element('g', { 'data-id': id, transform: `translate(${x} ${y})`, opacity }, parts, id));
+  }
+  const marks = element('g', { 'pointer-events': 'none', 'aria-hidden': 'true' }, canvas.marks, 'marks');
+  const root = { width, height, viewBox: `0 0 ${width} ${height}`, 'font-family': fonts.panel, 'aria-label': title };
+  return { shapes, drawing: element('svg', root, [...groups, marks, paintLines(canvas.lines)]) };
+}
+
+const lightColors: ReadonlyMap<unknown, string> = new Map(roles.map((role) => [panelInk(role), lightTheme[role]]));
+
+function inLightColors(tree: Tree | string): Tree | string {
+  if (typeof tree === 'string') return tree;
+  const { fill, stroke } = tree.attributes;
+  const colors = { fill: lightColors.get(fill) ?? fill, stroke: lightColors.get(stroke) ?? stroke };
+  return element(tree.tag, { ...tree.attributes, ...colors }, tree.children.map(inLightColors));
+}
+
+/** Returns the diagram as an image that stands alone: in light colors, on white, with a title for each shape. */
+export function imageOf({ drawing, shapes, title, width, height }: Diagram): Tree {
+  const names = new Map(shapes.map(({ id, accessibleName: name }) => [id, name]));
+  const titled = drawing.children.map((child) => {
+    const name = typeof child === 'string' ? undefined : names.get(child.key ?? '');
+    if (typeof child === 'string' || name === undefined) return child;
+    return element(child.tag, child.attributes, [element('title', {}, [name]), ...child.children]);
+  });
+  // The panel has a sentence above the diagram, so only an image needs a margin at the top.
+  const top = 8;
+  const whole = { width, height: height + 2 * top };
+  const root = { xmlns: 'http://www.w3.org/2000/svg', ...whole, viewBox: `0 ${-top} ${width} ${whole.height}` };
+  return element('svg', { ...root, role: 'img', 'font-family': fonts.file }, [
+    element('title', {}, [title]),
+    element('rect', { y: -top, ...whole, fill: lightTheme.canvas }),
+    ...titled.map(inLightColors),
+  ]);
 }

@@ -26,6 +26,7 @@ const looks: Readonly<Record<GlyphName, Pick<StateLook, 'role' | 'tint'>>> = {
 const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>> = {
   online: ['online', 'online'],
   up: ['online', 'up'],
+  running: ['online', 'running'],
   serving: ['online', 'serving'],
   cut_off: ['isolated', 'cut off from clients'],
   offline: ['offline', 'offline'],
@@ -41,6 +42,7 @@ const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>
   paused: ['paused', 'paused'],
   draining: ['paused', 'draining'],
   isolated: ['isolated', 'isolated'],
+  partitioned: ['isolated', 'partitioned'],
   quarantined: ['isolated', 'quarantined'],
   unmonitored: ['isolated', 'unmonitored'],
   queued: ['queued', 'queued'],

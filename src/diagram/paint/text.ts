@@ -46,6 +46,28 @@ export function widthOf(text: string, { size, bold = false }: TextStyle): number
   return (sum / 100) * size * otherFonts * (bold ? boldFactor : 1);
 }
 
+/** Splits a word that is too long for a line: after a separator if possible, else between any two characters. */
+function piecesOf(word: string, fits: (text: string) => boolean): readonly string[] {
+  if (fits(word)) return [word];
+  return word.split(/(?<=[-_\\/.])/).flatMap((piece) => (fits(piece) ? [piece] : Array.from(piece)));
+}
+
+/** Breaks a text into lines of at most `width` px. Nothing is left out. */
+export function wrap(text: string, width: number, style: TextStyle): readonly string[] {
+  const fits = (candidate: string): boolean => widthOf(candidate.trimEnd(), style) <= width;
+  if (fits(text)) return [text];
+  const lines: string[] = [];
+  let current = '';
+  for (const piece of text.split(/(?<= )/).flatMap((word) => piecesOf(word, fits))) {
+    if (current !== '' && !fits(current + piece)) {
+      lines.push(current);
+      current = '';
+    }
+    current += piece;
+  }
+  return [...lines, current];
+}
+
 const ellipsis = '…';
 
 /** Returns the longest candidate that fits; undefined if none does. `candidates` returns a text for a length. */

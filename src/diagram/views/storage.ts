@@ -1,142 +1,367 @@
-import type { ClusterNode, Disk, VirtualMachine } from '../../model/elements';
-import { groupOfDisk } from '../../model/owners';
-import { countOf, someOf } from '../../model/words';
-import { gatherings, ids, machineId } from '../ids';
-import type { Scene, SceneEdge, SceneNode } from '../scene';
-import { line, size } from '../words';
-import { memoryTaken } from './memory';
-import type { Sight } from './sight';
-import { diskNodes, gatheringsUsed, nodeNode } from './storage-disks';
-import { mapFiles } from './storage-files';
-import { guestClusterNodes } from './storage-guests';
+/** The Storage view: one matrix, in which nodes are columns and disks are rows inside their storage. */
 
-/** Describes a virtual machine by its guest cluster, its first workload, or its group. */
-function purpose(machine: VirtualMachine, { cluster }: Sight): string | undefined {
-  const guest = cluster.guestClusters.all.find(({ values }) => values.members?.some(({ key }) => key === machine.key));
-  if (guest) return `guest cluster ${guest.name}`;
-  if (machine.group === '') return 'not clustered';
-  return machine.workloads[0]?.name ?? `group ${cluster.groups.get(machine.group)?.name ?? machine.group}`;
+import type { ClusterNode, Storage } from '../../model/elements';
+import { listOf } from '../../model/words';
+import type { Root } from '../files';
+import { groupBy } from '../filter/group-by';
+import { merge, type Entry } from '../filter/merge';
+import { ids } from '../ids';
+import { cardBlock, frame, row as sideBySide, space, stack, type Block } from '../layout/blocks';
+import { detailStyle, nameWidth, naturalWidth, setText, type Card } from '../layout/card';
+import { legend, type LegendItem } from '../layout/legend';
+import { icon } from '../paint/icons';
+import { filledBox, label, pathRing, stroke } from '../paint/marks';
+import { stateGlyph, stateLook } from '../paint/states';
+import { widthOf } from '../paint/text';
+import { panelInk as ink } from '../paint/theme';
+import { element } from '../paint/tree';
+import { formatCount, formatRange, line, size, sizeOf } from '../words';
+import { countDisks, elementCard, hasPath, ownedDisk, storageCard, type OwnedDisk } from './elements';
+import type { View, ViewInput } from './input';
+import { cardGrid } from './overview-storage';
+import { roleCard, roleKey, roleNoun, roleOf, rolesOf, stateDetail, type Role } from './roles';
+import { describePaths, listedCells, matrixCells, type Columns, type Row } from './storage-cells';
+import { contentList, contentsOf, countContents, locationKey, locationsOf, mountPointsOf } from './storage-contents';
+
+/** All sizes are in px. */
+const inset = 4;
+const rowGap = 5;
+const minNamedColumn = 125;
+const minColumn = 25;
+/** With more nodes there are no columns, and with more disks in a storage they are merged. */
+const maxColumns = 16;
+const maxRows = 16;
+
+/** Everything that the rows of one diagram share. */
+interface Matrix {
+  readonly input: ViewInput;
+  readonly columns: Columns | undefined;
+  /** The roles that use each location, by its key. */
+  readonly users: ReadonlyMap<string, readonly Role[]>;
+  readonly mountPoints: ReturnType<typeof mountPointsOf>;
 }
 
-function machineNode(machine: VirtualMachine, home: string, sight: Sight): SceneNode {
-  const { standing, counts } = sight;
-  const id = machineId(machine);
-  const host = standing.runsOn(machine);
-  const isAway = home === gatherings.sharedVolumes || home === gatherings.noFiles;
-  const elsewhere = isAway && host !== undefined;
-  const memory = machine.values.memory === undefined ? undefined : size(machine.values.memory);
+function columnsOf({ cluster, width }: ViewInput): Columns | undefined {
+  const count = cluster.nodes.all.length;
+  const each = (width - 2 * inset) / count;
+  if (count === 0 || (count > maxColumns && each < minNamedColumn) || each < minColumn) return undefined;
+  const edges = Array.from({ length: count + 1 }, (_, index) => Math.round(index * each));
+  return { edges, hasNames: each >= minNamedColumn };
+}
+
+/** A node above a narrow column: its name is below its state, and stands upright if it is too long. */
+function narrowHead(card: Card, width: number, uprightHeight: number): Block {
+  const look = stateLook(card.state);
+  const hasIcon = width >= 40;
+  const height = uprightHeight > 0 ? uprightHeight + 32 : 44;
+  const style = { color: 'text', bold: true } as const;
+  const name =
+    uprightHeight > 0
+      ? element('g', { transform: `translate(${width / 2 + 4} ${height - 6}) rotate(-90)` }, [
+          label(card.name, 0, 0, style),
+        ])
+      : label(card.name, width / 2, 36, { ...style, anchor: 'middle' });
+  const marks = [
+    ...(hasIcon ? [icon('node', width / 2 - 17, 5, 'text', ink)] : []),
+    ...(look ? [stateGlyph(look, width / 2 + (hasIcon ? 2 : -7), 6, ink)] : []),
+    name,
+  ];
   return {
-    id,
-    kind: 'virtual_machine',
-    label: machine.name,
-    detail: line(memory, elsewhere ? `runs on ${host}` : purpose(machine, sight)),
-    parent: home,
-    state: standing.machineState(machine),
-    findings: counts.get(id),
-    node: host ?? standing.hostOf(machine),
-    group: sight.cluster.groups.get(machine.group)?.name,
+    width,
+    height,
+    place: (canvas, x, y) => canvas.cards.push({ ...card, x, y, width, height, text: undefined, marks }),
   };
 }
 
-/** Names of virtual machines or disks, by the name of a node. */
-type ByNode = ReadonlyMap<string, readonly string[]>;
-
-/** Returns the virtual machines on Cluster Shared Volumes that each node runs. */
-function sharedWork({ cluster, standing }: Sight, homes: ReadonlyMap<string, string>): ByNode {
-  const running = new Map<string, string[]>();
-  for (const machine of cluster.virtualMachines.all) {
-    const host = standing.runsOn(machine);
-    if (host === undefined || homes.get(machineId(machine)) !== gatherings.sharedVolumes) continue;
-    running.set(host, [...(running.get(host) ?? []), machine.name]);
-  }
-  return running;
-}
-
-/** Returns the Cluster Shared Volumes that each node coordinates. */
-function coordinated({ cluster, standing }: Sight): ByNode {
-  const disks = new Map<string, string[]>();
-  for (const disk of cluster.disks.all) {
-    const owner = disk.values.shared_volume ? standing.ownerOfDisk(disk) : undefined;
-    if (owner !== undefined) disks.set(owner, [...(disks.get(owner) ?? []), disk.name]);
-  }
-  return disks;
-}
-
-/** Describes what a node does that its lane does not show: `Runs WEB3 from CSVs.`, `Coordinates LUN10.` */
-function noteOf(runs: readonly string[], coordinates: readonly string[]): string | undefined {
-  const sentences = [
-    ...(runs.length > 0 ? [`Runs ${someOf(runs)} from CSVs.`] : []),
-    ...(coordinates.length > 0 ? [`Coordinates ${someOf(coordinates)}.`] : []),
-  ];
-  return sentences.length > 0 ? sentences.join('\n') : undefined;
-}
-
-/** Explains why the lane of a node is empty. */
-function idleNote(isRunning: boolean): string {
-  return isRunning ? 'Owns no disk.' : 'Owns no disk and runs no virtual machine.';
-}
-
-/**
- * Returns a text such as `FILE1 cannot start here: LUN9 has no path to HV-04.` `disks` are those without a path to the
- * node. Those in no group prevent nothing.
- */
-function barredBy(disks: readonly Disk[], node: ClusterNode, { cluster }: Sight): string | undefined {
-  const inGroups = disks.filter((disk) => groupOfDisk(cluster, disk));
-  if (inGroups.length === 0) return undefined;
-  const names = [...new Set(inGroups.flatMap((disk) => groupOfDisk(cluster, disk)?.name ?? []))];
-  const lacking = inGroups.map(({ name }) => name);
-  return `${someOf(names)} cannot start here: ${someOf(lacking)} ${lacking.length === 1 ? 'has' : 'have'} no path to ${node.name}.`;
-}
-
-/**
- * Creates the storage view: nodes, their disks, the volumes and files on them, and the virtual machines that use the
- * files.
- */
-export function storageScene(sight: Sight): Scene {
-  const { cluster } = sight;
-  const files = mapFiles(sight);
-  const machines = cluster.virtualMachines.all;
-  const wholeDisks = new Set(machines.flatMap(({ passthroughDisks }) => passthroughDisks.map(({ disk }) => disk.key)));
-  const memory = memoryTaken(sight);
-  const disks = cluster.disks.all.map((disk) => diskNodes(disk, files.use, wholeDisks.has(disk.key), sight));
-  const machineNodes = machines.map((one) =>
-    machineNode(one, files.homes.get(machineId(one)) ?? gatherings.noOwner, sight),
-  );
-  const passthroughEdges = machines.flatMap((machine) =>
-    machine.passthroughDisks.flatMap(({ disk }): readonly SceneEdge[] => {
-      const declared = cluster.disks.get(disk.key);
-      if (!declared) return [];
-      const from = ids.passthrough(declared.name);
-      const to = machineId(machine);
-      return [{ id: `stores:${from}>${to}`, from, to, kind: 'stores' }];
-    }),
-  );
-  const contents = [...disks.flatMap(({ nodes }) => nodes), ...files.looseVolumes, ...files.nodes, ...machineNodes];
-  const homes = new Set(contents.flatMap(({ parent }) => parent ?? []));
-  const work = sharedWork(sight, files.homes);
-  const coordinates = coordinated(sight);
-  const hosts = new Set(machines.map((machine) => sight.standing.runsOn(machine)));
-  const edges = disks.flatMap((disk) => disk.edges);
-  const missing = new Set(edges.flatMap(({ from, to, missing: none }) => (none === true ? [`${from} ${to}`] : [])));
-  const nodes = cluster.nodes.all.map((node): SceneNode => {
-    const lacking = cluster.disks.all.filter(({ name }) => missing.has(`${ids.node(node.name)} ${ids.disk(name)}`));
-    const barred = barredBy(lacking, node, sight);
-    const own = noteOf(work.get(node.name) ?? [], coordinates.get(node.name) ?? []);
-    const text = [own, barred].filter((one) => one !== undefined).join('\n');
-    const isIdle = text === '' && contents.length > 0 && !homes.has(ids.node(node.name));
-    const note = isIdle ? idleNote(hosts.has(node.name)) : text;
-    return { ...nodeNode(node, memory.get(node.name) ?? 0, sight), ...(note === '' ? {} : { note }) };
+/** The nodes above their columns, with lines to the storage below. */
+function columnHeads({ edges, hasNames }: Columns, disks: readonly OwnedDisk[], input: ViewInput): Block {
+  const { cluster, standing } = input;
+  const owned = groupBy(disks, ({ owner }) => owner);
+  const gap = hasNames ? 8 : 2;
+  const cardOf = (node: ClusterNode): Card => {
+    const state = standing.nodeState(node);
+    const own = owned.get(node.name) ?? [];
+    const detail =
+      own.length === 0
+        ? 'owns no disk'
+        : `owns ${own.length === 1 ? formatRange(own) : formatCount(own.length, 'disk')}`;
+    return {
+      ...elementCard(ids.node(node.name), 'node', node.name, state),
+      detail,
+      detailPlace: 'below',
+      style: 'frame',
+      ...stateDetail(state),
+    };
+  };
+  const cards = cluster.nodes.all.map(cardOf);
+  const narrowest = (edges[1] ?? 0) - gap - 1;
+  const longest = Math.ceil(Math.max(...cards.map(({ name }) => widthOf(name, { ...detailStyle, bold: true }))));
+  const isWide = hasNames && (cards.every((card) => nameWidth(card) <= narrowest) || longest > narrowest - 4);
+  const heads = cards.map((card, index) => {
+    const width = (edges[index + 1] ?? 0) - (edges[index] ?? 0) - gap;
+    return isWide ? frame(card, width, space(0, 0)) : narrowHead(card, width, longest > narrowest - 2 ? longest : 0);
   });
-  const counts = [
-    countOf(nodes.length, 'node'),
-    countOf(cluster.disks.all.length, 'disk'),
-    countOf(machines.length, 'VM'),
-  ];
+  const all = sideBySide(heads, gap);
+  const [storage] = cluster.storages.all;
   return {
-    view: 'storage',
-    title: cluster.name,
-    subtitle: counts.join(', '),
-    nodes: [...nodes, ...gatheringsUsed(homes, sight), ...guestClusterNodes(homes, sight), ...contents],
-    edges: [...edges, ...files.edges, ...passthroughEdges],
+    width: input.width,
+    height: all.height + 14,
+    place: (canvas, left, y) => {
+      all.place(canvas, left + inset + gap / 2, y);
+      for (const [index, node] of cluster.nodes.all.entries()) {
+        if (!storage || cluster.storages.all.length > 1) break;
+        const x = left + inset + Math.round(((edges[index] ?? 0) + (edges[index + 1] ?? 0)) / 2);
+        const style = hasPath(node, storage, input) && standing.nodeState(node) !== 'down' ? 'link' : 'broken';
+        canvas.lines.push({
+          points: [
+            { x, y: y + all.height - 1 },
+            { x, y: y + all.height + 14 },
+          ],
+          style,
+        });
+      }
+    },
   };
+}
+
+function describeDisk({ disk, kind, owner }: OwnedDisk, usedBytes: number, { input, columns }: Matrix): string {
+  const { size: bytes, clustered } = disk.values;
+  const guest = input.standing.guestClusterOf(disk);
+  const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', ');
+  return line(
+    guest
+      ? `owner ${owner ?? 'none'} in ${guest.name}`
+      : columns?.hasNames === false && owner !== undefined
+        ? `owner ${owner}`
+        : paths,
+    bytes === undefined ? undefined : usedBytes > 0 ? sizeOf(usedBytes, bytes) : size(bytes),
+    kind === 'witness' ? 'has a vote' : undefined,
+    clustered ? undefined : 'not clustered',
+  );
+}
+
+/** The roles of a row whose cells hold no names: all of them if it is unfolded, else those that are selected or found. */
+function roleList(row: Row, isUnfolded: boolean, width: number, { input, columns }: Matrix): Block | undefined {
+  if (columns?.hasNames === true) return undefined;
+  const roles = isUnfolded ? row.users : row.users.filter(({ id }) => input.pinned.has(id));
+  const cards = merge(roles, input, { scope: `roles:${row.id}`, over: 12, keyOf: roleKey }).map((entry): Card => {
+    const card = roleCard(entry, input.cluster);
+    return entry.toggle
+      ? card
+      : { ...card, id: `${row.id}>${card.id}`, detail: card.description, detailColor: undefined };
+  });
+  return cardGrid(cards, width);
+}
+
+/** A row: its title with the link that unfolds it, its cells, and what is unfolded. */
+function rowBlock(
+  title: Card,
+  row: Row,
+  contents: ReturnType<typeof contentsOf>,
+  width: number,
+  matrix: Matrix,
+): Block {
+  const { input, columns } = matrix;
+  const id = `contents:${row.id}`;
+  const hasNames = columns?.hasNames === true;
+  const isUnfolded = input.unfolded.has(id) || input.options.unmerged === true;
+  const name =
+    contents.length > 0 && (hasNames || row.users.length === 0)
+      ? countContents(contents)
+      : formatCount(row.users.length, roleNoun(row.users));
+  const canUnfold = !title.toggle && (contents.length > 0 || (!hasNames && row.users.length > 0));
+  const link: Card = {
+    id,
+    kind: 'lane',
+    name,
+    style: 'link',
+    description: `on ${title.name}`,
+    toggle: { id, unfolded: isUnfolded },
+  };
+  const linkWidth = canUnfold ? naturalWidth(link) : 0;
+  const card: Card = { ...title, bold: true, description: describePaths(row, input) };
+  const text = setText(card, width, linkWidth);
+  const isHead = title.toggle?.unfolded === true || (row.storage === undefined && row.users.length === 0);
+  const cells = isHead ? undefined : columns ? matrixCells(row, columns, input) : listedCells(row, width, input);
+  const inner = width - 2 * inset;
+  const roles = isHead ? undefined : roleList(row, canUnfold && isUnfolded, inner, matrix);
+  const below = stack([roles, canUnfold && isUnfolded ? contentList(contents, id, inner, input) : undefined], rowGap);
+  const cellsBottom = text.height + (cells?.height ?? 0);
+  const height = cellsBottom + (below.height > 0 ? below.height + 2 * rowGap : 0);
+  return {
+    width,
+    height,
+    place: (canvas, x, y) => {
+      canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
+      if (canUnfold)
+        cardBlock(link, linkWidth).place(canvas, x + width - 23 - linkWidth, y + Math.round(text.height / 2) - 11);
+      cells?.place(canvas, x, y + text.height);
+      if (below.height === 0) return;
+      canvas.marks.push(stroke(`M${x + 1} ${y + cellsBottom - 0.5}h${width - 2}`, 'line'));
+      below.place(canvas, x + inset, y + cellsBottom + rowGap);
+    },
+  };
+}
+
+function diskRow(
+  { id, members, toggle }: Entry<OwnedDisk>,
+  storage: Storage | undefined,
+  width: number,
+  matrix: Matrix,
+): Block {
+  const { input, users: usersOf, mountPoints } = matrix;
+  const [first] = members;
+  const { disk, kind, name, state } = first;
+  const users = [...new Set(members.flatMap((one) => usersOf.get(one.disk.key) ?? []))];
+  const isInGuest = input.standing.guestClusterOf(disk) !== undefined;
+  const row: Row = { id, disks: members, users: isInGuest ? [] : users, storage: isInGuest ? undefined : storage };
+  if (toggle) {
+    const title: Card = {
+      id,
+      members,
+      toggle,
+      kind,
+      name: countDisks(members),
+      state,
+      detail: formatRange(members),
+      ...stateDetail(state),
+    };
+    return rowBlock(title, row, [], width, matrix);
+  }
+  const contents = contentsOf(disk.key, disk, users, mountPoints.get(disk.key) ?? [], input.cluster);
+  const detail = describeDisk(
+    first,
+    contents.reduce((sum, { bytes }) => sum + bytes, 0),
+    matrix,
+  );
+  const isPassthrough = contents[0]?.kind === 'passthrough';
+  const trouble = stateDetail(state);
+  const title = {
+    ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
+    detail: line(trouble?.detail, detail),
+  };
+  return rowBlock(title, row, contents, width, matrix);
+}
+
+function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[], matrix: Matrix): Block {
+  const { input } = matrix;
+  const base: Card = storage ? storageCard(storage, input) : { id: 'no storage', kind: 'lane', name: 'No storage' };
+  const isUsedBySelection = ({ disk }: OwnedDisk): boolean =>
+    input.pinned.size > 0 && (matrix.users.get(disk.key)?.some(({ id }) => input.pinned.has(id)) ?? false);
+  const entries = merge(disks, input, {
+    scope: base.id,
+    over: maxRows,
+    keyOf: ({ kind, state, from, disk }) =>
+      `${kind}/${state ?? ''}/${String(from !== undefined)}/${input.standing.guestClusterOf(disk)?.key ?? ''}`,
+    finer: [({ owner }) => owner ?? ''],
+    maxCards: 8,
+    keep: isUsedBySelection,
+  });
+  const rows = entries.map((entry) => diskRow(entry, storage, input.width - 2 * inset, matrix));
+  const card: Card = {
+    ...base,
+    detail: line(base.detail, disks.length === 0 ? 'no disks' : countDisks(disks)),
+    style: 'frame',
+  };
+  return frame(card, input.width, stack(rows, rowGap), { inset });
+}
+
+/** Files on local drives, on shares of other servers and on volumes that are not declared. */
+function rootsFrame(roots: readonly Root[], matrix: Matrix): Block | undefined {
+  const { input } = matrix;
+  if (roots.length === 0) return undefined;
+  const width = input.width - 2 * inset;
+  const items = roots.map((root) => ({ ...root, id: `root:${root.name}`, key: locationKey(root) }));
+  const rows = merge(items, input, { scope: 'roots', over: maxRows, keyOf: ({ detail }) => detail }).map(
+    ({ id, members, toggle }) => {
+      const [{ name, detail, key }] = members;
+      const users = [...new Set(members.flatMap((one) => matrix.users.get(one.key) ?? []))];
+      const contents = toggle ? [] : contentsOf(key, undefined, users, [], input.cluster);
+      const title: Card = {
+        id,
+        toggle,
+        kind: 'volume',
+        name: toggle ? formatCount(members.length, 'volume') : name,
+        detail,
+      };
+      return rowBlock(title, { id, disks: [], users, storage: undefined }, contents, width, matrix);
+    },
+  );
+  return frame(
+    { id: 'roots', kind: 'lane', name: 'Not on a declared disk', style: 'outline' },
+    input.width,
+    stack(rows, rowGap),
+    { inset },
+  );
+}
+
+function summarize(disks: readonly OwnedDisk[], input: ViewInput): View['sentence'] {
+  const { nodes, storages } = input.cluster;
+  const owned = disks.filter(({ owner }) => nodes.get(owner?.toLowerCase()));
+  const owners = [...groupBy(owned, ({ owner }) => owner ?? '')];
+  const [first] = owners;
+  if (!first) return { lead: disks.length === 0 ? 'The design has no disks' : 'No node owns a disk', rest: '.' };
+  const what = (some: readonly OwnedDisk[]): string =>
+    some.length === 1
+      ? formatRange(some)
+      : `${some.length === disks.length ? (some.length === 2 ? 'both' : 'all') + ' ' : ''}${countDisks(some)}`.replace(
+          'both 2',
+          'both',
+        );
+  const lead =
+    owners.length <= 2
+      ? listOf(owners.map(([owner, some]) => `${owner} owns ${what(some)}`))
+      : `${owners.length < nodes.all.length ? `${owners.length} of ` : ''}${nodes.all.length} nodes own ${countDisks(owned)}`;
+  const used = new Set(owned.map(({ disk }) => storages.get(disk.values.storage?.key)));
+  const cut = nodes.all.filter((node) => [...used].some((storage) => !hasPath(node, storage, input)));
+  const [lacking] = cut;
+  if (!lacking)
+    return {
+      lead,
+      rest: `; every node has a path to ${owned.length === 1 ? 'it' : owned.length === 2 ? 'both' : 'all'}.`,
+    };
+  return { lead, rest: `; ${cut.length === 1 ? `${lacking.name} lacks` : `${cut.length} nodes lack`} a path.` };
+}
+
+function legendOf({ columns, users }: Matrix, hasMoves: boolean): readonly LegendItem[] {
+  const moves: readonly LegendItem[] = hasMoves && columns ? [{ text: 'moved in this run', sign: 'move' }] : [];
+  if (columns?.hasNames !== false) {
+    const isShown = columns !== undefined && users.size > 0 && !hasMoves;
+    return isShown ? [{ text: 'A role stands under the node that it runs on, in every disk that it uses.' }] : moves;
+  }
+  return [
+    { text: 'owner', sign: (x, y) => filledBox(x - 10, y - 6, 20, 12, 'muted') },
+    { text: 'has a path', sign: pathRing },
+    { text: 'A number counts the roles on the node that use the disk.' },
+    ...moves,
+  ];
+}
+
+export function storageView(input: ViewInput): View {
+  const { cluster, width } = input;
+  const guestRoles = cluster.guestClusters.all.flatMap(({ groups }) => groups.map((group) => roleOf(group, input)));
+  const roles = rolesOf(input);
+  const users = new Map<string, Role[]>();
+  const roots = new Map<string, Root>();
+  for (const role of [...roles, ...guestRoles]) {
+    for (const location of locationsOf(cluster, role.info)) {
+      const key = locationKey(location);
+      const known = users.get(key);
+      if (known) known.push(role);
+      else users.set(key, [role]);
+      if (typeof location !== 'string' && role.info.group?.guestCluster === undefined) roots.set(key, location);
+    }
+  }
+  const disks = cluster.disks.all.map((disk) => ownedDisk(disk, input));
+  const byStorage = groupBy(disks, ({ disk }) => cluster.storages.get(disk.values.storage?.key));
+  const matrix: Matrix = { input, columns: columnsOf(input), users, mountPoints: mountPointsOf(cluster) };
+  const storages = [...cluster.storages.all, ...(byStorage.has(undefined) ? [undefined] : [])];
+  const frames = storages.map((storage) => storageFrame(storage, byStorage.get(storage) ?? [], matrix));
+  const hasMoves = disks.some(({ from }) => from !== undefined) || roles.some(({ from }) => from !== undefined);
+  const body = stack(
+    [...frames, rootsFrame([...roots.values()], matrix), legend(legendOf(matrix, hasMoves), width)],
+    10,
+  );
+  const heads = matrix.columns && columnHeads(matrix.columns, disks, input);
+  return { block: stack([heads, body], 0), sentence: summarize(disks, input) };
 }

@@ -1,10 +1,8 @@
 import { elkEngine } from '../../diagram/layout/elk-engine';
-import { remembering } from '../../diagram/layout/engine';
-import { layoutScene } from '../../diagram/layout/layout';
+import { cached } from '../../diagram/layout/engine';
 import type { LayoutService } from './layout';
 
-/** Computes layouts in this thread. Results are cached. */
+/** Computes layouts in this thread. */
 export function inlineLayout(): LayoutService {
-  const engine = remembering(elkEngine());
-  return { layOut: (scene, before) => layoutScene(scene, engine, before), dispose: () => undefined };
+  return { ...cached(elkEngine()), dispose: () => undefined };
 }

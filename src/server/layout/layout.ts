@@ -1,19 +1,14 @@
-import type { KeptBox } from '../../diagram/layout/kept';
-import type { Picture } from '../../diagram/picture';
-import type { Scene } from '../../diagram/scene';
+import type { LayoutEngine, LayoutGraph, Position } from '../../diagram/layout/engine';
 
-/** Computes the positions in diagrams, in this thread or in another one. */
-export interface LayoutService {
-  /** `before`: the containers of the previous diagram. They keep their positions if possible. */
-  layOut(scene: Scene, before?: readonly KeptBox[]): Promise<Picture>;
+/** Runs the layout engine, in this thread or in another one. */
+export interface LayoutService extends LayoutEngine {
   dispose(): void;
 }
 
 /** Message to the layout worker. Its answer has the same `id`. */
 export interface LayoutRequest {
   readonly id: number;
-  readonly scene: Scene;
-  readonly before: readonly KeptBox[];
+  readonly graph: LayoutGraph;
 }
 export type LayoutResponse =
-  { readonly id: number; readonly picture: Picture } | { readonly id: number; readonly problem: string };
+  { readonly id: number; readonly positions: readonly Position[] } | { readonly id: number; readonly problem: string };

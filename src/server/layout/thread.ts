@@ -1,13 +1,13 @@
 import { Worker } from 'node:worker_threads';
-import type { Picture } from '../../diagram/picture';
+import { cached, type LayoutEngine, type Position } from '../../diagram/layout/engine';
 import type { LayoutRequest, LayoutResponse, LayoutService } from './layout';
 
 interface Waiting {
-  readonly resolve: (picture: Picture) => void;
+  readonly resolve: (positions: readonly Position[]) => void;
   readonly reject: (error: Error) => void;
 }
 
-/** Computes layouts in a worker thread. It is started for the first diagram, and again after a crash. */
+/** Computes layouts in a worker thread. It is started for the first graph, and again after a crash. */
 export function threadLayout(script: string): LayoutService {
   const waiting = new Map<number, Waiting>();
   let worker: Worker | undefined;
@@ -21,7 +21,7 @@ export function threadLayout(script: string): LayoutService {
   const receive = (response: LayoutResponse): void => {
     const request = waiting.get(response.id);
     waiting.delete(response.id);
-    if ('picture' in response) request?.resolve(response.picture);
+    if ('positions' in response) request?.resolve(response.positions);
     else request?.reject(new Error(response.problem));
   };
   const start = (): Worker => {
@@ -37,15 +37,18 @@ export function threadLayout(script: string): LayoutService {
     return started;
   };
 
-  return {
-    layOut: (scene, before = []) =>
+  const engine: LayoutEngine = {
+    layout: (graph) =>
       new Promise((resolve, reject) => {
         worker ??= start();
         const id = (lastId += 1);
         waiting.set(id, { resolve, reject });
-        const request: LayoutRequest = { id, scene, before };
+        const request: LayoutRequest = { id, graph };
         worker.postMessage(request);
       }),
+  };
+  return {
+    ...cached(engine),
     dispose: () => {
       const ending = worker;
       worker = undefined;

@@ -1,12 +1,12 @@
 import { parentPort } from 'node:worker_threads';
+import { elkEngine } from '../../diagram/layout/elk-engine';
 import type { LayoutRequest, LayoutResponse } from './layout';
-import { inlineLayout } from './inline';
 
-const layout = inlineLayout();
+const engine = elkEngine();
 
-async function answer({ id, scene, before }: LayoutRequest): Promise<LayoutResponse> {
+async function answer({ id, graph }: LayoutRequest): Promise<LayoutResponse> {
   try {
-    return { id, picture: await layout.layOut(scene, before) };
+    return { id, positions: await engine.layout(graph) };
   } catch (error) {
     return { id, problem: error instanceof Error ? error.message : String(error) };
   }

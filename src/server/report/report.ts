@@ -1,7 +1,8 @@
 import { failuresOf, lateFindings } from '../../analysis';
 import type { Failures, Progress } from '../../analysis';
 import { faultKinds } from '../../analysis/fault-kinds';
-import { placementIn } from '../../diagram/layout/placement';
+import { drawDiagram } from '../../diagram/draw';
+import { imageOf } from '../../diagram/paint/paint';
 import { diagnosticsOf } from '../../interchange/diagnostics';
 import type { FileDiagnostics } from '../../interchange/diagnostics';
 import { reportOf } from '../../interchange/report/content';
@@ -11,8 +12,8 @@ import type { Finding } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { ReportFormat } from '../../protocol/report';
+import { sourceAtStart } from '../diagram/source';
 import type { LayoutService } from '../layout/layout';
-import { drawingOf } from '../pictures/drawing';
 
 /** The data of a report. `origin`: name of the program and date. */
 export interface ReportSource {
@@ -43,18 +44,8 @@ export function* simulateForReport(
   return { cluster, failures, files: diagnosticsOf(documents, [...found, ...late]) };
 }
 
-/** Four hosts in a row, px: with more, their names cannot be read on a page. */
-const widestPicture = 1200;
-
-function onPage(layout: LayoutService): LayoutService {
-  return {
-    ...layout,
-    layOut: async (scene) => {
-      const picture = await layout.layOut(scene);
-      return picture.width > widestPicture ? placementIn(picture, widestPicture) : picture;
-    },
-  };
-}
+/** Width of the Overview on the page, in px. */
+const overviewWidth = 860;
 
 /** Creates the report of a design. */
 export async function writeReport(
@@ -67,6 +58,6 @@ export async function writeReport(
   );
   const report = reportOf({ cluster, failures, diagnostics });
   if (format === 'markdown') return markdownReport(report, origin);
-  const { drawing } = await drawingOf(cluster, 'placement', onPage(layout));
-  return htmlReport(report, drawing, origin);
+  const overview = await drawDiagram(sourceAtStart(cluster), { view: 'overview', width: overviewWidth }, layout);
+  return htmlReport(report, imageOf(overview), origin);
 }

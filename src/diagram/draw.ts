@@ -1,0 +1,47 @@
+/** Draws a view of a design: builds it to the width, places it, and paints it. */
+
+import type { Diagram, DiagramOptions, ViewName } from './diagram';
+import type { Canvas } from './layout/blocks';
+import type { LayoutEngine } from './layout/engine';
+import { paint } from './paint/paint';
+import { dependenciesView } from './views/dependencies';
+import { margins, viewInputOf, type DiagramSource, type View, type ViewInput } from './views/input';
+import { overview } from './views/overview';
+import { storageView } from './views/storage';
+
+const views: Readonly<
+  Record<ViewName, readonly [title: string, build: (input: ViewInput, engine: LayoutEngine) => View | Promise<View>]>
+> = {
+  overview: ['Overview', overview],
+  dependencies: ['Dependencies', dependenciesView],
+  storage: ['Storage', storageView],
+};
+
+/** No view can be laid out narrower, in px. */
+const minWidth = 280;
+
+export async function drawDiagram(
+  source: DiagramSource,
+  wanted: DiagramOptions,
+  engine: LayoutEngine,
+): Promise<Diagram> {
+  const options = { ...wanted, width: Math.max(minWidth, Math.floor(wanted.width)) };
+  const input = viewInputOf(source, options);
+  const [name, build] = views[options.view];
+  const { block, sentence, dependents } = await build(input, engine);
+  const canvas: Canvas = { cards: [], lines: [], marks: [] };
+  block.place(canvas, margins.side, margins.top);
+  const whole = {
+    title: `${name} of ${source.cluster.name || 'the design'}`,
+    width: options.width,
+    height: margins.top + block.height + margins.bottom,
+  };
+  return {
+    view: options.view,
+    ...whole,
+    sentence,
+    dependents,
+    matches: input.matches.size,
+    ...paint(canvas, input, whole),
+  };
+}

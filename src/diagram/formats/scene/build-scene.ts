@@ -1,0 +1,29 @@
+/** Builds the scene of a view. */
+
+import type { Finding } from '../../../language/finding';
+import type { Cluster } from '../../../model/cluster';
+import type { ClusterState } from '../../../run/state';
+import type { ViewName } from '../../diagram';
+import { firstOfEach } from '../../ids';
+import { standingOf } from '../../standing';
+import { dependenciesScene } from './dependencies';
+import { overviewScene } from './overview';
+import type { Graph, Scene, SceneInput } from './scene';
+import { storageScene } from './storage';
+
+const builders: Readonly<Record<ViewName, (input: SceneInput) => Graph>> = {
+  overview: overviewScene,
+  dependencies: dependenciesScene,
+  storage: storageScene,
+};
+
+/** Returns the elements of a view and their relations at `state`; without it, as the design declares them. */
+export function buildScene(
+  cluster: Cluster,
+  view: ViewName,
+  state?: ClusterState,
+  findings: readonly Finding[] = [],
+): Scene {
+  const { nodes, edges } = builders[view]({ cluster, standing: standingOf(cluster, state), findings });
+  return { view, title: cluster.name, nodes: firstOfEach(nodes), edges: firstOfEach(edges) };
+}

@@ -1,0 +1,146 @@
+/** The scene of the Dependencies view: groups, their resources and the dependencies between them. */
+
+import type { Cluster } from '../../../model/cluster';
+import type { Group, Resource, VirtualMachine } from '../../../model/elements';
+import type { Dependency } from '../../../model/values';
+import { ids, resourceId } from '../../ids';
+import { missingDependencies } from '../../views/missing-dependencies';
+import { line, resourceKinds, sayDuration, size, typeName } from '../../words';
+import { containers, type Graph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
+
+/** Returns the most important property of a resource, shown after its type. */
+function particular(cluster: Cluster, resource: Resource): string | undefined {
+  switch (resource.kind) {
+    case 'virtual_machine':
+      return resource.values.memory === undefined ? undefined : size(resource.values.memory);
+    case 'physical_disk':
+    case 'storage_class':
+      return cluster.disks
+        .get(resource.disk.key)
+        ?.volumes.flatMap((volume) => volume.path?.text ?? [])
+        .join(', ');
+    case 'ip_address':
+      return resource.values.network?.name;
+    case 'file_share':
+      return resource.values.path?.text;
+    default:
+      return undefined;
+  }
+}
+
+function groupDetail(group: Group, { standing }: SceneInput): string {
+  const owner = standing.ownerOf(group);
+  const { failover_threshold: threshold, failover_period: period } = group.values;
+  const times = threshold === 1 ? 'once' : `${threshold} times`;
+  return line(
+    owner === undefined ? 'no owner' : `on ${owner}`,
+    group.guestCluster === undefined ? undefined : 'in a guest cluster',
+    threshold === undefined ? undefined : `fails over at most ${times} in ${sayDuration(period)}`,
+  );
+}
+
+/** Adds the edges of a dependency expression, with the gates and undeclared resources they need. */
+function expressionOf(
+  cluster: Cluster,
+  resource: Resource,
+  group: string,
+  nodes: SceneNode[],
+  edges: SceneEdge[],
+): void {
+  const absent = (name: string): string => {
+    const id = `${ids.absent(name)}/${group}`;
+    const detail = cluster.disks.get(name.toLowerCase()) ? 'Disk is not in a group' : 'Not declared';
+    const known = nodes.some((node) => node.id === id);
+    if (!known) {
+      const plain = {
+        kind: 'resource',
+        label: name,
+        detail,
+        parent: group,
+        state: undefined,
+      } as const;
+      nodes.push({ id, ...plain });
+    }
+    return id;
+  };
+  const walk = (from: string, dependency: Dependency, path: readonly number[]): void => {
+    if (dependency.kind === 'resource') {
+      const provider = cluster.resources.get(dependency.ref.key);
+      const to = provider ? resourceId(provider) : absent(dependency.ref.name);
+      const wrong = provider?.group !== resource.group;
+      edges.push({ id: `depends_on:${from}>${to}`, from, to, kind: 'depends_on', ...(wrong ? { missing: true } : {}) });
+      return;
+    }
+    const id = ids.gate(resource.name, path);
+    const label = dependency.kind === 'and' ? 'AND' : 'OR';
+    const detail = dependency.kind === 'and' ? 'all of them' : 'one of them';
+    nodes.push({ id, kind: 'gate', label, detail, parent: group, state: undefined });
+    edges.push({ id: `depends_on:${from}>${id}`, from, to: id, kind: 'depends_on' });
+    for (const [index, operand] of dependency.operands.entries()) walk(id, operand, [...path, index]);
+  };
+  if (resource.values.depends_on) walk(resourceId(resource), resource.values.depends_on, []);
+}
+
+function resourceNode(resource: Resource, group: string, input: SceneInput): SceneNode {
+  const id = resourceId(resource);
+  return {
+    id,
+    kind: resourceKinds[resource.kind],
+    label: resource.name,
+    detail: line(typeName(resource), particular(input.cluster, resource)),
+    parent: group,
+    state: input.standing.resourceState(resource),
+  };
+}
+
+function looseMachines(machines: readonly VirtualMachine[], input: SceneInput): readonly SceneNode[] {
+  if (machines.length === 0) return [];
+  const id = containers.notClustered;
+  const plain = { parent: undefined, state: undefined } as const;
+  const detail = 'they stay on their host';
+  return [
+    { id, kind: 'lane', label: 'Not clustered', detail, ...plain },
+    ...machines.map((machine) => resourceNode(machine, id, input)),
+  ];
+}
+
+/** Returns the groups of the host cluster and of guest clusters in the order of the file. */
+function groupsInOrder(cluster: Cluster): readonly Group[] {
+  const inside = cluster.guestClusters.all.flatMap((guest) => guest.groups);
+  if (inside.length === 0) return cluster.groups.all;
+  const order = new Map(cluster.bound.map(({ declaration }, index) => [declaration, index]));
+  const placeOf = ({ declaration }: Group): number => order.get(declaration) ?? order.size;
+  return [...cluster.groups.all, ...inside].sort((one, other) => placeOf(one) - placeOf(other));
+}
+
+/** Creates the dependencies view: a container for each group, with its resources and their dependencies. */
+export function dependenciesScene(input: SceneInput): Graph {
+  const { cluster, standing } = input;
+  const groups = groupsInOrder(cluster);
+  const missing = missingDependencies(cluster, input.findings);
+  const nodes: SceneNode[] = [];
+  const edges: SceneEdge[] = [];
+  for (const group of groups) {
+    const id = ids.group(group.name);
+    nodes.push({
+      id,
+      kind: 'group',
+      label: group.name,
+      detail: groupDetail(group, input),
+      parent: undefined,
+      state: standing.groupState(group),
+    });
+    for (const resource of group.resources) nodes.push(resourceNode(resource, id, input));
+    for (const resource of group.resources) expressionOf(cluster, resource, id, nodes, edges);
+    for (const { from, to } of missing(group)) {
+      edges.push({ id: `missing:${from}>${to}`, from, to, kind: 'depends_on', missing: true });
+    }
+  }
+  nodes.push(
+    ...looseMachines(
+      cluster.virtualMachines.all.filter((machine) => machine.group === ''),
+      input,
+    ),
+  );
+  return { nodes, edges };
+}

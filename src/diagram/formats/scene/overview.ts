@@ -1,0 +1,198 @@
+/** The scene of the Overview: nodes by site and rack with their virtual machines, guest clusters and NLB clusters. */
+
+import type { ClusterNode, VirtualMachine } from '../../../model/elements';
+import { membersOf } from '../../../model/guest-clusters';
+import { bytesPerMb, nodeMb } from '../../../model/memory';
+import { possibleOwners, shouldRun } from '../../../model/owners';
+import { siteOf } from '../../../model/sites';
+import { countOf, listOf } from '../../../model/words';
+import { ids, machineId, serviceId, servicesOf, type Service } from '../../ids';
+import type { Standing } from '../../standing';
+import { line, size } from '../../words';
+import { containers, type Graph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
+
+/** Where a virtual machine is drawn. `words`: why it is down, or what it waits for. */
+interface Place {
+  readonly home: string;
+  readonly state: string;
+  readonly words?: string;
+}
+
+/** More possible owners than this are not named. */
+const maxNamed = 2;
+
+function isMeantToRun(machine: VirtualMachine, { cluster }: SceneInput): boolean {
+  const group = cluster.groups.get(machine.group);
+  return machine.values.state === 'running' && (!group || shouldRun(group));
+}
+
+/**
+ * Describes a virtual machine whose node is down: it has no other possible owner that is up, or has not failed over
+ * yet.
+ */
+function strandedOn(host: string, machine: VirtualMachine, { cluster, standing }: SceneInput): Place {
+  const home = ids.node(host);
+  const group = cluster.groups.get(machine.group);
+  const owners = group ? possibleOwners(cluster, group) : cluster.nodes.all.filter(({ name }) => name === host);
+  const state = standing.machineState(machine);
+  if (!owners.some((node) => standing.nodeState(node) !== 'down')) {
+    const names = owners.map(({ name }) => name);
+    const repaired = names.length > 0 && names.length <= maxNamed ? listOf(names, 'or') : 'a possible owner';
+    return { home, state: 'down', words: `down until ${repaired} is repaired` };
+  }
+  if (state === 'queued') return { home, state, words: 'waits for memory' };
+  if (state === 'anti_affinity_conflict') return { home, state, words: 'waits: anti-affinity' };
+  return { home, state: 'down', words: 'down' };
+}
+
+function placeOf(machine: VirtualMachine, input: SceneInput): Place {
+  const { cluster, standing } = input;
+  const state = standing.machineState(machine);
+  const running = standing.runsOn(machine);
+  if (running !== undefined) return { home: ids.node(running), state };
+  const host = standing.hostOf(machine);
+  const node = cluster.nodes.get(host?.toLowerCase());
+  if (!node) return { home: containers.noNode, state };
+  if (standing.nodeState(node) === 'down' && isMeantToRun(machine, input)) return strandedOn(node.name, machine, input);
+  if (state === 'queued' || state === 'anti_affinity_conflict') {
+    return { home: containers.noRoom, state };
+  }
+  return { home: ids.node(node.name), state };
+}
+
+function machineNode(machine: VirtualMachine, input: SceneInput): SceneNode {
+  const { home, state, words } = placeOf(machine, input);
+  const { memory } = machine.values;
+  const detail = line(memory === undefined ? undefined : size(memory), words);
+  return { id: machineId(machine), kind: 'virtual_machine', label: machine.name, detail, parent: home, state };
+}
+
+/** Returns a text such as `guest cluster, 2 members`. */
+function serviceWords(service: Service, members: number): string {
+  if (service.kind === 'guest_cluster') return `guest cluster, ${countOf(members, 'member')}`;
+  return `NLB cluster, ${countOf(members, 'host')}, ${service.values.minimum} needed`;
+}
+
+/** Says which members run on the same node, and which are not running. */
+function spreadOf(members: readonly VirtualMachine[], standing: Standing): string {
+  const byHost = new Map<string, string[]>();
+  const nowhere: string[] = [];
+  for (const machine of members) {
+    const host = standing.runsOn(machine);
+    if (host === undefined) nowhere.push(machine.name);
+    else byHost.set(host, [...(byHost.get(host) ?? []), machine.name]);
+  }
+  const together = [...byHost].filter(([, names]) => names.length > 1);
+  const parts = [
+    ...together.map(([host, names]) => `${listOf(names)} together on ${host}`),
+    ...(nowhere.length > 0 ? [`${listOf(nowhere)} not running`] : []),
+  ];
+  return parts.length === 0 ? 'each on a different node' : parts.join(', ');
+}
+
+/** Returns the number of nodes in each site and rack, by id. */
+function zoneCounts({ cluster }: SceneInput): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const node of cluster.nodes.all) {
+    const site = cluster.sites.get(siteOf(cluster, node));
+    const rack = cluster.racks.get(node.values.rack?.key);
+    for (const id of [site && ids.site(site.name), rack && ids.rack(rack.name)]) {
+      if (id !== undefined) counts.set(id, (counts.get(id) ?? 0) + 1);
+    }
+  }
+  return counts;
+}
+
+/** Returns the site and the rack of a node, in this order. */
+function zonesOf(node: ClusterNode, nodesIn: ReadonlyMap<string, number>, input: SceneInput): readonly SceneNode[] {
+  const { cluster } = input;
+  const site = cluster.sites.get(siteOf(cluster, node));
+  const rack = cluster.racks.get(node.values.rack?.key);
+  const zone = (kind: 'site' | 'rack', id: string, label: string, parent: string | undefined): SceneNode => {
+    const detail = `${kind}, ${countOf(nodesIn.get(id) ?? 0, 'node')}`;
+    return { id, kind, label, detail, parent, state: undefined };
+  };
+  return [
+    ...(site ? [zone('site', ids.site(site.name), site.name, undefined)] : []),
+    ...(rack ? [zone('rack', ids.rack(rack.name), rack.name, site && ids.site(site.name))] : []),
+  ];
+}
+
+function hostNode(node: ClusterNode, parent: string | undefined, { standing }: SceneInput): SceneNode {
+  const id = ids.node(node.name);
+  const { memory } = node.values;
+  const forMachines = size(Math.max(0, nodeMb(node)) * bytesPerMb);
+  return {
+    id,
+    kind: 'node',
+    label: node.name,
+    detail: memory === undefined ? 'memory is not declared' : `${size(memory)}, ${forMachines} for VMs`,
+    parent,
+    state: standing.nodeState(node),
+  };
+}
+
+/** Returns the nodes in the order of the file. Each site and rack comes before its first node. */
+function hosts(input: SceneInput): readonly SceneNode[] {
+  const nodesIn = zoneCounts(input);
+  return input.cluster.nodes.all.flatMap((node) => {
+    const zones = zonesOf(node, nodesIn, input);
+    return [...zones, hostNode(node, zones.at(-1)?.id, input)];
+  });
+}
+
+const apartNodes: readonly (readonly [id: string, label: string, words: readonly [one: string, many: string]])[] = [
+  [containers.noRoom, 'Not enough memory', ['has no node', 'have no node']],
+  [containers.noNode, 'Not on any node', ['is not on a node', 'are not on a node']],
+];
+
+/** Returns the containers for virtual machines on no node. Their text says how many there are. */
+function apart(machines: readonly SceneNode[]): readonly SceneNode[] {
+  return apartNodes.flatMap(([id, label, [one, many]]) => {
+    const count = machines.filter(({ parent }) => parent === id).length;
+    const detail = `${count} of ${countOf(machines.length, 'VM')} ${count === 1 ? one : many}`;
+    return count === 0 ? [] : [{ id, kind: 'lane' as const, label, detail, parent: undefined, state: undefined }];
+  });
+}
+
+/** Returns the state of a guest cluster or NLB cluster. If a member is not running, it is partially online or down. */
+function serviceState(
+  service: Service,
+  members: number,
+  running: number,
+  { standing }: SceneInput,
+): string | undefined {
+  const state = standing.serviceState(service);
+  const isAvailable = state === undefined ? running > 0 : state === 'serving';
+  if (running < members) return isAvailable ? 'partial_online' : 'down';
+  return state === 'running' ? 'pending' : state;
+}
+
+function serviceNodes(service: Service, input: SceneInput): { readonly node: SceneNode; readonly edges: SceneEdge[] } {
+  const { cluster, standing } = input;
+  const members = membersOf(cluster, service);
+  const running = members.filter((machine) => standing.runsOn(machine) !== undefined).length;
+  const id = serviceId(service);
+  const node: SceneNode = {
+    id,
+    kind: service.kind,
+    label: service.name,
+    detail: `${serviceWords(service, members.length)}: ${spreadOf(members, standing)}`,
+    parent: undefined,
+    state: serviceState(service, members.length, running, input),
+  };
+  const edges = members.map((machine): SceneEdge => {
+    const to = machineId(machine);
+    return { id: `joins:${id}>${to}`, from: id, to, kind: 'joins' };
+  });
+  return { node, edges };
+}
+
+export function overviewScene(input: SceneInput): Graph {
+  const machines = input.cluster.virtualMachines.all.map((machine) => machineNode(machine, input));
+  const services = servicesOf(input.cluster).map((one) => serviceNodes(one, input));
+  return {
+    nodes: [...hosts(input), ...apart(machines), ...machines, ...services.map(({ node }) => node)],
+    edges: services.flatMap(({ edges }) => edges),
+  };
+}

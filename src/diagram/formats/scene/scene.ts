@@ -1,0 +1,58 @@
+/**
+ * A view as a graph without positions, for JSON, Mermaid and DOT. Nothing in it is merged. Scripts read these formats, so
+ * ids, nodes and edges may be added but never changed.
+ */
+
+import type { Finding } from '../../../language/finding';
+import type { Cluster } from '../../../model/cluster';
+import type { ViewName } from '../../diagram';
+import type { ShapeKind } from '../../scene';
+import type { Standing } from '../../standing';
+
+export interface SceneInput {
+  readonly cluster: Cluster;
+  readonly standing: Standing;
+  readonly findings: readonly Finding[];
+}
+
+export interface SceneNode {
+  /** Kind and name, such as `disk:LUN2`. */
+  readonly id: string;
+  readonly kind: ShapeKind;
+  readonly label: string;
+  readonly detail: string;
+  readonly parent: string | undefined;
+  readonly state: string | undefined;
+}
+
+export interface SceneEdge {
+  readonly id: string;
+  readonly from: string;
+  readonly to: string;
+  readonly kind: 'depends_on' | 'owns' | 'holds' | 'stores' | 'parent_of' | 'reaches' | 'joins';
+  /** The path or dependency should exist, but does not. */
+  readonly missing?: true;
+}
+
+/** Nodes and edges in the order of the file. */
+export interface Graph {
+  readonly nodes: readonly SceneNode[];
+  readonly edges: readonly SceneEdge[];
+}
+
+export interface Scene extends Graph {
+  readonly view: ViewName;
+  readonly title: string;
+}
+
+/** Ids of the containers for everything that no node owns. */
+export const containers = {
+  sharedVolumes: 'gathering:shared volumes', // words-ok: ids are part of the JSON
+  witness: 'gathering:witness',
+  available: 'gathering:available storage',
+  noFiles: 'gathering:no files',
+  noOwner: 'gathering:no owner',
+  notClustered: 'gathering:not clustered',
+  noRoom: 'gathering:no room', // words-ok: ids are part of the JSON
+  noNode: 'gathering:no node',
+} as const;

@@ -1,0 +1,160 @@
+/**
+ * The building blocks of all layouts. A block knows its size before it knows its place, so a view can try a layout and
+ * choose another. All sizes are in px.
+ */
+
+import type { Box } from '../diagram';
+import type { Tree } from '../paint/tree';
+import { setText, type Card, type CardText } from './card';
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface PlacedCard extends Card, Box {
+  /** undefined if the marks hold icon, name and state. */
+  readonly text: CardText | undefined;
+  /** Further drawing, relative to the card. */
+  readonly marks: readonly Tree[];
+}
+
+/**
+ * - `link` is a working connection, `partial` one that only some nodes have, and `broken` one that does not work.
+ * - `enforced`, `implied` and `missing` are dependencies.
+ * - `move` leads from where something was to where it is.
+ */
+export type LineStyle = 'link' | 'partial' | 'broken' | 'enforced' | 'implied' | 'missing' | 'move';
+
+export interface Line {
+  readonly points: Point[];
+  readonly style: LineStyle;
+  readonly start?: 'dot' | undefined;
+  readonly end?: 'arrow' | undefined;
+  readonly emphasis?: Card['emphasis'];
+}
+
+/** What has been placed. Cards are in reading order; marks belong to no card. */
+export interface Canvas {
+  readonly cards: PlacedCard[];
+  readonly lines: Line[];
+  readonly marks: Tree[];
+}
+
+export interface Block {
+  readonly width: number;
+  readonly height: number;
+  /** Places the block with its top left corner at `x`, `y`. A frame grows to `height`, to match its neighbors. */
+  place(canvas: Canvas, x: number, y: number, height?: number): void;
+}
+
+export function space(width: number, height: number): Block {
+  return { width, height, place: () => undefined };
+}
+
+export function cardBlock(card: Card, width: number, marks: readonly Tree[] = []): Block {
+  const text = setText(card, width);
+  const { height } = text;
+  return { width, height, place: (canvas, x, y) => canvas.cards.push({ ...card, x, y, width, height, text, marks }) };
+}
+
+/** A drawing that belongs to no card. */
+export function markBlock(width: number, height: number, draw: (x: number, y: number) => readonly Tree[]): Block {
+  return { width, height, place: (canvas, x, y) => canvas.marks.push(...draw(x, y)) };
+}
+
+/** Puts blocks below each other. Empty blocks take no gap. */
+export function stack(all: readonly (Block | undefined)[], gap: number): Block {
+  const blocks = all.filter((block): block is Block => block !== undefined && block.height > 0);
+  return {
+    width: blocks.reduce((widest, { width }) => Math.max(widest, width), 0),
+    height: Math.max(
+      0,
+      blocks.reduce((sum, { height }) => sum + height + gap, -gap),
+    ),
+    place: (canvas, x, top) => {
+      let y = top;
+      for (const block of blocks) {
+        block.place(canvas, x, y);
+        y += block.height + gap;
+      }
+    },
+  };
+}
+
+/** Puts blocks side by side, all with the height of the highest. */
+export function row(blocks: readonly Block[], gap: number): Block {
+  const height = Math.max(0, ...blocks.map((block) => block.height));
+  return {
+    width: blocks.reduce((sum, { width }) => sum + width + gap, -gap),
+    height,
+    place: (canvas, left, y) => {
+      let x = left;
+      for (const block of blocks) {
+        block.place(canvas, x, y, height);
+        x += block.width + gap;
+      }
+    },
+  };
+}
+
+/** Puts blocks side by side as far as they fit, and the others into further rows. */
+export function flow(blocks: readonly Block[], width: number, gap: number, rowGap: number): Block {
+  return stack(
+    wrapRows(blocks, width, gap).map((some) => row(some, gap)),
+    rowGap,
+  );
+}
+
+export function wrapRows<T extends { readonly width: number }>(items: readonly T[], width: number, gap: number): T[][] {
+  const rows: T[][] = [];
+  let used = Infinity;
+  for (const item of items) {
+    if (used + gap + item.width > width) {
+      rows.push([]);
+      used = -gap;
+    }
+    rows.at(-1)?.push(item);
+    used += gap + item.width;
+  }
+  return rows;
+}
+
+/** Returns the number of columns for `count` items of at least `minWidth`, so that the rows are about equally full. */
+export function columnsFor(count: number, width: number, minWidth: number, gap: number): number {
+  const fitting = Math.max(1, Math.floor((width + gap) / (minWidth + gap)));
+  return count === 0 ? 1 : Math.ceil(count / Math.ceil(count / fitting));
+}
+
+/** Lays items out in equal columns that fill the width. */
+export function grid<T>(
+  items: readonly T[],
+  { width, columns, gap }: { readonly width: number; readonly columns: number; readonly gap: number },
+  blockOf: (item: T, width: number) => Block,
+): Block {
+  const each = Math.floor((width - (columns - 1) * gap) / columns);
+  const rows = Array.from({ length: Math.ceil(items.length / columns) }, (_, index) =>
+    row(
+      items.slice(index * columns, (index + 1) * columns).map((item) => blockOf(item, each)),
+      gap,
+    ),
+  );
+  return stack(rows, gap);
+}
+
+/** Space between a frame and its content. */
+export const padding = 6;
+
+/** A card that holds other blocks below its title. `reserved`: px of the title that something else uses. */
+export function frame(card: Card, width: number, content: Block, { inset = padding, reserved = 0 } = {}): Block {
+  const text = setText(card, width, reserved);
+  const own = text.height + (content.height > 0 ? content.height + inset : 0);
+  return {
+    width,
+    height: own,
+    place: (canvas, x, y, height = own) => {
+      canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
+      content.place(canvas, x + inset, y + text.height);
+    },
+  };
+}

@@ -1,0 +1,111 @@
+/** A card: an icon, a whole name, a detail and a state. This file sets its text to a width; texts wrap and are never cut. */
+
+import type { Shape } from '../diagram';
+import { widthOf, wrap, type TextStyle } from '../paint/text';
+import type { Role } from '../paint/theme';
+import type { ShapeKind } from '../scene';
+
+/**
+ * - `frame` (filled) and `outline` hold other cards; `bar` is a network.
+ * - `ghost` is the place that something has left; `moved` is its new place.
+ * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
+ */
+export type CardStyle =
+  'card' | 'frame' | 'outline' | 'bar' | 'ghost' | 'moved' | 'pill' | 'gate' | 'plain' | 'note' | 'link';
+
+export interface Card {
+  readonly id: string;
+  readonly element?: string | undefined;
+  /** The elements in a merged card. */
+  readonly members?: readonly { readonly id: string }[] | undefined;
+  readonly kind: ShapeKind;
+  readonly name: string;
+  readonly detail?: string | undefined;
+  readonly detailColor?: Role | undefined;
+  /** Where the detail goes: behind the name if it fits and else below (the default), always below, or behind or nowhere. */
+  readonly detailPlace?: 'auto' | 'below' | 'behind' | undefined;
+  /** What screen readers say in addition to the visible text. */
+  readonly description?: string | undefined;
+  readonly state?: string | undefined;
+  readonly style?: CardStyle | undefined;
+  readonly bold?: boolean | undefined;
+  readonly toggle?: Shape['toggle'];
+  readonly emphasis?: 'marked' | 'dimmed' | undefined;
+}
+
+/** A line of text in a card; `y` is its baseline. `detail` follows it in the style of details. */
+export interface TextLine extends TextStyle {
+  readonly text: string;
+  readonly y: number;
+  readonly isDetail: boolean;
+  readonly detail?: string | undefined;
+}
+
+export interface CardText {
+  readonly x: number;
+  readonly height: number;
+  readonly lines: readonly TextLine[];
+}
+
+export const detailStyle: TextStyle = { size: 11 };
+
+/** Space between a name and the detail behind it. All sizes are in px. */
+export const detailGap = 7;
+
+const lineHeight = 14;
+
+/** Space left and right of the text, which holds icon and state, and the height of a card with one line. */
+const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number, height: number]>> = {
+  card: [29, 23, 26],
+  moved: [29, 23, 26],
+  ghost: [29, 6, 26],
+  frame: [31, 25, 30],
+  outline: [31, 25, 30],
+  bar: [31, 25, 26],
+  pill: [28, 6, 22],
+  gate: [8, 8, 18],
+  plain: [29, 4, 22],
+  note: [27, 2, 22],
+  link: [2, 18, 22],
+};
+
+function nameStyle({ style = 'card', bold = false }: Card): TextStyle {
+  if (style === 'pill' || style === 'gate' || style === 'link') return { size: 11, bold: style !== 'link' };
+  return { size: 12, bold: bold || style === 'frame' || style === 'outline' || style === 'bar' };
+}
+
+/** Returns the width at which no text of the card wraps. */
+export function naturalWidth(card: Card): number {
+  const [left, right] = metrics[card.style ?? 'card'];
+  const name = widthOf(card.name, nameStyle(card));
+  const detail = widthOf(card.detail ?? '', detailStyle);
+  const text = card.detailPlace === 'below' || detail === 0 ? Math.max(name, detail) : name + detailGap + detail;
+  return Math.ceil(left + text + right);
+}
+
+/** Returns the width at which the name of the card stays on one line. */
+export function nameWidth(card: Card): number {
+  return naturalWidth({ ...card, detail: undefined });
+}
+
+/** Sets the text of a card to a width. `reserved`: px at the right that something else uses. */
+export function setText(card: Card, width: number, reserved = 0): CardText {
+  const { name, detail = '', detailPlace = 'auto' } = card;
+  const [left, right, oneLine] = metrics[card.style ?? 'card'];
+  const room = width - left - right - reserved;
+  const style = nameStyle(card);
+  const isBehind = detailPlace !== 'below' && widthOf(name, style) + detailGap + widthOf(detail, detailStyle) <= room;
+  const details = isBehind || detailPlace === 'behind' || detail === '' ? [] : wrap(detail, room, detailStyle);
+  const rows = [
+    ...wrap(name, room, style).map((text) => ({
+      ...style,
+      text,
+      isDetail: false,
+      detail: isBehind && detail !== '' ? detail : undefined,
+    })),
+    ...details.map((text) => ({ ...detailStyle, text, isDetail: true })),
+  ];
+  const height = rows.length === 1 ? oneLine : oneLine - 2 + (rows.length - 1) * lineHeight;
+  const first = (height - (rows.length - 1) * lineHeight) / 2 + 4;
+  return { x: left, height, lines: rows.map((row, index) => ({ ...row, y: first + index * lineHeight })) };
+}

@@ -1,0 +1,42 @@
+/** The line below a diagram that explains its signs. */
+
+import { label } from '../paint/marks';
+import { widthOf, wrap } from '../paint/text';
+import type { Tree } from '../paint/tree';
+import { flow, type Block, type LineStyle } from './blocks';
+import { detailStyle } from './card';
+
+export interface LegendItem {
+  readonly text: string;
+  /** An arrow of a style, or a drawing around a point. */
+  readonly sign?: LineStyle | ((x: number, y: number) => Tree);
+}
+
+const signWidth = 24;
+const lineHeight = 16;
+
+export function legend(items: readonly LegendItem[], width: number): Block {
+  const blocks = items.map(({ text, sign }): Block => {
+    const left = sign === undefined ? 0 : signWidth + 6;
+    const lines = wrap(text, width - left, detailStyle);
+    return {
+      width: Math.min(width, Math.ceil(left + widthOf(text, detailStyle))),
+      height: lines.length * lineHeight,
+      place: (canvas, x, top) => {
+        const y = top + lineHeight / 2;
+        canvas.marks.push(...lines.map((one, index) => label(one, x + left, y + 4 + index * lineHeight)));
+        if (typeof sign === 'function') canvas.marks.push(sign(x + signWidth / 2, y));
+        else if (sign)
+          canvas.lines.push({
+            points: [
+              { x, y },
+              { x: x + signWidth, y },
+            ],
+            style: sign,
+            end: 'arrow',
+          });
+      },
+    };
+  });
+  return flow(blocks, width, 6, 2);
+}

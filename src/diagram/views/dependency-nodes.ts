@@ -1,0 +1,155 @@
+/** Turns the vertices of the Dependencies view into boxes for the layered layout: cards with their forks, and frames. */
+
+import { groupBy } from '../filter/group-by';
+import { cardBlock, frame, type Block } from '../layout/blocks';
+import { nameWidth, naturalWidth, type Card } from '../layout/card';
+import type { LayoutEngine } from '../layout/engine';
+import { layeredBlock, layersOf, type GraphBlock, type GraphNode, type Layer } from '../layout/layers';
+import type { Arrow } from '../layout/routes';
+import type { Vertex } from './dependency-graph';
+
+/** A vertex as it is drawn. The members of a merged card may need different things, and then it has no gate. */
+export interface DrawnVertex extends Vertex {
+  readonly hasNoGate?: boolean;
+}
+
+/** Returns how something is drawn while an element is selected. */
+export type Emphasis = (id: string) => Card['emphasis'];
+
+/** All sizes are in px. */
+const minCardWidth = 116;
+const maxCardWidth = 240;
+const framePadding = 8;
+/** Distance between a card and the gate of its fork. */
+const stem = 6;
+
+function arrowsOf({ id, needs }: Vertex, emphasisOf: Emphasis): readonly Arrow[] {
+  return needs.flatMap(({ to, style }) => {
+    const emphasis = emphasisOf(id) === emphasisOf(to) ? emphasisOf(id) : 'dimmed';
+    return style === 'part' ? [] : [{ from: id, to, line: { points: [], style, end: 'arrow', emphasis } }];
+  });
+}
+
+export function gateName({ needs, enough = needs.length }: Vertex): string {
+  return enough === needs.length ? 'AND' : enough === 1 ? 'OR' : `${enough} OF ${needs.length}`;
+}
+
+export function cardNode(vertex: DrawnVertex, emphasisOf: Emphasis): GraphNode {
+  const { id, needs } = vertex;
+  const emphasis = emphasisOf(id);
+  const card: Card | undefined = vertex.card && { ...vertex.card, emphasis, bold: true, detailPlace: 'below' };
+  const hasGate = !card || (needs.length > 1 && vertex.hasNoGate !== true);
+  const gate: Card = { id: card ? `gate:${id}` : id, kind: 'gate', name: gateName(vertex), style: 'gate', emphasis };
+  const blockOf = (available: number): GraphBlock => {
+    const pill = cardBlock(gate, Math.max(36, naturalWidth(gate)));
+    const body = card && cardBlock(card, available);
+    const width = body?.width ?? pill.width;
+    const middle = Math.round(width / 2);
+    const top = body ? body.height + stem : 0;
+    const height = hasGate ? top + pill.height : (body?.height ?? 0);
+    const arrows = arrowsOf(vertex, emphasisOf);
+    const place: Block['place'] = (canvas, left, y) => {
+      const x = left + middle;
+      body?.place(canvas, left, y);
+      if (hasGate) pill.place(canvas, x - Math.round(pill.width / 2), y + top);
+      if (hasGate && body)
+        canvas.lines.push({
+          points: [
+            { x, y: y + body.height - 1 },
+            { x, y: y + top },
+          ],
+          style: 'link',
+          emphasis,
+        });
+      for (const { line } of arrows) line.points.push({ x, y: y + height - 1 });
+    };
+    return { width, height, place, exits: arrows.map((arrow) => ({ arrow, x: middle, isFork: arrows.length > 1 })) };
+  };
+  const natural = card && Math.min(maxCardWidth, Math.max(minCardWidth, naturalWidth(card)));
+  const longestWord = Math.max(
+    ...(card?.name ?? '').split(' ').map((name) => nameWidth({ ...gate, style: 'card', bold: true, name })),
+  );
+  const widths =
+    natural === undefined ? undefined : { natural, least: Math.min(natural, Math.max(minCardWidth, longestWord)) };
+  return { id, targets: needs.map(({ to }) => to), widths, blockOf };
+}
+
+/** A layout is tried at several widths, and at each again for every layout around it. */
+function once(blockOf: (width: number) => GraphBlock): (width: number) => GraphBlock {
+  const blocks = new Map<number, GraphBlock>();
+  return (width) => {
+    const block = blocks.get(width) ?? blockOf(width);
+    blocks.set(width, block);
+    return block;
+  };
+}
+
+/** A role as a frame around its resources. `head` holds the title and what the role as a whole needs. */
+export async function frameNode(
+  head: Vertex,
+  inner: readonly Vertex[],
+  emphasisOf: Emphasis,
+  engine: LayoutEngine,
+): Promise<GraphNode> {
+  const layers = await layersOf(
+    inner.map((vertex) => cardNode(vertex, emphasisOf)),
+    engine,
+  );
+  const card: Card = { id: head.id, kind: 'group', name: '', ...head.card, emphasis: emphasisOf(head.id) };
+  const blockOf = (available: number): GraphBlock => {
+    const graph = layeredBlock(layers, available - 2 * framePadding);
+    const width = Math.min(available, Math.max(graph.width + 2 * framePadding, naturalWidth(card)));
+    const shift = Math.floor((width - graph.width) / 2);
+    const content: Block = { ...graph, place: (canvas, x, y) => graph.place(canvas, x - framePadding + shift, y) };
+    const whole = frame(card, width, content, { inset: framePadding });
+    const exits = graph.exits.map(({ arrow, x }) => ({ arrow, x: x + shift }));
+    const isFree = (x: number): boolean => exits.every((exit) => Math.abs(exit.x - x) >= 10);
+    const x = [0.5, 0.4, 0.6, 0.3, 0.7].map((share) => Math.round(width * share)).find(isFree) ?? framePadding;
+    const own = arrowsOf(head, emphasisOf);
+    const place: Block['place'] = (canvas, left, y) => {
+      whole.place(canvas, left, y);
+      for (const { line } of own) line.points.push({ x: left + x, y: y + whole.height - 1 });
+    };
+    return { ...whole, place, exits: [...exits, ...own.map((arrow) => ({ arrow, x, isFork: own.length > 1 }))] };
+  };
+  const targets = [head, ...inner].flatMap(({ needs }) =>
+    needs.filter(({ style }) => style !== 'part').map(({ to }) => to),
+  );
+  const inside = new Set(inner.map(({ id }) => id));
+  return { id: head.id, targets: targets.filter((id) => !inside.has(id)), blockOf: once(blockOf) };
+}
+
+/** Splits boxes into the sets that arrows connect, in the order of their first boxes. */
+function componentsOf(nodes: readonly GraphNode[]): readonly (readonly GraphNode[])[] {
+  const parents = new Map(nodes.map(({ id }) => [id, id]));
+  const rootOf = (id: string): string => {
+    let root = id;
+    for (let parent = parents.get(root); parent !== undefined && parent !== root; parent = parents.get(root))
+      root = parent;
+    parents.set(id, root);
+    return root;
+  };
+  for (const { id, targets } of nodes)
+    for (const to of targets) if (parents.has(to)) parents.set(rootOf(id), rootOf(to));
+  return [...groupBy(nodes, ({ id }) => rootOf(id)).values()];
+}
+
+/** Lays out each connected part of `nodes` alone, so that it stays together when rows wrap, with `bottom` below them. */
+export async function graphBlock(
+  nodes: readonly GraphNode[],
+  bottom: readonly GraphNode[],
+  width: number,
+  engine: LayoutEngine,
+): Promise<Block> {
+  const parts = await Promise.all(
+    componentsOf(nodes).map(async (component): Promise<Layer[number]> => {
+      const [only] = component;
+      if (only && component.length === 1 && !only.targets.includes(only.id)) return { node: only };
+      const layers = await layersOf(component, engine);
+      return { node: { id: '', targets: [], blockOf: once((available) => layeredBlock(layers, available)) } };
+    }),
+  );
+  const graph = layeredBlock([parts, bottom.map((node) => ({ node }))], width);
+  const shift = Math.floor((width - graph.width) / 2);
+  return { width, height: graph.height, place: (canvas, x, y) => graph.place(canvas, x + shift, y) };
+}

@@ -1,0 +1,135 @@
+/** What every view is drawn from: the design, its state, its findings and the choices of the reader. */
+
+import type { Finding } from '../../language/finding';
+import type { Cluster } from '../../model/cluster';
+import type { Group } from '../../model/elements';
+import { findGroup } from '../../model/guest-clusters';
+import type { RunInput } from '../../run/input';
+import { observedState } from '../../run/observed';
+import type { ClusterState } from '../../run/state';
+import type { SubjectKind } from '../../run/trace';
+import { anchorsOf, findingCounts, frameOrCardId, isOneCard } from '../anchors';
+import type { Diagram, DiagramOptions } from '../diagram';
+import { parseId, resourceId, roleId } from '../ids';
+import type { Block } from '../layout/blocks';
+import type { FindingCount } from '../scene';
+import { standingOf, type Standing } from '../standing';
+
+/** The run that a diagram shows a step of. */
+export interface DiagramRun {
+  readonly initial: ClusterState;
+  /** Views use the end to choose one layout for all steps. */
+  readonly final: ClusterState;
+  /** The actions that have been carried out. */
+  readonly actions: RunInput['actions'];
+}
+
+export interface DiagramSource {
+  readonly cluster: Cluster;
+  /** Left out: everything is as the design declares it. */
+  readonly state?: ClusterState | undefined;
+  readonly run?: DiagramRun | undefined;
+  readonly findings?: readonly Finding[] | undefined;
+}
+
+export interface ViewInput {
+  readonly source: DiagramSource;
+  readonly cluster: Cluster;
+  readonly options: DiagramOptions;
+  /** The width without the margins, in px. */
+  readonly width: number;
+  readonly standing: Standing;
+  /** Owners and states at the start of the run; undefined without a run. */
+  readonly former: Standing | undefined;
+  readonly findings: ReadonlyMap<string, FindingCount>;
+  /** Ids of the roles with errors. Outside a simulation they are not shown as online, because they may not start. */
+  readonly invalid: ReadonlySet<string>;
+  /** The id under which this view shows the selected element. */
+  readonly selected: string | undefined;
+  readonly matches: ReadonlySet<string>;
+  /** Ids that leave their merged cards. */
+  readonly pinned: ReadonlySet<string>;
+  readonly unfolded: ReadonlySet<string>;
+  /** Returns the observed state of an element; undefined if there is no state. */
+  observed(kind: SubjectKind, name: string): string | undefined;
+  /** Whether an action has disconnected a node from a network or storage. All are given by key. */
+  isDisconnected(node: string, kind: 'network' | 'storage', key: string): boolean;
+}
+
+/** A view that is ready to be placed. */
+export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents'>> {
+  readonly block: Block;
+}
+
+/** Space around every view in px. Badges and the ring of the selection reach into it. */
+export const margins = { side: 16, top: 8, bottom: 4 } as const;
+
+/** Further matches of a search stay in their merged cards, which are marked. */
+const maxPinned = 40;
+
+/** Returns the group that is or contains the element. */
+export function groupOfElement(cluster: Cluster, id: string): Group | undefined {
+  const { kind, key } = parseId(id);
+  if (kind === 'group') return findGroup(cluster, key);
+  if (kind === 'resource') return findGroup(cluster, cluster.resources.get(key)?.group);
+  if (kind !== 'workload') return undefined;
+  return findGroup(cluster, cluster.virtualMachines.get(cluster.workloads.get(key)?.machine)?.group);
+}
+
+/** Returns the id under which a view shows an element that may have been selected in another view. */
+export function shownId(cluster: Cluster, view: DiagramOptions['view'], id: string): string {
+  const { kind, key } = parseId(id);
+  const group = groupOfElement(cluster, id);
+  if (view !== 'dependencies') return group ? roleId(group) : id;
+  const diskResource = kind === 'disk' ? cluster.diskResources.get(key) : undefined;
+  if (diskResource) return resourceId(diskResource);
+  return group && kind !== 'workload' && isOneCard(group) ? roleId(group) : id;
+}
+
+function matchesOf(cluster: Cluster, { view, search = '' }: DiagramOptions): ReadonlySet<string> {
+  const wanted = search.trim().toLowerCase();
+  if (wanted === '') return new Set();
+  const found = anchorsOf(cluster, view).filter(({ element }) => element.name.toLowerCase().includes(wanted));
+  return new Set(found.map(({ id }) => id));
+}
+
+function disconnections(actions: DiagramRun['actions']): ReadonlySet<string> {
+  const cut = new Set<string>();
+  for (const { phrase } of actions) {
+    const [verb, kind = ''] = phrase.form.split(' ');
+    const key = [kind, ...phrase.arguments.map(({ words }) => words[0]?.text.toLowerCase())].join('\n');
+    if (verb === 'disconnect') cut.add(key);
+    if (verb === 'connect') cut.delete(key);
+  }
+  return cut;
+}
+
+export function viewInputOf(source: DiagramSource, options: DiagramOptions): ViewInput {
+  const { cluster, state, run, findings = [] } = source;
+  const { view } = options;
+  const selected = options.selected === undefined ? undefined : shownId(cluster, view, options.selected);
+  const matches = matchesOf(cluster, options);
+  const pinned = new Set([...(selected === undefined ? [] : [selected]), ...[...matches].slice(0, maxPinned)]);
+  for (const id of view === 'dependencies' ? [...pinned] : []) {
+    const group = groupOfElement(cluster, id);
+    if (group) pinned.add(frameOrCardId(group));
+  }
+  const errors = run ? [] : findings.filter(({ severity }) => severity === 'error');
+  const cut = disconnections(run?.actions ?? []);
+  return {
+    source,
+    cluster,
+    options,
+    width: options.width - 2 * margins.side,
+    standing: standingOf(cluster, state),
+    former: run && standingOf(cluster, run.initial),
+    findings: findingCounts(cluster, view, findings),
+    invalid: new Set(findingCounts(cluster, 'overview', errors).keys()),
+    selected,
+    matches,
+    pinned,
+    unfolded: new Set(options.unfolded),
+    observed: (kind, name) => state && observedState(cluster, state, { kind, name }),
+    isDisconnected: (node, kind, key) => cut.size > 0 && cut.has(`${kind}\n${node}\n${key}`),
+  };
+}

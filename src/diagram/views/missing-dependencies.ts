@@ -1,0 +1,79 @@
+/** The dependencies that a group should have according to its findings. */
+
+import type { Finding } from '../../language/finding';
+import { touches } from '../../language/span';
+import type { Cluster } from '../../model/cluster';
+import type { Group, Resource } from '../../model/elements';
+import { isDiskResource, isVirtualMachine } from '../../model/elements';
+import { resolvePath } from '../../model/paths';
+import type { Dependency } from '../../model/values';
+import { filesOf } from '../files';
+import { groupBy } from '../filter/group-by';
+import { resourceId } from '../ids';
+
+/** Codes of the rules that report a missing dependency between resources. */
+const rules: ReadonlySet<string> = new Set([
+  'vm/storage-dependency-missing',
+  'vm/configuration-dependency-missing',
+  'configuration/storage-dependency-missing',
+]);
+
+function leaves(dependency: Dependency | undefined): readonly string[] {
+  if (!dependency) return [];
+  return dependency.kind === 'resource' ? [dependency.ref.key] : dependency.operands.flatMap(leaves);
+}
+
+/** Returns the keys of the disks with files of the resource. */
+function disksNeeded(resource: Resource, cluster: Cluster): ReadonlySet<string> {
+  const paths =
+    resource.kind === 'virtual_machine_configuration'
+      ? [resource.values.path?.text ?? '']
+      : isVirtualMachine(resource)
+        ? filesOf(cluster, resource).map((file) => file.path)
+        : [];
+  const disks = new Set(
+    paths.flatMap((path) => {
+      const found = resolvePath(cluster, path);
+      return found.kind === 'volume' ? [found.disk.key] : [];
+    }),
+  );
+  if (isVirtualMachine(resource)) for (const { disk } of resource.passthroughDisks) disks.add(disk.key);
+  return disks;
+}
+
+/** Returns the resources that should be in `depends_on` of the finding's resource, but are not. */
+function providersMissing(code: string, resource: Resource, group: Group, cluster: Cluster): readonly Resource[] {
+  const named = new Set(leaves(resource.values.depends_on));
+  if (code === 'vm/configuration-dependency-missing') {
+    const key = isVirtualMachine(resource) ? resource.values.configuration?.key : undefined;
+    return group.resources.filter((other) => other.key === key && !named.has(other.key));
+  }
+  const needed = disksNeeded(resource, cluster);
+  return group.resources.filter(
+    (other) => isDiskResource(other) && needed.has(other.disk.key) && !named.has(other.key),
+  );
+}
+
+/** A dependency between two resources, by their ids. */
+export interface MissingDependency {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Returns a function that lists the dependencies that the findings report as missing in a group. */
+export function missingDependencies(
+  cluster: Cluster,
+  findings: readonly Finding[],
+): (group: Group) => readonly MissingDependency[] {
+  const reported = groupBy(
+    findings.filter(({ code }) => rules.has(code)),
+    ({ place }) => place.declaration,
+  );
+  return (group) =>
+    (reported.get(group.declaration) ?? []).flatMap(({ code, place }) => {
+      const resource = group.resources.find(({ block }) => touches(block.span, place.span.start));
+      if (!resource) return [];
+      const from = resourceId(resource);
+      return providersMissing(code, resource, group, cluster).map((provider) => ({ from, to: resourceId(provider) }));
+    });
+}

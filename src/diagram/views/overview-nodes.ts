@@ -1,0 +1,284 @@
+/** The middle of the Overview: nodes with their memory and roles, inside the frames of their sites and racks. */
+
+import type { ClusterNode, Rack, Site } from '../../model/elements';
+import { mbPerGb, nodeMb } from '../../model/memory';
+import { siteOf } from '../../model/sites';
+import type { Box } from '../diagram';
+import { groupBy } from '../filter/group-by';
+import { entriesByMember, merge, type Entry } from '../filter/merge';
+import { ids } from '../ids';
+import { cardBlock, columnsFor, frame, grid, markBlock, padding, stack } from '../layout/blocks';
+import type { Block, Canvas, Line } from '../layout/blocks';
+import { detailStyle, nameWidth, type Card } from '../layout/card';
+import { label, memoryBar } from '../paint/marks';
+import { worst } from '../paint/states';
+import { widthOf } from '../paint/text';
+import { formatCount, formatNumber, formatRange, size } from '../words';
+import { elementCard } from './elements';
+import type { ViewInput } from './input';
+import { ghostCard, ghostOf, isGhost, memoryOf, roleCard, roleKey, stateDetail, type Role } from './roles';
+
+/** A node with the roles that are on it, and those that have left it in this run. */
+export interface Host {
+  readonly id: string;
+  readonly name: string;
+  readonly node: ClusterNode;
+  readonly state: string;
+  readonly roles: readonly Role[];
+}
+
+/** What the Overview leaves out to be lower. */
+export interface Folding {
+  readonly networks?: boolean;
+  readonly secondLines?: boolean;
+  readonly storage?: boolean;
+  readonly unaffectedRoles?: boolean;
+}
+
+/** A box that networks and storage are connected to: a node, or a frame that stands for all nodes in it. */
+export interface Terminal {
+  readonly id: string;
+  readonly hosts: readonly Host[];
+}
+
+export interface NodeArea {
+  readonly block: Block;
+  readonly terminals: readonly Terminal[];
+  /** Draws the moves of the run, after the block has been placed. */
+  drawMoves(canvas: Canvas): void;
+}
+
+/** All sizes are in px. */
+const minNodeWidth = 132;
+const minRoleWidth = 150;
+/** Longer names wrap, so that they do not take away columns. */
+const maxNameWidth = 230;
+const roleGap = 5;
+const maxRolesInColumn = 4;
+/** More nodes are merged: at rest in runs of `nodesInRange`, in a simulation by what happens to them. */
+const maxNodes = { atRest: 24, inRun: 8 } as const;
+const nodesInRange = 8;
+const maxReceivingNodes = 5;
+
+export function hostsOf({ cluster, standing }: ViewInput, roles: readonly Role[]): readonly Host[] {
+  const stays = groupBy(roles, ({ node, from }) => from ?? node);
+  const arrives = groupBy(
+    roles.filter(({ from }) => from !== undefined),
+    ({ node }) => node,
+  );
+  return cluster.nodes.all.map((node) => {
+    const own = (stays.get(node.name) ?? []).map((role) => (role.from === undefined ? role : ghostOf(role)));
+    const all = [...own, ...(arrives.get(node.name) ?? [])];
+    return { id: ids.node(node.name), name: node.name, node, state: standing.nodeState(node), roles: all };
+  });
+}
+
+function mergeHosts(hosts: readonly Host[], input: ViewInput, scope: string): readonly Entry<Host>[] {
+  const { cluster, source } = input;
+  const over = cluster.nodes.all.length > maxNodes[source.run ? 'inRun' : 'atRest'] ? 1 : Infinity;
+  if (!source.run) {
+    const keyOf = ({ state, node }: Host): string => `${state}/${Math.floor((node.id - 1) / nodesInRange)}`;
+    return merge(hosts, input, { scope, over, keyOf });
+  }
+  const isAffected = ({ roles }: Host): boolean => roles.some((role) => role.isAffected);
+  const isNamed = hosts.filter((host) => isAffected(host) && host.state === 'up').length <= maxReceivingNodes;
+  const keyOf = (host: Host): string => `${host.state}/${isAffected(host) ? 'affected' : 'others'}`;
+  return merge(hosts, input, {
+    scope,
+    over,
+    keyOf,
+    keep: (host) => isNamed && isAffected(host) && host.state === 'up',
+  });
+}
+
+function formatMemory(usedMb: number, totalMb: number): string {
+  const [unitMb, unit] = totalMb >= 10_000 * mbPerGb ? [mbPerGb ** 2, 'TB'] : [mbPerGb, 'GB'];
+  return `${formatNumber(Math.round(usedMb / unitMb))} of ${formatNumber(Math.round(totalMb / unitMb))} ${unit}`;
+}
+
+/** Returns the line below the name of a node: its state if that is unusual, else its memory. */
+function statusLine(hosts: readonly Host[], roles: readonly Role[], width: number): { block: Block; text: string } {
+  const trouble = stateDetail(worst(hosts.map(({ state }) => state)));
+  if (trouble) {
+    const { detail, detailColor: color } = trouble;
+    return { text: detail, block: markBlock(width, 12, (x, y) => [label(detail, x + 3, y + 8, { color })]) };
+  }
+  const here = roles.filter((role) => !isGhost(role));
+  const used = here.reduce((sum, role) => sum + memoryOf(role), 0);
+  const arrived = here.reduce((sum, role) => sum + (role.from === undefined ? 0 : memoryOf(role)), 0);
+  const total = Math.max(
+    1,
+    hosts.reduce((sum, { node }) => sum + Math.max(0, nodeMb(node)), 0),
+  );
+  const text = formatMemory(used, total);
+  const bar = Math.floor(width - 10 - widthOf(formatMemory(Math.max(used, total), total), detailStyle));
+  const draw = (x: number, y: number) => [
+    ...(bar >= 12 ? memoryBar(x + 3, y + 2, bar, used / total, arrived / total) : []),
+    label(text, x + width - 3, y + 8, { anchor: 'end', color: used > total ? 'failed' : 'muted' }),
+  ];
+  return { text: `${text} in use`, block: markBlock(width, 12, draw) };
+}
+
+/** Returns the cards of roles that are in one place, merged if there are many. */
+export function roleEntries(
+  roles: readonly Role[],
+  input: ViewInput,
+  scope: string,
+  columns: number,
+  folding: Folding,
+): readonly Entry<Role>[] {
+  const isNamed =
+    roles.filter(({ isAffected }) => isAffected).length <=
+    maxRolesInColumn - (folding.unaffectedRoles === true ? 1 : 0);
+  return merge(roles, input, {
+    scope,
+    over: folding.unaffectedRoles === true ? 1 : maxRolesInColumn * columns,
+    keyOf: (role) => (isGhost(role) ? 'left' : roleKey(role)),
+    keep: ({ isAffected }) => isAffected && isNamed,
+  });
+}
+
+/** Leads from the side of one card to the side of another, through the gaps between their nodes. */
+function moveArrow(from: Box, source: Box, to: Box, target: Box, gap: number): Line {
+  const isRight = target.x >= source.x;
+  const entersLeft = target.x > source.x;
+  const beside = (box: Box, right: boolean): number =>
+    Math.round(right ? box.x + box.width + gap / 2 : box.x - gap / 2);
+  const start = { x: isRight ? from.x + from.width : from.x, y: Math.round(from.y + from.height / 2) };
+  const end = { x: entersLeft ? to.x - 1 : to.x + to.width, y: Math.round(to.y + to.height / 2) };
+  const [out, into] = [beside(source, isRight), beside(target, !entersLeft)];
+  const lane = target.y < source.y ? source.y - 5 : source.y + source.height + 4;
+  const between =
+    Math.abs(out - into) < minNodeWidth / 2
+      ? [
+          { x: out, y: start.y },
+          { x: out, y: end.y },
+        ]
+      : [
+          { x: out, y: start.y },
+          { x: out, y: lane },
+          { x: into, y: lane },
+          { x: into, y: end.y },
+        ];
+  return { points: [start, ...between, end], style: 'move', end: 'arrow' };
+}
+
+/** A site, a rack or a node. `minWidth` is the width of one column of nodes in it. */
+interface Part extends Terminal {
+  readonly minWidth: number;
+  blockOf(width: number): Block;
+}
+
+export function nodeArea(hosts: readonly Host[], input: ViewInput, folding: Folding): NodeArea {
+  const { cluster, source } = input;
+  const hasMachines = cluster.virtualMachines.all.length > 0;
+  const innerGap = source.run ? 14 : 8;
+  /** The entries of the roles on each node card, by the id of the card. */
+  const shown = new Map<string, readonly Entry<Role>[]>();
+  let gap = source.run ? 20 : 14;
+
+  const cardsOf = (entries: readonly Entry<Role>[]): readonly Card[] =>
+    entries.map((entry) => {
+      const card = isGhost(entry.members[0]) ? ghostCard(entry) : roleCard(entry, cluster);
+      return { ...card, detailPlace: folding.secondLines === true ? 'behind' : 'auto' };
+    });
+
+  const nodePart = ({ id, members, toggle }: Entry<Host>): Part => {
+    const [{ name, node }] = members;
+    const state = worst(members.map((host) => host.state));
+    const memory = hasMachines || node.values.memory === undefined ? undefined : size(node.values.memory);
+    const card: Card = toggle
+      ? {
+          id,
+          members,
+          toggle,
+          kind: 'node',
+          name: formatCount(members.length, 'node'),
+          detail: formatRange(members),
+          state,
+          style: 'frame',
+        }
+      : { ...elementCard(id, 'node', name, state), detail: memory, detailPlace: 'behind', style: 'frame' };
+    const roles = toggle?.unfolded === true ? [] : members.flatMap((host) => host.roles);
+    const named = roles.length > maxRolesInColumn ? [] : roles.map(({ info }) => nameWidth(info) + 2 * padding);
+    const blockOf = (width: number): Block => {
+      if (toggle?.unfolded === true) return frame(card, width, stack([], 0));
+      const inner = width - 2 * padding;
+      // Arrows leave and enter a card at the side, so a simulation has one column.
+      const fitting = source.run ? 1 : Math.max(1, Math.floor(inner / (minRoleWidth + roleGap)));
+      const entries = roleEntries(roles, input, id, fitting, folding);
+      shown.set(id, entries);
+      const cards = cardsOf(entries);
+      const widest = Math.min(maxNameWidth, Math.max(minRoleWidth, ...cards.map(nameWidth)));
+      const columns = Math.min(fitting, columnsFor(cards.length, inner, widest, roleGap));
+      const status = hasMachines || state !== 'up' ? statusLine(members, roles, inner) : undefined;
+      const list = grid(cards, { width: inner, columns, gap: roleGap }, cardBlock);
+      return frame({ ...card, description: status?.text }, width, stack([status?.block, list], roleGap));
+    };
+    const minWidth = Math.min(maxNameWidth, Math.max(minNodeWidth, nameWidth(card), ...named));
+    return { id, hosts: members, minWidth, blockOf };
+  };
+
+  const widestOf = (parts: readonly Part[]): number => Math.max(...parts.map(({ minWidth }) => minWidth));
+  const partsGrid = (parts: readonly Part[], width: number, between: number): Block => {
+    const columns = columnsFor(parts.length, width, widestOf(parts), between);
+    return grid(parts, { width, columns, gap: between }, (part, each) => part.blockOf(each));
+  };
+  const framePart = (card: Card, parts: readonly Part[]): Part => {
+    const all = parts.flatMap((part) => part.hosts);
+    const inset = source.run ? 10 : padding;
+    const states = new Set(all.map(({ state }) => state));
+    const state = !states.has('down') ? worst([...states]) : states.size === 1 ? 'down' : 'partial_online';
+    const whole: Card = { ...card, state, style: 'outline', detailPlace: 'behind' };
+    return {
+      id: card.id,
+      hosts: all,
+      minWidth: Math.max(widestOf(parts) + 2 * inset, Math.min(maxNameWidth, nameWidth(whole))),
+      blockOf: (width) => frame(whole, width, partsGrid(parts, width - 2 * inset, innerGap), { inset }),
+    };
+  };
+
+  const zones: readonly ((node: ClusterNode) => Site | Rack | undefined)[] = [
+    (node) => cluster.sites.get(siteOf(cluster, node)),
+    (node) => cluster.racks.get(node.values.rack?.key),
+  ];
+  const partsOf = (some: readonly Host[], depth: number, scope: string): readonly Part[] => {
+    const zoneOf = zones[depth];
+    if (!zoneOf) return mergeHosts(some, input, scope).map(nodePart);
+    return [...groupBy(some, ({ node }) => zoneOf(node))].flatMap(([zone, members]) => {
+      if (!zone) return partsOf(members, depth + 1, scope);
+      const id = ids[zone.kind](zone.name);
+      const detail = `${zone.kind} · ${formatCount(members.length, 'node')}`;
+      return [
+        framePart({ ...elementCard(id, zone.kind, zone.name, undefined), detail }, partsOf(members, depth + 1, id)),
+      ];
+    });
+  };
+
+  const parts = partsOf(hosts, 0, 'nodes');
+  const isOneRow = columnsFor(parts.length, input.width, widestOf(parts), gap) >= parts.length;
+  const clusterCard = elementCard(ids.cluster(cluster.name), 'cluster', cluster.name || 'Cluster', undefined);
+  const terminals = isOneRow
+    ? parts
+    : [framePart({ ...clusterCard, detail: formatCount(hosts.length, 'node') }, parts)];
+  const block = partsGrid(terminals, input.width, gap);
+  if (!isOneRow || parts.some(({ id }) => !shown.has(id))) gap = innerGap;
+
+  const drawMoves = (canvas: Canvas): void => {
+    const boxes = new Map(canvas.cards.map((card) => [card.id, card]));
+    const places = new Map<string, readonly [card: string, node: string]>();
+    for (const [node, entries] of shown) {
+      const moving = entries.filter(({ members: [first] }) => first.from !== undefined);
+      for (const [role, { id }] of entriesByMember(moving)) places.set(role, [id, node]);
+    }
+    const drawn = new Set<string>();
+    for (const [role, [to, target]] of places) {
+      const [from = '', origin = ''] = places.get(ids.left(role)) ?? [];
+      const [a, b, c, d] = [from, origin, to, target].map((id) => boxes.get(id));
+      if (!a || !b || !c || !d || origin === target || drawn.has(`${from}>${to}`)) continue;
+      drawn.add(`${from}>${to}`);
+      canvas.lines.push(moveArrow(a, b, c, d, gap));
+    }
+  };
+  return { block, terminals, drawMoves };
+}

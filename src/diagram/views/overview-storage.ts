@@ -1,0 +1,265 @@
+/** The bottom of the Overview: storage with its disks, the witness, and the clusters that virtual machines form. */
+
+import type { Storage } from '../../model/elements';
+import { membersOf } from '../../model/guest-clusters';
+import { quorumSetup, witnessKinds } from '../../model/quorum';
+import { someOf } from '../../model/words';
+import { groupBy } from '../filter/group-by';
+import { merge, type Entry } from '../filter/merge';
+import { ids, machineId, serviceId, servicesOf, type Service } from '../ids';
+import { cardBlock, columnsFor, frame, grid, markBlock, padding, row, stack, type Block } from '../layout/blocks';
+import { detailStyle, naturalWidth, type Card } from '../layout/card';
+import { label } from '../paint/marks';
+import { worst } from '../paint/states';
+import { wrap } from '../paint/text';
+import { formatCount, formatRange, line } from '../words';
+import { countDisks, elementCard, hasPath, ownedDisk, serviceCard, storageCard, votesOf } from './elements';
+import type { OwnedDisk } from './elements';
+import type { ViewInput } from './input';
+import type { Folding } from './overview-nodes';
+import { roleCard, roleOf, stateDetail } from './roles';
+
+/** All sizes are in px. */
+const gap = 12;
+const cardGap = 5;
+const minBoxWidth = 190;
+const minCardWidth = 140;
+const maxCardWidth = 240;
+const quorumWidth = 176;
+/** More disks of a storage, more storages and more clusters of virtual machines are merged. */
+const maxCards = 6;
+
+/** Lays out cards of the same width inside a frame. */
+export function cardGrid(cards: readonly Card[], width: number): Block {
+  const widest = cards.reduce(
+    (most, card) => Math.max(most, naturalWidth({ ...card, detailPlace: 'below' })),
+    minCardWidth,
+  );
+  const columns = columnsFor(cards.length, width, Math.min(maxCardWidth, widest), cardGap);
+  return grid(cards, { width, columns, gap: cardGap }, cardBlock);
+}
+
+function diskCard({ id, members, toggle }: Entry<OwnedDisk>, input: ViewInput): Card {
+  const [{ kind, name, owner, from, state, disk }] = members;
+  const detailColor = from === undefined ? undefined : 'accent-text';
+  const owners = new Set(members.map((one) => one.owner));
+  const owned =
+    owners.size > 1 ? formatCount(owners.size, 'owner') : owner === undefined ? 'no owner' : `owner ${owner}`;
+  if (toggle) {
+    const detail = line(formatRange(members), owned);
+    return { id, members, toggle, kind, name: countDisks(members), state, detail, detailColor, ...stateDetail(state) };
+  }
+  const votes = kind === 'witness' ? votesOf(input) : undefined;
+  const detail = votes
+    ? `${votes.present} of ${formatCount(votes.total, 'vote')}`
+    : disk.values.clustered
+      ? owned
+      : 'not clustered';
+  return {
+    ...elementCard(id, kind, name, state),
+    detail,
+    detailColor: votes ? undefined : detailColor,
+    detailPlace: 'below',
+    ...stateDetail(state),
+  };
+}
+
+/** Says in one line what has happened to the disks of a storage. */
+function newsOf(disks: readonly OwnedDisk[], input: ViewInput): Partial<Card> {
+  const troubled = disks.filter(({ state, disk }) => state !== 'online' && state !== input.former?.diskState(disk));
+  const trouble = stateDetail(worst(troubled.map(({ state }) => state)));
+  const nameOf = (some: readonly OwnedDisk[]): string => (some.length === 1 ? formatRange(some) : countDisks(some));
+  if (trouble) return { ...trouble, detail: `${nameOf(troubled)} ${trouble.detail}` };
+  const moved = disks.filter(({ from }) => from !== undefined);
+  const [owner, other] = new Set(moved.map((disk) => disk.owner));
+  if (owner === undefined) return { detail: countDisks(disks) };
+  return {
+    detail: other === undefined ? `${owner} owns ${nameOf(moved)}` : `${nameOf(moved)} moved`,
+    detailColor: 'accent-text',
+  };
+}
+
+/** A box below the nodes. `isConnected`: whether a line leads from the nodes to it. */
+interface LowerBox {
+  readonly id: string;
+  readonly isConnected: boolean;
+  blockOf(width: number): Block;
+}
+
+function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewInput, folding: Folding): LowerBox {
+  const { cluster } = input;
+  const base = storageCard(storage, input);
+  const guests = cluster.guestClusters.all.filter(({ values }) =>
+    values.storage?.some(({ key }) => key === storage.key),
+  );
+  const isForGuests = guests.length > 0 && disks.every(({ disk }) => input.standing.guestClusterOf(disk));
+  const cut = isForGuests ? [] : cluster.nodes.all.filter((node) => !hasPath(node, storage, input));
+  const reached = cluster.nodes.all.filter((node) => !cut.includes(node));
+  const names = (nodes: typeof cut): string =>
+    someOf(
+      nodes.map(({ name }) => name),
+      2,
+    );
+  const paths =
+    cut.length === 0
+      ? undefined
+      : reached.length > 0 && reached.length < cut.length
+        ? `only ${names(reached)}`
+        : `no path from ${names(cut)}`;
+  const note = isForGuests ? `for ${formatRange(guests)}` : paths;
+  const card: Card = { ...base, style: 'frame', detail: line(base.detail, note), ...stateDetail(base.state) };
+  const blockOf = (width: number): Block => {
+    if (folding.storage === true) {
+      const news = base.state === 'online' && paths === undefined && disks.length > 0 ? newsOf(disks, input) : {};
+      const isImpaired =
+        base.state === 'online' && news.detailColor !== undefined && news.detailColor !== 'accent-text';
+      return cardBlock(
+        { ...card, ...news, style: 'card', bold: true, ...(isImpaired && { state: 'partial_online' }) },
+        width,
+      );
+    }
+    const keyOf = ({ kind, state, from }: OwnedDisk): string => `${kind}/${state ?? ''}/${String(from !== undefined)}`;
+    const over = Math.max(maxCards, 2 * Math.floor(width / minCardWidth));
+    const cards = merge(disks, input, { scope: base.id, over, keyOf }).map((entry) => diskCard(entry, input));
+    return frame(card, width, cardGrid(cards, width - 2 * padding));
+  };
+  return { id: base.id, isConnected: !isForGuests, blockOf };
+}
+
+/** The witness with the votes of the cluster, or the votes alone. A disk witness is shown in its storage. */
+function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
+  const { witness, disk, model } = quorumSetup(input.cluster);
+  const { present, total, needed, hasQuorum } = votesOf(input);
+  if (input.cluster.nodes.all.length === 0 || (disk !== undefined && folding.storage !== true)) return undefined;
+  const isWitness = witness !== undefined && disk === undefined;
+  const state = isWitness ? (input.observed('witness', witness) ?? 'online') : hasQuorum ? 'online' : 'failed';
+  const id = ids.witness(witness ?? '');
+  const name = !isWitness ? 'Quorum' : witnessKinds[model] === 'account' ? 'Cloud witness' : 'Witness';
+  const card: Card = { ...elementCard(id, 'witness', name, state), element: input.cluster.quorum && id };
+  const color = hasQuorum ? 'muted' : 'failed';
+  const votes = `${present} of ${formatCount(total, 'vote')}`;
+  const blockOf = (width: number): Block => {
+    if (folding.storage === true) return cardBlock({ ...card, bold: true, detail: votes, detailColor: color }, width);
+    const inner = width - 2 * padding;
+    const tally = `${votes}, ${needed} needed`;
+    const lines = [
+      ...wrap(isWitness ? witness : 'no witness', inner - 4, detailStyle).map(
+        (text) => ({ text, color: 'text' }) as const,
+      ),
+      ...wrap(tally, inner - 4, detailStyle).map((text) => ({ text, color }) as const),
+    ];
+    const texts = markBlock(inner, lines.length * 16 + 2, (x, y) =>
+      lines.map((one, index) => label(one.text, x + 3, y + 12 + index * 16, one)),
+    );
+    return frame({ ...card, style: 'frame', description: line(witness, tally) }, width, texts);
+  };
+  return { id, isConnected: isWitness, blockOf };
+}
+
+/** Returns the storages and the witness, and the ids of the boxes in the first row that the nodes are connected to. */
+export function storageArea(
+  input: ViewInput,
+  folding: Folding,
+): { readonly block: Block; readonly connected: readonly string[] } {
+  const { cluster, width } = input;
+  const disks = groupBy(
+    cluster.disks.all.map((disk) => ownedDisk(disk, input)),
+    ({ disk }) => disk.values.storage?.key,
+  );
+  const all = cluster.storages.all.map((storage) => ({ ...storageCard(storage, input), storage }));
+  const keyOf = ({ storage, state }: (typeof all)[number]): string => `${storage.values.kind}/${state ?? ''}`;
+  const storages = merge(all, input, { scope: 'storage', over: maxCards, keyOf }).map(
+    ({ id, members, toggle }): LowerBox => {
+      const [{ storage, detail, state }] = members;
+      if (!toggle) return storageBox(storage, disks.get(storage.key) ?? [], input, folding);
+      const card: Card = {
+        id,
+        members,
+        toggle,
+        kind: 'storage',
+        name: `${members.length} storage systems`,
+        detail,
+        state,
+        bold: true,
+      };
+      return { id, isConnected: true, blockOf: (each) => cardBlock(card, each) };
+    },
+  );
+  const quorum = quorumBox(input, folding);
+  const [only] = storages;
+  const connectedOf = (boxes: readonly LowerBox[]) =>
+    boxes.filter(({ isConnected }) => isConnected).map(({ id }) => id);
+  if (only && quorum && storages.length === 1 && width >= minBoxWidth + gap + quorumWidth) {
+    const right = Math.max(folding.storage === true ? minBoxWidth : quorumWidth, Math.round(width / 4));
+    return {
+      block: row([only.blockOf(width - gap - right), quorum.blockOf(right)], gap),
+      connected: connectedOf([only, quorum]),
+    };
+  }
+  const boxes = [...storages, ...(quorum ? [quorum] : [])].toSorted(
+    (one, other) => Number(other.isConnected) - Number(one.isConnected),
+  );
+  const columns = columnsFor(boxes.length, width, minBoxWidth, gap);
+  const block = grid(boxes, { width, columns, gap }, (box, each) => box.blockOf(each));
+  return { block, connected: connectedOf(boxes.slice(0, columns)) };
+}
+
+/** A guest cluster with its roles, or an NLB cluster. Members are named again, with the nodes that they run on. */
+function serviceBlock(service: Service, width: number, input: ViewInput, folding: Folding): Block {
+  const { cluster } = input;
+  const card = serviceCard(service, input);
+  const isFolded = folding.storage === true;
+  const groups = (service.kind === 'guest_cluster' ? service.groups : []).map((group) => roleOf(group, input));
+  const roles = merge(
+    groups.filter((role) => !isFolded || role.from !== undefined || role.state !== 'online'),
+    input,
+    {
+      scope: card.id,
+      over: maxCards,
+      keyOf: ({ state }) => state ?? '',
+    },
+  ).map((entry): Card => {
+    const own = roleCard(entry, cluster);
+    const { node, from } = entry.members[0];
+    const isPlaced = !entry.toggle && node !== undefined && (from !== undefined || own.detailColor === undefined);
+    return isPlaced ? { ...own, detail: `on ${node}` } : own;
+  });
+  const members = (isFolded ? [] : membersOf(cluster, service)).map((machine): Card => {
+    const { node, state } = roleOf(cluster.groups.get(machine.group) ?? machine, input);
+    const own = elementCard(
+      machineId(machine),
+      'virtual_machine',
+      machine.name,
+      input.observed('virtual_machine', machine.name) ?? state,
+    );
+    return {
+      ...own,
+      id: `member:${card.id}>${own.id}`,
+      detail: node === undefined ? undefined : `on ${node}`,
+      ...stateDetail(own.state),
+    };
+  });
+  const title: Card = { ...card, style: 'frame', detailPlace: isFolded ? 'behind' : 'auto' };
+  return frame(title, width, cardGrid([...roles, ...members], width - 2 * padding));
+}
+
+export function serviceArea(input: ViewInput, folding: Folding): Block {
+  const { cluster, width } = input;
+  const all = servicesOf(cluster).map((service) => ({
+    id: serviceId(service),
+    service,
+    state: serviceCard(service, input).state,
+  }));
+  const entries = merge(all, input, {
+    scope: 'guests',
+    over: maxCards,
+    keyOf: ({ service, state }) => `${service.kind}/${state ?? ''}`,
+  });
+  const columns = columnsFor(entries.length, width, minBoxWidth, gap);
+  return grid(entries, { width, columns, gap }, ({ id, members, toggle }, each) => {
+    const [{ service, state }] = members;
+    if (!toggle) return serviceBlock(service, each, input, folding);
+    const name = formatCount(members.length, service.kind === 'guest_cluster' ? 'guest cluster' : 'NLB cluster');
+    return frame({ id, members, toggle, kind: service.kind, name, state, style: 'frame' }, each, stack([], 0));
+  });
+}

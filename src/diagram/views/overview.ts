@@ -1,0 +1,230 @@
+/**
+ * The Overview: networks on top, then the nodes with their roles, then storage and witness. During a simulation it folds
+ * what matters least until it fits the height.
+ */
+
+import type { Network } from '../../model/elements';
+import type { Box } from '../diagram';
+import { merge, type Entry } from '../filter/merge';
+import { cardBlock, frame, padding, stack } from '../layout/blocks';
+import type { Block, Canvas, LineStyle } from '../layout/blocks';
+import type { Card } from '../layout/card';
+import { stateLook } from '../paint/states';
+import { formatCount, formatNumber, line } from '../words';
+import { isOnNetwork, networkCard, networkRoles } from './elements';
+import { margins, viewInputOf, type View, type ViewInput } from './input';
+import { hostsOf, nodeArea, roleEntries, type Folding, type Host, type Terminal } from './overview-nodes';
+import { cardGrid, serviceArea, storageArea } from './overview-storage';
+import { roleCard, roleNoun, rolesOf, stateDetail, type Role } from './roles';
+
+/** From the most to the least detailed. */
+const foldings: readonly Folding[] = [
+  {},
+  { networks: true },
+  { networks: true, secondLines: true },
+  { networks: true, secondLines: true, storage: true },
+  { networks: true, secondLines: true, storage: true, unaffectedRoles: true },
+];
+
+/** More networks share one bar. */
+const maxNetworks = 3;
+
+type NetworkItem = Card & { readonly network: Network };
+
+function networkBar({ id, members, toggle }: Entry<NetworkItem>, input: ViewInput): Card {
+  const [first] = members;
+  if (toggle) {
+    const name = formatCount(members.length, 'network');
+    const detail = members.map((one) => one.name).join(', ');
+    return {
+      id,
+      members,
+      toggle,
+      kind: 'network',
+      name,
+      state: first.state,
+      detail,
+      detailPlace: 'behind',
+      style: 'bar',
+    };
+  }
+  const { nodes } = input.cluster;
+  const connected = nodes.all.filter((node) => isOnNetwork(node, first.network, input)).length;
+  const { subnet, role } = first.network.values;
+  const some = connected < nodes.all.length ? `${connected} of ${nodes.all.length} nodes` : undefined;
+  return { ...first, detail: line(subnet, networkRoles[role], some), ...stateDetail(first.state), style: 'bar' };
+}
+
+/** Returns how a node or frame is connected to a bar; undefined if it is not by design. */
+function linkStyle(networks: readonly NetworkItem[], hosts: readonly Host[], input: ViewInput): LineStyle | undefined {
+  const links = hosts.flatMap((host) =>
+    networks.map(({ network, state }) => {
+      const isCut = input.isDisconnected(host.node.key, 'network', network.key);
+      if (!isCut && !isOnNetwork(host.node, network, input)) return 'none';
+      return isCut || state === 'down' || host.state === 'down' ? 'broken' : 'link';
+    }),
+  );
+  if (links.every((one) => one === 'none')) return undefined;
+  if (!links.includes('link')) return 'broken';
+  return links.includes('none') ? 'partial' : 'link';
+}
+
+function centerOf({ x, width }: Box): number {
+  return Math.round(x + width / 2);
+}
+
+/** Draws a line from each bar to each terminal. It passes behind the bars between them. */
+function drawNetworkLinks(
+  canvas: Canvas,
+  boxOf: (id: string) => Box | undefined,
+  bars: readonly Entry<NetworkItem>[],
+  terminals: readonly Terminal[],
+  input: ViewInput,
+): void {
+  const barBoxes = bars.flatMap(({ id }) => boxOf(id) ?? []);
+  for (const { id, hosts } of terminals) {
+    const box = boxOf(id);
+    if (!box) continue;
+    const step = Math.min(14, Math.floor((box.width - 24) / bars.length));
+    for (const [index, { members, toggle }] of bars.entries()) {
+      const style = toggle?.unfolded === true ? undefined : linkStyle(members, hosts, input);
+      if (!style) continue;
+      const x = centerOf(box) + Math.round((index - (bars.length - 1) / 2) * step);
+      const below = barBoxes.slice(index);
+      for (const [count, bar] of below.entries()) {
+        const points = [
+          { x, y: bar.y + bar.height - 1 },
+          { x, y: (below[count + 1] ?? box).y - 1 },
+        ];
+        canvas.lines.push({ points, style, start: count === 0 ? 'dot' : undefined });
+      }
+    }
+  }
+}
+
+/** Draws a bus between the nodes and the boxes below them. */
+function drawBus(canvas: Canvas, upper: readonly (Box & { readonly isDown: boolean })[], lower: readonly Box[]): void {
+  const [first] = lower;
+  if (!first || upper.length === 0) return;
+  const y = Math.round((Math.max(...upper.map((box) => box.y + box.height)) + first.y) / 2);
+  const tops = upper.map(centerOf);
+  // A line that can go straight down does.
+  const xOf = (box: Box): number => tops.find((x) => Math.abs(x - centerOf(box)) < box.width / 6) ?? centerOf(box);
+  const xs = [...tops, ...lower.map(xOf)];
+  canvas.lines.push({
+    points: [
+      { x: Math.min(...xs), y },
+      { x: Math.max(...xs), y },
+    ],
+    style: 'link',
+  });
+  for (const box of upper) {
+    const x = centerOf(box);
+    canvas.lines.push({
+      points: [
+        { x, y: box.y + box.height - 1 },
+        { x, y },
+      ],
+      style: box.isDown ? 'broken' : 'link',
+    });
+  }
+  for (const box of lower)
+    canvas.lines.push({
+      points: [
+        { x: xOf(box), y },
+        { x: xOf(box), y: box.y },
+      ],
+      style: 'link',
+    });
+}
+
+/** Roles whose owner is unknown, or that have none. */
+function homelessArea(roles: readonly Role[], input: ViewInput, folding: Folding): Block | undefined {
+  const names = new Set<string | undefined>(input.cluster.nodes.all.map(({ name }) => name));
+  const homeless = roles.filter(({ node }) => !names.has(node));
+  if (homeless.length === 0) return undefined;
+  const id = 'no node';
+  const cards = roleEntries(homeless, input, id, 2, folding).map((entry) => roleCard(entry, input.cluster));
+  const title: Card = { id, kind: 'lane', name: 'Not on any node', style: 'outline' };
+  return frame(title, input.width, cardGrid(cards, input.width - 2 * padding));
+}
+
+function layOut(input: ViewInput, roles: readonly Role[], hosts: readonly Host[], folding: Folding): Block {
+  const { cluster, width } = input;
+  const networks = cluster.networks.all.map((network) => ({ ...networkCard(network, input), network }));
+  const over = folding.networks === true ? 1 : maxNetworks;
+  const bars = merge(networks, input, { scope: 'networks', over, keyOf: ({ state }) => state ?? '' });
+  const nodes = hosts.length === 0 ? undefined : nodeArea(hosts, input, folding);
+  const storage = storageArea(input, folding);
+  const isTight = folding.secondLines === true;
+  const upper = stack(
+    [
+      stack(
+        bars.map((bar) => cardBlock(networkBar(bar, input), width)),
+        10,
+      ),
+      nodes?.block,
+    ],
+    isTight ? 11 : 20,
+  );
+  const connected = stack([upper, storage.block], isTight ? 18 : 30);
+  const whole = stack([connected, homelessArea(roles, input, folding), serviceArea(input, folding)], isTight ? 8 : 14);
+  return {
+    ...whole,
+    place: (canvas, x, y) => {
+      whole.place(canvas, x, y);
+      if (!nodes) return;
+      const boxes = new Map(canvas.cards.map((card) => [card.id, card]));
+      drawNetworkLinks(canvas, (id) => boxes.get(id), bars, nodes.terminals, input);
+      const terminals = nodes.terminals.flatMap(({ id, hosts: own }) => {
+        const box = boxes.get(id);
+        return box ? [{ ...box, isDown: own.every(({ state }) => state === 'down') }] : [];
+      });
+      drawBus(
+        canvas,
+        terminals,
+        storage.connected.flatMap((id) => boxes.get(id) ?? []),
+      );
+      nodes.drawMoves(canvas);
+    },
+  };
+}
+
+/** Returns a sentence without a period, such as "285 of 300 VMs run on 12 nodes". */
+function summarize(roles: readonly Role[], hosts: readonly Host[], { cluster }: ViewInput): string {
+  const up = hosts.filter(({ state }) => state !== 'down').length;
+  const sites = cluster.sites.all.length > 1 ? ` in ${cluster.sites.all.length} sites` : '';
+  const nodes = `${up < hosts.length ? `${up} of ` : ''}${formatCount(hosts.length, 'node')}${sites}`;
+  if (roles.length === 0) return `${cluster.name || 'The cluster'} has ${nodes} and no roles`;
+  const running = roles.filter(({ state }) => stateLook(state)?.glyph === 'online').length;
+  const all = formatCount(roles.length, roles.length > 20 ? roleNoun(roles) : 'role');
+  const some = running < roles.length ? `${formatNumber(running)} of ` : '';
+  return `${some}${all} ${running === 1 ? 'runs' : 'run'} on ${nodes}`;
+}
+
+/** Returns a function that lays out the Overview with a folding. */
+function prepare(input: ViewInput) {
+  const roles = rolesOf(input);
+  const hosts = hostsOf(input, roles);
+  return { roles, hosts, layOut: (folding: Folding) => layOut(input, roles, hosts, folding) };
+}
+
+/** A cluster with more nodes does not fit anyway, so no time is spent on trying. */
+const maxNodesToFit = 8;
+
+function fit(input: ViewInput, now: ReturnType<typeof prepare>): Block {
+  const { source, options } = input;
+  const { height } = options;
+  if (!source.run || height === undefined) return now.layOut({});
+  if (now.hosts.length > maxNodesToFit) return now.layOut({ networks: true, secondLines: true, storage: true });
+  // The end of the run has to fit too, so that most steps have the same layout.
+  const last = prepare(viewInputOf({ ...source, state: source.run.final, findings: [] }, options));
+  const fits = (folding: Folding): boolean =>
+    [last, now].every((one) => one.layOut(folding).height + margins.top + margins.bottom <= height);
+  return now.layOut(foldings.find(fits) ?? foldings.at(-1) ?? {});
+}
+
+export function overview(input: ViewInput): View {
+  const now = prepare(input);
+  return { block: fit(input, now), sentence: { lead: summarize(now.roles, now.hosts, input), rest: '' } };
+}

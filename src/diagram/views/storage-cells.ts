@@ -1,0 +1,320 @@
+/**
+ * The cells of a row in the Storage view: who owns the disk, who has a path to it, and which roles use it on each node.
+ * They hold names if the columns are wide enough, else counts. With very many nodes, a list takes their place.
+ */
+
+import type { ClusterNode, Storage } from '../../model/elements';
+import { groupOfDisk, possibleOwners } from '../../model/owners';
+import { groupBy } from '../filter/group-by';
+import { merge } from '../filter/merge';
+import { ids } from '../ids';
+import { cardBlock, flow, markBlock, padding, stack, type Block, type Canvas } from '../layout/blocks';
+import { detailStyle, naturalWidth, type Card } from '../layout/card';
+import { filledBox, label, noPathCross, pathRing, stroke } from '../paint/marks';
+import { stateLook, worst } from '../paint/states';
+import { widthOf } from '../paint/text';
+import { panelInk as ink } from '../paint/theme';
+import { element } from '../paint/tree';
+import { formatCount, line } from '../words';
+import { countDisks, hasPath, type OwnedDisk } from './elements';
+import type { ViewInput } from './input';
+import { ghostCard, ghostOf, isOff, roleCard, roleKey, roleNoun, type Role } from './roles';
+
+/** One disk, several that are merged, or a place that is no disk. */
+export interface Row {
+  readonly id: string;
+  readonly disks: readonly OwnedDisk[];
+  readonly users: readonly Role[];
+  /** undefined if no node has a path to speak of. */
+  readonly storage: Storage | undefined;
+}
+
+interface Cell {
+  readonly id: string;
+  readonly name: string;
+  readonly node: ClusterNode;
+  /** `unneeded`: the node has no path, and cannot own the disk either. */
+  readonly path: 'path' | 'none' | 'unneeded' | 'down' | undefined;
+  readonly owned: readonly OwnedDisk[];
+  readonly roles: readonly Role[];
+  readonly lostDisks: readonly OwnedDisk[];
+  readonly lostRoles: readonly Role[];
+}
+
+function cellsOf({ disks, users, storage }: Row, input: ViewInput): readonly Cell[] {
+  const { cluster, standing } = input;
+  const [owned, lostDisks] = [groupBy(disks, ({ owner }) => owner), groupBy(disks, ({ from }) => from)];
+  const [roles, lostRoles] = [groupBy(users, ({ node }) => node), groupBy(users, ({ from }) => from)];
+  const [only] = disks;
+  const group = only && disks.length === 1 ? groupOfDisk(cluster, only.disk) : undefined;
+  const owners = group
+    ? possibleOwners(cluster, group)
+    : only?.disk.values.clustered === false
+      ? []
+      : cluster.nodes.all;
+  const pathOf = (node: ClusterNode): Cell['path'] => {
+    if (!storage) return undefined;
+    if (!hasPath(node, storage, input)) return owners.includes(node) ? 'none' : 'unneeded';
+    return standing.nodeState(node) === 'down' ? 'down' : 'path';
+  };
+  return cluster.nodes.all.map((node) => ({
+    id: ids.node(node.name),
+    name: node.name,
+    node,
+    path: pathOf(node),
+    owned: owned.get(node.name) ?? [],
+    roles: roles.get(node.name) ?? [],
+    lostDisks: lostDisks.get(node.name) ?? [],
+    lostRoles: lostRoles.get(node.name) ?? [],
+  }));
+}
+
+const pathWords = { path: 'has a path', none: 'no path', unneeded: 'needs no path', down: 'node is down' } as const;
+
+function pathSign(path: Cell['path'], x: number, y: number) {
+  if (path === 'path') return [pathRing(x, y)];
+  return path === 'none' ? [noPathCross(x, y)] : path === undefined ? [] : [stroke(`M${x - 3} ${y}h6`, 'faint')];
+}
+
+/** Returns for screen readers which nodes have no path. */
+export function describePaths(row: Row, input: ViewInput): string | undefined {
+  const missing = cellsOf({ ...row, users: [] }, input).filter(({ path }) => path === 'none');
+  return missing.length === 0 ? undefined : `no path from ${missing.map(({ name }) => name).join(', ')}`;
+}
+
+function nameOf(disks: readonly OwnedDisk[]): string {
+  return disks.length === 1 ? (disks[0]?.name ?? '') : countDisks(disks);
+}
+
+function pill(row: Row, { id, owned, name }: Cell, width: number, text = `owns ${nameOf(owned)}`): Block | undefined {
+  const [first] = owned;
+  if (!first) return undefined;
+  const isOne = row.disks.length === 1;
+  const card: Card = {
+    id: `owner:${row.id}${isOne ? '' : `>${id}`}`,
+    element: isOne ? first.id : undefined,
+    kind: first.kind,
+    name: text,
+    description: `owner ${name}`,
+    style: 'pill',
+  };
+  return cardBlock(card, Math.min(width, naturalWidth(card)));
+}
+
+/** All sizes are in px. */
+const gap = 4;
+const maxRolesInCell = 4;
+
+function roleCards(row: Row, cell: Cell, roles: readonly Role[], width: number, input: ViewInput): readonly Block[] {
+  const entries = merge(roles, input, { scope: `${row.id}>${cell.id}`, over: maxRolesInCell, keyOf: roleKey });
+  return entries.map((entry) => {
+    const card = roleCard(entry, input.cluster);
+    const id = entry.toggle ? card.id : `${row.id}>${card.id}`;
+    return cardBlock({ ...card, id, style: 'card', detailPlace: 'behind' }, width);
+  });
+}
+
+/** Puts what has moved together into one box: dashed where it was, blue where it is. */
+function together(id: string, style: 'ghost' | 'moved', name: string, width: number, content: Block): Block {
+  if (content.height === 0) return content;
+  const height = content.height + 2 * gap;
+  return {
+    width,
+    height,
+    place: (canvas, x, y) => {
+      canvas.cards.push({ id, kind: 'lane', name, style, x, y, width, height, text: undefined, marks: [] });
+      content.place(canvas, x + gap, y + gap);
+    },
+  };
+}
+
+function namedCell(row: Row, cell: Cell, width: number, input: ViewInput): Block {
+  const { owned, lostDisks, path } = cell;
+  const inner = width - 2 * gap;
+  const id = `${row.id}>${cell.id}`;
+  const lostRoles = merge(cell.lostRoles.map(ghostOf), input, {
+    scope: `left:${id}`,
+    over: maxRolesInCell,
+    keyOf: () => '',
+  });
+  const ghosts: Card[] = lostRoles.map((entry) => ({
+    ...ghostCard(entry),
+    id: `${row.id}>${entry.id}`,
+    detail: 'ran here',
+  }));
+  const [lost] = lostDisks;
+  if (lost) ghosts.unshift({ id: `owned:${id}`, kind: lost.kind, name: `owned ${nameOf(lostDisks)}` });
+  const left = stack(
+    ghosts.map((card) => cardBlock({ ...card, style: 'note', detailPlace: 'behind' }, inner)),
+    0,
+  );
+  const isNewOwner = owned.length > 0 && owned.every(({ from }) => from !== undefined);
+  const arrivals = roleCards(
+    row,
+    cell,
+    cell.roles.filter(({ from }) => from !== undefined),
+    inner,
+    input,
+  );
+  const arrived = stack([isNewOwner ? pill(row, cell, inner) : undefined, ...arrivals], gap);
+  const isSaid = path === undefined || (path !== 'none' && (owned.length > 0 || left.height + arrived.height > 0));
+  const sign = isSaid
+    ? undefined
+    : markBlock(width, 22, (x, y) => [
+        ...pathSign(path, x + 9, y + 11),
+        label(pathWords[path], x + 20, y + 15, { color: path === 'none' ? 'failed' : 'muted' }),
+      ]);
+  return stack(
+    [
+      together(`left:${id}`, 'ghost', `Was on ${cell.name}`, width, left),
+      together(`arrived:${id}`, 'moved', `Moved to ${cell.name}`, width, arrived),
+      isNewOwner ? undefined : pill(row, cell, width),
+      sign,
+      ...roleCards(
+        row,
+        cell,
+        cell.roles.filter(({ from }) => from === undefined),
+        width,
+        input,
+      ),
+    ],
+    gap,
+  );
+}
+
+/** A cell with the number of roles, in a pill if the node owns the disk. Its color is that of the worst state. */
+function countCell({ owned, roles, path, lostDisks, lostRoles }: Cell, width: number): Block {
+  const look = stateLook(worst([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]));
+  const hasArrived = [...owned, ...roles].some(({ from }) => from !== undefined);
+  const trouble = path === 'none' ? 'failed' : look && look.glyph !== 'online' ? look.role : undefined;
+  const color = trouble ?? (hasArrived ? 'accent-text' : undefined);
+  const count = roles.length === 0 ? '' : String(roles.length);
+  const wide = Math.min(width - 2, Math.max(24, Math.ceil(widthOf(count, detailStyle)) + 8));
+  return markBlock(width, 20, (left, y) => {
+    const x = left + width / 2;
+    const text = (fill: 'canvas' | 'text' | NonNullable<typeof color>) =>
+      count === '' ? [] : [label(count, x, y + 14, { color: fill, anchor: 'middle', bold: fill !== 'text' })];
+    if (owned.length > 0) return [filledBox(x - wide / 2, y, wide, 20, color ?? 'muted'), ...text('canvas')];
+    if (count !== '') return text(color ?? 'text');
+    if (lostDisks.length + lostRoles.length === 0) return pathSign(path, x, y + 10);
+    const box = { x: x - wide / 2, y: y + 0.5, width: wide, height: 19, rx: 9.5 };
+    return [element('rect', { ...box, fill: 'none', stroke: ink('faint'), 'stroke-dasharray': '3 3' })];
+  });
+}
+
+/** Returns the pairs of columns between which something has moved. */
+function movesOf(cells: readonly Cell[]): readonly (readonly [from: number, to: number])[] {
+  const columns = new Map<string | undefined, number>(cells.map(({ name }, index) => [name, index]));
+  return cells.flatMap(({ owned, roles }, to) => {
+    const origins = new Set([...owned, ...roles].map(({ from }) => columns.get(from)));
+    return [...origins].flatMap((from) => (from === undefined ? [] : [[from, to] as const]));
+  });
+}
+
+/** The columns of the matrix. `edges` are the x of their borders, counted from the left of a row. */
+export interface Columns {
+  readonly edges: readonly number[];
+  readonly hasNames: boolean;
+}
+
+/** Space on each side of a border that an arrow crosses. */
+const arrowInset = 10;
+
+export function matrixCells(row: Row, { edges, hasNames }: Columns, input: ViewInput): Block {
+  const cells = cellsOf(row, input);
+  const moves = movesOf(cells);
+  const isBeside = ([from, to]: (typeof moves)[number]): boolean => hasNames && Math.abs(from - to) === 1;
+  const crossed = new Set(moves.filter(isBeside).map((move) => Math.max(...move)));
+  const insetAt = (border: number): number => (crossed.has(border) ? arrowInset : hasNames ? padding : 0);
+  const spans = cells.map((_, index) => ({
+    left: (edges[index] ?? 0) + insetAt(index),
+    right: (edges[index + 1] ?? 0) - insetAt(index + 1),
+  }));
+  const blocks = cells.map((cell, index) => {
+    const width = (spans[index]?.right ?? 0) - (spans[index]?.left ?? 0);
+    return hasNames ? namedCell(row, cell, width, input) : countCell(cell, width);
+  });
+  // Arrows between columns that are not neighbors run above the cells.
+  const top = moves.every(isBeside) ? 5 : 20;
+  const height = top + Math.max(...blocks.map((block) => block.height)) + 5;
+  const width = edges.at(-1) ?? 0;
+  const place = (canvas: Canvas, x: number, y: number): void => {
+    const borders = edges.slice(1, -1).map((edge) => `M${x + edge + 0.5} ${y}v${height - 1}`);
+    canvas.marks.push(stroke(`M${x + 1} ${y + 0.5}h${width - 2}${borders.join('')}`, 'line'));
+    for (const [index, block] of blocks.entries()) block.place(canvas, x + (spans[index]?.left ?? 0), y + top);
+    for (const move of moves) {
+      const [from, to] = move.map((index) => spans[index]);
+      if (!from || !to) continue;
+      const [start, end] = [from, to].map(({ left, right }) => Math.round(x + (left + right) / 2)) as [number, number];
+      const [out, into] = from.left < to.left ? [from.right, to.left - 1] : [from.left - 1, to.right];
+      const points = isBeside(move)
+        ? [
+            { x: x + out, y: y + top + 15 },
+            { x: x + into, y: y + top + 15 },
+          ]
+        : [
+            { x: start, y: y + top },
+            { x: start, y: y + 6 },
+            { x: end, y: y + 6 },
+            { x: end, y: y + top - 1 },
+          ];
+      canvas.lines.push({ points, style: 'move', end: 'arrow' });
+    }
+  };
+  return { width, height, place };
+}
+
+/** More nodes of a row in the list are merged. */
+const maxListed = 4;
+
+/** Lists only the nodes that own, use or miss the disk. */
+export function listedCells(row: Row, width: number, input: ViewInput): Block {
+  const cells = cellsOf(row, input);
+  const inner = width - 2 * padding;
+  const owners = cells.filter(({ owned }) => owned.length > 0);
+  const [owner] = owners;
+  const origin = owner?.owned[0]?.from;
+  const pills =
+    owner && owners.length === 1
+      ? [pill(row, owner, inner, line(`owner ${owner.name}`, origin && `from ${origin}`))]
+      : [];
+  const stateOf = ({ roles }: Pick<Cell, 'roles'>) =>
+    worst([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]);
+  const hasArrived = ({ roles }: Cell): boolean => roles.some(({ from }) => from !== undefined);
+  const entries = merge(
+    cells.filter(({ roles, path }) => roles.length > 0 || path === 'none'),
+    input,
+    {
+      scope: row.id,
+      over: maxListed,
+      keyOf: (cell) => `${cell.path === 'none' ? 'no path' : (stateOf(cell) ?? '')}/${String(hasArrived(cell))}`,
+    },
+  );
+  const cards = entries.map(({ id, members, toggle }): Card => {
+    const [first] = members;
+    const roles = members.flatMap((cell) => cell.roles);
+    const used = roles.length === 0 ? undefined : formatCount(roles.length, roleNoun(roles));
+    const isCut = first.path === 'none';
+    return {
+      id: toggle ? id : `${row.id}>${id}`,
+      members: roles,
+      toggle,
+      kind: 'node',
+      name: toggle ? formatCount(members.length, 'node') : first.name,
+      detail: line(isCut ? 'no path' : undefined, used),
+      detailColor: isCut ? 'failed' : undefined,
+      state: isCut ? 'failed' : stateOf({ roles }),
+      style: hasArrived(first) ? 'moved' : 'card',
+    };
+  });
+  const blocks = [
+    ...pills.flatMap((block) => block ?? []),
+    ...cards.map((card) => cardBlock(card, Math.min(inner, naturalWidth(card)))),
+  ];
+  const list = flow(blocks, inner, 6, 6);
+  return {
+    width,
+    height: list.height === 0 ? 0 : list.height + padding + 2,
+    place: (canvas, x, y) => list.place(canvas, x + padding, y + 2),
+  };
+}

@@ -1,0 +1,161 @@
+/** What the Storage view shows of a disk: the roles that use it, and the files that unfold under it. */
+
+import type { Disk, VirtualMachine } from '../../model/elements';
+import { isDiskResource } from '../../model/elements';
+import { hostVolumeOf } from '../../model/paths';
+import { inTreeOrder, locatedFilesOf, locationOf, type FileLocation, type LocatedFile } from '../files';
+import { merge } from '../filter/merge';
+import { firstOfEach, ids, volumeId } from '../ids';
+import { cardBlock, row, space, stack, type Block } from '../layout/blocks';
+import type { Card } from '../layout/card';
+import { stroke } from '../paint/marks';
+import type { Cluster } from '../../model/cluster';
+import { formatCount, line, size } from '../words';
+import type { ViewInput } from './input';
+import type { Role, RoleInfo } from './roles';
+
+/** Returns the disks and other places that a role uses, each once. */
+export function locationsOf(cluster: Cluster, { group, machines }: RoleInfo): readonly FileLocation[] {
+  const found: FileLocation[] = [];
+  const add = (location: FileLocation): void => {
+    const isKnown = found.some((one) =>
+      typeof one === 'string' || typeof location === 'string' ? one === location : one.name === location.name,
+    );
+    if (!isKnown) found.push(location);
+  };
+  for (const resource of group?.resources ?? []) {
+    if (isDiskResource(resource)) add(resource.disk.key);
+    if (resource.kind === 'file_share' && resource.values.path)
+      add(locationOf(cluster, resource.values.path.text, resource.group));
+  }
+  for (const machine of machines) {
+    for (const { location } of locatedFilesOf(cluster, machine)) add(location);
+    for (const { disk } of machine.passthroughDisks) add(disk.key);
+  }
+  return found;
+}
+
+/** Identifies a location: the key of a disk, or the name of a root behind a character that no key has. */
+export function locationKey(location: FileLocation): string {
+  return typeof location === 'string' ? location : `\n${location.name}`;
+}
+
+/** A line of the list that unfolds under a disk. `depth` counts the parents of a differencing disk. */
+export interface Content extends Card {
+  readonly depth: number;
+  readonly isFile: boolean;
+  /** Declared size in bytes. */
+  readonly bytes: number;
+}
+
+function plainContent(id: string, kind: Card['kind'], name: string, detail: string): Content {
+  return { id, element: id, kind, name, detail, depth: 0, isFile: false, bytes: 0 };
+}
+
+function fileContents(machines: readonly VirtualMachine[], key: string, cluster: Cluster): readonly Content[] {
+  const files = new Map<string, LocatedFile & { readonly machine: string }>();
+  for (const machine of machines) {
+    for (const file of locatedFilesOf(cluster, machine)) {
+      if (locationKey(file.location) !== key) continue;
+      const id = ids.file(file.path);
+      if (file.role !== 'parent' || !files.has(id)) files.set(id, { ...file, machine: machine.name });
+    }
+  }
+  const ordered = inTreeOrder([...files.values()], ({ parent }) =>
+    parent === undefined ? undefined : files.get(ids.file(parent)),
+  );
+  return ordered.map(({ file: { path, role, size: bytes, machine, parent }, depth }) => {
+    const kind = role === 'configuration' || role === 'differencing' ? role : 'vhd';
+    const what =
+      role === 'configuration'
+        ? `configuration of ${machine}`
+        : depth === 0 && parent !== undefined
+          ? `differencing, parent ${parent}`
+          : role;
+    const detail = line(what, bytes === undefined ? undefined : size(bytes));
+    return { ...plainContent(ids.file(path), kind, path, detail), depth, isFile: true, bytes: bytes ?? 0 };
+  });
+}
+
+/** Returns the volumes that are mounted in a folder of each disk, by the key of that disk. */
+export function mountPointsOf(cluster: Cluster): ReadonlyMap<string, readonly Content[]> {
+  const found = new Map<string, Content[]>();
+  for (const volume of cluster.volumes) {
+    const host = hostVolumeOf(cluster, volume)?.disk;
+    const disk = host === undefined ? undefined : cluster.disks.get(volume.disk);
+    if (host === undefined || !disk) continue;
+    const content = plainContent(
+      volumeId(disk, volume),
+      'mount_point',
+      volume.path?.text ?? '',
+      `mount point of ${disk.name}`,
+    );
+    found.set(host, [...(found.get(host) ?? []), content]);
+  }
+  return found;
+}
+
+/** Returns what is on a disk or in another place, given the roles that use it. */
+export function contentsOf(
+  key: string,
+  disk: Disk | undefined,
+  users: readonly Role[],
+  mounted: readonly Content[],
+  cluster: Cluster,
+): readonly Content[] {
+  const machines = users.flatMap(({ info }) => info.machines);
+  const attached = machines.filter(({ passthroughDisks }) => passthroughDisks.some((one) => one.disk.key === key));
+  const shares = users
+    .flatMap(({ info }) => info.group?.resources ?? [])
+    .flatMap((resource) => {
+      const path = resource.kind === 'file_share' ? resource.values.path?.text : undefined;
+      if (path === undefined || locationKey(locationOf(cluster, path, resource.group)) !== key) return [];
+      const id = ids.resource(resource.name);
+      return [{ ...plainContent(id, 'file_share', path, `file share ${resource.name}`), id: `share:${id}` }];
+    });
+  const passthrough =
+    disk && attached.length > 0
+      ? [
+          plainContent(
+            ids.passthrough(disk.name),
+            'passthrough',
+            'Pass-through disk',
+            `of ${attached.map(({ name }) => name).join(', ')}`,
+          ),
+        ]
+      : [];
+  return firstOfEach([...passthrough, ...mounted, ...shares, ...fileContents(machines, key, cluster)]);
+}
+
+export function countContents(contents: readonly Content[]): string {
+  return formatCount(contents.length, contents.every(({ isFile }) => isFile) ? 'file' : 'item');
+}
+
+/** More lines are merged. */
+const maxLines = 150;
+/** In px for each parent, up to `maxDepth`. */
+const indent = 20;
+const maxDepth = 6;
+
+export function contentList(contents: readonly Content[], scope: string, width: number, input: ViewInput): Block {
+  const entries = merge(contents, input, {
+    scope,
+    over: maxLines,
+    keyOf: ({ kind }) => (kind === 'differencing' ? 'vhd' : kind),
+  });
+  const lines = entries.map(({ id, members, toggle }) => {
+    const [first] = members;
+    if (toggle) {
+      const detail =
+        first.kind === 'configuration' ? 'configurations' : first.isFile ? 'virtual hard disks' : undefined;
+      return cardBlock(
+        { id, members, toggle, kind: first.kind, name: countContents(members), detail, style: 'plain' },
+        width,
+      );
+    }
+    const left = Math.min(first.depth, maxDepth) * indent;
+    const hook = left > 0 ? [stroke(`M${15.5 - indent} -2v7.5q0 6 6 6H4`, 'edge')] : [];
+    return row([space(left, 0), cardBlock({ ...first, style: 'plain' }, width - left, hook)], 0);
+  });
+  return stack(lines, 0);
+}
