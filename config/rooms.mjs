@@ -16,8 +16,9 @@ export const rooms = {
     packages: ['fflate', 'saxes'],
   },
   'src/protocol': { rooms: ['src/diagram', 'src/simulation'], typesOnly: true },
+  'src/presentation': { rooms: ['src/protocol', 'src/run', 'src/model', 'src/language'] },
   'src/debug': {
-    rooms: ['src/simulation', 'src/run', 'src/model', 'src/language', 'src/protocol'],
+    rooms: ['src/presentation', 'src/simulation', 'src/run', 'src/model', 'src/language', 'src/protocol'],
     packages: ['@vscode/debugadapter', '@vscode/debugprotocol'],
   },
   'src/server': {
@@ -32,6 +33,7 @@ export const rooms = {
       'src/interchange',
       'src/debug',
       'src/protocol',
+      'src/presentation',
     ],
     packages: ['vscode-languageserver', '@vscode/debugprotocol', 'diff', 'node:'],
   },
@@ -53,7 +55,7 @@ export const rooms = {
   'src/extension': { rooms: ['src/protocol'], packages: ['vscode', 'vscode-languageclient', '@vscode/debugprotocol'] },
   webview: {
     rooms: ['src/protocol', 'src/diagram'],
-    packages: ['preact', 'd3-zoom', 'd3-selection', '@vscode/webview-ui-toolkit'],
+    packages: ['preact', '@vscode/webview-ui-toolkit'],
   },
 };
 
@@ -89,4 +91,5 @@ export const pureRooms = [
   'src/analysis',
   'src/diagram',
   'src/interchange',
+  'src/presentation',
 ];

@@ -1,22 +1,11 @@
 import { h, render } from 'preact';
-import { connectHost } from './host';
-import { Panel } from './Panel';
+import { connectHost } from './diagram/host';
+import { Panel } from './diagram/Panel';
 import './styles/roles.css';
 import './styles/page.css';
-import './styles/tool-bar.css';
 import './styles/bars.css';
-import './styles/picture.css';
-import './styles/menus.css';
-import './styles/card.css';
-import './styles/folding.css';
-import './styles/narrow.css';
-import './result/result.css';
-import './room/room.css';
-import './simulation/run.css';
-import './simulation/time-line.css';
-import './simulation/events.css';
-import './simulation/inspector.css';
-import './simulation/run-narrow.css';
+import './diagram/panel.css';
+import './simulation/simulation.css';
 import { registerControls } from './ui/controls';
 
 registerControls();

@@ -14,6 +14,8 @@ export interface PageHost<To, From> {
 
 /** A page whose state changes: the newest one brings it back after a restart. */
 export interface KeepingHost<To, From> extends PageHost<To, From> {
+  /** The state that was kept before the page was loaded. */
+  readonly kept: unknown;
   keep(state: object): void;
 }
 
@@ -29,6 +31,7 @@ export function connectPage<To, From>(
   if (kept) api.setState(kept);
   return {
     send: (message) => api.postMessage(message),
+    kept: api.getState(),
     keep: (state) => api.setState(state),
     listen: (receive) => {
       window.addEventListener('message', ({ data }: MessageEvent<unknown>) => {

@@ -1,6 +1,7 @@
 import { InitializedEvent } from '@vscode/debugadapter';
 import type { Event } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
+import { phaseStop } from '../presentation/timeline/phases';
 import { sharedSteps } from './alike';
 import { createBreakpoints } from './breakpoints/breakpoints';
 import type { Breakpoints, Hit } from './breakpoints/breakpoints';
@@ -163,7 +164,9 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
         // those of the new run, what follows would not fit.
         if (settings.trace !== undefined && sharedSteps(run, next) < step) throw new UserProblem(otherRun);
         const own = injectedEvent(next, action);
-        const target = own?.time_ms === (event?.time_ms ?? 0) ? firstConsequence(next, own) : step;
+        const isNow = own?.time_ms === (event?.time_ms ?? 0);
+        const consequence = isNow ? firstConsequence(next, own) : step;
+        const target = isNow && settings.stopAt === 'phase' ? phaseStop(next, consequence - 1, 1) : consequence;
         load({ recording: recordingOf(design, next), settings }, target);
         const { playback } = here();
         console.forgetAfter(step);
@@ -184,14 +187,14 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
   };
 
   /**
-   * Goes to the target of the movement, or to a breakpoint before it. A step forward at the end of the run ends the
+   * Goes to the target of the movement, or to a breakpoint before it. A debugger step at the end of the run ends the
    * session. `past`: the movement starts after this number of events, if that is later than the current step.
    */
   function moveFrom(movement: Movement, past = 0): void {
     const { playback, breakpoints } = here();
     const { recording, settings, step, steps } = playback;
     const direction = isBackwards(movement) ? -1 : 1;
-    if (direction > 0 && step === steps) {
+    if (direction > 0 && step === steps && movement !== 'nextPhase') {
       end();
       return;
     }

@@ -1,3 +1,4 @@
+import { phaseStop } from '../presentation/timeline/phases';
 import type { StopAt } from '../protocol/sessions';
 import { causesOf } from '../run/trace';
 import type { StateValue, TraceEvent } from '../run/trace';
@@ -5,12 +6,22 @@ import { groupAt } from './at-hand';
 import { countUpTo } from '../run/history';
 import type { Recording } from './recording';
 
-/** The debugger commands that move through a run. */
-export type Movement = 'next' | 'stepIn' | 'stepOut' | 'stepBack' | 'continue' | 'reverseContinue';
+/** The requests that move through a run: those of the debugger, and the panel's Next and Back. */
+export const movements = [
+  'next',
+  'stepIn',
+  'stepOut',
+  'stepBack',
+  'continue',
+  'reverseContinue',
+  'nextPhase',
+  'previousPhase',
+] as const;
+export type Movement = (typeof movements)[number];
 
 export type Accept = (event: TraceEvent) => boolean;
 
-const backwards: ReadonlySet<Movement> = new Set(['stepBack', 'reverseContinue']);
+const backwards: ReadonlySet<Movement> = new Set(['stepBack', 'reverseContinue', 'previousPhase']);
 
 /** Checks whether a movement goes back in time. */
 export function isBackwards(movement: Movement): boolean {
@@ -44,7 +55,7 @@ function isChange({ actionPlace }: Recording): Accept {
   return (event) => event.changes.length > 0 || (event.kind === 'action' && actionPlace(event) !== undefined);
 }
 
-const granularities: Readonly<Record<StopAt, (recording: Recording) => Accept>> = {
+const granularities: Readonly<Record<Exclude<StopAt, 'phase'>, (recording: Recording) => Accept>> = {
   event: isChange,
   action: () => (event) => event.kind === 'action',
   group: () => (event) => event.kind === 'group',
@@ -68,38 +79,37 @@ function settledStep({ design, history, run }: Recording, step: number): number 
   return rest ?? later.at(-1);
 }
 
-function acceptsFor(recording: Recording, step: number, movement: Movement, stopAt: StopAt): Accept {
-  const { events } = recording.run;
-  const event = events[step - 1];
-  switch (movement) {
-    case 'stepIn':
-      return isShown(recording);
-    case 'stepOut': {
-      const rest = settledStep(recording, step);
-      if (rest !== undefined) return ({ id }) => id === rest;
-      return event ? outsideOf(events, event) : granularities.action(recording);
-    }
-    case 'continue':
-    case 'reverseContinue':
-      return granularities.end(recording);
-    case 'next':
-    case 'stepBack':
-      return granularities[stopAt](recording);
-  }
-}
-
-/**
- * Returns the step to which a movement leads without breakpoints. If no event is accepted, that is the start or the end
- * of the run.
- */
-export function targetOf(recording: Recording, from: number, movement: Movement, stopAt: StopAt): number {
-  const { events } = recording.run;
-  const accepts = acceptsFor(recording, from, movement, stopAt);
-  const direction = isBackwards(movement) ? -1 : 1;
-  const isFree = movement === 'continue' || movement === 'reverseContinue';
-  for (let step = from + direction; !isFree && step > 0 && step <= events.length; step += direction) {
+/** Returns the step of the nearest accepted event; the start or the end of the run if there is none. */
+function nearest({ run: { events } }: Recording, from: number, direction: 1 | -1, accepts: Accept): number {
+  for (let step = from + direction; step > 0 && step <= events.length; step += direction) {
     const event = events[step - 1];
     if (event && accepts(event)) return step;
   }
   return direction > 0 ? events.length : 0;
+}
+
+/** Returns the step to which a movement leads without breakpoints. */
+export function targetOf(recording: Recording, from: number, movement: Movement, stopAt: StopAt): number {
+  const { run } = recording;
+  const direction = isBackwards(movement) ? -1 : 1;
+  switch (movement) {
+    case 'stepIn':
+      return nearest(recording, from, direction, isShown(recording));
+    case 'stepOut': {
+      const event = run.events[from - 1];
+      const accepts = event ? outsideOf(run.events, event) : granularities.action(recording);
+      return settledStep(recording, from) ?? nearest(recording, from, direction, accepts);
+    }
+    case 'continue':
+      return run.events.length;
+    case 'reverseContinue':
+      return 0;
+    case 'nextPhase':
+    case 'previousPhase':
+      return phaseStop(run, from, direction);
+    case 'next':
+    case 'stepBack':
+      if (stopAt === 'phase') return phaseStop(run, from, direction);
+      return nearest(recording, from, direction, granularities[stopAt](recording));
+  }
 }

@@ -1,67 +1,25 @@
-import type { ViewName } from '../diagram/scene';
-import type { FromPanel, PanelState } from './panel';
-import type { Posted } from './posted';
-import type { SessionAction } from './run';
-
 /** Validates messages from the other side of a channel. */
 
-type PanelCommand = Extract<FromPanel, { readonly type: 'command' }>['command'];
+import type { DiagramOptions, ViewName } from '../diagram/diagram';
+import { panelCommands } from './panel';
+import type { FromPanel, PanelState, Posted } from './panel';
+import { sessionActions } from './run';
+import type { WireRange } from './wire';
 
-const views: Readonly<Record<ViewName, true>> = { dependencies: true, storage: true, placement: true };
-
-const panelCommands: Readonly<Record<PanelCommand, true>> = {
-  newDesign: true,
-  simulateFailover: true,
-  stepForward: true,
-  stepBack: true,
-  showLog: true,
-  retry: true,
-};
-
-const sessionActions: Readonly<Record<SessionAction, true>> = {
-  runAgain: true,
-  stop: true,
-  injectFault: true,
-  branchHere: true,
-};
+const views: readonly ViewName[] = ['overview', 'dependencies', 'storage'];
 
 /** Checks whether a value is an object. */
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
-function isView(value: unknown): value is ViewName {
-  return typeof value === 'string' && Object.hasOwn(views, value);
-}
-
-function isPanelCommand(value: unknown): value is PanelCommand {
-  return typeof value === 'string' && Object.hasOwn(panelCommands, value);
+function oneOf<T extends string>(known: readonly T[], value: unknown): T | undefined {
+  return known.find((one) => one === value);
 }
 
 /** Checks whether a value is a list of strings. */
 export function isTexts(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((one) => typeof one === 'string');
-}
-
-function parseExported(value: Readonly<Record<string, unknown>>): FromPanel | undefined {
-  const { format, svg, bytes, shown, whole } = value;
-  switch (format) {
-    case 'svg':
-      return typeof svg === 'string' ? { type: 'export', format, svg } : undefined;
-    case 'png':
-      return bytes instanceof Uint8Array ? { type: 'export', format, bytes } : undefined;
-    case 'mermaid':
-    case 'dot':
-      if (shown !== null && !isTexts(shown)) return undefined;
-      if (whole === undefined) return { type: 'export', format, shown };
-      return isTexts(whole) ? { type: 'export', format, shown, whole } : undefined;
-    default:
-      return undefined;
-  }
-}
-
-function isSessionAction(value: unknown): value is SessionAction {
-  return typeof value === 'string' && Object.hasOwn(sessionActions, value);
 }
 
 /** Checks whether a value is a non-negative integer, such as a line or a step. */
@@ -72,86 +30,85 @@ export function isPosition(value: unknown): value is number {
 /** A page of the manual, optionally with a heading. */
 const manualPage = /^[a-z-]+\.md(?:#[a-z-]+)?$/;
 
-/** Validates a message from a panel; undefined if it is invalid. */
+function isOptionalText(value: unknown): value is string | undefined {
+  return value === undefined || typeof value === 'string';
+}
+
+function parseOptions(value: unknown): DiagramOptions | undefined {
+  if (!isRecord(value)) return undefined;
+  const { width, height, unfolded = [], search, selected } = value;
+  const view = oneOf(views, value['view']);
+  const isSized = isPosition(width) && (height === undefined || isPosition(height));
+  const isValid = view && isSized && isTexts(unfolded) && isOptionalText(search) && isOptionalText(selected);
+  return isValid ? { view, width, height, unfolded, search, selected } : undefined;
+}
+
+function isRange(value: unknown): value is WireRange {
+  const isPlace = (place: unknown): boolean =>
+    isRecord(place) && isPosition(place['line']) && isPosition(place['character']);
+  return isRecord(value) && isPlace(value['start']) && isPlace(value['end']);
+}
+
+/** Validates a message from the panel; undefined if it is invalid. */
 export function parseFromPanel(value: unknown): FromPanel | undefined {
   if (!isRecord(value)) return undefined;
-  switch (value['type']) {
-    case 'ready': {
-      const { view, collapsed } = value;
-      return isView(view) && isTexts(collapsed) ? { type: 'ready', view, collapsed } : undefined;
-    }
-    case 'view':
-      return isView(value['view']) ? { type: 'view', view: value['view'] } : undefined;
-    case 'collapse':
-      return isTexts(value['collapsed']) ? { type: 'collapse', collapsed: value['collapsed'] } : undefined;
-    case 'compare': {
-      const { node } = value;
-      return node === null || typeof node === 'string' ? { type: 'compare', node } : undefined;
-    }
-    case 'parts':
-      return isTexts(value['ids']) ? { type: 'parts', ids: value['ids'] } : undefined;
-    case 'search':
-      return typeof value['words'] === 'string' ? { type: 'search', words: value['words'] } : undefined;
-    case 'around': {
-      const { around } = value;
-      if (around === null) return { type: 'around', around };
-      if (!isRecord(around)) return undefined;
-      const { id, steps } = around;
-      return typeof id === 'string' && isPosition(steps) ? { type: 'around', around: { id, steps } } : undefined;
-    }
-    case 'stepThrough':
-      return typeof value['node'] === 'string' ? { type: 'stepThrough', node: value['node'] } : undefined;
-    case 'showWay': {
-      const { node, way, title } = value;
-      const known = typeof node === 'string' && isPosition(way) && typeof title === 'string';
-      return known ? { type: 'showWay', node, way, title } : undefined;
-    }
-    case 'reveal':
-    case 'why':
-    case 'details':
-      return typeof value['id'] === 'string' ? { type: value['type'], id: value['id'] } : undefined;
-    case 'fix': {
-      const { id, code, title } = value;
-      const known = typeof id === 'string' && typeof code === 'string' && typeof title === 'string';
-      return known ? { type: 'fix', id, code, title } : undefined;
-    }
-    case 'rule':
-      return typeof value['code'] === 'string' ? { type: 'rule', code: value['code'] } : undefined;
-    case 'manual': {
-      const { page } = value;
-      return typeof page === 'string' && manualPage.test(page) ? { type: 'manual', page } : undefined;
-    }
-    case 'problem':
-      return typeof value['message'] === 'string' ? { type: 'problem', message: value['message'] } : undefined;
-    case 'line':
-      return isPosition(value['line']) ? { type: 'line', line: value['line'] } : undefined;
-    case 'goToStep':
-    case 'event':
-      return isPosition(value['step']) ? { type: value['type'], step: value['step'] } : undefined;
-    case 'events': {
-      const { words, first, count } = value;
-      return typeof words === 'string' && isPosition(first) && isPosition(count)
-        ? { type: 'events', words, first, count }
-        : undefined;
-    }
-    case 'session':
-      return isSessionAction(value['action']) ? { type: 'session', action: value['action'] } : undefined;
+  const { type, id, uri, title, action } = value;
+  switch (type) {
+    case 'ready':
+    case 'retry':
     case 'result':
     case 'savings':
     case 'report':
-      return { type: value['type'] };
+      return { type };
+    case 'options': {
+      const options = parseOptions(value['options']);
+      return options && { type, options };
+    }
+    case 'reveal':
+      return typeof id === 'string' ? { type, id, focus: value['focus'] === true } : undefined;
+    case 'why':
+      return typeof id === 'string' ? { type, id } : undefined;
+    case 'simulate':
+      return typeof action === 'string' ? { type, action } : undefined;
+    case 'fix': {
+      const { range } = value;
+      const isValid = typeof uri === 'string' && isRange(range) && typeof title === 'string';
+      return isValid ? { type, uri, range, title } : undefined;
+    }
+    case 'rule':
+      return typeof value['code'] === 'string' ? { type, code: value['code'] } : undefined;
+    case 'manual': {
+      const { page } = value;
+      return typeof page === 'string' && manualPage.test(page) ? { type, page } : undefined;
+    }
+    case 'problem':
+      return typeof value['message'] === 'string' ? { type, message: value['message'] } : undefined;
+    case 'goToStep':
+    case 'event':
+      return isPosition(value['step']) ? { type, step: value['step'] } : undefined;
+    case 'events': {
+      const { words, first, count } = value;
+      const isValid = typeof words === 'string' && isPosition(first) && isPosition(count);
+      return isValid ? { type, words, first, count } : undefined;
+    }
+    case 'session': {
+      const known = oneOf(sessionActions, action);
+      return known && { type, action: known };
+    }
     case 'showSaving': {
-      const { saving, title } = value;
-      return isPosition(saving) && typeof title === 'string' ? { type: 'showSaving', saving, title } : undefined;
+      const { saving } = value;
+      return isPosition(saving) && typeof title === 'string' ? { type, saving, title } : undefined;
     }
-    case 'place': {
-      const { uri, line } = value;
-      return typeof uri === 'string' && isPosition(line) ? { type: 'place', uri, line } : undefined;
+    case 'place':
+      return typeof uri === 'string' && isPosition(value['line']) ? { type, uri, line: value['line'] } : undefined;
+    case 'command': {
+      const command = oneOf(panelCommands, value['command']);
+      return command && { type, command };
     }
-    case 'command':
-      return isPanelCommand(value['command']) ? { type: 'command', command: value['command'] } : undefined;
-    case 'export':
-      return parseExported(value);
+    case 'png': {
+      const { bytes } = value;
+      return bytes === null || bytes instanceof Uint8Array ? { type, bytes } : undefined;
+    }
     default:
       return undefined;
   }
@@ -166,9 +123,8 @@ export function parsePosted(value: unknown): Posted | undefined {
   return message && known ? { about: { version, run }, message } : undefined;
 }
 
-/** Validates the state that VS Code has stored for a panel; undefined if it is invalid. */
+/** Validates the state that VS Code has stored for the panel. A view that no longer exists becomes the Overview. */
 export function parsePanelState(value: unknown): PanelState | undefined {
-  if (!isRecord(value)) return undefined;
-  const { uri, view } = value;
-  return typeof uri === 'string' && isView(view) ? { uri, view } : undefined;
+  if (!isRecord(value) || typeof value['uri'] !== 'string') return undefined;
+  return { uri: value['uri'], view: oneOf(views, value['view']) ?? 'overview' };
 }

@@ -1,5 +1,4 @@
 import type { Assumption } from '../simulation/rules';
-import type { Moment, Stamp } from './panel';
 import type { ResultView, SavingRow } from './result';
 
 /**
@@ -8,63 +7,63 @@ import type { ResultView, SavingRow } from './result';
  * leads to a step has the same number. Times are simulated, in ms.
  */
 
-/** What a row of the time line shows. */
-export type RowKind = 'node' | 'quorum' | 'guest_cluster' | 'nlb_cluster' | 'group' | 'virtual_machine' | 'workload';
-
-/** One row of the time line. */
-export interface RunRow {
-  readonly kind: RowKind;
-  readonly name: string;
-  /** The guest cluster that the element belongs to. */
-  readonly cluster?: string | undefined;
-  /**
-   * Three numbers for each bar: its first step, then its indexes in `RunView.states` and `RunView.words`. The first bar
-   * begins at 0; each ends where the next begins, the last at the end of the run. A bar can have no duration.
-   */
-  readonly bars: readonly number[];
-}
-
-/** The actions at one point in time. `tone`: a fault, a repair, or something else. */
-export interface RunFlag {
-  /** Id of the first action. */
-  readonly event: number;
-  readonly time_ms: number;
+/** A state of a row, from a step until the next bar begins. A bar can have no duration. */
+export interface TimelineBar {
+  readonly step: number;
+  /** The observed state, as in the diagram and the editor. */
+  readonly state: string;
   readonly text: string;
-  readonly tone: 'fails' | 'repairs' | 'other';
 }
 
-/** An outage. `to` and `to_ms` are null if it lasts until the end of the run. */
-export interface RunOutage {
-  readonly kind: 'virtual_machine' | 'group' | 'workload' | 'guest_cluster' | 'nlb_cluster';
+/** One row of the time line. `rest` stands for the roles that the run does not affect. */
+export interface TimelineRow {
+  readonly kind:
+    'node' | 'quorum' | 'group' | 'virtual_machine' | 'guest_cluster' | 'nlb_cluster' | 'workload' | 'rest';
   readonly name: string;
-  /** The step at which it begins. */
-  readonly from: number;
-  readonly from_ms: number;
-  readonly to: number | null;
-  readonly to_ms: number | null;
+  /** The first bar begins at step 0. */
+  readonly bars: readonly TimelineBar[];
+  /** The total outage: a duration, `none` or `stays down`. Empty for elements without outages, such as nodes. */
+  readonly outage: string;
 }
 
-/** A run as the time line shows it. */
+/** The choice of a node for a role. */
+export interface DecisionView {
+  readonly event: number;
+  /** For example `Why does VM1 go to HostB?` */
+  readonly question: string;
+  readonly candidates: readonly CandidateRow[];
+}
+
+/** A phase of a run: the events from `first` to `last`. The panel shows it at the step `stop`. */
+export interface PhaseView {
+  readonly first: number;
+  readonly last: number;
+  readonly stop: number;
+  /** For example `Fails over` and `4 min 10 s`. */
+  readonly label: string;
+  readonly when: string;
+  /** The state whose glyph is shown beside the headline. */
+  readonly state: string;
+  readonly headline: string;
+  readonly sentence: string;
+  /** The first decisions of the phase. */
+  readonly decisions: readonly DecisionView[];
+}
+
+/** A run as the panel shows it. */
 export interface RunView {
   /** Id of the run. It changes when the session is restarted or the user adds an action. */
   readonly run: string;
   /** Id of the debug session. */
   readonly session: string;
-  readonly scenario: string;
-  /** Name and Windows release of the cluster. */
-  readonly subtitle: string;
+  /** The name of the scenario, or what the actions do. */
+  readonly title: string;
   readonly end_ms: number;
-  /** Time of each event. The first entry is 0. */
+  /** Time of each event. */
   readonly times: readonly number[];
-  /** Id of the cause of each event; 0 for none. */
-  readonly causes: readonly number[];
-  /** The states that bars refer to, as written in the design language. */
-  readonly states: readonly string[];
-  /** The texts that bars refer to. */
-  readonly words: readonly string[];
-  readonly rows: readonly RunRow[];
-  readonly flags: readonly RunFlag[];
-  readonly outages: readonly RunOutage[];
+  /** The last phase is the result of the run. */
+  readonly phases: readonly PhaseView[];
+  readonly rows: readonly TimelineRow[];
   /** Pairs of times. Nothing happens between them for so long that the time line omits the interval. */
   readonly folds: readonly number[];
   /** Whether the run was stopped at the maximum number of events. */
@@ -75,8 +74,6 @@ export interface RunView {
 export interface EventRow {
   readonly id: number;
   readonly time_ms: number;
-  /** Id of the cause; null if there is none. */
-  readonly cause: number | null;
   /** Whether the event is an action of a scenario or of the user. */
   readonly action: boolean;
   /** The resulting state, as written in the design language. */
@@ -177,19 +174,26 @@ export type RunEventResult = EventDetails | null;
 
 /** Messages to a panel during a simulation of its design. */
 export type RunToPanel =
-  /** The run has moved to another step. The diagram follows. */
-  | { readonly type: 'moment'; readonly stamp: Stamp; readonly moment: Moment }
   /** After a step that the panel requested, the debugger has moved the focus to the editor: the panel takes it back. */
-  | { readonly type: 'keyboard'; readonly stamp: Stamp }
+  | { readonly type: 'keyboard' }
   /** The complete run. Sent once for each run. */
-  | { readonly type: 'run'; readonly stamp: Stamp; readonly run: RunView }
-  | { readonly type: 'events'; readonly stamp: Stamp; readonly page: EventPage }
-  | { readonly type: 'event'; readonly stamp: Stamp; readonly details: EventDetails }
-  | { readonly type: 'result'; readonly stamp: Stamp; readonly result: ResultView }
-  | { readonly type: 'savings'; readonly stamp: Stamp; readonly run: string; readonly savings: readonly SavingRow[] };
+  | { readonly type: 'run'; readonly run: RunView }
+  | { readonly type: 'events'; readonly page: EventPage }
+  | { readonly type: 'event'; readonly details: EventDetails }
+  | { readonly type: 'result'; readonly result: ResultView }
+  | { readonly type: 'savings'; readonly run: string; readonly savings: readonly SavingRow[] };
 
-/** Actions on the debug session, other than steps. */
-export type SessionAction = 'runAgain' | 'stop' | 'injectFault' | 'branchHere';
+/** Actions on the debug session. `continue` goes to the next breakpoint, or to the end. */
+export const sessionActions = [
+  'nextPhase',
+  'previousPhase',
+  'continue',
+  'runAgain',
+  'stop',
+  'injectFault',
+  'branchHere',
+] as const;
+export type SessionAction = (typeof sessionActions)[number];
 
 /** Messages from a panel that shows a run. */
 export type RunFromPanel =
@@ -208,6 +212,4 @@ export type RunFromPanel =
   /** Open the result as a document. */
   | { readonly type: 'report' }
   /** Open a section of the manual, such as `simulation.md#placement`. */
-  | { readonly type: 'manual'; readonly page: string }
-  /** Go to a line, from 0, in a file of the design. */
-  | { readonly type: 'place'; readonly uri: string; readonly line: number };
+  | { readonly type: 'manual'; readonly page: string };

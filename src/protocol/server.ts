@@ -46,7 +46,7 @@ import type {
   PlanRequestResult,
   StopPlanParams,
 } from './plans';
-import type { RoomChangeParams, RoomChangeResult, RoomParams, RoomResult, RoomWaysResult } from './room';
+import type { DesignParams, FindingsView, SingleFaultsResult } from './overview';
 import type { FindFilesParams, FindFilesResult, ReadFileParams, ReadFileResult } from './files';
 import type {
   CompareParams,
@@ -147,9 +147,8 @@ export const methods = {
   savingChange: 'hacluster/savingChange',
   resultReport: 'hacluster/resultReport',
   designReport: 'hacluster/designReport',
-  room: 'hacluster/room',
-  roomWays: 'hacluster/roomWays',
-  roomChange: 'hacluster/roomChange',
+  findings: 'hacluster/findings',
+  singleFaults: 'hacluster/singleFaults',
   reviewImport: 'hacluster/reviewImport',
   compare: 'hacluster/compare',
   exportDesign: 'hacluster/exportDesign',
@@ -193,9 +192,8 @@ export interface ServerRequests {
   readonly [methods.resultReport]: { readonly params: ResultReportParams; readonly result: ResultReportResult };
   readonly [methods.designReport]: { readonly params: DesignReportParams; readonly result: DesignReportResult };
   readonly [methods.savingChange]: { readonly params: SavingChangeParams; readonly result: SavingChangeResult };
-  readonly [methods.room]: { readonly params: RoomParams; readonly result: RoomResult };
-  readonly [methods.roomWays]: { readonly params: RoomParams; readonly result: RoomWaysResult };
-  readonly [methods.roomChange]: { readonly params: RoomChangeParams; readonly result: RoomChangeResult };
+  readonly [methods.findings]: { readonly params: DesignParams; readonly result: FindingsView | null };
+  readonly [methods.singleFaults]: { readonly params: DesignParams; readonly result: SingleFaultsResult };
   readonly [methods.reviewImport]: { readonly params: ImportReviewParams; readonly result: ImportReviewResult };
   readonly [methods.compare]: { readonly params: CompareParams; readonly result: CompareResult };
   readonly [methods.exportDesign]: { readonly params: ExportDesignParams; readonly result: ExportDesignResult };

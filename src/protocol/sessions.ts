@@ -24,8 +24,8 @@ export interface WhyAnswer {
   readonly candidates: readonly { readonly node: string; readonly chosen: boolean; readonly words: string }[];
 }
 
-/** Where a step stops: at the next event, the next action, the next change of a group, or the end of the run. */
-export const stopGranularities = ['event', 'action', 'group', 'end'] as const;
+/** Where a step stops: at the next phase, event, action or change of a group, or at the end of the run. */
+export const stopGranularities = ['phase', 'event', 'action', 'group', 'end'] as const;
 export type StopAt = (typeof stopGranularities)[number];
 
 /**

@@ -3,10 +3,10 @@ import { useMemo, useRef } from 'preact/hooks';
 import { panelInk } from '../../src/diagram/paint/theme';
 import type { ComparedBar, ComparedOutage, Difference } from '../../src/protocol/difference';
 import { sayDuration } from '../../src/diagram/words';
-import { axisOf, within, type Axis } from '../simulation/axis';
-import { BarPatterns, barLook } from '../simulation/looks';
+import { axisOf, within, type Axis } from '../shared/axis';
+import { BarPatterns, barLook } from '../shared/looks';
 import { useSeen } from '../simulation/measure';
-import { ticksOf } from '../simulation/ticks';
+import { ticksOf } from '../shared/ticks';
 
 const sizes = { head: 32, row: 32, bar: 12, least: 3 } as const;
 

@@ -4,7 +4,6 @@ import '../styles/roles.css';
 import '../styles/page.css';
 import '../styles/tool-bar.css';
 import '../styles/bars.css';
-import '../simulation/run.css';
 import './branch.css';
 import { registerControls } from '../ui/controls';
 import { BranchPage } from './BranchPage';

@@ -23,7 +23,6 @@ import type { Guard } from '../guards';
 const isMoment: Guard<Moment> = isObject({
   ...{ run: isText, scenario: isText, text: isText },
   ...{ step: isNumber, steps: isNumber, time_ms: isNumber },
-  changed: isList(isText),
   outdated: isEither(isTrue, isUndefined),
 });
 

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { stateGlyph, stateLook } from '../../src/diagram/paint/states';
 import { panelInk } from '../../src/diagram/paint/theme';
-import { draw } from '../drawing';
+import { draw } from '../shared/drawing';
 import { Icon } from '../ui/icons';
 
 interface StateGlyphProps {

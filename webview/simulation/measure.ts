@@ -40,16 +40,3 @@ export function useSeen(element: RefObject<HTMLElement | null>): Seen {
   }, [element]);
   return seen;
 }
-
-/** Returns whether a media query matches, and updates when that changes. */
-export function useMedia(query: string): boolean {
-  const [holds, setHolds] = useState(() => matchMedia(query).matches);
-  useEffect(() => {
-    const list = matchMedia(query);
-    const follow = (): void => setHolds(list.matches);
-    follow();
-    list.addEventListener('change', follow);
-    return () => list.removeEventListener('change', follow);
-  }, [query]);
-  return holds;
-}

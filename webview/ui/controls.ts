@@ -49,32 +49,6 @@ export function IconButton({
   return h('vscode-button', properties, children);
 }
 
-interface FindFieldProps {
-  readonly value: string;
-  readonly placeholder: string;
-  readonly onInput: (value: string) => void;
-  readonly onEnter: () => void;
-  readonly onShiftEnter: () => void;
-  readonly onEscape: () => void;
-  readonly hint: ComponentChildren;
-  readonly icon: ComponentChildren;
-}
-
-export function FindField(props: FindFieldProps): JSX.Element {
-  const { value, placeholder, onInput, hint, icon } = props;
-  const keys = (event: KeyboardEvent): void => {
-    // The buttons inside the field handle their own keys.
-    if (event.target instanceof HTMLButtonElement && event.key === 'Enter') return;
-    if (event.key === 'Enter') (event.shiftKey ? props.onShiftEnter : props.onEnter)();
-    else if (event.key === 'Escape') props.onEscape();
-  };
-  const input = ({ target }: Event): void => {
-    if (target instanceof HTMLElement && 'value' in target && typeof target.value === 'string') onInput(target.value);
-  };
-  const properties = { id: 'find', value, placeholder, 'aria-label': placeholder, onInput: input, onKeyDown: keys };
-  return h('vscode-text-field', properties, [h('span', { slot: 'start' }, icon), h('span', { slot: 'end' }, hint)]);
-}
-
 interface FilterFieldProps {
   readonly value: string;
   readonly placeholder: string;

@@ -4,12 +4,11 @@ import { stepsOf } from '../breakpoints/watched';
 import { countUpTo } from '../../run/history';
 import { UserProblem } from '../launch';
 import type { Playback } from '../playback';
+import { movements } from '../stepping';
 import type { Movement } from '../stepping';
 import { frameOf, numberIn, sourceIn } from '../wire';
 import type { Fields } from '../wire';
 import type { Answer, Desk, Handlers } from './answer';
-
-const movements: readonly Movement[] = ['next', 'stepIn', 'stepOut', 'stepBack', 'continue', 'reverseContinue'];
 
 /** Maximum number of events that *Jump to Cursor* offers for a line. */
 const mostTargets = 20;

@@ -60,9 +60,9 @@ export function editorOf(uri: vscode.Uri): vscode.TextEditor | undefined {
  * Shows a range of a document in its editor. If there is none, opens the first column, so that a panel next to it
  * remains visible.
  */
-export async function revealRange(uri: vscode.Uri, range: vscode.Range): Promise<void> {
+export async function revealRange(uri: vscode.Uri, range: vscode.Range, preserveFocus = false): Promise<void> {
   const column = editorOf(uri)?.viewColumn ?? vscode.ViewColumn.One;
-  const editor = await vscode.window.showTextDocument(uri, { viewColumn: column, preview: false });
+  const editor = await vscode.window.showTextDocument(uri, { viewColumn: column, preview: false, preserveFocus });
   editor.selection = new vscode.Selection(range.start, range.start);
   editor.revealRange(range, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
 }

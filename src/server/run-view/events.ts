@@ -48,8 +48,8 @@ function filtered(run: Run, words: string): readonly TraceEvent[] {
   return events;
 }
 
-function rowOf({ id, time_ms, cause, kind, to, text }: TraceEvent): EventRow {
-  return { id, time_ms, cause, action: kind === 'action', state: to ?? null, text };
+function rowOf({ id, time_ms, kind, to, text }: TraceEvent): EventRow {
+  return { id, time_ms, action: kind === 'action', state: to ?? null, text };
 }
 
 /** Returns `count` of the events that contain every word in text, subject or kind, starting at position `first`. */

@@ -13,7 +13,7 @@ import type { Run } from '../../run/trace';
 import { eventDetails } from '../run-view/details';
 import { eventPage, leavesAll, textsInSlices } from '../run-view/events';
 import { linksInSlices } from '../run-view/links';
-import { runPictureInSlices } from '../run-view/view';
+import { timelineInSlices } from '../run-view/view';
 import { runWork } from './run-work';
 import type { RunningSimulation, Simulations } from './simulations';
 
@@ -39,7 +39,7 @@ export function createRuns(simulations: Simulations): Runs {
   const isWanted = (run: Run): boolean => simulations.isShown(run);
   const linksOf = runWork(({ run }) => linksInSlices(run), isWanted);
   const textsOf = runWork(({ run }) => textsInSlices(run), isWanted);
-  const pictureOf = runWork(({ run, design }) => runPictureInSlices(design.cluster, run), isWanted);
+  const timelineOf = runWork(({ run, design }) => timelineInSlices(design.cluster, run), isWanted);
   const shown = ({ uri, run }: RunParams): RunningSimulation | undefined => {
     const running = simulations.presentationOf(uri);
     return running?.run === run ? running : undefined;
@@ -49,8 +49,8 @@ export function createRuns(simulations: Simulations): Runs {
       const running = shown(params);
       if (!running) return null;
       const { run, session, presentation } = running;
-      const picture = await pictureOf(presentation);
-      return picture ? { run, session, ...picture } : null;
+      const timeline = await timelineOf(presentation);
+      return timeline ? { run, session, ...timeline } : null;
     },
     events: async (params) => {
       const running = shown(params);

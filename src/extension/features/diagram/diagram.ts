@@ -1,97 +1,124 @@
+/** Registers the diagram panel. There is one, and it follows the design in front, its cursor and its simulation. */
+
 import * as vscode from 'vscode';
 import { panelType } from '../../../protocol/panel';
-import type { ViewName } from '../../../protocol/panel';
+import type { PanelState, ViewName } from '../../../protocol/panel';
 import { parsePanelState } from '../../../protocol/parse';
 import { methods } from '../../../protocol/server';
 import { commands, registerCommand } from '../../infrastructure/commands';
 import type { CommandId } from '../../infrastructure/commands';
+import { isDesign, sameUri } from '../../infrastructure/designs';
 import { createDisposables } from '../../infrastructure/disposables';
-import { isDesign } from '../../infrastructure/designs';
+import { columnOfPages, pageOptions } from '../../infrastructure/page';
 import type { Feature } from '../../infrastructure/services';
-import { pickFormat } from './export';
-import { createDiagramPanels } from './panels';
+import { exportDiagram } from './export';
+import type { PanelFeed } from './feed';
+import { createDiagramPanel } from './panel';
+import type { DiagramPanel } from './panel';
+import { createResultDocuments } from './result';
+import { createRunControl } from './run-control';
 
 const viewCommands: readonly (readonly [CommandId, string, ViewName])[] = [
+  [commands.showPlacement, 'show the overview', 'overview'],
   [commands.showDependencies, 'show the resource dependencies', 'dependencies'],
   [commands.showStorage, 'show the storage ownership', 'storage'],
-  [commands.showPlacement, 'show the placement', 'placement'],
 ];
 
-/** Registers the diagram panels. They follow the design, the cursor and a simulation, and link to declarations. */
-export const registerDiagram: Feature = (services) => {
-  const { designs, log, server } = services;
-  const disposables = createDisposables();
-  const panels = disposables.add(createDiagramPanels(services));
-
-  for (const [id, what, view] of viewCommands) {
-    disposables.add(
-      registerCommand(log, id, what, (given) => {
-        panels.show(designs.pick(given), view);
-      }),
-    );
-  }
-  disposables.add(
-    registerCommand(log, commands.exportPicture, 'export the diagram', async (given) => {
-      const design = designs.pick(given);
-      const format = await pickFormat();
-      if (!format) return;
-      if (panels.of(design).length === 0) panels.show(design, 'storage');
-      const open = panels.of(design);
-      const panel = open.find(({ active }) => active) ?? open.find(({ visible }) => visible) ?? open.at(-1);
-      panel?.exportAs(format);
-    }),
+/** Whether an editor shows a design itself, and not one side of a comparison. */
+function isDesignEditor({ document }: vscode.TextEditor): boolean {
+  const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
+  return (
+    isDesign(document) && !(input instanceof vscode.TabInputTextDiff) && document.uri.scheme !== 'hacluster-change'
   );
-  disposables.add(
+}
+
+export const registerDiagram: Feature = (services) => {
+  const { designs, extensionUri, log, server } = services;
+  const disposables = createDisposables();
+  const runs = disposables.add(createRunControl());
+  const results = disposables.add(createResultDocuments(services));
+  const panels = new Set<DiagramPanel>();
+  const activity = designs.follow(panels);
+  const current = (): DiagramPanel | undefined => [...panels][0];
+
+  const adopt = (webview: vscode.WebviewPanel, state: PanelState): DiagramPanel => {
+    const panel = createDiagramPanel(services, webview, state, {
+      runs,
+      results,
+      activity,
+      closed: () => panels.delete(panel),
+    });
+    panels.add(panel);
+    return panel;
+  };
+  /** Shows a design next to the editor without moving the focus. */
+  const show = (uri: vscode.Uri, view?: ViewName): DiagramPanel => {
+    const open = current();
+    open?.follow(uri);
+    open?.reveal(view);
+    if (open) return open;
+    const place = { viewColumn: columnOfPages(), preserveFocus: true };
+    const webview = vscode.window.createWebviewPanel(panelType, 'HA Cluster', place, pageOptions(extensionUri));
+    return adopt(webview, { uri: uri.toString(), view: view ?? 'overview' });
+  };
+  const feedOf = (uri: vscode.Uri): PanelFeed | undefined => {
+    const feed = current()?.feed;
+    return feed && sameUri(feed.uri, uri) ? feed : undefined;
+  };
+  const refresh = (uri: vscode.Uri): void => {
+    feedOf(uri)?.draw();
+    feedOf(uri)?.list();
+  };
+
+  /** The sessions that have reported a step. */
+  const sessions = new Set<string>();
+  const listeners = [
+    ...viewCommands.map(([id, what, view]) =>
+      registerCommand(log, id, what, (given) => void show(designs.pick(given), view)),
+    ),
+    registerCommand(log, commands.exportPicture, 'export the diagram', (given) =>
+      exportDiagram(show(designs.pick(given)), server),
+    ),
     vscode.window.registerWebviewPanelSerializer(panelType, {
-      deserializeWebviewPanel: (panel, kept: unknown) => {
-        const state = parsePanelState(kept);
-        if (state) panels.adopt(panel, vscode.Uri.parse(state.uri), state.view);
-        else panel.dispose();
+      deserializeWebviewPanel: (webview, saved: unknown) => {
+        const state = parsePanelState(saved);
+        if (state && !current()) adopt(webview, state);
+        else webview.dispose();
         return Promise.resolve();
       },
     }),
-  );
-  disposables.add(
+    vscode.window.onDidChangeActiveTextEditor((editor) => {
+      if (editor && isDesignEditor(editor)) current()?.follow(editor.document.uri);
+    }),
     designs.onSaved(({ from, to }) => {
-      for (const panel of panels.of(from)) {
-        panels.show(to, panel.view);
-        panel.dispose();
-      }
+      if (feedOf(from)) current()?.follow(to);
     }),
-  );
-  disposables.add(
     vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-      if (contentChanges.length === 0 || !isDesign(document)) return;
-      for (const panel of panels.of(document.uri)) panel.refresh();
+      if (contentChanges.length > 0) refresh(document.uri);
     }),
-  );
-  disposables.add(
+    // Findings that need simulations arrive after the edit.
+    vscode.languages.onDidChangeDiagnostics(({ uris }) => {
+      uris.forEach(refresh);
+    }),
     vscode.window.onDidChangeTextEditorSelection(({ textEditor }) => {
-      if (!isDesign(textEditor.document)) return;
-      for (const panel of panels.of(textEditor.document.uri)) panel.follow();
+      feedOf(textEditor.document.uri)?.followCursor();
     }),
-  );
-  disposables.add(
     server.on(methods.designChanged, ({ uris }) => {
-      for (const uri of uris) for (const panel of panels.of(vscode.Uri.parse(uri))) panel.refresh();
+      for (const uri of uris) refresh(vscode.Uri.parse(uri));
     }),
-  );
-  let lastSession: string | undefined;
-  disposables.add(
     server.on(methods.moment, ({ uri, session, moment }) => {
       const design = vscode.Uri.parse(uri);
-      const open = panels.of(design);
-      if (moment && session !== lastSession && !open.some(({ visible }) => visible)) {
-        const last = open.at(-1);
-        if (last) last.reveal();
-        else panels.show(design, 'storage');
-      }
-      lastSession = session;
-      for (const panel of open) {
-        if (moment) panel.show(moment);
-        else panel.refresh();
-      }
+      // A simulation starts on the Overview. A branch of it stays on the view that the user has chosen.
+      if (moment && !sessions.has(session))
+        show(design, feedOf(design)?.run.run === undefined ? 'overview' : undefined);
+      if (moment) sessions.add(session);
+      else sessions.delete(session);
+      // The panel may show another file of the same design. The server knows whether the run belongs to it.
+      current()?.feed.draw();
+      if (!moment) current()?.feed.list();
     }),
-  );
+  ];
+  for (const listener of listeners) disposables.add(listener);
+  disposables.add({ dispose: () => current()?.dispose() });
   return disposables;
 };

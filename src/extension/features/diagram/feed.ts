@@ -1,244 +1,144 @@
+/** Sends the page what it shows of one design. Of each kind of request, only one is running at a time. */
+
 import * as vscode from 'vscode';
-import type { ExportFormat, Stamp, Surroundings, ToPanel, ViewName } from '../../../protocol/panel';
-import { applyChange } from '../../../protocol/picture-change';
+import type { DiagramOptions, DiagramResult } from '../../../protocol/diagram';
+import type { ToPanel } from '../../../protocol/panel';
 import { methods } from '../../../protocol/server';
-import type { PictureResult } from '../../../protocol/pictures';
-import type { RunFeed } from './run-feed';
-import { createRunFeed } from './run-feed';
 import { messageOf } from '../../infrastructure/boundary';
 import { editorOf } from '../../infrastructure/designs';
+import type { Ending } from '../../infrastructure/disposables';
 import { latestOnly } from '../../infrastructure/latest';
 import type { Services } from '../../infrastructure/services';
+import { createRunFeed } from './run-feed';
+import type { RunFeed } from './run-feed';
 
-/** Sends diagrams and the position of the cursor to a panel. Of each kind of request, only one is running at a time. */
-export interface PanelFeed {
-  readonly view: ViewName;
+export interface PanelFeed extends Ending {
+  readonly uri: vscode.Uri;
   /** Version of the document in the last diagram. */
-  readonly version: number;
-  /** Sends the data about a running simulation. */
+  readonly version: number | null;
   readonly run: RunFeed;
-  /** Ids of the collapsed shapes. */
-  readonly collapsed: readonly string[];
-  /** Collapses exactly these shapes. */
-  collapse(ids: readonly string[]): void;
-  /**
-   * In a large design, draws only one element and its surroundings; undefined: everything. Returns whether this changes
-   * the diagram.
-   */
-  around(around: Surroundings | undefined): boolean;
-  /** Compares the design with the state after the failure of a node; undefined: stops comparing. */
-  compare(node: string | undefined): void;
-  /** Sends the contents of map elements. */
-  showParts(ids: readonly string[]): Promise<void>;
-  /** Searches a map. While a search is running, only the latest of further requests is kept. */
-  search(words: string): void;
-  /** Sends the content of the hover card of a shape. */
-  tell(id: string): Promise<void>;
-  /** Asks the page to export what it shows. */
-  exportAs(format: ExportFormat): void;
-  /** Switches to another view. */
-  turnTo(view: ViewName): void;
-  /** Asks the page to take the focus back. */
-  returnKeyboard(): void;
-  /** Sends the last diagram again, after the page was reloaded. */
-  repeat(): void;
-  /** Requests a diagram of the current design. */
+  /** Sends a diagram, and the details of the selected element. */
   draw(): void;
-  /** Marks the shape that the cursor is in. */
-  mark(): void;
+  /** Sends the findings and the outcomes of single faults, once the user has stopped typing. */
+  list(): void;
+  /** Sends the element that the cursor is in. */
+  followCursor(): void;
+  /** Sends the last diagram and the run again, after the page was reloaded. */
+  repeat(): void;
 }
 
-type Known = Exclude<PictureResult, { readonly kind: 'unknown' }>;
+/** Time without an edit after which the lists are requested, in ms. They take longer than a diagram. */
+const typingPause_ms = 250;
 
-/** Time in ms without an answer after which the panel shows that it is drawing. */
-const patience_ms = 300;
-
-function messageFor(stamp: Stamp, result: Known): ToPanel {
-  if (result.kind === 'unreadable') return { type: 'stale', stamp, line: result.line, message: result.message };
-  if (result.kind === 'change') return { type: 'change', stamp, change: result.change, moment: result.moment };
-  return { type: 'picture', stamp, picture: result.picture, moment: result.moment };
-}
-
-/** Creates the feed of one panel. `post` sends a message to its page, if the page is loaded. */
+/** `options` returns what the page has chosen; undefined while it is not loaded. */
 export function createPanelFeed(
   services: Services,
   uri: vscode.Uri,
-  firstView: ViewName,
-  post: (message: ToPanel) => void,
+  options: () => DiagramOptions | undefined,
+  send: (message: ToPanel) => void,
 ): PanelFeed {
   const { log, server } = services;
   const address = uri.toString();
-  let view = firstView;
-  let collapsed: readonly string[] = [];
-  let compared: string | undefined;
-  let around: Surroundings | undefined;
-  let last: Extract<ToPanel, { readonly type: 'picture' }> | undefined;
-  /** Serial number of the last diagram, so that the server only sends the differences. */
-  let serial: number | undefined;
-  let stamp: Stamp = { uri: address, version: 0, run: undefined, step: undefined };
-  const run = createRunFeed(services, uri, () => stamp, post);
-  /** Id of the run in the last diagram. */
-  let shownRun: string | undefined;
-
-  const report = (what: string, error: unknown): void => {
-    log.error(`${what} of ${address}, version ${stamp.version}:`, error instanceof Error ? error : String(error));
+  let isDisposed = false;
+  let last: Extract<ToPanel, { readonly type: 'diagram' }> | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const post = (message: ToPanel): void => {
+    if (!isDisposed) send(message);
   };
+  const run = createRunFeed(services, uri, post);
+
+  /** Returns a function that starts a request. Its errors are logged, and passed to `onError`. */
+  const request = (
+    what: string,
+    work: (chosen: DiagramOptions) => Promise<void>,
+    onError?: (error: unknown) => void,
+  ): (() => void) =>
+    latestOnly(async () => {
+      const chosen = options();
+      try {
+        if (chosen && !isDisposed) await work(chosen);
+      } catch (error) {
+        log.error(`${what} of ${address}:`, error instanceof Error ? error : String(error));
+        onError?.(error);
+      }
+    });
 
   /** VS Code may have closed a document that no editor shows. It is opened again for a second attempt. */
-  const fetchPicture = async (anyway: boolean): Promise<Known> => {
-    const known = serial !== undefined && { known: serial };
-    const beside = compared !== undefined && { compare: compared };
-    const asFirst = last === undefined && { fresh: true as const };
-    const params = {
-      uri: address,
-      view,
-      collapsed,
-      ...beside,
-      ...(around && { around }),
-      ...known,
-      ...asFirst,
-      ...(anyway && { anyway: true as const }),
-    };
-    const first = await server.request(methods.picture, params);
+  const fetchDiagram = async (
+    params: DiagramOptions & { readonly anyway?: true },
+  ): Promise<Exclude<DiagramResult, { readonly kind: 'unknown' }>> => {
+    const first = await server.request(methods.diagram, { ...params, uri: address });
     if (first.kind !== 'unknown') return first;
     // VS Code would open an empty text in the place of one that was never saved.
     if (uri.scheme === 'untitled') throw new Error('The design was closed without being saved.');
     await vscode.workspace.openTextDocument(uri);
-    const second = await server.request(methods.picture, params);
+    const second = await server.request(methods.diagram, { ...params, uri: address });
     if (second.kind === 'unknown') throw new Error('The design cannot be opened.');
     return second;
   };
 
-  /** Sends the free memory after the compared failure, then the changes that would free more. */
-  const sendCapacity = async (of: Stamp): Promise<void> => {
-    if (compared === undefined) return;
-    let node = compared;
-    const asked = compared;
-    const isShown = (): boolean => stamp === of && compared === asked;
-    try {
-      const room = await server.request(methods.room, { uri: address, node });
-      if (!room || !isShown()) return;
-      node = room.failed;
-      post({ type: 'room', stamp: of, room });
-      const ways = await server.request(methods.roomWays, { uri: address, node: asked });
-      if (ways && isShown()) post({ type: 'roomWays', stamp: of, node, ways });
-    } catch (error) {
-      report('Capacity after a failure', error);
-      if (isShown()) post({ type: 'roomWays', stamp: of, node, ways: null });
+  const sendDetails = request('The details of an element', async ({ view, selected: id }) => {
+    if (id === undefined) return;
+    post({ type: 'details', id, details: await server.request(methods.shapeDetails, { uri: address, view, id }) });
+  });
+
+  const draw = async (chosen: DiagramOptions): Promise<void> => {
+    // The first diagram of a large design is drawn before its checks have ended.
+    const result = await fetchDiagram({ ...chosen, ...(!last && { anyway: true }) });
+    // A file with a syntax error is drawn as far as it can be read, unless the page has this view already.
+    const isPartial = result.kind === 'unreadable' && (last?.diagram.view !== chosen.view || last.moment !== undefined);
+    const drawn = isPartial ? await fetchDiagram({ ...chosen, anyway: true }) : result;
+    if (drawn.kind === 'diagram') {
+      const { version, diagram, moment } = drawn;
+      last = { type: 'diagram', version, diagram, moment };
+      post(last);
+      run.show(moment);
+      sendDetails();
     }
+    if (result.kind === 'unreadable') post({ type: 'unreadable', line: result.line, message: result.message });
   };
 
-  const deliver = (result: Known): void => {
-    const moment = result.kind === 'unreadable' ? undefined : result.moment;
-    stamp = { uri: address, version: result.version, run: moment?.run, step: moment?.step };
-    const message = messageFor(stamp, result);
-    const picture =
-      message.type === 'change'
-        ? applyChange(last?.picture, message.change)
-        : message.type === 'picture' && message.picture;
-    if (picture) last = { type: 'picture', stamp, picture, moment };
-    if (result.kind !== 'unreadable') serial = picture ? result.serial : undefined;
-    post(message);
-    if (moment?.run !== shownRun) run.show(moment);
-    shownRun = moment?.run;
-    if (picture && picture.failed !== undefined) void sendCapacity(stamp);
-  };
+  const sendFindings = request('The findings', async () => {
+    const findings = await server.request(methods.findings, { uri: address });
+    if (findings) post({ type: 'findings', findings });
+  });
 
-  const draw = async (): Promise<void> => {
-    const asked = view;
-    const drawing = setTimeout(() => {
-      post({ type: 'drawing', stamp });
-    }, patience_ms);
-    try {
-      const result = await fetchPicture(false);
-      const partial = result.kind === 'unreadable' && !last ? await fetchPicture(true) : undefined;
-      if (asked !== view) return;
-      if (partial) deliver(partial);
-      deliver(result);
-    } catch (error) {
-      report('Picture', error);
-      post({ type: 'failed', stamp, message: messageOf(error) });
-    } finally {
-      clearTimeout(drawing);
-    }
-  };
-
-  const mark = async (): Promise<void> => {
-    const position = editorOf(uri)?.selection.active;
-    if (!position) return;
-    const { line, character } = position;
-    try {
-      const id = await server.request(methods.shapeAt, { uri: address, view, line, character, collapsed });
-      post({ type: 'mark', stamp, id });
-    } catch (error) {
-      report('Mark at the cursor', error);
-    }
-  };
-
-  let sought = '';
-  const search = latestOnly(async () => {
-    const [words, asked] = [sought, view];
-    try {
-      const held = await server.request(methods.findOnMap, { uri: address, view: asked, words });
-      // After switching views, the page searches again.
-      if (asked === view) post({ type: 'found', stamp, words, held: held ?? [] });
-    } catch (error) {
-      report('Search on a map', error);
-      post({ type: 'found', stamp, words, held: [] });
-    }
+  const sendSingleFaults = request('The outcomes of single faults', async ({ view }) => {
+    if (view !== 'overview' || run.run !== undefined) return;
+    const answer = await server.request(methods.singleFaults, { uri: address });
+    if (answer) post({ type: 'singleFaults', version: answer.version, faults: answer.faults });
   });
 
   return {
+    uri,
     get version() {
-      return stamp.version;
-    },
-    get view() {
-      return view;
+      return last?.version ?? null;
     },
     run,
-    get collapsed() {
-      return collapsed;
+    draw: request('The diagram', draw, (error) => {
+      post({ type: 'failed', message: messageOf(error) });
+    }),
+    list: () => {
+      clearTimeout(timer);
+      timer = setTimeout(() => {
+        sendFindings();
+        sendSingleFaults();
+      }, typingPause_ms);
     },
-    collapse: (ids) => {
-      collapsed = ids;
-    },
-    compare: (node) => {
-      compared = node;
-    },
-    around: (next) => {
-      const isOther = JSON.stringify(next) !== JSON.stringify(around);
-      around = next;
-      return isOther;
-    },
-    showParts: async (ids) => {
-      const of = stamp;
-      const parts = await server.request(methods.pictureParts, { uri: address, view, ids });
-      if (parts && stamp === of) post({ type: 'parts', stamp, parts });
-    },
-    search: (words) => {
-      sought = words;
-      search();
-    },
-    tell: async (id) => {
-      const found = await server.request(methods.shapeDetails, { uri: address, view, id });
-      post({ type: 'details', stamp, id, details: found });
-    },
-    exportAs: (format) => {
-      post({ type: 'exportAs', stamp, format });
-    },
-    turnTo: (next) => {
-      if (next !== view) last = serial = around = undefined;
-      view = next;
-    },
-    returnKeyboard: () => {
-      post({ type: 'keyboard', stamp });
-    },
+    followCursor: request('The element at the cursor', async ({ view }) => {
+      const position = editorOf(uri)?.selection.active;
+      // During a simulation, the debugger moves the cursor.
+      if (!position || run.run !== undefined) return;
+      const { line, character } = position;
+      post({ type: 'cursor', id: await server.request(methods.shapeAt, { uri: address, view, line, character }) });
+    }),
     repeat: () => {
       if (last) post(last);
-      if (last?.picture.failed !== undefined) void sendCapacity(stamp);
       run.repeat();
     },
-    draw: latestOnly(draw),
-    mark: latestOnly(mark),
+    dispose: () => {
+      isDisposed = true;
+      clearTimeout(timer);
+    },
   };
 }

@@ -9,8 +9,7 @@ export interface KeyboardKeeper extends Ending {
 }
 
 function isStep(message: FromPanel): boolean {
-  if (message.type === 'goToStep') return true;
-  return message.type === 'command' && (message.command === 'stepForward' || message.command === 'stepBack');
+  return message.type === 'goToStep' || message.type === 'session' || message.type === 'simulate';
 }
 
 /**

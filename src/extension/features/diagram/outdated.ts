@@ -1,34 +1,27 @@
-import type { FromPanel, Stamp } from '../../../protocol/panel';
-import type { About } from '../../../protocol/posted';
+import type { About, FromPanel } from '../../../protocol/panel';
 
 type MessageType = FromPanel['type'];
 
-/**
- * Messages that are only valid for a specific run, or for a specific version of the design. Other messages refer to
- * elements by name, which are looked up again.
- */
-const refersTo: Readonly<Partial<Record<MessageType, 'run' | 'version'>>> = {
-  ...{ goToStep: 'run', events: 'run', event: 'run', session: 'run' },
-  ...{ result: 'run', savings: 'run', showSaving: 'run', report: 'run' },
-  ...{ fix: 'version', showWay: 'version' },
-};
+/** Requests that the page sends by itself, and repeats after it has received the other run. */
+const runRequests: ReadonlySet<MessageType> = new Set(['events', 'event', 'result', 'savings']);
 
-/** Requests that the page sends automatically, and repeats after it has received the other run. */
-const asked: ReadonlySet<MessageType> = new Set(['events', 'event', 'result', 'savings']);
+/** What the user does with a run. */
+const runActions: ReadonlySet<MessageType> = new Set(['goToStep', 'session', 'showSaving', 'report']);
 
 /**
- * Checks whether a message is outdated; undefined if it is not. `words` is the message for the user, if one is needed.
+ * Checks whether a message is about another run or version than the current one; undefined if it is not. Other
+ * messages refer to elements by name, which are looked up again. `words` is the message for the user, if one is needed.
  */
 export function outdated(
   { type }: FromPanel,
   about: About,
-  { version, run }: Pick<Stamp, 'version' | 'run'>,
+  current: About,
 ): { readonly words: string | undefined } | undefined {
-  const what = refersTo[type];
-  if (what === 'run' && about.run !== (run ?? null)) {
-    return { words: asked.has(type) ? undefined : 'The panel now shows another simulation. Repeat the action there.' };
+  if (about.run !== current.run) {
+    if (runRequests.has(type)) return { words: undefined };
+    if (runActions.has(type)) return { words: 'The panel now shows another simulation. Repeat the action there.' };
   }
-  if (what === 'version' && about.version !== version) {
+  if (type === 'fix' && about.version !== current.version) {
     return { words: 'The design has changed. Check the diagram and try again.' };
   }
   return undefined;

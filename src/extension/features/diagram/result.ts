@@ -12,14 +12,11 @@ const scheme = 'hacluster-change';
 export interface ResultDocuments {
   /** Shows the design with a suggested change next to the current text. Nothing is changed. */
   showSaving(uri: vscode.Uri, run: string, saving: number, title: string): Promise<void>;
-  /** The same for a suggestion that frees memory after the failure of a node. */
-  showWay(uri: vscode.Uri, node: string, way: number, title: string): Promise<void>;
   /** Saves the result as a report. */
   report(uri: vscode.Uri, run: string): Promise<void>;
   dispose(): void;
 }
 
-const changed = 'The design has changed. Check the suggested changes again.';
 const over = 'This simulation is over. Run it again to see its result.';
 
 /** Creates the provider of these documents. */
@@ -51,11 +48,6 @@ export function createResultDocuments({ server, version }: Pick<Services, 'serve
     showSaving: async (uri, run, saving, title) => {
       const files = await server.request(methods.savingChange, { uri: uri.toString(), run, saving });
       if (!files) throw new UserError(over);
-      await compare(uri, title, files);
-    },
-    showWay: async (uri, node, way, title) => {
-      const files = await server.request(methods.roomChange, { uri: uri.toString(), node, way, title });
-      if (!files) throw new UserError(changed);
       await compare(uri, title, files);
     },
     report: async (uri, run) => {

@@ -1,7 +1,8 @@
 import * as vscode from 'vscode';
 import type { SessionAction } from '../../../protocol/run';
 import { languageId } from '../../../protocol/server';
-import { UserError } from '../../infrastructure/boundary';
+import { clusterThread } from '../../../protocol/sessions';
+import { UserError, messageOf } from '../../infrastructure/boundary';
 import { commands } from '../../infrastructure/commands';
 import type { Ending } from '../../infrastructure/disposables';
 
@@ -14,6 +15,8 @@ export interface RunControl extends Ending {
   goToStep(session: string | undefined, step: number): Promise<void>;
   /** Performs the action of a button in the panel. `uri`: the design of the panel. */
   act(session: string | undefined, action: SessionAction, uri: vscode.Uri): Promise<void>;
+  /** Adds an action at the current time of a session. */
+  inject(session: string | undefined, action: string): Promise<void>;
 }
 
 /** Starts to track the running sessions. */
@@ -54,6 +57,11 @@ export function createRunControl(): RunControl {
     act: async (id, action, uri) => {
       const session = sessionOf(id);
       switch (action) {
+        case 'nextPhase':
+        case 'previousPhase':
+        case 'continue':
+          await session.customRequest(action, { threadId: clusterThread });
+          return;
         case 'runAgain':
           await session.customRequest('restart');
           return;
@@ -65,6 +73,14 @@ export function createRunControl(): RunControl {
           return;
         case 'branchHere':
           await vscode.commands.executeCommand(commands.branchHere, uri, session.id);
+      }
+    },
+    inject: async (id, action) => {
+      const session = sessionOf(id);
+      try {
+        await session.customRequest('inject', { action });
+      } catch (error) {
+        throw new UserError(messageOf(error));
       }
     },
     dispose: () => {

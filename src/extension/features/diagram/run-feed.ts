@@ -1,51 +1,35 @@
 import type * as vscode from 'vscode';
-import type { FromPanel, Moment, Stamp, ToPanel } from '../../../protocol/panel';
+import type { Moment, ToPanel } from '../../../protocol/panel';
 import type { RunFromPanel, RunView } from '../../../protocol/run';
 import { methods } from '../../../protocol/server';
 import type { Services } from '../../infrastructure/services';
 
 type Question = Extract<RunFromPanel, { readonly type: 'events' | 'event' | 'result' | 'savings' }>;
 
-const questions: Readonly<Record<Question['type'], true>> = { events: true, event: true, result: true, savings: true };
-
-/** Checks whether a message is a request about the run. */
-export function isRunQuestion(message: FromPanel): message is Question {
-  return Object.hasOwn(questions, message.type);
-}
-
-/** Sends a panel the data of a running simulation: the run once, each step, and the answers to requests. */
+/** Sends a panel the data of a running simulation: the run once, and the answers to requests. */
 export interface RunFeed {
   /** Id of the debug session; undefined if there is none, or if it is not known yet. */
   readonly session: string | undefined;
   /** Id of the displayed run. */
   readonly run: string | undefined;
-  /** Call this when the run has moved to another step. undefined: no run is displayed any longer. */
+  /** Call this with the step of each diagram; undefined if it shows no run. */
   show(moment: Moment | undefined): void;
-  /** Sends the run and the current step again, after the page was reloaded. */
+  /** Sends the run again, after the page was reloaded. */
   repeat(): void;
   /** Answers a request, unless the run has ended in the meantime. */
   answer(question: Question): Promise<void>;
 }
 
-/** Creates the feed of one panel. `stamp` identifies its diagram; `post` sends a message to its page. */
-export function createRunFeed(
-  { log, server }: Services,
-  uri: vscode.Uri,
-  stamp: () => Stamp,
-  post: (message: ToPanel) => void,
-): RunFeed {
+/** Creates the feed of one panel. `post` sends a message to its page. */
+export function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: (message: ToPanel) => void): RunFeed {
   const address = uri.toString();
   let moment: Moment | undefined;
   let view: RunView | undefined;
   /** Id of the run that was requested last. */
   let asked: string | undefined;
 
-  const stampOf = (run: string): Stamp => ({ ...stamp(), run, step: moment?.step });
-  const postMoment = (): void => {
-    if (moment) post({ type: 'moment', stamp: stampOf(moment.run), moment });
-  };
   const postView = (): void => {
-    if (view) post({ type: 'run', stamp: stampOf(view.run), run: view });
+    if (view) post({ type: 'run', run: view });
   };
   const fetchView = async (run: string): Promise<void> => {
     asked = run;
@@ -74,29 +58,25 @@ export function createRunFeed(
         asked = undefined;
         return;
       }
-      postMoment();
       if (asked !== next.run) void fetchView(next.run);
     },
-    repeat: () => {
-      postMoment();
-      postView();
-    },
+    repeat: postView,
     answer: async (question) => {
       const run = moment?.run;
       if (run === undefined) return;
       if (question.type === 'events') {
         const { words, first, count } = question;
         const page = await server.request(methods.runEvents, { uri: address, run, words, first, count });
-        if (page) post({ type: 'events', stamp: stampOf(run), page });
+        if (page) post({ type: 'events', page });
       } else if (question.type === 'result') {
         const result = await server.request(methods.result, { uri: address, run });
-        if (result) post({ type: 'result', stamp: stampOf(run), result });
+        if (result) post({ type: 'result', result });
       } else if (question.type === 'savings') {
         const savings = await server.request(methods.savings, { uri: address, run });
-        if (savings) post({ type: 'savings', stamp: stampOf(run), run, savings });
+        if (savings) post({ type: 'savings', run, savings });
       } else {
         const details = await server.request(methods.runEvent, { uri: address, run, step: question.step });
-        if (details) post({ type: 'event', stamp: stampOf(run), details });
+        if (details) post({ type: 'event', details });
       }
     },
   };

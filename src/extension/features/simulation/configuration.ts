@@ -23,7 +23,7 @@ function uriOf(program: string): vscode.Uri {
 
 function stopAtSetting(): StopAt {
   const value = vscode.workspace.getConfiguration(languageId).get<unknown>('simulation.stopAt');
-  return stopGranularities.find((known) => known === value) ?? 'event';
+  return stopGranularities.find((known) => known === value) ?? 'phase';
 }
 
 /**

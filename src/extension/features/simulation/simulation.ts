@@ -38,6 +38,9 @@ async function start(uri: vscode.Uri, name: string, what: What, noDebug = false)
   // Nothing has to be saved first, because a simulation uses the text in the editor.
   await vscode.debug.startDebugging(folder, configurationFor(uri, name, what), {
     suppressSaveBeforeStart: true,
+    // The panel has the controls. The floating toolbar would cover its tab.
+    suppressDebugToolbar: true,
+    suppressDebugView: true,
     noDebug,
   });
 }

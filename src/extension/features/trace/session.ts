@@ -59,5 +59,9 @@ export async function startTrace({ uri, program, trace }: LocatedTrace, how: 'as
     ...(how === 'as it was' && { trace: uri.toString() }),
   };
   const folder = vscode.workspace.getWorkspaceFolder(program);
-  await vscode.debug.startDebugging(folder, configuration, { suppressSaveBeforeStart: true });
+  await vscode.debug.startDebugging(folder, configuration, {
+    suppressSaveBeforeStart: true,
+    suppressDebugToolbar: true,
+    suppressDebugView: true,
+  });
 }

@@ -1,0 +1,121 @@
+/** Describes how a run ends, or how things stand before the next action: what is down, and why. */
+
+import type { Cluster } from '../../model/cluster';
+import { sayDuration } from '../../model/duration';
+import { countOf, listOf, someOf } from '../../model/words';
+import type { PhaseView } from '../../protocol/run';
+import { historyOf } from '../../run/history';
+import type { Outage, Run, TraceEvent } from '../../run/trace';
+import { isClusterStop } from './phases';
+
+export type PhaseWords = Pick<PhaseView, 'label' | 'state' | 'headline' | 'sentence'>;
+
+/** Returns the names of the services in outages. An application is left out if its virtual machine is among them. */
+export function serviceNames(cluster: Cluster, outages: readonly Outage[]): readonly string[] {
+  const machines = new Set(
+    outages
+      .filter(({ subject }) => subject.kind === 'virtual_machine')
+      .map(({ subject }) => subject.name.toLowerCase()),
+  );
+  const own = outages.filter(
+    ({ subject: { kind, name } }) =>
+      kind !== 'workload' || !machines.has(cluster.workloads.get(name.toLowerCase())?.machine ?? ''),
+  );
+  return [...new Set(own.map(({ subject }) => subject.name))];
+}
+
+/** Returns `A stops`, `A and B stop` or `12 roles stop`. */
+export function withVerb(names: readonly string[], singular: string, plural: string): string {
+  const who = names.length > 2 ? countOf(names.length, 'role') : listOf(names);
+  return `${who} ${names.length === 1 ? singular : plural}`;
+}
+
+/** Returns the total duration of the outages of each element in ms, by kind and name; Infinity if one does not end. */
+export function outageTotals(outages: readonly Outage[]): ReadonlyMap<string, number> {
+  const totals = new Map<string, number>();
+  for (const { subject, from_ms, to_ms } of outages) {
+    const key = `${subject.kind} ${subject.name}`;
+    totals.set(key, (totals.get(key) ?? 0) + (to_ms ?? Infinity) - from_ms);
+  }
+  return totals;
+}
+
+/** Returns the nodes and the witness whose votes the cluster lacked when it stopped. */
+function missingVotes(cluster: Cluster, run: Run, stop: TraceEvent): readonly string[] {
+  const state = historyOf(run).at(stop.id - 1);
+  const isGone = (name: string): boolean =>
+    state.get('node', name, 'state') === 'down' || state.get('node', name, 'present') === false;
+  const nodes = cluster.nodes.all.filter(({ name, values }) => values.node_weight !== 0 && isGone(name));
+  const witness = cluster.quorum?.values.witness?.text;
+  const isWitnessGone = witness !== undefined && state.get('witness', witness, 'state') === 'failed';
+  return [...(isWitnessGone ? ['the witness'] : []), ...nodes.map(({ name }) => name)];
+}
+
+function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: readonly string[]): PhaseWords {
+  const { votes, present, needed } = stop.details ?? {};
+  const isCounted = typeof votes === 'number' && typeof present === 'number' && typeof needed === 'number';
+  const missing = missingVotes(cluster, run, stop);
+  const why =
+    missing.length > 0
+      ? `Without the ${missing.length === 1 ? 'vote' : 'votes'} of ${someOf(missing)}, it has no quorum.`
+      : 'The nodes cannot communicate, and no partition has enough votes.';
+  return {
+    label: 'Stops',
+    state: 'failed',
+    headline: isCounted ? `The cluster stopped: ${present} of ${countOf(votes, 'vote')}, ${needed} needed` : stop.text,
+    sentence: down.length > 0 ? `${why} ${withVerb(down, 'is', 'are')} down.` : why,
+  };
+}
+
+/** Returns the last event that says why a service is down. */
+function reasonFor(events: readonly TraceEvent[], down: readonly string[]): TraceEvent | undefined {
+  const names = new Set(down);
+  const isAbout = ({ subject }: TraceEvent): boolean => names.has(subject.name);
+  return (
+    events.findLast((event) => event.kind === 'placement' && event.node === undefined && isAbout(event)) ??
+    events.findLast((event) => event.kind === 'resource' && event.to === 'failed') ??
+    events.findLast((event) => event.kind === 'workload' && event.to !== 'serving' && isAbout(event)) ??
+    events.findLast((event) => event.kind !== 'group' && isAbout(event))
+  );
+}
+
+function describeRecovery(cluster: Cluster, events: readonly TraceEvent[], outages: readonly Outage[]): PhaseWords {
+  const names = serviceNames(cluster, outages);
+  if (names.length === 0) {
+    return { label: 'No outage', state: 'online', headline: 'No outage', sentence: 'Every role kept running.' };
+  }
+  const longest = [...outageTotals(outages).values()].reduce((most, one) => Math.max(most, one), 0);
+  const period = events.find(({ details }) => details?.['resiliency_period_ms'] !== undefined);
+  const waited_ms = Number(period?.details?.['resiliency_period_ms']);
+  const isOnce = new Set(outages.map(({ subject }) => `${subject.kind} ${subject.name}`)).size === outages.length;
+  return {
+    label: 'Available',
+    state: 'online',
+    headline: `${names.length === 1 ? `${listOf(names)} is` : 'All roles are'} back after ${sayDuration(longest)}${isOnce ? '' : ' in total'}`,
+    sentence:
+      period && waited_ms <= longest
+        ? `For ${sayDuration(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`
+        : `${someOf(names)} ${names.length === 1 ? 'was' : 'were'} interrupted.`,
+  };
+}
+
+/** Describes the state after the event `last`, and the outages since the event `first`. */
+export function describeOutcome(cluster: Cluster, run: Run, first: number, last: number): PhaseWords {
+  const events = run.events.slice(first - 1, last);
+  const [start_ms, end_ms] = [first > 1 ? (events[0]?.time_ms ?? 0) : -1, events.at(-1)?.time_ms ?? 0];
+  const outages = run.outages.filter(({ from_ms, to_ms }) => from_ms <= end_ms && (to_ms ?? Infinity) > start_ms);
+  const open = outages.filter(({ to_ms }) => to_ms === null || to_ms > end_ms);
+  const down = serviceNames(cluster, open);
+  const isStopped = historyOf(run).at(last).get('cluster', cluster.name, 'state') === 'stopped';
+  const stop = isStopped ? run.events.findLast((event) => event.id <= last && isClusterStop(event)) : undefined;
+  if (stop) return describeStop(cluster, run, stop, down);
+  if (down.length === 0) return describeRecovery(cluster, events, outages);
+  const staysDown = last === run.events.length;
+  const reason = reasonFor(events, down);
+  return {
+    label: staysDown ? 'Stays down' : 'Down',
+    state: 'failed',
+    headline: `${staysDown ? withVerb(down, 'stays', 'stay') : withVerb(down, 'is', 'are')} down`,
+    sentence: reason ? `${reason.text}.` : `${withVerb(down, 'does', 'do')} not run even without this failure.`,
+  };
+}

@@ -1,0 +1,148 @@
+/**
+ * Divides a run into phases: something fails, the cluster detects it, waits, fails the roles over, and they are
+ * available again. Each further action starts this sequence again. `story.ts` puts the phases into words.
+ */
+
+import { countWhile } from '../../run/columns';
+import { isAvailable } from '../../run/outcome';
+import type { Run, TraceEvent } from '../../run/trace';
+
+/** In the order in which they follow an action. */
+const kinds = ['action', 'detected', 'waits', 'moves', 'outcome'] as const;
+export type PhaseKind = (typeof kinds)[number];
+
+/** A range of events, by their ids. */
+export interface Phase {
+  readonly kind: PhaseKind;
+  readonly first: number;
+  readonly last: number;
+  /** The step that shows the phase best. Stepping by phase stops there. */
+  readonly stop: number;
+  /** The events from the action that led to this phase until the next action. */
+  readonly episode: Range;
+}
+
+interface Range {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** More phases than this are folded, as far as that loses no move and no outcome. */
+const maxPhases = 5;
+
+/** A shorter time without events is not a phase of its own. */
+const minWait_ms = 20_000;
+
+/** Actions at the same time belong together. Events before the first action belong to it. */
+function episodesOf(events: readonly TraceEvent[]): readonly Range[] {
+  const starts: number[] = [];
+  let time_ms: number | undefined;
+  for (const event of events) {
+    if (event.kind !== 'action' || event.time_ms === time_ms) continue;
+    starts.push(time_ms === undefined ? 1 : event.id);
+    time_ms = event.time_ms;
+  }
+  if (starts.length === 0) starts.push(1);
+  return starts.map((first, index) => ({ first, last: (starts[index + 1] ?? events.length + 1) - 1 }));
+}
+
+/** Whether an event gives a role another owner. */
+export function isOwnerChange({ kind, changes }: TraceEvent): boolean {
+  return kind === 'group' && changes.some(({ property, after }) => property === 'owner' && after !== null);
+}
+
+/** Whether an event reports that the host cluster has lost quorum. */
+export function isClusterStop({ kind, subject, to }: TraceEvent): boolean {
+  return kind === 'quorum' && subject.kind === 'cluster' && to === 'stopped';
+}
+
+/** Returns the earliest phase that an event can belong to. */
+function earliestKind(event: TraceEvent, previous: TraceEvent | undefined, action_ms: number): PhaseKind {
+  const { kind, to, time_ms } = event;
+  if (kind === 'placement' || to === 'online_pending' || isOwnerChange(event)) return 'moves';
+  if (time_ms <= action_ms) return 'action';
+  const isLate = time_ms - (previous?.time_ms ?? 0) >= minWait_ms;
+  return isLate && kind !== 'membership' && to !== 'failed' ? 'waits' : 'detected';
+}
+
+/**
+ * Returns the position at which the outcome begins: the loss of quorum, the guests that have booted, or the last instant.
+ * There is none if another action follows before anything is available again.
+ */
+function outcomeStart(events: readonly TraceEvent[], isLast: boolean): number {
+  const quorum = events.findLastIndex(({ kind, subject }) => kind === 'quorum' && subject.kind === 'cluster');
+  if (events[quorum] && isClusterStop(events[quorum])) return quorum;
+  if (!isLast && !isAvailable(events.at(-1)?.to ?? null)) return events.length;
+  const beforeGuests = events.findLastIndex(({ kind, to }) => kind !== 'workload' || to !== 'serving');
+  const end_ms = events.at(-1)?.time_ms;
+  const beforeEnd = events.findLastIndex(({ time_ms }) => time_ms !== end_ms);
+  return beforeEnd < 0 ? events.length : Math.min(beforeGuests, beforeEnd) + 1;
+}
+
+/** A move is shown once all roles have their new owners, while they are still starting. */
+function stopOfMove(events: readonly TraceEvent[]): number | undefined {
+  const time_ms = (events.findLast(isOwnerChange) ?? events[0])?.time_ms;
+  return events.findLast((event) => event.time_ms === time_ms)?.id;
+}
+
+function phasesOfEpisode(run: Pick<Run, 'events'>, episode: Range): readonly Phase[] {
+  const events = run.events.slice(episode.first - 1, episode.last);
+  const action = events.findLast(({ kind }) => kind === 'action');
+  const outcome = Math.max(
+    outcomeStart(events, episode.last === run.events.length),
+    action ? action.id - episode.first + 1 : 0,
+  );
+  const parts = kinds.map((): TraceEvent[] => []);
+  let rank = 0;
+  events.forEach((event, index) => {
+    const isReaction = event.id > (action?.id ?? 0);
+    const kind = isReaction ? earliestKind(event, events[index - 1], action?.time_ms ?? 0) : 'action';
+    rank = Math.max(rank, kinds.indexOf(index >= outcome ? 'outcome' : kind));
+    parts[rank]?.push(event);
+  });
+  // An action such as a move has no effect of its own: the next phase begins with it.
+  if (parts[0]?.every(({ kind }) => kind === 'action')) {
+    parts.find((part, index) => index > 0 && part.length > 0)?.unshift(...parts[0].splice(0));
+  }
+  const phases = kinds.flatMap((kind, index): readonly Phase[] => {
+    const part = parts[index] ?? [];
+    const [first, last] = [part[0]?.id, part.at(-1)?.id];
+    if (first === undefined || last === undefined) return [];
+    return [{ kind, first, last, stop: (kind === 'moves' ? stopOfMove(part) : undefined) ?? last, episode }];
+  });
+  return phases.length > 0 ? phases : [{ kind: 'action', ...episode, stop: episode.last, episode }];
+}
+
+/** Adds the earliest phases of detection and waiting to the phase before them, until few enough are left. */
+function folded(phases: readonly Phase[]): readonly Phase[] {
+  const kept: Phase[] = [];
+  let excess = phases.length - maxPhases;
+  for (const phase of phases) {
+    const before = kept.at(-1);
+    const isMinor = (phase.kind === 'detected' || phase.kind === 'waits') && phase.last < phase.episode.last;
+    if (excess > 0 && isMinor && before?.episode === phase.episode) {
+      kept[kept.length - 1] = { ...before, last: phase.last };
+      excess -= 1;
+    } else kept.push(phase);
+  }
+  return kept;
+}
+
+const known = new WeakMap<Pick<Run, 'events'>, readonly Phase[]>();
+
+/** Returns the phases of a run: at least one. Each event is in exactly one, and the last stops at the end of the run. */
+export function phasesOf(run: Pick<Run, 'events'>): readonly Phase[] {
+  const found = known.get(run);
+  if (found) return found;
+  const all = folded(episodesOf(run.events).flatMap((episode) => phasesOfEpisode(run, episode)));
+  const phases = all.map((phase) => (phase.last === run.events.length ? { ...phase, stop: phase.last } : phase));
+  known.set(run, phases);
+  return phases;
+}
+
+/** Returns the stop of the next or previous phase; the end or the start of the run if there is none. */
+export function phaseStop(run: Pick<Run, 'events'>, step: number, direction: 1 | -1): number {
+  const phases = phasesOf(run);
+  const passed = countWhile(phases.length, (index) => (phases[index]?.stop ?? 0) <= step - (direction > 0 ? 0 : 1));
+  return direction > 0 ? (phases[passed]?.stop ?? run.events.length) : (phases[passed - 1]?.stop ?? 0);
+}

@@ -1,0 +1,170 @@
+/**
+ * The rows of the time line: one for each node, role and other service that a run affects, and one for the rest. Many
+ * rows that end alike are merged.
+ */
+
+import type { Cluster } from '../../model/cluster';
+import { sayDuration } from '../../model/duration';
+import { isVirtualMachine } from '../../model/elements';
+import type { Group } from '../../model/elements';
+import { allGroups } from '../../model/guest-clusters';
+import { countOf, sayState } from '../../model/words';
+import type { TimelineBar, TimelineRow } from '../../protocol/run';
+import { historyOf } from '../../run/history';
+import type { History } from '../../run/history';
+import { observedState } from '../../run/observed';
+import type { ClusterState } from '../../run/state';
+import { subjectOf } from '../../run/trace';
+import type { Run, Subject } from '../../run/trace';
+import { outageTotals } from './outcome';
+
+/** More rows of a kind than this are merged. */
+const maxRows = { node: 3, role: 6, workload: 3 } as const;
+
+/** Number of roles to read before other requests can run. */
+const rolesInSlice = 500;
+
+/** Texts on bars that differ from the name of their state. */
+const barTexts: Readonly<Record<string, string>> = {
+  unmonitored: 'waits',
+  starting: 'boots',
+  cut_off: 'cut off',
+  partial_online: 'partially online',
+  anti_affinity_conflict: 'waits: anti-affinity',
+};
+
+type Reading = Omit<TimelineBar, 'step'>;
+
+/** A row with the total duration of its outages in ms. */
+interface Row extends Omit<TimelineRow, 'outage'> {
+  readonly outage_ms: number | undefined;
+}
+
+/** Reads the state at the start and after each of the steps, and keeps the readings that differ. */
+function barsOf(history: History, steps: readonly number[], read: (state: ClusterState) => Reading): TimelineBar[] {
+  const bars: TimelineBar[] = [];
+  for (const step of [...new Set([0, ...steps])].sort((one, other) => one - other)) {
+    const now = read(history.at(step));
+    const before = bars.at(-1);
+    if (now.state !== before?.state || now.text !== before.text) bars.push({ step, ...now });
+  }
+  return bars;
+}
+
+/** Returns the steps at which the observed state of a virtual machine or role can change. */
+function stepsOf(cluster: Cluster, history: History, { kind, name }: Subject): readonly number[] {
+  const own = history.changesOf({ kind, name });
+  if (kind === 'workload' || kind === 'virtual_machine') {
+    const key = kind === 'workload' ? cluster.workloads.get(name.toLowerCase())?.machine : name.toLowerCase();
+    const machine = cluster.virtualMachines.get(key);
+    const group = cluster.groups.get(machine?.group);
+    const host = group ? stepsOf(cluster, history, subjectOf('group', group.name)) : [];
+    return [...own, ...history.changesOf(subjectOf('virtual_machine', machine?.name ?? '')), ...host];
+  }
+  if (kind !== 'group') return own;
+  const group = cluster.groups.get(name.toLowerCase());
+  const machines = (group?.resources.filter(isVirtualMachine) ?? []).flatMap((machine) => [
+    ...history.changesOf(subjectOf('resource', machine.name), 'state'),
+    ...history.changesOf(subjectOf('virtual_machine', machine.name), 'state'),
+  ]);
+  const moves = [0, ...history.changesOf({ kind, name }, 'owner')];
+  const owners = new Set(moves.map((step) => String(history.at(step).get(kind, name, 'owner'))));
+  // The owner of a role in a guest cluster is a virtual machine.
+  const ofOwner = (owner: string): readonly number[] =>
+    group
+      ? history.changesOf(subjectOf('node', owner), 'state')
+      : stepsOf(cluster, history, subjectOf('virtual_machine', owner));
+  return [...own, ...machines, ...[...owners].flatMap(ofOwner)];
+}
+
+function quorumRow(cluster: Cluster, history: History): Row {
+  const bars = barsOf(history, history.changesOf(subjectOf('cluster', cluster.name)), (state) => {
+    const count = (property: 'present' | 'votes'): number => Number(state.get('cluster', cluster.name, property));
+    const isRunning = state.get('cluster', cluster.name, 'state') !== 'stopped';
+    return { state: isRunning ? 'online' : 'down', text: `${count('present')} of ${countOf(count('votes'), 'vote')}` };
+  });
+  return { kind: 'quorum', name: 'Quorum', bars, outage_ms: undefined };
+}
+
+/** If there are too many rows, merges those that end alike. A merged row shows the one that changed last. */
+function merged(rows: readonly Row[], max: number, noun: string): readonly Row[] {
+  if (rows.length <= max) return rows;
+  const alike = new Map<string, Row[]>();
+  for (const row of rows) {
+    const key = `${row.bars.at(-1)?.state ?? ''} ${String(row.outage_ms === 0)}`;
+    const members = alike.get(key) ?? [];
+    alike.set(key, members);
+    members.push(row);
+  }
+  const lastStep = ({ bars }: Row): number => bars.at(-1)?.step ?? 0;
+  return [...alike.values()].map((members) => {
+    const slowest = members.reduce((one, other) => (lastStep(other) > lastStep(one) ? other : one));
+    if (members.length === 1) return slowest;
+    const longest = members.reduce((most, { outage_ms = 0 }) => Math.max(most, outage_ms), 0);
+    return {
+      ...slowest,
+      name: countOf(members.length, noun),
+      outage_ms: slowest.outage_ms === undefined ? undefined : longest,
+    };
+  });
+}
+
+function withOutage({ outage_ms, ...row }: Row): TimelineRow {
+  if (outage_ms === undefined) return { ...row, outage: '' };
+  if (outage_ms === Infinity) return { ...row, outage: 'stays down' };
+  return { ...row, outage: outage_ms === 0 ? 'none' : sayDuration(outage_ms) };
+}
+
+/** Computes the rows in slices. Takes time proportional to the size of the design and the number of changes. */
+export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, readonly TimelineRow[], undefined> {
+  const history = historyOf(run);
+  const totals = outageTotals(run.outages);
+  const totalOf = ({ kind, name }: Subject): number => totals.get(`${kind} ${name}`) ?? 0;
+  const rowOf = (kind: Row['kind'], subject: Subject, outage_ms: number | undefined): Row => {
+    const bars = barsOf(history, stepsOf(cluster, history, subject), (at) => {
+      const state = observedState(cluster, at, subject) ?? 'offline';
+      return { state, text: barTexts[state] ?? sayState(state) };
+    });
+    return { kind, name: subject.name, bars, outage_ms };
+  };
+  const serviceRow = (kind: Row['kind'] & Subject['kind'], name: string): Row =>
+    rowOf(kind, { kind, name }, totalOf({ kind, name }));
+  const roleRow = ({ name, resources, guestCluster }: Group): Row => {
+    const subject = subjectOf('group', name);
+    const machines = resources.filter(isVirtualMachine).map((one) => subjectOf('virtual_machine', one.name));
+    // The outages of a guest cluster are counted for the cluster as a whole.
+    const outage_ms = guestCluster === undefined ? Math.max(...[subject, ...machines].map(totalOf)) : undefined;
+    return rowOf(machines.length > 0 ? 'virtual_machine' : 'group', subject, outage_ms);
+  };
+
+  const roles: Row[] = [];
+  for (const group of allGroups(cluster)) if (roles.push(roleRow(group)) % rolesInSlice === 0) yield;
+  for (const { name, group } of cluster.virtualMachines.all) {
+    if (group === '') roles.push(serviceRow('virtual_machine', name));
+  }
+  const isAffected = ({ bars, outage_ms = 0 }: Row): boolean => bars.length > 1 || outage_ms > 0;
+  const nodes = cluster.nodes.all.map(({ name }) => rowOf('node', subjectOf('node', name), undefined));
+  const quorum = quorumRow(cluster, history);
+  const clusters = [...cluster.guestClusters.all, ...cluster.nlbClusters.all];
+  // An application has a row only if it was down for longer than its virtual machine.
+  const workloads = cluster.workloads.all.filter(({ name, machine }) => {
+    const host = subjectOf('virtual_machine', cluster.virtualMachines.get(machine)?.name ?? '');
+    return totalOf(subjectOf('workload', name)) > totalOf(host);
+  });
+  const others = roles.filter((row) => !isAffected(row) && row.bars[0]?.state === 'online');
+  const affected = [
+    ...merged(nodes.filter(isAffected), maxRows.node, 'node'),
+    ...(quorum.bars.some(({ state }) => state === 'down') ? [quorum] : []),
+    ...merged(roles.filter(isAffected), maxRows.role, 'role'),
+    ...clusters.map(({ kind, name }) => serviceRow(kind, name)).filter(isAffected),
+    ...merged(
+      workloads.map(({ name }) => serviceRow('workload', name)),
+      maxRows.workload,
+      'application',
+    ),
+  ];
+  const [other] = others;
+  const name = countOf(others.length, others.length === roles.length ? 'role' : 'other');
+  const rest: readonly Row[] = other ? [{ ...other, kind: 'rest', name: others.length === 1 ? other.name : name }] : [];
+  return [...affected, ...rest].map(withOutage);
+}

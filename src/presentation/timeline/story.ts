@@ -1,0 +1,226 @@
+/** Puts the phases of a run into words: a label for the stepper, a headline and one sentence. */
+
+import type { Cluster } from '../../model/cluster';
+import { sayDuration } from '../../model/duration';
+import { capitalised, countOf, listOf, someOf } from '../../model/words';
+import type { PhaseView } from '../../protocol/run';
+import type { Run, Subject, TraceEvent } from '../../run/trace';
+import { describeOutcome, serviceNames, withVerb } from './outcome';
+import type { PhaseWords } from './outcome';
+import { isOwnerChange, phasesOf } from './phases';
+import type { Phase, PhaseKind } from './phases';
+
+/** By the first word of an action: what happens to its subject, and the state whose glyph is shown. */
+const verbs: Readonly<Record<string, readonly [words: string, state: string]>> = {
+  fail: ['fails', 'failed'],
+  crash: ['crashes', 'failed'],
+  isolate: ['is isolated', 'isolated'],
+  disconnect: ['is disconnected', 'isolated'],
+  repair: ['is repaired', 'pending'],
+  rejoin: ['rejoins', 'pending'],
+  connect: ['is connected', 'pending'],
+  stop: ['is stopped', 'offline'],
+  shutdown: ['shuts down', 'offline'],
+  start: ['starts', 'pending'],
+  restart: ['restarts', 'pending'],
+  pause: ['is paused', 'paused'],
+  drain: ['is drained', 'paused'],
+  resume: ['resumes', 'pending'],
+  move: ['is moved', 'pending'],
+};
+
+function verbOf({ text }: TraceEvent): (typeof verbs)[string] | undefined {
+  const word = text.split(' ', 1)[0]?.toLowerCase() ?? '';
+  return Object.hasOwn(verbs, word) ? verbs[word] : undefined;
+}
+
+function subjectName({ kind, name }: Subject): string {
+  return kind === 'witness' ? 'Witness' : name;
+}
+
+/** Returns `HostA fails` for the action `fail node HostA`. */
+function describeAction(action: TraceEvent): string {
+  const { subject, text } = action;
+  const verb = verbOf(action);
+  if (verb) return `${subjectName(subject)} ${verb[0]}`;
+  return /^partition\b/i.test(text) ? 'The cluster is partitioned' : capitalised(text);
+}
+
+/** Returns `HostA and HostB fail`, or lists actions of different kinds. */
+function describeAll(actions: readonly TraceEvent[]): string {
+  if (actions.length < 2 || actions.some((action) => verbOf(action) !== verbs['fail'])) {
+    return someOf(actions.map(describeAction), 2);
+  }
+  const names = actions.map(({ subject }) => subjectName(subject));
+  return `${someOf(names, 2)} fail`;
+}
+
+/** Returns the title of a run: the name of its scenario, or what its actions do. */
+export function describeRun(cluster: Cluster, { input, events }: Run): string {
+  const actions = events.filter(({ kind }) => kind === 'action');
+  const isNamed = actions.length === 0 || cluster.scenarios.get(input.scenario.toLowerCase()) !== undefined;
+  return isNamed ? input.scenario : describeAll(actions);
+}
+
+interface Context {
+  readonly cluster: Cluster;
+  readonly run: Run;
+  readonly phase: Phase;
+  /** The events from the beginning of the phase until the next action. */
+  readonly rest: readonly TraceEvent[];
+  readonly events: readonly TraceEvent[];
+  readonly previous: Phase | undefined;
+  /** Whether all actions of the run are at one time. */
+  readonly isSingle: boolean;
+}
+
+function timeOf(run: Run, id: number): number {
+  return run.events[id - 1]?.time_ms ?? 0;
+}
+
+function waitBefore(run: Run, phase: Phase): string {
+  return sayDuration(timeOf(run, phase.first) - timeOf(run, phase.first - 1));
+}
+
+/** Says which services lose their clients at the time of the phase; undefined if none does. */
+function describeLosses({ cluster, run, phase }: Context): string | undefined {
+  const time_ms = timeOf(run, phase.stop);
+  const begun = run.outages.filter(({ from_ms }) => from_ms === time_ms);
+  const names = serviceNames(cluster, begun);
+  if (names.length === 0) return undefined;
+  const isCutOff = begun.every(({ reason }) => reason === 'cut_off');
+  return isCutOff ? `${withVerb(names, 'is', 'are')} cut off from clients.` : `${withVerb(names, 'stops', 'stop')}.`;
+}
+
+function describeActions(context: Context): PhaseWords {
+  const { events, isSingle } = context;
+  const actions = events.filter(({ kind }) => kind === 'action');
+  const [action] = actions;
+  if (!action) return { label: 'Start', state: 'pending', headline: 'The cluster starts', sentence: '' };
+  const state = verbOf(action)?.[1] ?? 'pending';
+  const effect = actions.length > 1 ? undefined : events.find(({ cause }) => cause === action.id);
+  const headline = describeAll(actions);
+  const label = actions.length > 1 ? countOf(actions.length, 'action') : headline;
+  return {
+    label: isSingle && state === 'failed' ? 'Fails' : label,
+    state,
+    headline,
+    sentence: [effect && `${effect.text}.`, describeLosses(context)].filter((part) => part !== undefined).join(' '),
+  };
+}
+
+function describeDetection(context: Context): PhaseWords {
+  const { events } = context;
+  const memberships = events.filter(({ kind }) => kind === 'membership');
+  const ofHosts = memberships.filter(({ subject }) => subject.kind === 'node' && subject.cluster === undefined);
+  const removed = ofHosts.map(({ subject }) => subject.name);
+  const quorum = events.findLast(({ kind, subject }) => kind === 'quorum' && subject.kind === 'cluster');
+  const { votes, present } = (quorum?.to === 'stopped' ? undefined : quorum?.details) ?? {};
+  const owners = events.filter(({ kind, node, to }) => kind === 'disk' && node !== undefined && to === undefined);
+  const first = events.find(({ kind }) => kind !== 'action');
+  const parts = [
+    removed.length === 0 && first ? `${first.text}.` : undefined,
+    typeof votes === 'number' && typeof present === 'number'
+      ? `Quorum holds with ${present} of ${countOf(votes, 'vote')}.`
+      : undefined,
+    owners.length > 0 && owners.length <= 2
+      ? `${listOf(owners.map(({ node = '', subject }) => `${node} takes ${subject.name}`))}.`
+      : undefined,
+    describeLosses(context),
+  ];
+  const gone = [...new Set(removed)];
+  return {
+    label: 'Detected',
+    state: 'isolated',
+    headline: gone.length > 0 ? `The heartbeats of ${someOf(gone, 2)} are missed` : 'The cluster reacts',
+    sentence: parts.filter((part) => part !== undefined).join(' '),
+  };
+}
+
+/** Returns the node that the cluster has waited for, if the event ends a resiliency period. */
+function awaitedNode({ events }: Run, id: number): string | undefined {
+  const cause = events[(events[id - 1]?.cause ?? 0) - 1];
+  return cause?.details?.['resiliency_period_ms'] === undefined ? undefined : cause.subject.name;
+}
+
+function describeWait({ run, phase, events }: Context): PhaseWords {
+  const node = awaitedNode(run, phase.first);
+  return {
+    label: 'Waits',
+    state: 'queued',
+    headline: `The cluster waits for ${waitBefore(run, phase)}`,
+    sentence:
+      node === undefined
+        ? `Then: ${events[0]?.text ?? ''}.`
+        : `${node} may only have lost its network, but does not return.`,
+  };
+}
+
+function describeOwners(owners: ReadonlyMap<string, string>, verb: readonly [string, string]): string {
+  const targets = [...new Set(owners.values())];
+  const [one, other] = [...owners];
+  if (one && other && owners.size === 2 && targets.length === 2) {
+    return `${one[0]} ${verb[0]} to ${one[1]}, ${other[0]} to ${other[1]}`;
+  }
+  const where = targets.length > 2 ? countOf(targets.length, 'node') : listOf(targets);
+  return `${withVerb([...owners.keys()], ...verb)} to ${where}`;
+}
+
+function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
+  const owners = new Map<string, string>();
+  for (const { subject, changes } of rest.filter(isOwnerChange)) {
+    owners.set(subject.name, String(changes.find(({ property }) => property === 'owner')?.after));
+  }
+  const decisions = events.filter(({ kind }) => kind === 'placement');
+  const unplaced = [...new Set(decisions.map(({ subject }) => subject.name))].filter((name) => !owners.has(name));
+  const first = events.find(({ kind }) => kind !== 'action');
+  if (owners.size === 0) {
+    const starting = events.filter(({ to }) => to === 'online_pending').map(({ subject }) => subject.name);
+    const isRestart = starting.length > 0;
+    return {
+      label: isRestart ? 'Starts' : 'No node',
+      state: isRestart ? 'pending' : 'failed',
+      headline: isRestart
+        ? `The cluster starts ${someOf([...new Set(starting)], 2)}`
+        : `No other node takes ${someOf(unplaced, 2)}`,
+      sentence: `${first?.text ?? ''}.`,
+    };
+  }
+  const isFailover = decisions.some(({ placement, details }) => {
+    const trigger = placement?.trigger ?? details?.['trigger'];
+    return trigger === 'node failure' || trigger === 'resource failure';
+  });
+  const awaited = previous?.kind === 'waits' ? awaitedNode(run, previous.first) : undefined;
+  const failure = rest.find(({ kind, to }) => kind === 'resource' && to === 'failed');
+  const usual =
+    isFailover && !failure ? 'Each role gets a new node and starts there.' : `${(failure ?? first)?.text ?? ''}.`;
+  const why = previous && awaited ? `${awaited} did not come back within ${waitBefore(run, previous)}.` : usual;
+  return {
+    label: isFailover ? 'Fails over' : 'Moves',
+    state: 'pending',
+    headline: describeOwners(owners, isFailover ? ['fails over', 'fail over'] : ['moves', 'move']),
+    sentence: unplaced.length > 0 ? `No other node takes ${someOf(unplaced)}.` : why,
+  };
+}
+
+const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> = {
+  action: describeActions,
+  detected: describeDetection,
+  waits: describeWait,
+  moves: describeMoves,
+  outcome: ({ cluster, run, phase }) => describeOutcome(cluster, run, phase.episode.first, phase.last),
+};
+
+/** Returns the phases of a run in words. The last one is the result of the whole run. */
+export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseView, 'decisions'>[] {
+  const phases = phasesOf(run);
+  const isSingle = phases[0]?.episode === phases.at(-1)?.episode;
+  return phases.map((phase, index) => {
+    const { kind, first, last, stop, episode } = phase;
+    const [events, rest] = [run.events.slice(first - 1, last), run.events.slice(first - 1, episode.last)];
+    const own = describers[kind]({ cluster, run, phase, events, rest, previous: phases[index - 1], isSingle });
+    const result = index === phases.length - 1 ? describeOutcome(cluster, run, 1, last) : own;
+    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : sayDuration(timeOf(run, stop));
+    return { ...result, label: kind === 'outcome' ? result.label : own.label, when, first, last, stop };
+  });
+}

@@ -1,0 +1,38 @@
+/** Requests for what the panel lists below a diagram: the outcomes of single faults, and the findings. */
+
+import type { ShapeFinding } from './diagram';
+
+/** `hacluster/findings` and `hacluster/singleFaults`. The answer is null if the design is not open, or has changed. */
+export interface DesignParams {
+  readonly uri: string;
+}
+
+export interface FindingRow extends ShapeFinding {
+  /** Id of the element that the finding is about; null if it is about none that the Overview shows. */
+  readonly element: string | null;
+}
+
+/** The most severe findings of a design, and how many it has. */
+export interface FindingsView {
+  readonly listed: readonly FindingRow[];
+  readonly count: number;
+}
+
+/** Faults of one kind with the same outcome. */
+export interface SingleFaultRow {
+  /** For example `HV-01` or `Any one node`. */
+  readonly label: string;
+  readonly faults: readonly { readonly kind: string; readonly name: string }[];
+  readonly outcome: 'keepsRunning' | 'interrupted' | 'staysDown' | 'notTested';
+  readonly text: string;
+  /** The action that shows the outcome, for example `fail node HV-01`. */
+  readonly action: string;
+}
+
+export interface SingleFaultsView {
+  readonly verdict: string;
+  readonly rows: readonly SingleFaultRow[];
+}
+
+/** `version` is that of the document. */
+export type SingleFaultsResult = { readonly version: number; readonly faults: SingleFaultsView } | null;

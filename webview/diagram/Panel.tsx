@@ -1,0 +1,195 @@
+/** The diagram panel: one row of controls, one sentence, the diagram, and below it lists or a simulation. */
+
+import type { VNode } from 'preact';
+import { useEffect, useErrorBoundary, useLayoutEffect, useReducer, useState } from 'preact/hooks';
+import type { DiagramOptions } from '../../src/protocol/diagram';
+import type { ToPanel } from '../../src/protocol/panel';
+import { RunControls } from '../simulation/RunControls';
+import { Headline, Simulation, layoutOf } from '../simulation/Simulation';
+import { Button, LinkButton } from '../ui/controls';
+import { Icon } from '../ui/icons';
+import { Drawing } from './Drawing';
+import type { Host, Send } from './host';
+import { Findings, SingleFaults } from './Lists';
+import { toPng } from './png';
+import { SelectionDetails } from './Selection';
+import { initialState, reduce } from './state';
+import type { Action, PanelState } from './state';
+import { DesignControls, SearchField, ViewTabs } from './Toolbar';
+
+function useWindowSize(): { readonly width: number; readonly height: number } {
+  const read = () => ({ width: window.innerWidth, height: window.innerHeight });
+  const [size, setSize] = useState(read);
+  useEffect(() => {
+    const onResize = (): void => setSize(read);
+    window.addEventListener('resize', onResize);
+    return () => window.removeEventListener('resize', onResize);
+  }, []);
+  return size;
+}
+
+async function sendPng(svg: string, send: Send): Promise<void> {
+  try {
+    send({ type: 'png', bytes: await toPng(svg) });
+  } catch (error) {
+    send({ type: 'problem', message: String(error) });
+    send({ type: 'png', bytes: null });
+  }
+}
+
+function useConnection(host: Host, act: (action: Action) => void): void {
+  useLayoutEffect(() => {
+    host.listen((message: ToPanel) => {
+      if (message.type === 'rasterize') void sendPng(message.svg, host.send);
+      // A click on a shape moves the cursor, which must not take the selection back.
+      else if (message.type !== 'cursor' || !document.hasFocus()) act(message);
+    });
+    host.send({ type: 'ready' });
+    window.addEventListener('keydown', (event) => {
+      if (event.key !== 'f' || !(event.ctrlKey || event.metaKey)) return;
+      event.preventDefault();
+      act({ type: 'search', search: '' });
+    });
+  }, [host]);
+}
+
+function Failure({
+  message,
+  send,
+  onRetry,
+}: {
+  readonly message: string;
+  readonly send: Send;
+  readonly onRetry?: () => void;
+}): VNode {
+  const retry = (): void => {
+    onRetry?.();
+    send({ type: 'retry' });
+  };
+  return (
+    <p class="notice" role="status">
+      <Icon name="error" />
+      <span>
+        {`Could not draw the diagram. ${message} `}
+        <LinkButton onClick={retry}>Try Again</LinkButton>{' '}
+        <LinkButton onClick={() => send({ type: 'command', command: 'showLog' })}>Show Log</LinkButton>
+      </span>
+    </p>
+  );
+}
+
+/** The sentence above the diagram. A syntax error takes its place, so that nothing is covered. */
+function Sentence({ state, send }: { readonly state: PanelState; readonly send: Send }): VNode | null {
+  const { uri, diagram, problem, singleFaults, version } = state;
+  if (problem?.type === 'unreadable') {
+    const { line, message } = problem;
+    return (
+      <p class="notice" role="status" title={message}>
+        <Icon name="warning" />
+        <span>
+          <LinkButton onClick={() => send({ type: 'place', uri, line })}>{`Line ${line + 1}`}</LinkButton>
+          {' cannot be read, so the diagram may be outdated.'}
+        </span>
+      </p>
+    );
+  }
+  if (!diagram || diagram.shapes.length === 0) return null;
+  const { lead, rest } = diagram.sentence;
+  const verdict = singleFaults && ` ${singleFaults.faults.verdict}`;
+  return (
+    <p class="sentence">
+      <b>{diagram.view === 'overview' ? `${lead}.` : lead}</b>
+      {diagram.view === 'overview' ? (
+        <span class={singleFaults?.version === version ? undefined : 'outdated'}>{verdict}</span>
+      ) : (
+        rest
+      )}
+    </p>
+  );
+}
+
+function Empty({ send }: { readonly send: Send }): VNode {
+  return (
+    <div class="empty">
+      <Icon name="group" size={32} />
+      <h1>Nothing to draw yet</h1>
+      <p>Declare nodes, disks and groups in the design, or start a new one.</p>
+      <Button primary onClick={() => send({ type: 'command', command: 'newDesign' })}>
+        New Design…
+      </Button>
+    </div>
+  );
+}
+
+export function Panel({ host }: { readonly host: Host }): VNode {
+  const { send } = host;
+  const [state, act] = useReducer(reduce, host.saved, initialState);
+  const [error, resetError] = useErrorBoundary((thrown: unknown) => {
+    send({ type: 'problem', message: thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown) });
+  }) as readonly [unknown, () => void];
+  const { uri, view, unfolded, search, selection, diagram, run, problem, connection } = state;
+  const size = useWindowSize();
+  const layout = layoutOf(size);
+  const width = run ? layout.diagramWidth : size.width;
+  const options: DiagramOptions = {
+    view,
+    width,
+    height: layout.diagramHeight,
+    unfolded,
+    search,
+    selected: selection?.id,
+  };
+  useConnection(host, act);
+  useLayoutEffect(() => {
+    if (connection === 0) return;
+    send({ type: 'options', options });
+    host.save({ uri, view, unfolded });
+  }, [connection, JSON.stringify(options)]);
+
+  if (error !== undefined) return <Failure message="" send={send} onRetry={resetError} />;
+  const drawing =
+    diagram &&
+    (diagram.shapes.length === 0 ? (
+      <Empty send={send} />
+    ) : (
+      <Drawing diagram={diagram} selected={selection?.id} act={act} send={send} />
+    ));
+  const failure = problem?.type === 'failed' && <Failure message={problem.message} send={send} />;
+  const onView = (next: typeof view): void => act({ type: 'view', view: next });
+  const onFind = (): void => act({ type: 'search', search: '' });
+  return (
+    <div class={layout.isCompact ? 'panel compact' : 'panel'}>
+      <header class="controls">
+        {search === undefined ? (
+          <ViewTabs view={view} asList={run !== undefined && !layout.isWide} onView={onView} />
+        ) : (
+          <SearchField search={search} diagram={diagram} act={act} />
+        )}
+        {run ? <RunControls run={run} onFind={onFind} send={send} /> : <DesignControls onFind={onFind} send={send} />}
+      </header>
+      {run ? (
+        <Simulation
+          run={run}
+          layout={layout}
+          send={send}
+          below={<SelectionDetails state={state} act={act} send={send} />}
+        >
+          {failure}
+          <Headline run={run} send={send} />
+          {drawing}
+        </Simulation>
+      ) : (
+        <main key={`${uri} ${diagram?.view ?? ''}`} class="scroller">
+          <div class="content" style={{ width: `${width}px` }}>
+            {failure}
+            <Sentence state={state} send={send} />
+            {drawing}
+            <SelectionDetails state={state} act={act} send={send} />
+            {diagram?.view === 'overview' && diagram.shapes.length > 0 && <SingleFaults state={state} send={send} />}
+            {state.findings && <Findings findings={state.findings} send={send} />}
+          </div>
+        </main>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,97 @@
+/** What the panel says about the selected element: its state, its findings, what needs it, and what can be done with it. */
+
+import type { VNode } from 'preact';
+import type { Diagram } from '../../src/protocol/diagram';
+import { KindIcon } from '../shared/KindIcon';
+import { Button, IconButton, LinkButton } from '../ui/controls';
+import { Icon } from '../ui/icons';
+import { faultOf } from './faults';
+import type { Send } from './host';
+import { Finding } from './Lists';
+import type { Action, PanelState } from './state';
+
+type Act = (action: Action) => void;
+
+function Dependents({
+  dependents,
+  act,
+}: {
+  readonly dependents: NonNullable<Diagram['dependents']>;
+  readonly act: Act;
+}): VNode {
+  const { name, count, listed } = dependents;
+  return (
+    <>
+      <ul class="rows" aria-label={`What needs ${name}`}>
+        {listed.map(({ element, kind, name: own, detail }) => (
+          <li key={element}>
+            <button type="button" onClick={() => act({ type: 'select', id: element })}>
+              <span class="with-icon name">
+                <KindIcon kind={kind} />
+                <b>{own}</b>
+              </span>
+              <span class="quiet">{detail}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {count > listed.length && <p class="quiet">{`and ${count - listed.length} more`}</p>}
+    </>
+  );
+}
+
+interface SelectionProps {
+  readonly state: PanelState;
+  readonly act: Act;
+  readonly send: Send;
+}
+
+/** An element that was clicked stays in view at the lower edge. One that follows the cursor only lists what needs it. */
+export function SelectionDetails({ state, act, send }: SelectionProps): VNode | null {
+  const { selection, diagram, run } = state;
+  const shape = diagram?.shapes.find(({ element }) => element === selection?.id);
+  if (!selection || !diagram || !shape || (!selection.isPicked && !diagram.dependents)) return null;
+  const { id, isPicked } = selection;
+  const { dependents } = diagram;
+  const details = state.details?.id === id ? state.details.details : undefined;
+  const facts = [...(details?.facts ?? []).map(({ label, value }) => `${label}: ${value}`), ...(details?.notes ?? [])];
+  const action = faultOf(id);
+  const otherView = diagram.view === 'dependencies' ? 'storage' : 'dependencies';
+  return (
+    <section class={isPicked ? 'selection picked' : 'selection'} aria-label={`Selected: ${shape.name}`}>
+      <h2>
+        {dependents && dependents.count > 0 ? `If ${dependents.name} fails` : shape.name}
+        <span>{dependents && dependents.count > 0 ? 'these need it' : ''}</span>
+        <IconButton title="Clear the selection" onClick={() => act({ type: 'select', id: undefined })}>
+          <Icon name="close" />
+        </IconButton>
+      </h2>
+      <div class="selection-body">
+        {facts.length > 0 && <p class="quiet">{facts.join(' · ')}</p>}
+        {details && details.findings.length > 0 && (
+          <ul>
+            {details.findings.map((finding, index) => (
+              <Finding key={index} finding={finding} send={send} />
+            ))}
+          </ul>
+        )}
+        {dependents && dependents.count > 0 && <Dependents dependents={dependents} act={act} />}
+      </div>
+      <div class="actions">
+        {action !== undefined && (
+          <Button onClick={() => send({ type: 'simulate', action })}>
+            <span class="with-icon">
+              <Icon name="inject" size={14} />
+              {`Fail ${shape.name}`}
+            </span>
+          </Button>
+        )}
+        {run && <LinkButton onClick={() => send({ type: 'why', id })}>Explain State</LinkButton>}
+        <LinkButton onClick={() => act({ type: 'view', view: otherView })}>
+          {otherView === 'storage' ? 'Show in Storage' : 'Show Dependencies'}
+        </LinkButton>
+        <LinkButton onClick={() => send({ type: 'reveal', id, focus: true })}>Go to Text</LinkButton>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,131 @@
+/** The row of controls: the views, the search, and what can be done with a design. */
+
+import type { VNode } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Diagram, ViewName } from '../../src/protocol/diagram';
+import { Menu } from '../shared/Menu';
+import { Button, IconButton } from '../ui/controls';
+import { Icon } from '../ui/icons';
+import { scrollToShape } from './Drawing';
+import type { Send } from './host';
+import type { Action } from './state';
+
+const views: readonly (readonly [view: ViewName, label: string])[] = [
+  ['overview', 'Overview'],
+  ['dependencies', 'Dependencies'],
+  ['storage', 'Storage'],
+];
+
+interface ViewTabsProps {
+  readonly view: ViewName;
+  /** A drop-down list leaves space for the controls of a simulation. */
+  readonly asList: boolean;
+  readonly onView: (view: ViewName) => void;
+}
+
+export function ViewTabs({ view, asList, onView }: ViewTabsProps): VNode {
+  if (asList) {
+    return (
+      <select
+        aria-label="View"
+        value={view}
+        onChange={({ currentTarget }) => onView(views[currentTarget.selectedIndex]?.[0] ?? view)}
+      >
+        {views.map(([name, label]) => (
+          <option key={name} value={name}>
+            {label}
+          </option>
+        ))}
+      </select>
+    );
+  }
+  return (
+    <nav class="tabs" aria-label="View">
+      {views.map(([name, label]) => (
+        <button
+          key={name}
+          type="button"
+          data-label={label}
+          aria-current={name === view ? 'page' : undefined}
+          onClick={() => onView(name)}
+        >
+          {label}
+        </button>
+      ))}
+    </nav>
+  );
+}
+
+interface SearchFieldProps {
+  readonly search: string;
+  readonly diagram: Diagram | undefined;
+  readonly act: (action: Action) => void;
+}
+
+/** The server unfolds and marks the matches. Enter and Shift+Enter go from one to the next. */
+export function SearchField({ search, diagram, act }: SearchFieldProps): VNode {
+  const input = useRef<HTMLInputElement>(null);
+  const [position, setPosition] = useState(-1);
+  const matches = diagram?.shapes.filter(({ isMatch }) => isMatch) ?? [];
+  const count = diagram?.matches ?? 0;
+  const first = matches[0]?.id;
+  useEffect(() => {
+    if (search === '') input.current?.focus();
+    setPosition(-1);
+  }, [search]);
+  useEffect(() => {
+    if (first !== undefined) scrollToShape(first);
+  }, [first]);
+  const close = (): void => act({ type: 'search', search: undefined });
+  const onKeyDown = ({ key, shiftKey }: KeyboardEvent): void => {
+    if (key === 'Escape') close();
+    const next = (shiftKey ? Math.max(0, position) - 1 + matches.length : position + 1) % matches.length;
+    const shape = key === 'Enter' ? matches[next] : undefined;
+    if (!shape) return;
+    setPosition(next);
+    scrollToShape(shape.id);
+    if (shape.element !== undefined) act({ type: 'select', id: shape.element });
+  };
+  return (
+    <div class="search" role="search">
+      <input
+        ref={input}
+        type="text"
+        value={search}
+        placeholder="Find"
+        aria-label="Find in diagram"
+        onInput={({ currentTarget }) => act({ type: 'search', search: currentTarget.value })}
+        onKeyDown={onKeyDown}
+      />
+      <span role="status">
+        {search.trim() !== '' && `${count === 0 ? 'No' : count} ${count === 1 ? 'match' : 'matches'}`}
+      </span>
+      <IconButton title="Close the search (Escape)" onClick={close}>
+        <Icon name="close" />
+      </IconButton>
+    </div>
+  );
+}
+
+export function DesignControls({ onFind, send }: { readonly onFind: () => void; readonly send: Send }): VNode {
+  return (
+    <>
+      <span class="space" />
+      <IconButton title="Find (Ctrl+F)" onClick={onFind}>
+        <Icon name="find" />
+      </IconButton>
+      <Menu
+        items={[
+          ['Export Diagram…', () => send({ type: 'command', command: 'exportPicture' })],
+          ['New Design…', () => send({ type: 'command', command: 'newDesign' })],
+        ]}
+      />
+      <Button primary onClick={() => send({ type: 'command', command: 'simulateFailover' })}>
+        <span class="with-icon">
+          <Icon name="play" size={14} />
+          Simulate…
+        </span>
+      </Button>
+    </>
+  );
+}

@@ -1,0 +1,51 @@
+/** The connection of the panel to the extension. */
+
+import type { About, FromPanel, PanelState, Posted, ToPanel } from '../../src/protocol/panel';
+import { isRecord, isTexts, parsePanelState } from '../../src/protocol/parse';
+import { connectPage } from '../page-host';
+
+export type Send = (message: FromPanel) => void;
+
+/** What the page keeps while it is hidden, and over a restart. */
+export interface Saved extends PanelState {
+  readonly unfolded: readonly string[];
+}
+
+export interface Host {
+  readonly send: Send;
+  readonly listen: (receive: (message: ToPanel) => void) => void;
+  readonly saved: Saved | undefined;
+  readonly save: (state: Saved) => void;
+}
+
+function parseSaved(value: unknown): Saved | undefined {
+  const state = parsePanelState(value);
+  const unfolded = isRecord(value) ? value['unfolded'] : undefined;
+  return state && { ...state, unfolded: isTexts(unfolded) ? unfolded : [] };
+}
+
+/** The page trusts its extension. VS Code sends messages of its own, which have no type. */
+function isMessage(data: unknown): data is ToPanel {
+  return isRecord(data) && typeof data['type'] === 'string';
+}
+
+/** Can only be called once, because VS Code provides its interface only once. */
+export function connectHost(): Host {
+  const page = connectPage<ToPanel, Posted>((data) => (isMessage(data) ? data : undefined), undefined);
+  let about: About = { version: null, run: null };
+  let hadFocus = false;
+  page.listen((message) => {
+    if (message.type === 'diagram') about = { version: message.version, run: message.moment?.run ?? null };
+    // After each step, the debugger moves the focus to the editor.
+    if (message.type === 'keyboard' && hadFocus && !document.hasFocus()) window.focus();
+  });
+  return {
+    send: (message) => {
+      if (['goToStep', 'session', 'simulate'].includes(message.type)) hadFocus = document.hasFocus();
+      page.send({ about, message });
+    },
+    listen: (receive) => page.listen(receive),
+    saved: parseSaved(page.kept),
+    save: (state) => page.keep(state),
+  };
+}

@@ -1,0 +1,107 @@
+/** Everything that the panel shows: what the extension has sent, and what the user has chosen. */
+
+import type { Diagram, ShapeDetailsResult } from '../../src/protocol/diagram';
+import type { FindingsView, SingleFaultsView } from '../../src/protocol/overview';
+import type { Moment, ToPanel, ViewName } from '../../src/protocol/panel';
+import type { ResultView, SavingRow } from '../../src/protocol/result';
+import type { EventDetails, EventPage, RunView } from '../../src/protocol/run';
+import type { Saved } from './host';
+
+/** A simulation. Its step is always that of the diagram; the rest arrives later, or on request. */
+export interface RunState {
+  readonly moment: Moment;
+  readonly view?: RunView;
+  readonly page?: EventPage;
+  readonly details?: EventDetails;
+  readonly result?: ResultView;
+  readonly savings?: readonly SavingRow[];
+}
+
+export interface Selection {
+  readonly id: string;
+  /** Whether it was selected in the panel. Otherwise it follows the cursor. */
+  readonly isPicked: boolean;
+}
+
+export interface PanelState extends Saved {
+  /** Counts the `design` messages. After each, the extension needs the options again. */
+  readonly connection: number;
+  /** undefined while the search field is closed. */
+  readonly search?: string | undefined;
+  readonly selection?: Selection | undefined;
+  readonly version?: number;
+  readonly diagram?: Diagram;
+  readonly run?: RunState | undefined;
+  readonly details?: { readonly id: string; readonly details: ShapeDetailsResult };
+  readonly findings?: FindingsView;
+  readonly singleFaults?: { readonly version: number; readonly faults: SingleFaultsView };
+  readonly problem?: Extract<ToPanel, { readonly type: 'unreadable' | 'failed' }> | undefined;
+}
+
+export type Action =
+  | ToPanel
+  | { readonly type: 'select'; readonly id: string | undefined }
+  | { readonly type: 'toggle'; readonly id: string }
+  | { readonly type: 'search'; readonly search: string | undefined };
+
+export function initialState(saved: Saved | undefined): PanelState {
+  return { uri: '', view: 'overview', unfolded: [], ...saved, connection: 0 };
+}
+
+function withDesign(state: PanelState, uri: string, view: ViewName): PanelState {
+  const connection = state.connection + 1;
+  return uri === state.uri ? { ...state, view, connection } : { uri, view, unfolded: [], connection };
+}
+
+/** Adds an answer about a run, unless another run is shown by now. */
+function withAnswer(state: PanelState, run: string, answer: Partial<RunState>): PanelState {
+  return state.run?.moment.run === run ? { ...state, run: { ...state.run, ...answer } } : state;
+}
+
+export function reduce(state: PanelState, action: Action): PanelState {
+  switch (action.type) {
+    case 'design':
+      return withDesign(state, action.uri, action.view ?? state.view);
+    case 'view':
+      return { ...state, view: action.view };
+    case 'select':
+      return { ...state, selection: action.id === undefined ? undefined : { id: action.id, isPicked: true } };
+    case 'cursor':
+      if (action.id === state.selection?.id) return state;
+      return { ...state, selection: action.id === null ? undefined : { id: action.id, isPicked: false } };
+    case 'toggle': {
+      const others = state.unfolded.filter((id) => id !== action.id);
+      return { ...state, unfolded: others.length < state.unfolded.length ? others : [...others, action.id] };
+    }
+    case 'search':
+      return { ...state, search: action.search };
+    case 'diagram': {
+      const { version, diagram, moment } = action;
+      const isSameRun = moment?.run === state.run?.moment.run;
+      const run = moment && { ...(isSameRun && state.run), moment };
+      return { ...state, version, diagram, run, problem: undefined, ...(!isSameRun && { selection: undefined }) };
+    }
+    case 'unreadable':
+    case 'failed':
+      return { ...state, problem: action };
+    case 'details':
+      return { ...state, details: action };
+    case 'findings':
+      return { ...state, findings: action.findings };
+    case 'singleFaults':
+      return { ...state, singleFaults: action };
+    case 'run':
+      return withAnswer(state, action.run.run, { view: action.run });
+    case 'events':
+      return withAnswer(state, action.page.run, { page: action.page });
+    case 'event':
+      return withAnswer(state, action.details.run, { details: action.details });
+    case 'result':
+      return withAnswer(state, action.result.run, { result: action.result });
+    case 'savings':
+      return withAnswer(state, action.run, { savings: action.savings });
+    case 'keyboard':
+    case 'rasterize':
+      return state;
+  }
+}

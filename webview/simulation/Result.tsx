@@ -1,0 +1,104 @@
+/** What the last phase adds to its headline and the outages: expectations, and changes that would have helped. */
+
+import type { ComponentChildren, VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { SavingRow } from '../../src/protocol/result';
+import type { Send } from '../diagram/host';
+import type { RunState } from '../diagram/state';
+import { Button, LinkButton } from '../ui/controls';
+import { Icon } from '../ui/icons';
+import { Assumptions, Candidates, Disclosure, Expectations } from './parts';
+
+interface RemediesProps {
+  /** undefined while they are simulated. */
+  readonly savings: readonly SavingRow[] | undefined;
+  readonly isDown: boolean;
+  readonly send: Send;
+}
+
+function Remedies({ savings, isDown, send }: RemediesProps): VNode | null {
+  if (!isDown && savings?.length === 0) return null;
+  return (
+    <section class="remedies" aria-busy={savings === undefined}>
+      <h2>
+        {isDown ? 'What would have helped ' : 'What would have shortened it '}
+        <span>{savings ? 'each was simulated again' : 'simulating changes…'}</span>
+      </h2>
+      {savings?.length === 0 && <p class="quiet">No single change of the design prevents this outage.</p>}
+      <ul class="rows">
+        {savings?.map(({ title, line, cost, outcome }, saving) => (
+          <li key={title}>
+            <Icon name="idea" />
+            <div>
+              <b>{title}</b>
+              <p class="quiet">
+                {`Then: ${outcome} · `}
+                {line === null ? cost : <code>{line}</code>}
+              </p>
+            </div>
+            <Button title={`Show the change: ${title}`} onClick={() => send({ type: 'showSaving', saving, title })}>
+              Show Change
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface ResultProps {
+  readonly run: RunState;
+  readonly send: Send;
+  /** A further action. */
+  readonly more: ComponentChildren;
+}
+
+export function Result({ run: { moment, view, result, savings }, send, more }: ResultProps): VNode {
+  const isDown = view?.phases.at(-1)?.state === 'failed';
+  const hasOutages = isDown || view?.rows.some(({ outage }) => outage !== '' && outage !== 'none') === true;
+  useEffect(() => {
+    if (!result) send({ type: 'result' });
+    if (hasOutages && !savings) send({ type: 'savings' });
+  }, [moment.run, hasOutages]);
+  const { expectations = [], assumptions = [], wait } = result ?? {};
+  const passed = expectations.filter(({ state }) => state === 'passed').length;
+  return (
+    <div class="result">
+      {view?.bounded && (
+        <p class="notice">
+          <Icon name="warning" />
+          The run was stopped at the maximum number of events. More would have happened.
+        </p>
+      )}
+      {expectations.length > 0 && (
+        <section>
+          <h2>
+            Expectations <span>{`${passed} of ${expectations.length} passed`}</span>
+          </h2>
+          <Expectations rows={expectations} send={send} />
+        </section>
+      )}
+      {wait && (
+        <section>
+          <h2>{wait.title}</h2>
+          <Candidates candidates={wait.candidates} />
+        </section>
+      )}
+      {hasOutages && <Remedies savings={savings} isDown={isDown} send={send} />}
+      <div class="actions">
+        <Button primary onClick={() => send({ type: 'report' })}>
+          Save Report…
+        </Button>
+        <LinkButton onClick={() => send({ type: 'session', action: 'runAgain' })}>Run Again</LinkButton>
+        {more}
+      </div>
+      {assumptions.length > 0 && (
+        <section class="assumptions">
+          <Disclosure title="What the simulation assumed" isOpen={false}>
+            <Assumptions assumed={assumptions} send={send} />
+          </Disclosure>
+        </section>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+/** The controls of a simulation. *Next*, *Back* and *Play* go by phase. */
+
+import type { VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { SessionAction } from '../../src/protocol/run';
+import type { Send } from '../diagram/host';
+import type { RunState } from '../diagram/state';
+import { Menu } from '../shared/Menu';
+import { Button, IconButton, ToolButton } from '../ui/controls';
+import { Icon } from '../ui/icons';
+
+/** How long *Play* shows a phase, in ms. */
+const phase_ms = 2500;
+
+interface RunControlsProps {
+  readonly run: RunState;
+  readonly onFind: () => void;
+  readonly send: Send;
+}
+
+export function RunControls({ run: { moment, view }, onFind, send }: RunControlsProps): VNode {
+  const { step, steps } = moment;
+  const [isPlaying, setPlaying] = useState(false);
+  const isOver = step >= steps;
+  useEffect(() => {
+    if (isOver) setPlaying(false);
+    if (!isPlaying || isOver) return undefined;
+    const timer = setTimeout(() => send({ type: 'session', action: 'nextPhase' }), phase_ms);
+    return () => clearTimeout(timer);
+  }, [isPlaying, step, isOver]);
+  const act = (action: SessionAction) => (): void => {
+    setPlaying(false);
+    send({ type: 'session', action });
+  };
+  const goTo = (target: number) => (): void => send({ type: 'goToStep', step: Math.max(0, Math.min(steps, target)) });
+  return (
+    <>
+      <b class="run-title" title={view?.title}>
+        {view?.title}
+      </b>
+      <ToolButton title="Inject Fault…" icon={<Icon name="inject" />} disabled={!view} onClick={act('injectFault')}>
+        Inject Fault…
+      </ToolButton>
+      <IconButton
+        title={isPlaying ? 'Pause' : 'Play'}
+        disabled={!view || isOver}
+        onClick={() => setPlaying(!isPlaying)}
+      >
+        <Icon name={isPlaying ? 'pause' : 'play'} />
+      </IconButton>
+      <Menu
+        items={[
+          ['Next Event', goTo(step + 1)],
+          ['Previous Event', goTo(step - 1)],
+          ...(isOver ? [] : [['Continue to Breakpoint or End', act('continue')] as const]),
+          ['Run Again', act('runAgain')],
+          ['Branch Here', act('branchHere')],
+          ['Find', onFind],
+          ['Export Diagram…', () => send({ type: 'command', command: 'exportPicture' })],
+        ]}
+      />
+      <Button title="Previous phase" disabled={step <= (view?.phases[0]?.stop ?? step)} onClick={act('previousPhase')}>
+        <span class="with-icon">
+          <Icon name="left" size={14} />
+          <span class="label">Back</span>
+        </span>
+      </Button>
+      <Button primary title="Next phase" disabled={!view || isOver} onClick={act('nextPhase')}>
+        <span class="with-icon">
+          Next
+          <Icon name="right" size={14} />
+        </span>
+      </Button>
+      <IconButton title="End the simulation" disabled={!view} onClick={act('stop')}>
+        <Icon name="close" />
+      </IconButton>
+    </>
+  );
+}
