@@ -8,7 +8,7 @@ import type { Run } from '../src/run/trace';
 import { eventDetails } from '../src/server/run-view/details';
 import { eventPage } from '../src/server/run-view/events';
 import { linksInSlices } from '../src/server/run-view/links';
-import { runPictureInSlices, runViewOf } from '../src/server/run-view/view';
+import { timelineInSlices, runViewOf } from '../src/server/run-view/view';
 import { simulate } from '../src/simulation/simulate';
 import { stretches } from './debug';
 import { generateDesign } from './generate';
@@ -48,7 +48,7 @@ export async function measureTimeline(nodes: number, machines: number, places: P
   const run = longRun(cluster);
   const { length } = run.events;
   const views = many(sizes.views, () => processorTime(() => runViewOf(cluster, run, identity)).ms);
-  const slices = stretches(runPictureInSlices(cluster, run));
+  const slices = stretches(timelineInSlices(cluster, run));
   const links = stretches(linksInSlices(run));
   const view = runViewOf(cluster, run, identity);
   const filter = processorTime(() => eventPage(run, 'quorum', 0, 100)).ms;

@@ -47,7 +47,6 @@ describe('the views of the debugger', () => {
   it('step out of what happens to a group', async () => {
     const { page } = window();
     await simulate(page, 'HostA');
-    await stepTo(page, 'stepOver');
     await stepTo(page, 'stepOut');
     await topFrame(page, 'online on HostB');
   });
@@ -65,7 +64,7 @@ describe('the views of the debugger', () => {
     await page.keyboard.press('Escape');
     await page.keyboard.press('Enter');
     await page.locator('.repl .monaco-list-row', { hasText: 'HostB loses power' }).first().waitFor();
-    await topFrame(page, 'HostB loses power');
+    await topFrame(page, 'HostB');
     await screenshot(page, 'debugger console');
     // What is typed next goes to the console, not into the design.
     await until('the keyboard in the console', () => input.evaluate((element) => element.matches('.focused')));

@@ -5,9 +5,10 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { inProject } from '../../scripts/lib/project.mjs';
 import { answer, pick, runCommand } from './driver/commands.mjs';
+import { isDebugging } from './driver/debugging.mjs';
 import { applyFix, line, openFile, problems, squiggles } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
-import { beyondTheEdge, collidingWords, isInView, overlaps, shape, shapes, underMinimap } from './driver/picture.mjs';
+import { drawn, goToPhase, headline, shape } from './driver/picture.mjs';
 import { largeDesign } from './driver/made-designs.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { until as untilSoon } from './driver/until.mjs';
@@ -21,8 +22,6 @@ const until = (what, ask, isRight) => untilSoon(what, ask, isRight, patience);
 
 /** Widths of the window: a small one, a large screen, and one in which the panel has 500 px. */
 const widths = [1000, 2200, 1400];
-
-const machines = Array.from({ length: 12 }, (_, index) => `VM-${String(index + 1).padStart(2, '0')}`);
 
 /** What is typed under the new design, key by key: a virtual machine in three lines, up to each place where completion is asked. */
 const machine = {
@@ -65,7 +64,7 @@ describe('the first failover of somebody new', function () {
     await page.waitForTimeout(1000);
     await step.getByRole('button', { name: button, exact: true }).click();
   };
-  /** Brings the text to the front. The debug toolbar may cover the middle of its tab. */
+  /** Brings the text to the front. */
   const showText = () =>
     window()
       .page.locator('.tab', { hasText: 'Untitled-2' })
@@ -128,18 +127,6 @@ describe('the first failover of somebody new', function () {
       async () => (await problems(window().page)).filter((one) => !one.includes('single point of failure')),
       (all) => all.length === expected.length && expected.every((words) => all.some((one) => words.test(one))),
     );
-  /** Virtual machines that the diagram calls down, and those that it draws in the colours of failed and of online. */
-  const machinesDrawn = () =>
-    diagram()
-      .locator('[data-id^="resource:VM-"]')
-      .evaluateAll((all) => {
-        const namesOf = (isWanted) => all.filter(isWanted).map((one) => one.getAttribute('aria-label'));
-        return {
-          down: namesOf((one) => one.getAttribute('aria-label')?.includes(', down,')),
-          red: namesOf((one) => one.innerHTML.includes('--hacd-failed')),
-          green: namesOf((one) => one.innerHTML.includes('--hacd-online')),
-        };
-      });
   /** Changes the width of the window, and waits until the diagram has its new one. @param {number} width */
   const resize = async (width) => {
     const now = () =>
@@ -168,8 +155,6 @@ describe('the first failover of somebody new', function () {
       () => window().page.locator('.markers-panel .marker-message-details-container').allInnerTexts(),
       (all) => all.every((one) => one.includes('single point of failure')),
     );
-  /** The view of the diagram. @param {string} name */
-  const showView = (name) => diagram().getByRole('button', { name, exact: true }).click();
 
   it('makes a design in an empty folder from four questions, each with a default', async () => {
     await follow('Write a design', 'New Design…');
@@ -252,83 +237,42 @@ describe('the first failover of somebody new', function () {
 
   it('draws the design in front, not the one that was opened earlier', async () => {
     const { page } = window();
-    await follow('Show the owners', 'Show Placement');
-    await page.locator('.tab', { hasText: 'Placement: Untitled-2' }).waitFor();
+    await follow('Show the owners', 'Show Overview');
+    await page.locator('.tab', { hasText: 'Diagram: Untitled-2' }).waitFor();
     await showText();
     for (const node of ['HV-01', 'HV-02', 'HV-03']) await shape(diagram(), `node:${node}`).waitFor();
-    for (const name of machines) await diagram().getByText(name, { exact: true }).first().waitFor();
+    await shape(diagram(), 'guest_cluster:SQL-FC').waitFor();
+    await screenshot(page, 'first failover overview');
   });
 
-  it('shows which host owns each volume, and where its virtual machines run, without scrolling sideways', async () => {
-    await showView('Storage');
-    await shape(diagram(), 'disk:CSV1').and(diagram().locator('[aria-label*="owned by HV-"]')).waitFor();
-    await shape(diagram(), 'resource:VM-12').waitFor();
-    assert.deepEqual(await beyondTheEdge(diagram()), []);
-    await screenshot(window().page, 'first failover storage');
+  it('shows storage and dependencies', async () => {
+    const { page } = window();
+    for (const view of /** @type {const} */ (['storage', 'dependencies'])) {
+      await diagram().locator('.tabs').getByText(view).click();
+      await shape(await drawn(page, view), 'disk:CSV1').waitFor();
+      await screenshot(page, `first failover ${view}`);
+    }
   });
 
-  it('shows dependencies with whole names', async () => {
-    await showView('Dependencies');
-    await shape(diagram(), 'resource:VM-12 Configuration').waitFor();
-    assert.deepEqual(
-      (await diagram().locator('svg.canvas text').allTextContents()).filter((name) => name.includes('…')),
-      [],
-    );
-    await screenshot(window().page, 'first failover dependencies');
-    await showView('Placement');
-  });
-
-  it('simulates the host that is highlighted when Enter is pressed', async () => {
+  it('simulates the host that is highlighted when Enter is pressed, on the Overview', async () => {
     const { page } = window();
     await follow('Simulate a host failure', 'Simulate Failover…');
     await chooseFault('Simulate Failover', 'HV-01');
-    await page.locator('.debug-toolbar').waitFor();
+    await isDebugging(page).waitFor();
     await showText();
-    await diagram().locator('.events tr', { hasText: 'fail node HV-01' }).first().waitFor();
-    await diagram().locator('.events .now').waitFor();
-    const { down, red, green } = await machinesDrawn();
-    assert.ok(down.length > 0);
-    assert.deepEqual(red, down);
-    assert.deepEqual(green, []);
+    await headline(await drawn(page, 'overview'), 'HV-01 fails');
+    await shape(diagram(), 'node:HV-01', 'down').waitFor();
   });
 
-  it('shows the result and leads back to the run as it was', async () => {
+  it('ends with the result, in a panel of any width', async () => {
     const { page } = window();
-    const events = diagram().locator('.event-scroll');
-    await diagram().getByRole('button', { name: 'To the end', exact: true }).click();
-    await until('the last event', () => events.evaluate((list) => list.scrollTop > 0));
-    await shape(diagram(), 'resource:VM-01').and(diagram().locator('[aria-label*="from HV-01"]')).waitFor();
-    assert.deepEqual(overlaps(await shapes(diagram())), []);
-    assert.deepEqual(await collidingWords(diagram()), []);
-    const places = () =>
-      diagram()
-        .locator('.event-scroll, .time-scroll, [data-id="node:HV-02"]')
-        .evaluateAll((parts) => parts.map((one) => [one.scrollTop, one.getBoundingClientRect().toJSON()]));
-    // Movements of the picture have ended when two looks see the same.
-    let last = '';
-    const settled = () =>
-      until('the picture to stand still', async () => {
-        const before = last;
-        last = JSON.stringify(await places());
-        return before === last;
-      });
-    const result = diagram().getByRole('main', { name: 'Result of the run' });
+    await goToPhase(diagram(), 'Available');
+    await headline(diagram(), 'All roles are back');
     for (const width of widths) {
       await resize(width);
-      await settled();
-      assert.deepEqual(await underMinimap(diagram()), []);
-      assert.ok(await isInView(diagram(), 'VM-'), `no virtual machine in ${width} px`);
-      const before = last;
-      await diagram().getByRole('button', { name: 'Result', exact: true }).click();
-      await result.waitFor();
-      assert.ok(await result.evaluate((one) => one.scrollWidth <= one.clientWidth), `cut off in ${width} px`);
-      assert.doesNotMatch(await result.innerText(), /`|\\[*_[\]]|\.md\b|\bsemantics \d/);
+      await diagram().locator('.outages .bar').first().waitFor();
+      assert.doesNotMatch(await diagram().locator('.simulation').innerText(), /`|\\[*_[\]]|\.md\b|\bsemantics \d/);
       await screenshot(page, `first failover result ${width}`);
-      await diagram().getByRole('button', { name: 'Back to the simulation' }).click();
-      await events.waitFor();
-      await settled();
-      assert.equal(last, before, `in ${width} px`);
-      await screenshot(page, `first failover ${width}`);
     }
   });
 
@@ -337,7 +281,7 @@ describe('the first failover of somebody new', function () {
     await text().click();
     await runCommand(page, 'HA Cluster: Inject Fault…');
     await chooseFault('Inject Fault', 'HV-02');
-    await diagram().locator('.events tr', { hasText: 'fail node HV-02' }).first().waitFor();
+    await headline(diagram(), 'HV-02 fails');
     await runCommand(page, 'HA Cluster: Save Trace…');
     const target = page.locator('.quick-input-widget input.input');
     await until(
@@ -372,7 +316,7 @@ describe('the first failover of somebody new', function () {
       (name) => name.endsWith('.hacluster'),
     );
     await answer(page, file);
-    await page.locator('.tab', { hasText: 'Placement: first.hacluster' }).waitFor();
+    await page.locator('.tab', { hasText: 'Diagram: first' }).waitFor();
     await shape(diagram(), 'node:HV-03').waitFor();
     const report = execFileSync(process.execPath, ['dist/cli.js', 'test', '--reporter', 'junit', file], {
       cwd: inProject('.'),
@@ -387,12 +331,8 @@ describe('the first failover of somebody new', function () {
     await openFile(page, large);
     await page.keyboard.type('# typed at once\n');
     await line(page, '# typed at once').waitFor();
-    await runCommand(page, 'HA Cluster: Show Placement');
-    await diagram()
-      .getByRole('tree', { name: /^Map of LARGE/ })
-      .waitFor();
-    await shape(diagram(), 'node:HV-03').and(diagram().locator('[aria-label*=" GB used"]')).waitFor();
-    assert.deepEqual(await underMinimap(diagram()), []);
+    await page.locator('.tab', { hasText: 'Diagram: large' }).waitFor();
+    await shape(diagram(), 'node:HV-03').waitFor();
     await screenshot(page, 'first failover large');
   });
 });

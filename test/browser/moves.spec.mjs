@@ -48,7 +48,7 @@ describe('verifying moves', () => {
   it('opens the simulation behind the cell', async () => {
     const { page } = window();
     await frame.getByRole('button', { name: 'Step through this move' }).click();
-    await drawn(page, 'storage');
+    await drawn(page, 'overview');
     // The keyboard is in the panel, where F1 is the panel's.
     await focusEditor(page, name);
     await showRun(page);

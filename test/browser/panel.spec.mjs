@@ -1,73 +1,71 @@
-// Working on the picture in a real window: search, filter, card, collapsing, export, and themes.
+// The diagram panel beside the editor: how diagram and text follow each other, fixes, export and themes.
 import assert from 'node:assert/strict';
 import path from 'node:path';
-import { runCommand } from './driver/commands.mjs';
 import { watchPolicy } from './driver/console.mjs';
-import { openFile } from './driver/editor.mjs';
+import { designFile } from './driver/design.mjs';
+import { cursorAt, focusEditor, goTo, line, openFile, typeOver } from './driver/editor.mjs';
 import { faultOf, saveAs } from './driver/export.mjs';
-import { shape, shapes, showPicture } from './driver/picture.mjs';
+import { drawn, places, shape, showPicture } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
-import { until } from './driver/until.mjs';
+import { setTheme, themes } from './driver/theme.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
 const name = 'figure1.hacluster';
 
-describe('Working on the picture', () => {
+describe('the diagram panel', () => {
   const window = useWindow();
   let policy;
   let frame;
 
-  before(async () => {
+  it('opens beside the editor, which keeps the keyboard', async () => {
     const { page } = window();
     policy = watchPolicy(page);
     await openFile(page, name);
-    frame = await showPicture(page, 'dependencies');
+    frame = await showPicture(page, 'overview');
+    await frame.locator('.single-faults li', { hasText: 'HostA' }).waitFor();
+    assert.ok(await page.evaluate(() => document.activeElement?.closest('.editor-instance') !== null));
   });
 
-  it('finds by name and goes through what was found', async () => {
+  it('selects the element that the cursor is in', async () => {
+    const { page, folder } = window();
+    await goTo(page, designFile(folder, name).lineOf('virtual_machine "VM1"'), 5);
+    await shape(frame, 'resource:VM1').and(frame.locator('[aria-current="true"]')).waitFor();
+  });
+
+  it('leads from a shape to its declaration', async () => {
+    const { page, folder } = window();
+    await shape(frame, 'resource:VM2').click();
+    await frame.locator('.selection').getByRole('button', { name: 'Go to Text' }).click();
+    await cursorAt(page, designFile(folder, name).lineOf('virtual_machine "VM2"'));
+  });
+
+  it('keeps its shapes in place while a line is changed', async () => {
+    const before = await places(frame);
+    await typeOver(window(), name, { after: 'memory         = ', old: '4', text: '6' });
+    await shape(frame, 'resource:VM2').filter({ hasText: '6 GB' }).waitFor();
+    assert.deepEqual(await places(frame), before);
+  });
+
+  it('keeps the last diagram while the text cannot be read, and says so', async () => {
+    const { page, folder } = window();
+    const before = await places(frame);
+    await goTo(page, designFile(folder, name).lineOf('node "HostB"'), 1);
+    await page.keyboard.type('= ');
+    await frame.getByText(/cannot be read/).waitFor();
+    assert.deepEqual(await places(frame), before);
+    await page.keyboard.press('Backspace');
+    await page.keyboard.press('Backspace');
+    await frame.getByText(/cannot be read/).waitFor({ state: 'detached' });
+  });
+
+  it('applies the fix of a finding', async () => {
     const { page } = window();
-    await shape(frame, 'group:VM1').focus();
-    await page.keyboard.press('Control+f');
-    await page.keyboard.type('configuration');
-    await frame.getByText('2 found').waitFor();
-    await page.keyboard.press('Enter');
-    await frame.getByText('1 of 2').waitFor();
+    await typeOver(window(), name, { after: 'nodes = [HostA, Host', old: 'B', text: '' });
     await page.keyboard.press('Escape');
-  });
-
-  it('shows only what is filtered for', async () => {
-    const all = (await shapes(frame)).length;
-    await frame.getByRole('button', { name: 'Filter' }).click();
-    await frame.locator('.filters label', { hasText: 'Virtual machine' }).locator('input').check();
-    await frame.getByText(/^Hidden by the filter: \d+ shapes\.$/).waitFor();
-    assert.ok((await shapes(frame)).length < all);
-    await frame.locator('.message').getByText('Show all').click();
-    await until(
-      'all shapes',
-      async () => (await shapes(frame)).length,
-      (count) => count === all,
-    );
-  });
-
-  it('shows the details of a shape', async () => {
-    const { page } = window();
-    await shape(frame, 'resource:VM2').focus();
-    await page.keyboard.press('Space');
-    const card = frame.getByRole('dialog', { name: 'Virtual machine VM2' });
-    await card.getByText('Owner').waitFor();
-    await screenshot(page, 'hover-card');
-    await page.keyboard.press('Escape');
-    await card.waitFor({ state: 'detached' });
-  });
-
-  it('closes a group and opens it again', async () => {
-    const { page } = window();
-    await shape(frame, 'resource:VM2').focus();
-    await page.keyboard.press('-');
-    await shape(frame, 'resource:VM2').waitFor({ state: 'detached' });
-    await shape(frame, 'group:VM2').and(frame.locator('[aria-label*="inside"]')).waitFor();
-    await page.keyboard.press('+');
-    await shape(frame, 'resource:VM2').waitFor();
+    const fix = frame.locator('.findings').getByRole('button', { name: 'Change to HostB' });
+    await fix.click();
+    await line(page, 'nodes = [HostA, HostB').waitFor();
+    await fix.waitFor({ state: 'detached' });
   });
 
   for (const [format, what] of [
@@ -78,6 +76,8 @@ describe('Working on the picture', () => {
   ]) {
     it(`saves what it shows as ${format}`, async () => {
       const { page, folder } = window();
+      await frame.locator('.tabs').getByText('Dependencies').click();
+      await drawn(page, 'dependencies');
       const bytes = await saveAs(page, frame, format, path.join(folder, 'figure1 dependencies'));
       const text = bytes.toString(format === 'PNG' ? 'latin1' : 'utf8');
       assert.match(text, what);
@@ -85,15 +85,22 @@ describe('Working on the picture', () => {
     });
   }
 
+  it('follows the design in front, in the same view', async () => {
+    const { page } = window();
+    await focusEditor(page, name);
+    await openFile(page, 'three-node-lab.hacluster');
+    await page.locator('.tab', { hasText: 'Diagram: three-node-lab' }).waitFor();
+    await shape(await drawn(page, 'dependencies'), 'disk:CSV2').waitFor();
+  });
+
   it('follows the theme without reloading', async () => {
     const { page } = window();
     await frame.locator('body').evaluate((body) => body.setAttribute('data-same', 'yes'));
-    const classes = () => frame.locator('body').getAttribute('class');
-    const before = await classes();
-    await runCommand(page, 'Preferences: Toggle between Light/Dark Themes');
-    await until('the other theme', classes, (now) => now !== before);
+    for (const theme of Object.keys(themes)) {
+      await setTheme(page, theme);
+      await screenshot(page, `dependencies ${theme}`);
+    }
     assert.equal(await frame.locator('body').getAttribute('data-same'), 'yes');
-    assert.equal((await shapes(frame)).length > 0, true);
   });
 
   it('keeps to its policy all the while', () => {

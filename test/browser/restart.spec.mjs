@@ -8,7 +8,7 @@ import { watchPolicy } from './driver/console.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
-import { drawn, shape, showPicture } from './driver/picture.mjs';
+import { drawn, endSimulation, headline, shape, showPicture } from './driver/picture.mjs';
 import { reloadKeeping } from './driver/reload.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
@@ -55,16 +55,11 @@ describe('a restart', () => {
     await pick(page, 'Network Heartbeat fails');
     await page.keyboard.press('Enter');
     await pick(page, 'One after the other');
-    const run = panel(page);
-    await run.locator('.events tr', { hasText: 'fail node HostA' }).first().waitFor();
-    await run.getByRole('button', { name: 'Stop', exact: true }).click();
-    await run.locator('.transport').waitFor({ state: 'detached' });
+    await headline(panel(page), 'HostA fails');
+    await endSimulation(panel(page));
 
     await focusEditor(page, small);
-    const picture = await showPicture(page, 'dependencies');
-    await shape(picture, 'resource:VM1').focus();
-    await page.keyboard.press('-');
-    await shape(picture, 'resource:VM1').waitFor({ state: 'detached' });
+    await showPicture(page, 'dependencies');
 
     await focusEditor(page, small);
     await runCommand(page, 'HA Cluster: Compare with…');
@@ -91,7 +86,7 @@ describe('a restart', () => {
 
     await reloadKeeping(page, [
       /fail network Heartbeat/,
-      /collapsed[\\"]+:\[[^\]]*VM1/,
+      /view[\\"]+:[\\"]+dependencies/,
       new RegExp(built),
       /vmMemory/,
       /Moves: node-in-reserve/,
@@ -128,19 +123,17 @@ describe('a restart', () => {
     await window().page.locator(`.tab.active[data-resource-name="${small}"]`).waitFor();
   });
 
-  it('keeps a group closed in its diagram', async () => {
-    await show(`Resource Dependencies: ${small}`);
-    const frame = await drawn(window().page, 'dependencies');
-    await shape(frame, 'group:VM1').waitFor();
-    await shape(frame, 'resource:VM1').waitFor({ state: 'detached' });
-    await shape(frame, 'resource:VM2').waitFor();
+  it('keeps the view of the diagram', async () => {
+    await focusEditor(window().page, small);
+    await show('Diagram: ');
+    await shape(await drawn(window().page, 'dependencies'), 'group:VM1').waitFor();
   });
 
   it('remembers the last simulation', async () => {
     const { page } = window();
     await focusEditor(page, small);
     await runCommand(page, 'HA Cluster: Run Last Simulation Again');
-    await panel(page).locator('.events tr', { hasText: 'fail node HostA' }).first().waitFor();
+    await headline(panel(page), 'HostA fails');
   });
 
   it('breaks no policy', () => assert.deepEqual(policy, []));

@@ -2,9 +2,8 @@
 import { answer, listed, pick, pickFromMenu, runCommand } from './driver/commands.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
-import { drawn } from './driver/picture.mjs';
+import { drawn, endSimulation, fromMenu, headline } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
-import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
 const name = 'figure1.hacluster';
@@ -30,9 +29,6 @@ async function moveTo(page, group, node) {
   await pick(page, node);
 }
 
-/** @param {FrameLocator} frame @param {string} text text of the event at which the simulation is paused */
-const standsAt = (frame, text) => frame.locator('.events .now', { hasText: text }).waitFor();
-
 describe('a paused run', () => {
   const window = useWindow();
   /** @type {FrameLocator} */
@@ -43,11 +39,11 @@ describe('a paused run', () => {
     await openFile(page, name);
     await runCommand(page, 'HA Cluster: Simulate Failover…');
     await choose(page, 'VM1 crashes');
-    frame = await drawn(page, 'storage');
-    await standsAt(frame, 'VM1');
+    frame = await drawn(page, 'overview');
+    await headline(frame, 'VM1');
     await frame.getByRole('button', { name: 'Inject Fault…' }).click();
     await choose(page, 'Network Heartbeat fails');
-    await standsAt(frame, 'Heartbeat');
+    await headline(frame, 'Heartbeat');
   });
 
   it('takes a fault from the palette', async () => {
@@ -55,25 +51,25 @@ describe('a paused run', () => {
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Inject Fault…');
     await choose(page, 'HostB loses power');
-    await standsAt(frame, 'HostB loses power');
+    await headline(frame, 'HostB');
   });
 
   it('moves a group from the palette', async () => {
     const { page } = window();
     await runCommand(page, 'HA Cluster: Move Group…');
     await moveTo(page, 'VM2', 'HostB');
-    await standsAt(frame, 'VM2');
+    await headline(frame, 'VM2');
   });
 
   it('moves a group from the menu of its panel', async () => {
     const { page } = window();
     const column = page.locator('.editor-group-container', {
-      has: page.locator('.tab', { hasText: 'Storage Ownership' }),
+      has: page.locator('.tab', { hasText: 'Diagram: ' }),
     });
     await column.locator('.editor-actions .codicon-toolbar-more').click();
     await pickFromMenu(page, 'Move Group…');
     await moveTo(page, 'VM1', 'HostB');
-    await standsAt(frame, 'VM1');
+    await headline(frame, 'VM1');
     await screenshot(page, 'run commands');
   });
 
@@ -85,12 +81,16 @@ describe('a paused run', () => {
     const moves = panel(page);
     await moves.locator('tbody tr', { hasText: 'RECORDS-01' }).locator('td', { hasText: 'starts' }).first().click();
     await moves.getByRole('button', { name: 'Step through this move' }).click();
-    await page.locator('.tab.active', { hasText: `Storage Ownership: ${other}` }).waitFor();
-    await standsAt(panel(page), 'RECORDS-01');
+    await page.locator('.tab.active', { hasText: 'Diagram: node-in-reserve' }).waitFor();
+    await headline(panel(page), 'RECORDS-01');
     await screenshot(page, 'run commands two runs');
-    await page.locator('.tab', { hasText: `Storage Ownership: ${name}` }).click();
-    await standsAt(panel(page), 'VM1');
-    await until('both sessions', async () => (await page.locator('.debug-toolbar select option').count()) === 2);
+    await focusEditor(page, name);
+    await headline(panel(page), 'VM1');
+  });
+
+  it('is branched from its panel', async () => {
+    await fromMenu(frame, 'Branch Here');
+    await window().page.locator('.tab', { hasText: 'a branch' }).waitFor();
   });
 });
 
@@ -107,19 +107,16 @@ describe('several faults', () => {
   };
   /** @param {string} text @param {string} time */
   const happensAt = (text, time) =>
-    panel(window().page).locator('.events tr', { hasText: text }).locator('.when', { hasText: time }).first().waitFor();
+    panel(window().page).locator('.phases li', { hasText: text }).locator('.when', { hasText: time }).first().waitFor();
 
   it('happen one after the other', async () => {
     const { page } = window();
     await openFile(page, name);
     await chooseTwo();
     await pick(page, 'One after the other');
-    await happensAt('fail node HostA', '0 s');
-    await panel(page).locator('.filter-field').click();
-    await page.keyboard.type('fail network');
-    await happensAt('fail network Heartbeat', '1 min');
-    await panel(page).getByRole('button', { name: 'Stop', exact: true }).click();
-    await panel(page).locator('.transport').waitFor({ state: 'detached' });
+    await happensAt('HostA fails', '0 s');
+    await happensAt('Heartbeat fails', '1 min');
+    await endSimulation(panel(page));
   });
 
   it('happen when one says', async () => {
@@ -130,17 +127,14 @@ describe('several faults', () => {
     await answer(page, '0s');
     await page.locator('.quick-input-widget', { hasText: '(2 of 2)' }).waitFor();
     await answer(page, '90s');
-    await panel(page).locator('.filter-field').click();
-    await page.keyboard.type('fail network');
-    await happensAt('fail network Heartbeat', '1 min 30');
+    await happensAt('Heartbeat fails', '1 min 30');
   });
 
   it('are run again', async () => {
     const { page } = window();
-    await panel(page).getByRole('button', { name: 'Stop', exact: true }).click();
-    await panel(page).locator('.transport').waitFor({ state: 'detached' });
+    await endSimulation(panel(page));
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Run Last Simulation Again');
-    await panel(page).locator('.events tr', { hasText: 'fail node HostA' }).first().waitFor();
+    await happensAt('Heartbeat fails', '1 min 30');
   });
 });

@@ -72,7 +72,7 @@ describe('verifying the failure tolerance', () => {
   it('steps through the failure', async () => {
     const { page } = window();
     await frame.getByRole('button', { name: 'Step through' }).click();
-    await drawn(page, 'storage');
+    await drawn(page, 'overview');
     // The keyboard is in the panel, where F1 is the panel's.
     await focusEditor(page, name);
     await showRun(page);

@@ -3,6 +3,7 @@ import { listed, pick, runCommand } from './driver/commands.mjs';
 import { debug, showRun } from './driver/debugging.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
+import { headline } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
@@ -19,31 +20,35 @@ describe('two simulations of one design', () => {
     await pick(page, fault);
     await page.keyboard.press('Enter');
   };
-  /** @param {string} event what has just happened in the run that both are to show */
-  const bothShow = async (event) => {
+  /** @param {string} title of the run that both are to show @param {string} event its current event */
+  const bothShow = async (title, event) => {
     const { page } = window();
-    await page.locator('.debug-call-stack .stack-frame').first().filter({ hasText: event }).waitFor();
-    await panel(page).locator('.events .now', { hasText: event }).waitFor();
+    await page.locator('.debug-call-stack .stack-frame', { hasText: event }).first().waitFor();
+    await headline(panel(page), title);
   };
+  const [first, second] = [
+    ['HostA fails', 'Group VM2 is offline on HostA'],
+    ['VM1 crashes', 'Group VM1 is failed on HostA'],
+  ];
 
   it('are shown one at a time: first the one that was begun last', async () => {
     const { page } = window();
     await openFile(page, name);
     await simulate('HostA loses power');
     await showRun(page);
-    await bothShow('HostA loses power');
+    await bothShow(...first);
     await simulate('VM1 crashes');
-    await bothShow('VM1 fails on HostA');
+    await bothShow(...second);
     await screenshot(page, 'two runs');
   });
 
-  it('are shown as one chooses in the debug toolbar', async () => {
-    await window().page.locator('.debug-toolbar select').selectOption({ label: 'Fail node HostA' });
-    await bothShow('HostA loses power');
+  it('are shown as one chooses in the call stack', async () => {
+    await window().page.locator('.debug-call-stack .session', { hasText: 'Fail node HostA' }).click();
+    await bothShow(...first);
   });
 
   it('leave the other one in view when one is stopped', async () => {
     await debug(window().page, 'stop');
-    await bothShow('VM1 fails on HostA');
+    await bothShow(...second);
   });
 });

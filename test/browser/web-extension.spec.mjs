@@ -96,7 +96,7 @@ describe('the extension in the browser', () => {
   });
 
   it('draws', async () => {
-    const frame = await showPicture(page, 'storage');
+    const frame = await showPicture(page, 'overview');
     await shape(frame, 'resource:VM2').waitFor();
   });
 

@@ -71,7 +71,7 @@ describe('starting', () => {
     ['an unknown node', { faults: ['0s fail node HostZ'] }, "no node 'HostZ'"],
     ['a fault that is no action', { faults: ['0s explode HostA'] }, '“0s explode HostA” cannot be read.'],
     ['a time that is none', { ...failHostA, until: 'soon' }, '“soon” is not a valid time'],
-    ['an unknown granularity', { ...failHostA, stopAt: 'noon' }, 'must be one of event, action, group, end'],
+    ['an unknown granularity', { ...failHostA, stopAt: 'noon' }, 'must be one of phase, event, action, group, end'],
     ['faults that are no list', { faults: 'fail node HostA' }, '“faults” in the launch configuration must be a list'],
   ])('says in words what is wrong with %s', (_what, launch, words) => {
     session.ask('initialize', { adapterID: 'hacluster', pathFormat: 'path' });
@@ -140,6 +140,39 @@ describe('stepping', () => {
     const second = session.move('next');
     expect([first, second]).toEqual(['0 s  Group VM2 is offline on HostA', '5.0 s  Group VM2 is now owned by HostB']);
     expect(session.move('stepBack')).toBe(first);
+  });
+
+  it('goes from phase to phase, and by single events into one', () => {
+    session.start({ ...failHostA, stopAt: 'phase' });
+    const steps = [session.playback()?.step];
+    for (const command of ['next', 'next', 'stepIn', 'next', 'stepBack', 'stepBack'] as const) {
+      session.move(command);
+      steps.push(session.playback()?.step);
+    }
+    expect(steps).toEqual([6, 9, 14, 15, 21, 14, 9]);
+  });
+
+  it('goes by phase for the panel whatever the size of a step is, and does not end with the last one', () => {
+    session.start(failHostA);
+    const steps = ['nextPhase', 'nextPhase', 'nextPhase', 'nextPhase', 'nextPhase', 'previousPhase'].map((command) => {
+      session.ask(command);
+      return session.playback()?.step;
+    });
+    expect(steps).toEqual([6, 9, 14, 21, 21, 14]);
+  });
+
+  it('gives an injected fault a phase of its own', () => {
+    session.start({ ...failHostA, stopAt: 'phase' });
+    session.ask('inject', { action: 'fail network Heartbeat' });
+    expect(session.frames()[0]?.name).toBe('0 s  Network Heartbeat fails');
+    session.move('stepBack');
+    expect(session.playback()?.step).toBe(6);
+  });
+
+  it('stops at a breakpoint inside a phase', () => {
+    session.start({ ...failHostA, stopAt: 'phase', startAt: 10 }, [{ line: at('group "VM2"') }]);
+    session.ask('nextPhase');
+    expect(session.frames()[0]?.name).toBe('5.0 s  Group VM2 is now owned by HostB');
   });
 
   it('steps out of what follows from one action, to the next', () => {

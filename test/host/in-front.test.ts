@@ -10,10 +10,10 @@ const failure = ['fail node HostA'];
 
 /** Commands that open a page about a design, and the title of its tab. */
 const pages = `
-  hacluster.showDependencies | Resource Dependencies
-  hacluster.showStorage      | Storage Ownership
-  hacluster.showPlacement    | Placement
-  hacluster.verifyMoves      | Moves`;
+  hacluster.showDependencies | Diagram: front-2
+  hacluster.showStorage      | Diagram: front-2
+  hacluster.showPlacement    | Diagram: front-2
+  hacluster.verifyMoves      | Moves: front-2.hacluster`;
 
 /** Commands that start a session, and their arguments in addition to the design. */
 const starts: readonly (readonly [command: string, given: readonly unknown[]])[] = [
@@ -65,7 +65,7 @@ describe('commands without a design', () => {
     it(`${command} shows the design that was in front last, while the walkthrough covers it`, async () => {
       await coverTexts();
       await vscode.commands.executeCommand(command);
-      await until('the page', () => titles().includes(`${title}: front-2.hacluster`), titles);
+      await until('the page', () => titles().includes(title), titles);
       assert.equal(titles().length, 1);
     });
   }
@@ -82,7 +82,6 @@ describe('commands without a design', () => {
   it('act on the design of the panel in front', async () => {
     await vscode.commands.executeCommand('hacluster.showStorage', first);
     await until('the picture', () => titles().length > 0);
-    await vscode.window.showTextDocument(second);
     await vscode.commands.executeCommand('workbench.action.focusSecondEditorGroup');
     await until('the panel in front', () => vscode.window.activeTextEditor === undefined);
     await vscode.commands.executeCommand('hacluster.simulateFailover', undefined, failure);

@@ -51,7 +51,7 @@ describe('launch configurations', () => {
   it('are completed: how far a step goes', async () => {
     await until('the values', async () => {
       const all = await offeredIn('"stopAt": |');
-      return ['event', 'action', 'group', 'end'].every((value) => all.some((one) => one.includes(value)));
+      return ['phase', 'event', 'action', 'group', 'end'].every((value) => all.some((one) => one.includes(value)));
     });
   });
 });

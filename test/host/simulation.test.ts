@@ -88,9 +88,9 @@ describe('simulations', () => {
     assert.deepEqual(await consoleOf(), first);
   });
 
-  it('open the storage picture when none is open', async () => {
+  it('open the panel when it is closed', async () => {
     await simulate(design, failHostA);
-    await until('the picture', () => pictureTabs().some(({ label }) => label.startsWith('Storage Ownership')));
+    await until('the picture', () => pictureTabs().some(({ label }) => label.startsWith('Diagram')));
   });
 
   it('run a design that has no file', async () => {
@@ -106,6 +106,7 @@ describe('simulations', () => {
     await vscode.commands.executeCommand('hacluster.simulateFailover', design, ['fail node HostA']);
     const session = await until('the session', activeSession);
     assert.equal(session.name, 'Fail node HostA');
+    assert.equal(session.configuration['stopAt'], 'phase');
     assert.deepEqual(session.configuration['faults'], ['0s fail node HostA']);
   });
 });

@@ -1,42 +1,35 @@
 import { describe, expect, it } from 'vitest';
 import { parseFromPanel, parsePanelState, parsePosted } from '../../src/protocol/parse';
 
+const range = { start: { line: 1, character: 2 }, end: { line: 1, character: 5 } };
+
 describe('messages of a panel', () => {
   it.each([
-    { type: 'ready', view: 'storage', collapsed: ['node:HostA'] },
-    { type: 'collapse', collapsed: [] },
-    { type: 'details', id: 'disk:LUN2' },
-    { type: 'fix', id: 'resource:VM1', code: 'vm/storage-dependency-missing', title: 'Make VM1 depend on LUN1' },
+    { type: 'ready' },
+    { type: 'options', options: { view: 'storage', width: 540, unfolded: [] } },
+    {
+      type: 'options',
+      options: { view: 'overview', width: 540, height: 290, unfolded: ['a'], search: 'b', selected: 'c' },
+    },
+    { type: 'fix', uri: 'file:///a.hacluster', range, title: 'Make VM1 depend on LUN1' },
     { type: 'rule', code: 'vm/storage-dependency-missing' },
     { type: 'problem', message: 'm' },
-    { type: 'view', view: 'dependencies' },
-    { type: 'around', around: { id: 'node:HostA', steps: 2 } },
-    { type: 'around', around: null },
-    { type: 'parts', ids: ['group:G'] },
-    { type: 'search', words: 'sql' },
-    { type: 'compare', node: 'HostA' },
-    { type: 'compare', node: null },
-    { type: 'stepThrough', node: 'HostA' },
-    { type: 'showWay', node: 'HostA', way: 0, title: 't' },
-    { type: 'reveal', id: 'disk:LUN2' },
-    { type: 'line', line: 0 },
+    { type: 'simulate', action: 'fail node HostA' },
+    { type: 'reveal', id: 'disk:LUN2', focus: true },
     { type: 'goToStep', step: 0 },
     { type: 'events', words: 'VM2', first: 100, count: 100 },
     { type: 'event', step: 7 },
     { type: 'session', action: 'runAgain' },
     { type: 'place', uri: 'file:///a.hacluster', line: 3 },
     { type: 'command', command: 'simulateFailover' },
-    { type: 'export', format: 'svg', svg: '<svg/>' },
-    { type: 'export', format: 'png', bytes: new Uint8Array([137, 80]) },
-    { type: 'export', format: 'mermaid', shown: null },
-    { type: 'export', format: 'dot', shown: ['disk:LUN2'] },
-    { type: 'export', format: 'dot', shown: ['node:HostA'], whole: ['disk:LUN2'] },
+    { type: 'png', bytes: new Uint8Array([137, 80]) },
+    { type: 'png', bytes: null },
   ])('%j is taken', (message) => {
     expect(parseFromPanel(message)).toEqual(message);
   });
 
   it('loses what does not belong to it', () => {
-    expect(parseFromPanel({ type: 'reveal', id: 'disk:LUN2', extra: 1 })).toEqual({ type: 'reveal', id: 'disk:LUN2' });
+    expect(parseFromPanel({ type: 'why', id: 'disk:LUN2', extra: 1 })).toEqual({ type: 'why', id: 'disk:LUN2' });
   });
 
   it.each([
@@ -45,11 +38,11 @@ describe('messages of a panel', () => {
     'ready',
     [],
     {},
-    { type: 'ready', view: 'cellar' },
-    { type: 'ready', view: 'toString' },
-    { type: 'line', line: -1 },
-    { type: 'line', line: 1.5 },
-    { type: 'line', line: '3' },
+    { type: 'options', options: { view: 'toString', width: 540 } },
+    { type: 'options', options: { view: 'storage', width: '540' } },
+    { type: 'options', options: { view: 'storage', width: 540, unfolded: [1] } },
+    { type: 'options', options: { view: 'storage', width: 540, search: 1 } },
+    { type: 'place', uri: 'file:///a.hacluster', line: 1.5 },
     { type: 'goToStep', step: -1 },
     { type: 'goToStep' },
     { type: 'events', words: 'VM2', first: 0 },
@@ -59,20 +52,11 @@ describe('messages of a panel', () => {
     { type: 'place', line: 3 },
     { type: 'command', command: 'workbench.action.quit' },
     { type: 'command', command: 'constructor' },
-    { type: 'ready', view: 'storage' },
-    { type: 'around', around: { id: 'node:HostA' } },
-    { type: 'around' },
-    { type: 'parts', ids: 'group:G' },
-    { type: 'search', words: 1 },
-    { type: 'collapse', collapsed: [1] },
-    { type: 'fix', id: 'resource:VM1' },
+    { type: 'fix', uri: 'file:///a.hacluster', range: { start: {} }, title: 't' },
+    { type: 'simulate' },
+    { type: 'manual', page: '../secret.md' },
     { type: 'rule', code: 7 },
-    { type: 'export', svg: '<svg/>' },
-    { type: 'export', format: 'svg', svg: 7 },
-    { type: 'export', format: 'png', bytes: 'abc' },
-    { type: 'export', format: 'dot' },
-    { type: 'export', format: 'dot', shown: [], whole: 'disk:LUN2' },
-    { type: 'export', format: 'exe', svg: '<svg/>' },
+    { type: 'png', bytes: 'abc' },
   ])('%j is none', (message) => {
     expect(parseFromPanel(message)).toBeUndefined();
   });
@@ -105,7 +89,10 @@ describe('the state kept for a panel', () => {
       { uri: 'file:///a', view: 'storage', zoom: 2 },
       { uri: 'file:///a', view: 'storage' },
     ],
-    [{ uri: 'file:///a', view: 'cellar' }, undefined],
+    [
+      { uri: 'file:///a', view: 'placement' },
+      { uri: 'file:///a', view: 'overview' },
+    ],
     [{ view: 'storage' }, undefined],
     [undefined, undefined],
   ])('%j gives %j', (kept, state) => {

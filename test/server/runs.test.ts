@@ -33,7 +33,7 @@ describe('a run in the server', () => {
   it('is available as a whole, as pages of events and as details of one event', async () => {
     await begin('one');
     const view = await client.request(methods.run, { uri, run: 'one' });
-    expect(view).toMatchObject({ run: 'one', session: 'one', subtitle: 'HV-CLUSTER, version 2008' });
+    expect(view).toMatchObject({ run: 'one', session: 'one', title: 'HostA fails' });
     const page = await client.request(methods.runEvents, { uri, run: 'one', words: 'placement', first: 0, count: 10 });
     expect(page?.rows.length).toBe(page?.total);
     const decision = page?.rows[0]?.id ?? 0;
@@ -66,11 +66,11 @@ describe('a run in the server', () => {
 
   it('says when the text has changed since it began', async () => {
     await begin('one');
-    const before = await client.request(methods.picture, { uri, view: 'storage' });
+    const before = await client.request(methods.diagram, { uri, view: 'storage', width: 540 });
     expect(before).toMatchObject({ moment: { run: 'one' } });
     expect(before).not.toMatchObject({ moment: { outdated: true } });
     client.change(uri, 2, [{ text: figure1.replace('size = 200GB', 'size = 300GB') }]);
-    expect(await client.request(methods.picture, { uri, view: 'storage' })).toMatchObject({
+    expect(await client.request(methods.diagram, { uri, view: 'storage', width: 540 })).toMatchObject({
       moment: { outdated: true },
     });
   });

@@ -124,8 +124,8 @@ describe('the text', () => {
 describe('the diagram of a design', () => {
   it('is the same after a simulation as before', async () => {
     const shown = async (): Promise<unknown> => {
-      const result = await client.request(methods.picture, { uri, view: 'storage' });
-      return result.kind === 'picture' ? result.picture : result.kind;
+      const result = await client.request(methods.diagram, { uri, view: 'storage', width: 540 });
+      return result.kind === 'diagram' ? result.diagram : result.kind;
     };
     const before = await shown();
     await begin('one', { faults: ['0s fail node HostA'] });

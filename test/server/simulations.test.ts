@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { methods } from '../../src/protocol/server';
-import type { Shape } from '../../src/diagram/picture';
+import type { Shape } from '../../src/diagram/diagram';
 import { isRecord } from '../../src/protocol/parse';
 import { startClient } from './client';
 import type { TestClient } from './client';
@@ -32,8 +32,8 @@ function begin(session: string, faults: readonly string[]): void {
 }
 
 async function shape(id: string): Promise<Shape | undefined> {
-  const result = await client.request(methods.picture, { uri, view: 'storage' });
-  return result.kind === 'picture' ? result.picture.shapes.find((one) => one.id === id) : undefined;
+  const result = await client.request(methods.diagram, { uri, view: 'storage', width: 540 });
+  return result.kind === 'diagram' ? result.diagram.shapes.find((one) => one.id === id) : undefined;
 }
 
 /** Returns the answered commands and the events of a session, in order. */
@@ -53,15 +53,15 @@ describe('a simulation in the server', () => {
     expect(client.moments.at(-1)).toMatchObject({
       uri,
       session: 'one',
-      moment: { run: 'one', step: 2, time_ms: 0, text: 'HostA loses power', changed: ['node:HostA'] },
+      moment: { run: 'one', step: 2, time_ms: 0, text: 'HostA loses power' },
     });
   });
 
-  it('is what the picture shows while it runs, and no longer than that', async () => {
+  it('is what the diagram shows while it runs, and no longer than that', async () => {
     expect((await shape('node:HostA'))?.state).toBe('up');
     begin('one', ['0s fail node HostA']);
-    const result = await client.request(methods.picture, { uri, view: 'storage' });
-    expect(result).toMatchObject({ kind: 'picture', version: 1, moment: { run: 'one', step: 2 } });
+    const result = await client.request(methods.diagram, { uri, view: 'storage', width: 540 });
+    expect(result).toMatchObject({ kind: 'diagram', version: 1, moment: { run: 'one', step: 2 } });
     expect((await shape('node:HostA'))?.state).toBe('down');
     client.endDebug('one');
     expect((await shape('node:HostA'))?.state).toBe('up');
@@ -69,10 +69,10 @@ describe('a simulation in the server', () => {
   });
 
   it('shows the disk with its new owner at the end', async () => {
-    expect((await shape('disk:LUN2'))?.parent).toBe('node:HostA');
+    expect((await shape('disk:LUN2'))?.accessibleName).toContain('HostA');
     begin('one', ['0s fail node HostA']);
     ask('one', 'continue', { threadId: 1 });
-    expect((await shape('disk:LUN2'))?.parent).toBe('node:HostB');
+    expect((await shape('disk:LUN2'))?.accessibleName).toContain('HostB');
     expect((await shape('disk:LUN2'))?.state).toBe('online');
   });
 
@@ -84,7 +84,7 @@ describe('a simulation in the server', () => {
     await expect.poll(() => sent('one').includes('stackTrace')).toBe(true);
     const answer = client.debugMessages.at(-1)?.message;
     expect(answer).toMatchObject({ body: { stackFrames: [{ line: lineOf(figure1, 'node "HostA"') + 3 }, {}] } });
-    expect(await client.request(methods.picture, { uri, view: 'storage' })).toMatchObject({ version: 1 });
+    expect(await client.request(methods.diagram, { uri, view: 'storage', width: 540 })).toMatchObject({ version: 1 });
   });
 
   it('binds a breakpoint named by path to the design named by URI', async () => {
@@ -151,7 +151,9 @@ describe('a simulation in the server', () => {
 
   it('drops a message that is none', async () => {
     client.debug('one', { hello: true });
-    expect(await client.request(methods.picture, { uri, view: 'storage' })).toMatchObject({ kind: 'picture' });
+    expect(await client.request(methods.diagram, { uri, view: 'storage', width: 540 })).toMatchObject({
+      kind: 'diagram',
+    });
     expect(client.debugMessages).toEqual([]);
   });
 });

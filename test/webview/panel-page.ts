@@ -1,9 +1,13 @@
-import { afterAll, beforeAll } from 'vitest';
-import { drawnViews } from '../../src/diagram/build-scene';
-import type { Picture } from '../../src/diagram/picture';
+/** Opens the page of the panel in a browser, and passes its messages to a real language server. */
+
+import { readFileSync } from 'node:fs';
+import { afterAll, afterEach, beforeAll, expect } from 'vitest';
+import type { DiagramOptions } from '../../src/protocol/diagram';
 import type { FromPanel, ToPanel, ViewName } from '../../src/protocol/panel';
-import type { About } from '../../src/protocol/posted';
-import { pictureOf } from '../diagram/picture';
+import { parsePosted } from '../../src/protocol/parse';
+import { methods } from '../../src/protocol/server';
+import { startClient } from '../server/client';
+import type { TestClient } from '../server/client';
 import { launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
 
@@ -12,66 +16,142 @@ declare global {
     /** Messages from the panel and violations of its security policy, recorded by the test page. */
     readonly sent: readonly FromPanel[];
     readonly violations: readonly string[];
-    /** The displayed version and run, from the last message of the panel. */
-    readonly about: About;
     readonly deliver: (message: ToPanel) => void;
   }
 }
 
-export const stamp = { uri: 'file:///figure1.hacluster', version: 1, run: undefined, step: undefined };
+const uri = 'file:///design.hacluster';
+const run = 'session';
 
-/** Opens panels for a design in a browser that all tests of a file share. */
-export interface Panels {
-  /** Opens a panel with the diagram of a view. */
-  open(view: ViewName, theme?: string, width?: number, height?: number): Promise<Page>;
-  /** Returns the diagram of a view. */
-  picture(view: ViewName): Picture;
+export const exampleText = (name: string): string => readFileSync(`examples/${name}.hacluster`, 'utf8');
+
+interface PanelSettings {
+  readonly view?: ViewName;
+  readonly theme?: string;
+  readonly size?: readonly [width: number, height: number];
+  /** Actions with their times, which start a simulation. */
+  readonly faults?: readonly string[];
 }
 
-/** Starts the browser before the tests of a file and closes it after them. */
-export function usePanels(design: string): Panels {
-  let browser: Browser;
-  let served: Awaited<ReturnType<typeof serve>>;
-  const drawn = new Map<ViewName, Picture>();
-  beforeAll(async () => {
-    [browser, served] = await Promise.all([launch(), serve()]);
-    for (const view of drawnViews) drawn.set(view, await pictureOf(design, view));
-  });
-  afterAll(async () => {
-    await browser.close();
-    await served.close();
-  });
-  const picture = (view: ViewName): Picture => {
-    const found = drawn.get(view);
-    if (!found) throw new Error(`There is no picture of the ${view}.`);
-    return found;
-  };
-  return {
-    picture,
-    open: async (view, theme = 'light', width = 1400, height = 560) => {
-      const page = await browser.newPage({ viewport: { width, height }, reducedMotion: 'reduce' });
-      await page.goto(`${served.address}/?theme=${theme}&view=${view}`);
-      await page.waitForFunction(() => window.sent.length > 0);
-      await show(page, picture(view));
-      return page;
-    },
-  };
-}
-
-/** Sends a message from the extension to the panel. */
+/** Sends a message from the extension to the page. */
 export function send(page: Page, message: ToPanel): Promise<void> {
   return page.evaluate((one) => {
     window.deliver(one);
   }, message);
 }
 
-/** Shows a diagram and waits until it is drawn. */
-export async function show(page: Page, picture: Picture): Promise<void> {
-  await send(page, { type: 'picture', stamp, picture, moment: undefined });
-  await page.locator('[data-id]').first().waitFor();
+/** Stands in for the extension: returns a function that answers a message of the page. */
+function answering(
+  client: TestClient,
+  { view = 'overview', faults }: PanelSettings,
+): (message: FromPanel) => AsyncGenerator<ToPanel> {
+  let seq = 0;
+  let options: DiagramOptions = { view, width: 540 };
+  const ask = (command: string, given: object = {}): void => {
+    client.debug(run, { seq: (seq += 1), type: 'request', command, arguments: given });
+  };
+  async function* draw(): AsyncGenerator<ToPanel> {
+    const result = await client.request(methods.diagram, { ...options, uri });
+    if (result.kind === 'diagram') yield { type: 'diagram', ...result };
+    const id = options.selected;
+    if (id === undefined) return;
+    yield { type: 'details', id, details: await client.request(methods.shapeDetails, { uri, view: options.view, id }) };
+  }
+  async function* lists(): AsyncGenerator<ToPanel> {
+    const shown = faults && (await client.request(methods.run, { uri, run }));
+    if (shown) yield { type: 'run', run: shown };
+    const findings = await client.request(methods.findings, { uri });
+    if (findings) yield { type: 'findings', findings };
+    const answer = faults ? null : await client.request(methods.singleFaults, { uri });
+    if (answer) yield { type: 'singleFaults', ...answer };
+  }
+  let isFirst = true;
+  return async function* (message) {
+    if (message.type === 'ready') {
+      if (faults) {
+        ask('initialize', { adapterID: 'hacluster' });
+        ask('launch', { program: uri, faults, stopAt: 'phase' });
+        ask('configurationDone');
+        await expect.poll(() => client.moments.length).toBeGreaterThan(0);
+      }
+      yield { type: 'design', uri, view };
+    } else if (message.type === 'options') {
+      options = message.options;
+      yield* draw();
+      if (isFirst) yield* lists();
+      isFirst = false;
+    } else if (message.type === 'goToStep' || message.type === 'session') {
+      ask(message.type === 'session' ? message.action : message.type, message);
+      yield* draw();
+    } else if (message.type === 'events') {
+      const page = await client.request(methods.runEvents, { ...message, uri, run });
+      if (page) yield { type: 'events', page };
+    } else if (message.type === 'event') {
+      const details = await client.request(methods.runEvent, { ...message, uri, run });
+      if (details) yield { type: 'event', details };
+    } else if (message.type === 'result') {
+      const result = await client.request(methods.result, { uri, run });
+      if (result) yield { type: 'result', result };
+    } else if (message.type === 'savings') {
+      const savings = await client.request(methods.savings, { uri, run });
+      if (savings) yield { type: 'savings', run, savings };
+    }
+  };
 }
 
-/** Returns the last message of a type from the panel. */
+/** Starts a browser for the tests of a file. The returned function opens a panel, which is closed after the test. */
+export function usePanels(): (design: string, settings?: PanelSettings) => Promise<Page> {
+  let browser: Browser;
+  let served: Awaited<ReturnType<typeof serve>>;
+  const closers: (() => Promise<void>)[] = [];
+  beforeAll(async () => {
+    [browser, served] = await Promise.all([launch(), serve()]);
+  });
+  afterEach(async () => {
+    for (const close of closers.splice(0)) await close();
+  });
+  afterAll(async () => {
+    await browser.close();
+    await served.close();
+  });
+  return async (design, settings = {}) => {
+    const { theme = 'light', size: [width, height] = [540, 780], faults } = settings;
+    const client = await startClient();
+    client.open(uri, design);
+    const page = await browser.newPage({ viewport: { width, height }, reducedMotion: 'reduce' });
+    const answer = answering(client, settings);
+    let isOpen = true;
+    let queue = Promise.resolve();
+    await page.exposeFunction('toExtension', (posted) => {
+      if (!isOpen) return;
+      queue = queue.then(async () => {
+        const message = parsePosted(posted)?.message;
+        // The bytes of an image do not survive the way to the test.
+        if (!message) return;
+        for await (const reply of answer(message)) await send(page, reply);
+      });
+    });
+    closers.push(async () => {
+      isOpen = false;
+      await queue;
+      const problems = await page.evaluate(() => [
+        ...window.violations,
+        ...window.sent.filter(({ type }) => type === 'problem'),
+      ]);
+      await page.close();
+      client.stop();
+      expect(problems).toEqual([]);
+    });
+    await page.goto(`${served.address}/?theme=${theme}`);
+    await page
+      .locator(faults ? '.timeline .bar' : '[data-id], .empty')
+      .first()
+      .waitFor();
+    return page;
+  };
+}
+
+/** Returns the last message of a type from the page. */
 export async function lastOf<T extends FromPanel['type']>(
   page: Page,
   type: T,
@@ -80,7 +160,14 @@ export async function lastOf<T extends FromPanel['type']>(
   return all.findLast((message): message is Extract<FromPanel, { readonly type: T }> => message.type === type);
 }
 
-/** Returns the id of the shape that has the keyboard focus. */
-export function focused(page: Page): Promise<string | null> {
-  return page.evaluate(() => document.activeElement?.getAttribute('data-id') ?? null);
+/** Returns what reaches beyond the right edge of the panel, and text that is smaller than 11 px. */
+export function unreadable(page: Page): Promise<readonly string[]> {
+  return page.locator('.panel *').evaluateAll((all) =>
+    all.flatMap((element) => {
+      const hasText = [...element.childNodes].some((child) => child instanceof Text && child.data.trim() !== '');
+      const isSmall = hasText && Number.parseFloat(getComputedStyle(element).fontSize) < 11;
+      const isBeyond = element.getBoundingClientRect().right > window.innerWidth + 1;
+      return isSmall || isBeyond ? [element.outerHTML.slice(0, 120)] : [];
+    }),
+  );
 }

@@ -2,7 +2,7 @@
 
 import { h } from 'preact';
 import type { VNode } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Diagram, Shape } from '../../src/diagram/diagram';
 import type { Tree } from '../../src/diagram/paint/tree';
 import { draw } from '../shared/drawing';
@@ -16,6 +16,26 @@ function elementOf(id: string): SVGElement | null {
 
 export function scrollToShape(id: string): void {
   elementOf(id)?.scrollIntoView({ block: 'nearest' });
+}
+
+const move_ms = 400;
+
+/** Lets the shapes that a step has moved glide to their new places. */
+function useMotion(diagram: Diagram, step: number | undefined): void {
+  const last = useRef({ diagram, step });
+  useLayoutEffect(() => {
+    const before = last.current;
+    last.current = { diagram, step };
+    const isStep = step !== undefined && before.step !== undefined && before.step !== step;
+    if (!isStep || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+    const places = new Map(before.diagram.shapes.map((shape) => [shape.id, shape]));
+    for (const { id, x, y } of diagram.shapes) {
+      const old = places.get(id);
+      if (!old || (old.x === x && old.y === y)) continue;
+      const translate = [`${old.x - x}px ${old.y - y}px`, '0 0'];
+      elementOf(id)?.animate({ translate }, { duration: move_ms, easing: 'ease-in-out' });
+    }
+  }, [diagram]);
 }
 
 /** Only one shape is a tab stop; the arrow keys lead to the others. */
@@ -36,12 +56,15 @@ function asButton(tree: Tree, shape: Shape, isTabStop: boolean, selected: string
 interface DrawingProps {
   readonly diagram: Diagram;
   readonly selected: string | undefined;
+  /** The step of the simulation that the diagram shows. */
+  readonly step: number | undefined;
   readonly act: (action: Action) => void;
   readonly send: Send;
 }
 
-export function Drawing({ diagram, selected, act, send }: DrawingProps): VNode {
+export function Drawing({ diagram, selected, step, act, send }: DrawingProps): VNode {
   const { drawing, shapes, title } = diagram;
+  useMotion(diagram, step);
   const [focused, setFocused] = useState<string>();
   const byId = useMemo(() => new Map(shapes.map((shape) => [shape.id, shape])), [shapes]);
   const tabStop = byId.get(focused ?? '') ?? shapes[0];

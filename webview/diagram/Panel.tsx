@@ -152,7 +152,7 @@ export function Panel({ host }: { readonly host: Host }): VNode {
     (diagram.shapes.length === 0 ? (
       <Empty send={send} />
     ) : (
-      <Drawing diagram={diagram} selected={selection?.id} act={act} send={send} />
+      <Drawing diagram={diagram} selected={selection?.id} step={run?.moment.step} act={act} send={send} />
     ));
   const failure = problem?.type === 'failed' && <Failure message={problem.message} send={send} />;
   const onView = (next: typeof view): void => act({ type: 'view', view: next });

@@ -92,13 +92,15 @@ interface EventListProps extends RunProps {
   /** The part of that list to show. */
   readonly first: number;
   readonly count: number;
+  /** Whether the list scrolls to the current event. */
+  readonly follows: boolean;
 }
 
-/** Shows the page with the current event, until the user turns to another. */
-export function EventList({ run, words, first, count, send }: EventListProps): VNode {
+/** Shows one page of the events at a time. */
+export function EventList({ run, words, first, count, follows, send }: EventListProps): VNode {
   const { step, run: id } = run.moment;
   const list = useRef<HTMLOListElement>(null);
-  const own = words === '' ? Math.floor(Math.max(0, step - 1 - first) / pageSize) * pageSize : 0;
+  const own = follows && words === '' ? Math.floor(Math.max(0, step - 1 - first) / pageSize) * pageSize : 0;
   const [offset, setOffset] = useState(own);
   useLayoutEffect(() => setOffset(own), [own, words]);
   const wanted = { words, first: first + offset, count: Math.min(pageSize, count - offset) };
@@ -106,7 +108,7 @@ export function EventList({ run, words, first, count, send }: EventListProps): V
   const page = run.page?.words === words && run.page.first === wanted.first ? run.page : undefined;
   useLayoutEffect(() => {
     const row = list.current?.querySelector<HTMLElement>('[aria-current]');
-    if (!list.current || !row) return;
+    if (!follows || !list.current || !row) return;
     // `scrollIntoView` would also scroll the diagram out of view.
     const { scrollTop, clientHeight } = list.current;
     list.current.scrollTop = Math.min(
@@ -154,7 +156,7 @@ export function AllEvents({ run, send }: RunProps): VNode {
   return (
     <div class="explanation all-events">
       <FilterField value={words} placeholder="Filter events" onInput={setWords} icon={<Icon name="find" size={14} />} />
-      <EventList run={run} words={words.trim()} first={0} count={run.moment.steps} send={send} />
+      <EventList run={run} words={words.trim()} first={0} count={run.moment.steps} follows send={send} />
     </div>
   );
 }

@@ -30,7 +30,7 @@ export function Explanation({ run, phase, send }: ExplanationProps): VNode {
         note={`${count} ${count === 1 ? 'event' : 'events'}`}
         isOpen={!opensDecision}
       >
-        <EventList run={run} words="" first={first - 1} count={count} send={send} />
+        <EventList run={run} words="" first={first - 1} count={count} follows={run.moment.step !== stop} send={send} />
       </Disclosure>
     </div>
   );

@@ -33,12 +33,16 @@ const maxPhases = 5;
 /** A shorter time without events is not a phase of its own. */
 const minWait_ms = 20_000;
 
-/** Actions at the same time belong together. Events before the first action belong to it. */
-function episodesOf(events: readonly TraceEvent[]): readonly Range[] {
+/**
+ * Actions at the same time belong together, unless the user has added one later. Events before the first action belong
+ * to it.
+ */
+function episodesOf({ events, input }: Run): readonly Range[] {
+  const added = new Set(input.actions.filter(({ apart }) => apart).map(({ time_ms, text }) => `${time_ms} ${text}`));
   const starts: number[] = [];
   let time_ms: number | undefined;
   for (const event of events) {
-    if (event.kind !== 'action' || event.time_ms === time_ms) continue;
+    if (event.kind !== 'action' || (event.time_ms === time_ms && !added.has(`${time_ms} ${event.text}`))) continue;
     starts.push(time_ms === undefined ? 1 : event.id);
     time_ms = event.time_ms;
   }
@@ -85,7 +89,7 @@ function stopOfMove(events: readonly TraceEvent[]): number | undefined {
   return events.findLast((event) => event.time_ms === time_ms)?.id;
 }
 
-function phasesOfEpisode(run: Pick<Run, 'events'>, episode: Range): readonly Phase[] {
+function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
   const events = run.events.slice(episode.first - 1, episode.last);
   const action = events.findLast(({ kind }) => kind === 'action');
   const outcome = Math.max(
@@ -128,20 +132,20 @@ function folded(phases: readonly Phase[]): readonly Phase[] {
   return kept;
 }
 
-const known = new WeakMap<Pick<Run, 'events'>, readonly Phase[]>();
+const known = new WeakMap<Run, readonly Phase[]>();
 
 /** Returns the phases of a run: at least one. Each event is in exactly one, and the last stops at the end of the run. */
-export function phasesOf(run: Pick<Run, 'events'>): readonly Phase[] {
+export function phasesOf(run: Run): readonly Phase[] {
   const found = known.get(run);
   if (found) return found;
-  const all = folded(episodesOf(run.events).flatMap((episode) => phasesOfEpisode(run, episode)));
+  const all = folded(episodesOf(run).flatMap((episode) => phasesOfEpisode(run, episode)));
   const phases = all.map((phase) => (phase.last === run.events.length ? { ...phase, stop: phase.last } : phase));
   known.set(run, phases);
   return phases;
 }
 
 /** Returns the stop of the next or previous phase; the end or the start of the run if there is none. */
-export function phaseStop(run: Pick<Run, 'events'>, step: number, direction: 1 | -1): number {
+export function phaseStop(run: Run, step: number, direction: 1 | -1): number {
   const phases = phasesOf(run);
   const passed = countWhile(phases.length, (index) => (phases[index]?.stop ?? 0) <= step - (direction > 0 ? 0 : 1));
   return direction > 0 ? (phases[passed]?.stop ?? run.events.length) : (phases[passed - 1]?.stop ?? 0);

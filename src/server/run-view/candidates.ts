@@ -15,7 +15,7 @@ const rejections: Readonly<Record<Rejection, string>> = {
   no_path: 'rejected: no path to its disks',
   no_network: 'rejected: lacks a network that it needs',
   memory: 'rejected: not enough memory',
-  affinity: 'rejected: anti-affinity',
+  affinity: 'rejected: anti-affinity with a role that runs there',
   already_tried: 'rejected: already tried',
   threshold: 'not considered: failover threshold reached',
   ranked_lower: 'possible, ranked lower',

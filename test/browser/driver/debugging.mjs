@@ -1,31 +1,34 @@
-// The debug toolbar, and the event at which the session is paused.
+// The commands of the debugger, and the event at which the session is paused.
+import { runCommand } from './commands.mjs';
 import { until } from './until.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 /** @typedef {{ event: string, line: string }} Standing the top frame of the call stack, and the text of the line it is at */
 
-/** Toolbar buttons by what they do; VS Code marks them by their icon. */
-const buttons = {
-  stepOver: 'debug-step-over',
-  stepOut: 'debug-step-out',
-  stepBack: 'debug-step-back',
-  continue: 'debug-continue',
-  reverse: 'debug-reverse-continue',
-  restart: 'debug-restart',
-  stop: 'debug-stop',
+const commands = {
+  stepOver: 'Debug: Step Over',
+  stepInto: 'Debug: Step Into',
+  stepOut: 'Debug: Step Out',
+  stepBack: 'HA Cluster: Step Back in the Simulation',
+  continue: 'Debug: Continue',
+  stop: 'Debug: Stop',
 };
-
-/** @param {Page} page */
-const toolbar = (page) => page.locator('.debug-toolbar');
 
 /**
  * @param {Page} page
- * @param {keyof typeof buttons} action
+ * @param {keyof typeof commands} action
  */
-export const debug = (page, action) => toolbar(page).locator(`.codicon-${buttons[action]}`).click();
+export async function debug(page, action) {
+  // F1 inside a webview goes to the webview.
+  await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur());
+  await runCommand(page, commands[action]);
+}
 
 /** @param {Page} page */
-export const sessionEnded = (page) => toolbar(page).waitFor({ state: 'hidden' });
+export const isDebugging = (page) => page.locator('.statusbar.debugging');
+
+/** @param {Page} page */
+export const sessionEnded = (page) => isDebugging(page).waitFor({ state: 'detached' });
 
 /**
  * Shows the variables and the call stack of the session, once it is paused. {@link standing} reads them.
@@ -33,6 +36,7 @@ export const sessionEnded = (page) => toolbar(page).waitFor({ state: 'hidden' })
  */
 export async function showRun(page) {
   await page.locator('.debug-top-stack-frame-line').first().waitFor();
+  await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur());
   await page.keyboard.press('Control+Shift+D');
   await page.locator('.debug-call-stack .stack-frame').first().waitFor();
 }
@@ -70,9 +74,9 @@ export async function standing(page) {
 }
 
 /**
- * Presses a button and waits until the session is paused at another event.
+ * Runs a command and waits until the session is paused at another event.
  * @param {Page} page
- * @param {keyof typeof buttons} action
+ * @param {keyof typeof commands} action
  * @returns {Promise<Standing>} the new event
  */
 export async function stepTo(page, action) {
@@ -83,21 +87,5 @@ export async function stepTo(page, action) {
     () => whatIsShown(page),
     ({ event }) => event !== '' && event !== before.event,
   );
-  return standing(page);
-}
-
-/**
- * Goes to an event in the list of the panel.
- * @param {Page} page
- * @param {import('playwright-core').FrameLocator} frame the panel
- * @param {string} words part of what the event says
- * @returns {Promise<Standing>}
- */
-export async function goToEvent(page, frame, words) {
-  const filter = frame.locator('.filter-field input');
-  await filter.fill(words);
-  await frame.locator('.events .text', { hasText: words }).first().click();
-  await page.locator('.debug-call-stack .stack-frame').first().filter({ hasText: words }).waitFor();
-  await filter.fill('');
   return standing(page);
 }

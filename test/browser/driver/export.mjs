@@ -1,6 +1,8 @@
 // Pictures that are saved from the panel.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { pick } from './commands.mjs';
+import { fromMenu } from './picture.mjs';
 import { until } from './until.mjs';
 
 /** By what the menu calls a format: how its files end, and what one looks like from its first to its last byte. */
@@ -22,8 +24,8 @@ export const formats = {
 export async function saveAs(page, frame, format, name) {
   const { extension, whole } = formats[format];
   const file = `${name}.${extension}`;
-  await frame.getByRole('button', { name: /^Export/ }).click();
-  await frame.getByRole('menuitem', { name: format }).click();
+  await fromMenu(frame, 'Export Diagram…');
+  await pick(page, format);
   const field = page.locator('.quick-input-widget input');
   await until(
     `the name ${path.basename(file)}`,

@@ -1,33 +1,7 @@
 // Designs that no example is: made for a test.
 
-/** If one host fails, its virtual machine cannot start: enough memory is free, but not on one host. */
-export const splitRoom = `cluster "SPLIT" {
-  version = "2019"
-}
-defaults {
-  node { memory = 16GB  memory_reserve = 4GB }
-}
-node "A" { }
-node "B" { }
-node "C" { }
-storage "SAN" { }
-disk "CSV" { storage = SAN  shared_volume = true  size = 1TB  volume "C:\\ClusterStorage\\CSV" { } }
-${[
-  ['ERP', 'A', 8],
-  ['WEB', 'B', 6],
-  ['SQL', 'C', 6],
-]
-  .map(
-    ([machine, owner, memory]) => `group "${machine}" {
-  owner = "${owner}"
-  virtual_machine "${machine}" { memory = ${memory}GB  vhd "C:\\ClusterStorage\\CSV\\${machine}.vhdx" { } }
-}`,
-  )
-  .join('\n')}
-`;
-
 /**
- * A design that is drawn as a map: racks of nodes, each with as many machines; one node is down, and one machine depends on what is not there.
+ * A large design: racks of nodes, each with as many machines; one node is down, and one machine depends on what is not there.
  * @param {{ racks: number, nodes: number, machines: number }} size how many racks, nodes in each, machines on each
  */
 export function largeDesign({ racks, nodes, machines }) {

@@ -1,16 +1,15 @@
 // Gives a window that tests have used back the way it was opened.
 import { runCommand } from './commands.mjs';
+import { isDebugging } from './debugging.mjs';
 import { until } from './until.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
 /** @param {Page} page */
 async function stopSessions(page) {
-  const toolbar = page.locator('.debug-toolbar');
   await until('the end of all debug sessions', async () => {
-    // A session may end by itself, and its button with it, before a click of the mouse has found it.
-    await toolbar.locator('.codicon-debug-stop').evaluateAll((stop) => stop.forEach((button) => button.click()));
-    return !(await toolbar.isVisible());
+    await page.keyboard.press('Shift+F5');
+    return (await isDebugging(page).count()) === 0;
   });
 }
 

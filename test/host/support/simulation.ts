@@ -104,7 +104,7 @@ function simulationOf(session: vscode.DebugSession, messages: readonly Message[]
   };
 }
 
-/** Starts a simulation with a launch configuration and waits for its first stop. */
+/** Starts a simulation that steps by event unless `launch` says otherwise, and waits for its first stop. */
 export async function simulate(program: vscode.Uri, launch: object): Promise<Simulation> {
   const messages: Message[] = [];
   let started: vscode.DebugSession | undefined;
@@ -123,7 +123,13 @@ export async function simulate(program: vscode.Uri, launch: object): Promise<Sim
     tracker.dispose();
     end.dispose();
   });
-  const configuration = { type: languageId, request: 'launch', name: 'Simulation', program: program.toString() };
+  const configuration = {
+    type: languageId,
+    request: 'launch',
+    name: 'Simulation',
+    program: program.toString(),
+    stopAt: 'event',
+  };
   // As the extension's own commands do. Otherwise VS Code asks for a file name if the design is untitled.
   const options = { suppressSaveBeforeStart: true };
   if (!(await vscode.debug.startDebugging(undefined, { ...configuration, ...launch }, options))) {

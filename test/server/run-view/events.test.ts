@@ -24,11 +24,11 @@ describe('pages of events', () => {
     expect({ ...page, rows: page.rows.map(({ id }) => id) }).toEqual({ words, first, total, rows: ids });
   });
 
-  it('tell cause, action and state', () => {
+  it('have the action and the state', () => {
     const { rows } = eventPage(figure1.run, '', 0, 2);
     expect(rows).toEqual([
-      { id: 1, time_ms: 0, cause: null, action: true, state: null, text: 'fail node HostA' },
-      { id: 2, time_ms: 0, cause: 1, action: false, state: 'down', text: 'HostA loses power' },
+      { id: 1, time_ms: 0, action: true, state: null, text: 'fail node HostA' },
+      { id: 2, time_ms: 0, action: false, state: 'down', text: 'HostA loses power' },
     ]);
   });
 });
@@ -66,7 +66,7 @@ describe('the details of a moment', () => {
       {
         node: 'APP-HV1',
         chosen: false,
-        rule: 'rejected: anti-affinity',
+        rule: 'rejected: anti-affinity with a role that runs there',
         free: '59.9 GB',
         needs: '32.1 GB',
       },

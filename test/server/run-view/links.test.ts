@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { finished } from '../../../src/model/slices';
 import { linksInSlices } from '../../../src/server/run-view/links';
-import { runPictureInSlices, runViewOf } from '../../../src/server/run-view/view';
+import { timelineInSlices, runViewOf } from '../../../src/server/run-view/view';
 import { runWork } from '../../../src/server/runs/run-work';
 import type { RunOfDesign } from '../../../src/server/runs/run-work';
 import { example, identity, ran } from './support';
@@ -42,7 +42,7 @@ describe('the links of a run', () => {
 
 describe('the time line of a run', () => {
   it('is the same in slices', () => {
-    expect({ ...identity, ...finished(runPictureInSlices(cluster, run)) }).toEqual(runViewOf(cluster, run, identity));
+    expect({ ...identity, ...finished(timelineInSlices(cluster, run)) }).toEqual(runViewOf(cluster, run, identity));
   });
 });
 

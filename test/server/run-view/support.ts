@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Cluster } from '../../../src/model/cluster';
-import type { RunRow, RunView } from '../../../src/protocol/run';
+import type { RunView } from '../../../src/protocol/run';
 import { inputOfScenario } from '../../../src/run/input';
 import type { Run } from '../../../src/run/trace';
 import { runViewOf } from '../../../src/server/run-view/view';
@@ -29,13 +29,4 @@ export function ran(cluster: Cluster, scenario: string): Ran {
   if (!found) throw new Error(`No scenario “${scenario}”.`);
   const run = simulate(cluster, inputOfScenario(found));
   return { cluster, run, view: runViewOf(cluster, run, identity) };
-}
-
-/** Formats the bars of a row as text: the step at which each begins, its state and its label. */
-export function told({ states, words }: RunView, { bars }: RunRow): readonly string[] {
-  const list: string[] = [];
-  for (let index = 0; index < bars.length; index += 3) {
-    list.push(`${bars[index] ?? ''} ${states[bars[index + 1] ?? -1] ?? '?'}: ${words[bars[index + 2] ?? -1] ?? '?'}`);
-  }
-  return list;
 }

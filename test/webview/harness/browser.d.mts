@@ -3,7 +3,8 @@
  * are installed.
  */
 export interface Locator {
-  click(): Promise<void>;
+  click(options?: { readonly position: { readonly x: number; readonly y: number } }): Promise<void>;
+  allInnerTexts(): Promise<string[]>;
   dblclick(): Promise<void>;
   focus(): Promise<void>;
   first(): Locator;
@@ -36,6 +37,9 @@ export interface Page {
     pauseAt(time: number): Promise<void>;
   };
   readonly keyboard: { press(key: string): Promise<void>; type(text: string): Promise<void> };
+  /** Makes a function of the test available to the page, as a property of `window`. */
+  exposeFunction(name: string, work: (given: unknown) => void): Promise<void>;
+  isClosed(): boolean;
   goto(address: string): Promise<unknown>;
   reload(): Promise<unknown>;
   close(): Promise<void>;

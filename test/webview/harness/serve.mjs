@@ -15,7 +15,7 @@ const fakeApi = `
   window.acquireVsCodeApi = () => ({
     postMessage: (posted) => {
       window.sent.push(posted.about ? posted.message : posted);
-      window.about = posted.about;
+      window.toExtension?.(posted);
     },
     getState: () => kept,
     setState: (state) => { kept = state; sessionStorage.setItem('kept', JSON.stringify(state)); },

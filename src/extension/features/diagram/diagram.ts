@@ -98,7 +98,7 @@ export const registerDiagram: Feature = (services) => {
     }),
     // Findings that need simulations arrive after the edit.
     vscode.languages.onDidChangeDiagnostics(({ uris }) => {
-      uris.forEach(refresh);
+      for (const uri of uris) feedOf(uri)?.list();
     }),
     vscode.window.onDidChangeTextEditorSelection(({ textEditor }) => {
       feedOf(textEditor.document.uri)?.followCursor();

@@ -82,7 +82,7 @@ export function createPanelFeed(
     post({ type: 'details', id, details: await server.request(methods.shapeDetails, { uri: address, view, id }) });
   });
 
-  const draw = async (chosen: DiagramOptions): Promise<void> => {
+  const sendDiagram = async (chosen: DiagramOptions): Promise<void> => {
     // The first diagram of a large design is drawn before its checks have ended.
     const result = await fetchDiagram({ ...chosen, ...(!last && { anyway: true }) });
     // A file with a syntax error is drawn as far as it can be read, unless the page has this view already.
@@ -98,9 +98,15 @@ export function createPanelFeed(
     if (result.kind === 'unreadable') post({ type: 'unreadable', line: result.line, message: result.message });
   };
 
+  const draw = request('The diagram', sendDiagram, (error) => {
+    post({ type: 'failed', message: messageOf(error) });
+  });
+
   const sendFindings = request('The findings', async () => {
     const findings = await server.request(methods.findings, { uri: address });
     if (findings) post({ type: 'findings', findings });
+    // The last diagram may lack findings that have been computed since.
+    draw();
   });
 
   const sendSingleFaults = request('The outcomes of single faults', async ({ view }) => {
@@ -115,9 +121,7 @@ export function createPanelFeed(
       return last?.version ?? null;
     },
     run,
-    draw: request('The diagram', draw, (error) => {
-      post({ type: 'failed', message: messageOf(error) });
-    }),
+    draw,
     list: () => {
       clearTimeout(timer);
       timer = setTimeout(() => {

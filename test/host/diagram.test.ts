@@ -1,0 +1,44 @@
+import * as assert from 'node:assert/strict';
+import * as vscode from 'vscode';
+import { figure1 } from '../server/figure1';
+import { closeAll, showFile } from './support/designs';
+import { pictureTabs } from './support/pictures';
+import { until } from './support/until';
+
+const show = {
+  storage: 'hacluster.showStorage',
+  dependencies: 'hacluster.showDependencies',
+  placement: 'hacluster.showPlacement',
+} as const;
+
+describe('the diagram panel', () => {
+  beforeEach(() => showFile('pictures.hacluster', figure1));
+  afterEach(closeAll);
+
+  it('opens beside the editor, which keeps the keyboard', async () => {
+    await vscode.commands.executeCommand(show.storage);
+    const [tab] = await until('the panel', () => (pictureTabs().length > 0 ? pictureTabs() : undefined));
+    assert.equal(tab?.group.viewColumn, vscode.ViewColumn.Two);
+    assert.match(tab.label, /^Diagram: pictures$/);
+    assert.equal(vscode.window.tabGroups.activeTabGroup.viewColumn, vscode.ViewColumn.One);
+    assert.equal(vscode.window.activeTextEditor?.viewColumn, vscode.ViewColumn.One);
+  });
+
+  const labels = (): string =>
+    pictureTabs()
+      .map(({ label }) => label)
+      .join(', ');
+
+  it('is used for all views', async () => {
+    for (const command of Object.values(show)) await vscode.commands.executeCommand(command);
+    await until('one panel', () => labels() === 'Diagram: pictures', labels);
+  });
+
+  it('follows the design in front, and stays with it while another file is', async () => {
+    await vscode.commands.executeCommand(show.storage);
+    await showFile('other.hacluster', figure1);
+    await until('the other design', () => labels() === 'Diagram: other', labels);
+    await showFile('notes.txt', 'Notes');
+    assert.equal(labels(), 'Diagram: other');
+  });
+});

@@ -1,0 +1,150 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { finished } from '../../../src/model/slices';
+import { phaseStop, phasesOf } from '../../../src/presentation/timeline/phases';
+import { timelineRows } from '../../../src/presentation/timeline/rows';
+import { describePhases, describeRun } from '../../../src/presentation/timeline/story';
+import { historyOf } from '../../../src/run/history';
+import { observedState } from '../../../src/run/observed';
+import { example } from '../../server/run-view/support';
+import { runOf } from '../../simulation/support';
+
+const [lab, figure1, campus] = [example('three-node-lab'), example('figure1'), example('sixteen-hosts')];
+const clusters = { lab, figure1, campus };
+
+type Design = keyof typeof clusters;
+
+const runIn = (design: Design, actions: string) => runOf(clusters[design], actions.split(', '));
+
+describe('the phases of a run', () => {
+  it('tell a failover', () => {
+    const phases = describePhases(lab, runIn('lab', '0s fail node LAB-02'));
+    expect(phases.map(({ label, when, headline, sentence }) => [label, when, headline, sentence].join(' | '))).toEqual([
+      'Fails | 0 s | LAB-02 fails | LAB-02 loses power. WEB-02 and BUILD-01 stop.',
+      'Detected | 10 s | The heartbeats of LAB-02 are missed | Quorum holds with 2 of 3 votes. LAB-03 takes CSV2.',
+      'Waits | for 4 min | The cluster waits for 4 min | LAB-02 may only have lost its network, but does not return.',
+      'Fails over | 4 min 10 s | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | LAB-02 did not come back within 4 min.',
+      'Available | 5 min 30.5 s | All roles are back after 5 min 30.5 s | For 4 min of that, the cluster waited in case LAB-02 came back.',
+    ]);
+  });
+
+  // prettier-ignore
+  const table: readonly (readonly [Design, actions: string, labels: string, state: string, result: string])[] = [
+    ['figure1', '0s fail node HostA', 'Fails, Detected, Fails over, Available', 'online', 'All roles are back after 1 min 26.5 s'],
+    ['figure1', '0s fail resource VM1', 'Fails, Starts, Available', 'online', 'VM1 is back after 1 min 20.5 s'],
+    ['figure1', '0s fail disk LUN1', 'Fails, Detected, Fails over, Stays down', 'failed', 'VM1 stays down'],
+    ['figure1', '0s fail workload "Order entry"', 'Fails', 'failed', 'Order entry stays down'],
+    ['figure1', '0s fail node HostA, 2m fail witness', 'HostA fails, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
+    ['lab', '0s fail witness', 'Fails', 'online', 'No outage'],
+    ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 roles stay down'],
+    ['lab', '0s move group WEB-01 to LAB-03 live', 'Moves, No outage', 'online', 'No outage'],
+    ['lab', '0s drain node LAB-02', 'LAB-02 is drained, Moves, Available', 'online', 'BUILD-01 is back after 6 min 52.6 s'],
+  ];
+  it.each(table)('of %s with “%s” are %s', (design, actions, labels, state, headline) => {
+    const phases = describePhases(clusters[design], runIn(design, actions));
+    expect(phases.map(({ label }) => label).join(', ')).toBe(labels);
+    expect(phases.at(-1)).toMatchObject({ state, headline });
+  });
+
+  it.each([
+    ['0s fail node HostA, 2m fail witness', 'Without the votes of the witness and HostA, it has no quorum.'],
+    ['0s fail witness, 2m fail node HostB', 'Without the votes of the witness and HostB, it has no quorum.'],
+    ['0s fail node HostA, 0s fail node HostB', 'Without the votes of HostA and HostB, it has no quorum.'],
+  ])('say which votes were missing after “%s”', (actions, sentence) => {
+    expect(describePhases(figure1, runIn('figure1', actions)).at(-1)?.sentence).toContain(sentence);
+  });
+
+  it.each([
+    ['0s fail node HostA', 'HostA fails'],
+    ['0s fail node HostA, 1m fail witness', 'HostA and Witness fail'],
+    ['0s drain node HostA, 1h resume node HostA', 'HostA is drained and HostA resumes'],
+  ])('of “%s” have the title “%s”', (actions, title) => {
+    expect(describeRun(figure1, runIn('figure1', actions))).toBe(title);
+  });
+});
+
+describe('the rows of the time line', () => {
+  // prettier-ignore
+  const table: readonly (readonly [Design, actions: string, rows: readonly string[]])[] = [
+    ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online 5 min 0.5 s', 'BUILD-01: online 5 min 30.5 s', '2 others: online none']],
+    ['lab', '0s fail witness', ['4 roles: online none']],
+    ['figure1', '0s fail workload "Order entry"', ['Order entry: failed stays down', '2 roles: online none']],
+    ['figure1', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: down', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
+  ];
+  it.each(table)('of %s with “%s” end as expected', (design, actions, expected) => {
+    const rows = finished(timelineRows(clusters[design], runIn(design, actions)));
+    expect(rows.map(({ name, bars, outage }) => `${name}: ${bars.at(-1)?.text ?? ''} ${outage}`.trim())).toEqual(
+      expected,
+    );
+  });
+
+  it('merge many that end alike', () => {
+    const actions = campus.nodes.all.slice(0, 7).map(({ name }) => `0s fail node ${name}`);
+    const rows = finished(timelineRows(campus, runOf(campus, actions)));
+    expect(rows.map(({ name }) => name)).toEqual(['7 nodes', '7 roles', '9 others']);
+  });
+});
+
+const node = fc.constantFrom('LAB-01', 'LAB-02', 'LAB-03');
+const action = fc.oneof(
+  fc
+    .tuple(fc.constantFrom('fail', 'repair', 'stop', 'start', 'drain', 'isolate', 'rejoin'), node)
+    .map(([verb, name]) => `${verb} node ${name}`),
+  node.map((name) => `move group SQL-01 to ${name}`),
+  fc.constantFrom('fail witness', 'repair witness', 'fail disk CSV2', 'repair disk CSV2'),
+  fc.constantFrom('crash virtual_machine WEB-01', 'fail workload Orders', 'offline group WEB-02'),
+);
+const anyRun = fc
+  .array(fc.tuple(fc.constantFrom(0, 5, 10, 250, 260, 600, 7200), action), { maxLength: 6 })
+  .map((list) => list.sort(([one], [other]) => one - other).map(([at, what]) => `${at}s ${what}`));
+
+describe('in any run', () => {
+  it('the phases contain each event once, and stepping visits them all in both directions', () => {
+    fc.assert(
+      fc.property(anyRun, (actions) => {
+        const run = runOf(lab, actions);
+        const phases = phasesOf(run);
+        phases.forEach(({ first, stop, last }, index) => {
+          const before = phases[index - 1];
+          expect(first).toBe((before?.last ?? 0) + 1);
+          expect(stop).toBeLessThanOrEqual(last);
+          expect(phaseStop(run, before?.stop ?? 0, 1)).toBe(stop);
+          expect(phaseStop(run, stop, -1)).toBe(before?.stop ?? 0);
+        });
+        expect(phases.at(-1)?.stop).toBe(run.events.length);
+      }),
+    );
+  });
+
+  it('the result is green only if the cluster runs and nothing is down', () => {
+    fc.assert(
+      fc.property(anyRun, (actions) => {
+        const run = runOf(lab, actions);
+        const isRunning = run.final?.get('cluster', lab.name, 'state') === 'running';
+        const isWhole = isRunning && run.outages.every(({ to_ms }) => to_ms !== null);
+        expect(describePhases(lab, run).at(-1)?.state).toBe(isWhole ? 'online' : 'failed');
+      }),
+    );
+  });
+
+  it('the bar of a role has its observed state at every step, and is not online during an outage', () => {
+    fc.assert(
+      fc.property(anyRun, (actions) => {
+        const run = runOf(lab, actions);
+        const rows = finished(timelineRows(lab, run)).filter(({ kind }) => kind === 'virtual_machine');
+        for (const { id, time_ms } of run.events) {
+          const isSettled = run.events[id]?.time_ms !== time_ms;
+          for (const { name, bars } of rows) {
+            const shown = bars.findLast(({ step }) => step <= id)?.state;
+            expect(shown).toBe(observedState(lab, historyOf(run).at(id), { kind: 'group', name }));
+            const isOut = run.outages.some(
+              ({ subject, from_ms, to_ms }) =>
+                subject.name === name && from_ms <= time_ms && time_ms < (to_ms ?? Infinity),
+            );
+            if (isSettled && isOut) expect(shown).not.toBe('online');
+          }
+        }
+      }),
+    );
+  });
+});

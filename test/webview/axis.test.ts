@@ -1,0 +1,117 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { widthOf } from '../../src/diagram/paint/text';
+import { foldsOf } from '../../src/server/run-view/folds';
+import { axisOf, within } from '../../webview/shared/axis';
+import { ticksOf, tickWord } from '../../webview/shared/ticks';
+import { example, ran } from '../server/run-view/support';
+
+const { view } = ran(example('figure1'), 'HostA loses power');
+
+/**
+ * Generates event times in ascending order, and the intervals that the time line omits, as calculated by the server.
+ */
+const timed = fc
+  .array(fc.integer({ min: 0, max: 20_000_000 }), { maxLength: 60 })
+  .map((list) => list.sort((one, other) => one - other))
+  .chain((times) =>
+    fc.integer({ min: 0, max: 4_000_000 }).map((rest) => {
+      const end_ms = (times.at(-1) ?? 0) + rest;
+      return { times, end_ms, folds: foldsOf(times, end_ms) };
+    }),
+  );
+const room = fc.integer({ min: 100, max: 2000 });
+
+describe('the axis of a time line', () => {
+  it('has every event in order, and finds it at its position', () => {
+    fc.assert(
+      fc.property(timed, room, (of, width) => {
+        const axis = axisOf(of, width);
+        let last = 0;
+        for (const time of of.times) {
+          const x = axis.xOf(time);
+          expect(x).toBeGreaterThanOrEqual(last - 1e-6);
+          expect(x).toBeLessThanOrEqual(axis.width);
+          expect(Math.abs(axis.timeAt(x) - time)).toBeLessThan(1);
+          last = x;
+        }
+      }),
+    );
+  });
+
+  it('is as wide as there is room, or wider; its parts follow each other', () => {
+    fc.assert(
+      fc.property(timed, room, (of, width) => {
+        const axis = axisOf(of, width);
+        expect(axis.width).toBeGreaterThanOrEqual(width - 1e-6);
+        axis.parts.forEach(({ left, right }, index) => {
+          expect(right).toBeGreaterThanOrEqual(left);
+          expect(left).toBeCloseTo(axis.parts[index - 1]?.right ?? 0);
+        });
+      }),
+    );
+  });
+
+  it('is not wider than the space available without scrolling', () => {
+    fc.assert(
+      fc.property(timed, room, (of, width) => {
+        const axis = within(axisOf(of, width), width);
+        expect(axis.width).toBeLessThanOrEqual(width + 1e-6);
+        expect(axis.xOf(of.end_ms)).toBeLessThanOrEqual(axis.width);
+        for (const time of of.times) expect(Math.abs(axis.timeAt(axis.xOf(time)) - time)).toBeLessThan(1);
+      }),
+    );
+  });
+
+  it('has ticks whose words are clear of each other', () => {
+    fc.assert(
+      fc.property(timed, room, (of, width) => {
+        let end = -Infinity;
+        for (const { x, word, opens } of ticksOf(axisOf(of, width))) {
+          const wide = widthOf(word, { size: 11 });
+          const start = opens ? x : x - wide / 2;
+          expect(start).toBeGreaterThan(end);
+          end = start + wide;
+        }
+      }),
+    );
+  });
+
+  it('gives the first seconds a wider scale where much happens in them', () => {
+    const { parts } = axisOf(view, 800);
+    expect(parts.filter(({ fold }) => fold)).toHaveLength(2);
+    const [opening, rest] = parts;
+    expect(opening).toMatchObject({ from_ms: 0, to_ms: 10_000, opens: true });
+    expect(rest?.from_ms).toBe(10_000);
+  });
+
+  const words: readonly (readonly [said: string, expected: string])[] = [
+    [tickWord(0), '0 s'],
+    [tickWord(90_000), '1 min 30 s'],
+    [tickWord(3_660_000), '1 h 1 min'],
+  ];
+  it.each(words)('says %s', (said, expected) => {
+    expect(said).toBe(expected);
+  });
+});
+
+describe('the times that an axis leaves out', () => {
+  const minute = 60_000;
+  const folds: readonly (readonly [
+    what: string,
+    times: readonly number[],
+    end: number,
+    expected: readonly number[],
+  ])[] = [
+    ['nothing happens', [], 0, []],
+    ['nothing happens for long', [], 60 * minute, [1000, 60 * minute]],
+    ['less than 5 min', [0, 5 * minute - 1], 5 * minute, []],
+    ['5 min', [0, 5 * minute], 5 * minute, [1000, 5 * minute]],
+    ['a short tail after much', [0, 4 * minute, 8 * minute, 20 * minute], 20 * minute, [9 * minute, 20 * minute]],
+    ['twice', [0, 10 * minute, 30 * minute], 30 * minute, [1000, 10 * minute, 10 * minute + 1000, 30 * minute]],
+    ['up to the end', [0, 8000], 60 * minute, [9000, 60 * minute]],
+  ];
+  it.each(folds)('%s', (_, times, end, expected) => {
+    expect(foldsOf(times, end)).toEqual(expected);
+  });
+});

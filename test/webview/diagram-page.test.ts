@@ -1,0 +1,157 @@
+import { describe, expect, it } from 'vitest';
+import { faultOf } from '../../webview/diagram/faults';
+import { shapeAfterKey } from '../../webview/diagram/navigation';
+import { hasBrowser, type Page } from './harness/browser.mjs';
+import { allThemes, obstacles } from './obstacles';
+import { exampleText, lastOf, send, unreadable, usePanels } from './panel-page';
+
+const lab = exampleText('three-node-lab');
+
+const crowded = `${lab}\n${Array.from(
+  { length: 12 },
+  (_, index) => `group "APP-${index}" {
+  owner = LAB-01
+  virtual_machine "APP-${index}" { memory = 1GB  vhd "C:\\ClusterStorage\\Volume1\\${index}.vhdx" { } }
+}`,
+).join('\n')}\n`;
+
+const shape = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const focused = (page: Page) => page.evaluate(() => document.activeElement?.getAttribute('data-id'));
+
+describe('the keys of a diagram', () => {
+  const box = (id: string, x: number, y: number) => ({ id, x, y, width: 100, height: 30 });
+  const shapes = [box('a', 0, 0), box('a1', 0, 40), box('b', 120, 0), box('b1', 120, 40), box('below', 0, 100)];
+  it.each([
+    ['a', 'ArrowDown', 'a1'],
+    ['b', 'ArrowDown', 'b1'],
+    ['b1', 'ArrowDown', 'below'],
+    ['below', 'ArrowUp', 'a1'],
+    ['a1', 'ArrowRight', 'b'],
+    ['a', 'ArrowLeft', undefined],
+    ['a', 'End', 'below'],
+    ['a', 'x', undefined],
+  ])('lead from %s with %s to %s', (from, key, to) => {
+    const start = shapes.find(({ id }) => id === from);
+    expect(start && shapeAfterKey(shapes, start, key)?.id).toBe(to);
+  });
+});
+
+describe('the fault of an element', () => {
+  it.each([
+    ['node:HV-01', 'fail node "HV-01"'],
+    ['disk:A "B": C', 'fail disk "A ""B"": C"'],
+    ['witness:\\\\FS\\W', 'fail witness'],
+    ['group:SQL', undefined],
+    ['constructor:x', undefined],
+  ])('%s is %s', (element, action) => {
+    expect(faultOf(element)).toBe(action);
+  });
+});
+
+describe.skipIf(!hasBrowser)('the page of a design (needs test/workbench)', () => {
+  const open = usePanels();
+
+  it.each(allThemes)('is accessible in every view in the %s theme', async (theme) => {
+    const page = await open(lab, { theme });
+    await page.locator('.finding').waitFor();
+    await page.locator('.single-faults li').first().waitFor();
+    for (const view of ['Overview', 'Dependencies', 'Storage']) {
+      await button(page, view).click();
+      await page.locator(`.drawing[aria-label*="${view}" i]`).waitFor();
+      expect(await obstacles(page)).toEqual([]);
+    }
+  });
+
+  it.each([460, 540, 1100])('fits into %d px', async (width) => {
+    const page = await open(exampleText('sql-and-file-server'), { size: [width, 600] });
+    await page.locator('.single-faults li').first().waitFor();
+    expect(await unreadable(page)).toEqual([]);
+  });
+
+  it('says what happens if an element fails, and starts its simulation', async () => {
+    const page = await open(lab);
+    await button(page, /^Array.*stay down/).click();
+    expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: 'fail storage Array' });
+    expect(await page.locator('.sentence').allInnerTexts()).toEqual([
+      expect.stringMatching(/^4 roles run on 3 nodes.* any one node/),
+    ]);
+  });
+
+  it('lists what needs the selected element, and offers its failure', async () => {
+    const page = await open(lab, { view: 'dependencies' });
+    await shape(page, 'disk:CSV2').click();
+    await page.locator('.selection .rows').waitFor();
+    expect(await page.locator('.selection .rows .name').allInnerTexts()).toEqual(
+      expect.arrayContaining(['WEB-02', 'SQL-01', 'BUILD-01']),
+    );
+    expect(await lastOf(page, 'reveal')).toEqual({ type: 'reveal', id: 'disk:CSV2', focus: false });
+    await button(page, 'Fail CSV2').click();
+    expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: 'fail disk "CSV2"' });
+  });
+
+  it('is used with the keyboard alone', async () => {
+    const page = await open(lab);
+    expect(await page.locator('.drawing [tabindex="0"]').count()).toBe(1);
+    await shape(page, 'node:LAB-02').focus();
+    await page.keyboard.press('ArrowDown');
+    expect(await focused(page)).toBe('resource:WEB-02');
+    await page.keyboard.press('Enter');
+    await page.locator('[data-id="resource:WEB-02"][aria-current="true"]').waitFor();
+    await page.getByText(/Owner: LAB-02/).waitFor();
+    expect(await focused(page)).toBe('resource:WEB-02');
+    await page.keyboard.press('Control+Enter');
+    expect(await lastOf(page, 'reveal')).toEqual({ type: 'reveal', id: 'resource:WEB-02', focus: true });
+    await page.keyboard.press('Escape');
+    await expect.poll(() => page.locator('.selection').count()).toBe(0);
+  });
+
+  it('unfolds a merged card for a search, and for a click', async () => {
+    const page = await open(crowded);
+    expect(await shape(page, 'resource:APP-7').count()).toBe(0);
+    await page.keyboard.press('Control+f');
+    await page.locator('.search input:focus').waitFor();
+    await page.keyboard.type('app-7');
+    await page.getByText('1 match').waitFor();
+    await shape(page, 'resource:APP-7').waitFor();
+    await page.keyboard.press('Escape');
+    await expect.poll(() => shape(page, 'resource:APP-7').count()).toBe(0);
+    await button(page, /13 VMs/).click();
+    await shape(page, 'resource:APP-7').waitFor();
+  });
+
+  it('offers the fix of a finding', async () => {
+    const page = await open(lab.replace('owner    = LAB-02', 'owner    = LAB-2'));
+    await button(page, /Change to LAB-0/)
+      .first()
+      .click();
+    expect(await lastOf(page, 'fix')).toMatchObject({
+      uri: 'file:///design.hacluster',
+      range: { start: { character: 13 } },
+    });
+  });
+
+  it('keeps the diagram in its place while a line cannot be read', async () => {
+    const page = await open(lab);
+    await page.locator('.single-faults li').first().waitFor();
+    const before = await shape(page, 'node:LAB-01').boundingBox();
+    await send(page, { type: 'unreadable', line: 26, message: 'Expected a value.' });
+    await button(page, 'Line 27').click();
+    expect(await shape(page, 'node:LAB-01').boundingBox()).toEqual(before);
+    expect(await lastOf(page, 'place')).toMatchObject({ line: 26 });
+  });
+
+  it('shows names as text', async () => {
+    const name = '<img src=x onerror=alert(1)>';
+    const page = await open(lab.replace('node "LAB-01"', `node "${name}" { memory = 64GB }\nnode "LAB-01"`));
+    await shape(page, `node:${name}`).click({ position: { x: 8, y: 8 } });
+    await button(page, `Fail ${name}`).waitFor();
+    expect(await page.locator('img').count()).toBe(0);
+  });
+
+  it('offers a new design if there is nothing to draw', async () => {
+    const page = await open('');
+    await button(page, 'New Design…').click();
+    expect(await lastOf(page, 'command')).toEqual({ type: 'command', command: 'newDesign' });
+  });
+});

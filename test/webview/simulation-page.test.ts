@@ -1,0 +1,128 @@
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { clusterOf } from '../support/design';
+import { hasBrowser, type Page } from './harness/browser.mjs';
+import { allThemes, obstacles } from './obstacles';
+import { exampleText, lastOf, unreadable, usePanels } from './panel-page';
+
+const lab = exampleText('three-node-lab');
+const failover = ['0s fail node LAB-02'];
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const textsOf = (page: Page, selector: string) => page.locator(selector).allInnerTexts();
+const stepOf = (page: Page) => page.locator('.headline').getAttribute('data-step');
+
+/** Goes to the next phase; false at the end. */
+async function next(page: Page): Promise<boolean> {
+  if ((await page.locator('.result').count()) > 0) return false;
+  const before = await stepOf(page);
+  await button(page, 'Next').click();
+  await expect.poll(() => stepOf(page)).not.toBe(before);
+  return true;
+}
+
+/** Returns the nodes, and the roles that are not online, that cannot be seen without scrolling. Other roles are in nodes. */
+function outOfView(page: Page): Promise<readonly (string | null)[]> {
+  return page.locator('.drawing [data-id]').evaluateAll((all) =>
+    all
+      .filter((shape) => {
+        const id = shape.getAttribute('data-id') ?? '';
+        const isAffected =
+          !/^(disk|storage|witness|network|cluster|site)/.test(id) &&
+          !['online', null].includes(shape.getAttribute('data-state'));
+        return (id.startsWith('node:') || isAffected) && shape.getBoundingClientRect().bottom > window.innerHeight;
+      })
+      .map((shape) => shape.getAttribute('data-id')),
+  );
+}
+
+const smallExamples = readdirSync('examples')
+  .filter((file) => file.endsWith('.hacluster'))
+  .map((file) => file.replace('.hacluster', ''))
+  .map((name) => [name, clusterOf(exampleText(name)).nodes.all.map((node) => node.name)] as const)
+  .filter(([, nodes]) => nodes.length <= 4);
+
+describe.skipIf(!hasBrowser)('the page of a simulation (needs test/workbench)', () => {
+  const open = usePanels();
+
+  describe.each([
+    [540, 780],
+    [460, 600],
+  ])('in %d × %d px', (width, height) => {
+    it.each(smallExamples)('shows every node and affected role of %s in every phase', async (name, nodes) => {
+      const faults = nodes.slice(0, 2).map((node, index) => `${index}h fail node "${node}"`);
+      const page = await open(exampleText(name), { size: [width, height], faults });
+      do {
+        expect(await page.locator('[data-id^="node:"]').count()).toBe(nodes.length);
+        expect(await outOfView(page)).toEqual([]);
+        expect(await unreadable(page)).toEqual([]);
+      } while (await next(page));
+    });
+  });
+
+  it('keeps nodes and buttons in their places, and ends with the result', async () => {
+    const page = await open(lab, { faults: failover });
+    const places = () =>
+      Promise.all([page.locator('[data-id="node:LAB-03"]').boundingBox(), button(page, 'Next').boundingBox()]);
+    const first = await places();
+    const labels: string[] = [];
+    do {
+      labels.push(...(await textsOf(page, '.current .phase-label')));
+      expect(await places()).toEqual(first);
+    } while (await next(page));
+    expect(labels).toEqual(['Fails', 'Detected', 'Waits', 'Fails over', 'Available']);
+    expect(await textsOf(page, '.outage')).toEqual(['5 min 0.5 s', '5 min 30.5 s', 'none']);
+    await button(page, 'Show Change').first().click();
+    expect(await lastOf(page, 'showSaving')).toMatchObject({ saving: 0 });
+  });
+
+  it.each([540, 1100])('opens the first decision of the failover in %d px', async (width) => {
+    const page = await open(lab, { faults: failover, size: [width, 780] });
+    await button(page, /^Fails over/).click();
+    await page.locator('.candidates').waitFor();
+    expect(await textsOf(page, '.candidates th')).toEqual(['LAB-03', 'LAB-01', 'LAB-02']);
+    expect(await unreadable(page)).toEqual([]);
+  });
+
+  it('says which votes a stopped cluster lacked, and shows no role as online', async () => {
+    const page = await open(exampleText('figure1'), { faults: ['0s fail node HostA', '2m fail witness'] });
+    await button(page, /^Stops/).click();
+    await page.getByText(/Without the votes of the witness and HostA/).waitFor();
+    expect(
+      await page.locator('.timeline [data-state="online"], [data-id^="resource:"][data-state="online"]').count(),
+    ).toBe(0);
+  });
+
+  it('goes to a single event, and explains it', async () => {
+    const page = await open(lab, { faults: failover });
+    await button(page, 'Show All 31 Events').click();
+    await page.locator('.filter-field').click();
+    await page.keyboard.type('BUILD-01 fails over');
+    await expect.poll(() => textsOf(page, '.events .text')).toEqual(['Group BUILD-01 fails over to LAB-01']);
+    await page.locator('.events button').click();
+    await page.getByText('Event 15 of 31, at 4 min 10 s').waitFor();
+    await button(page, /^Causes and changes/).click();
+    await button(page, 'LAB-02 loses power').click();
+    await expect.poll(() => stepOf(page)).toBe('2');
+  });
+
+  it('plays the phases until it is paused', async () => {
+    const page = await open(lab, { faults: failover });
+    await button(page, 'Play').click();
+    await page.getByText('The heartbeats of LAB-02 are missed').waitFor();
+    await button(page, 'Pause').click();
+    await button(page, 'Play').waitFor();
+  });
+
+  it.each(allThemes)('is accessible in the %s theme', async (theme) => {
+    const page = await open(lab, { theme, faults: failover });
+    await page.locator('.events li').first().waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    await button(page, /^Fails over/).click();
+    await page.locator('.candidates').waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    await next(page);
+    await page.locator('.remedies li').first().waitFor();
+    expect(await obstacles(page)).toEqual([]);
+  });
+});
