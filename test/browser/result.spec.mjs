@@ -25,11 +25,8 @@ describe('the result of a run', () => {
     await page.keyboard.press('Enter');
     frame = await drawn(page, 'overview');
     await goToPhase(frame, 'Stays down');
-    await frame
-      .locator('.outages li', { hasText: 'RECORDS-01' })
-      .locator('.outage', { hasText: 'stays down' })
-      .waitFor();
-    await frame.locator('.result .candidates', { hasText: 'RESERVE' }).waitFor();
+    await frame.locator('.outages li', { hasText: 'LAB-01' }).locator('.outage', { hasText: 'stays down' }).waitFor();
+    await frame.locator('.headline', { hasText: 'memory' }).waitFor();
   });
 
   it('shows the change that would have saved it, beside the text', async () => {

@@ -1,7 +1,7 @@
 /** The lists below a diagram: what happens if one element fails, and the findings with their fixes. */
 
 import type { VNode } from 'preact';
-import type { ShapeKind } from '../../src/diagram/scene';
+import type { ShapeKind } from '../../src/diagram/diagram';
 import type { ShapeFinding } from '../../src/protocol/diagram';
 import type { FindingsView, SingleFaultRow } from '../../src/protocol/overview';
 import { KindIcon } from '../shared/KindIcon';

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { icon } from '../../src/diagram/paint/icons';
 import { panelInk } from '../../src/diagram/paint/theme';
-import type { ShapeKind } from '../../src/diagram/scene';
+import type { ShapeKind } from '../../src/diagram/diagram';
 import { draw } from './drawing';
 
 /** The icon that a kind of element has in diagrams. */

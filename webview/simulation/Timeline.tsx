@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { stateLook } from '../../src/diagram/paint/states';
 import { widthOf } from '../../src/diagram/paint/text';
-import type { ShapeKind } from '../../src/diagram/scene';
+import type { ShapeKind } from '../../src/diagram/diagram';
 import { sayDuration } from '../../src/diagram/words';
 import type { RunView, TimelineRow } from '../../src/protocol/run';
 import { axisOf, within } from '../shared/axis';

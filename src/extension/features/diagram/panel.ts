@@ -6,7 +6,7 @@ import type { FromPanel, PanelState, ToPanel, ViewName } from '../../../protocol
 import { parsePosted } from '../../../protocol/parse';
 import { UserError, guard } from '../../infrastructure/boundary';
 import { commands } from '../../infrastructure/commands';
-import { sameUri } from '../../infrastructure/designs';
+import { editorOf, sameUri } from '../../infrastructure/designs';
 import type { Ending } from '../../infrastructure/disposables';
 import { fillPanel } from '../../infrastructure/page';
 import { pageInPanel } from '../../infrastructure/panel-page';
@@ -161,7 +161,10 @@ export function createDiagramPanel(
       page.post({ type: 'design', uri: uri.toString() });
     },
     reveal: (view) => {
-      if (!panel.visible) panel.reveal(undefined, true);
+      // In the column of its own text, the two would cover each other.
+      const column = editorOf(feed.uri)?.viewColumn;
+      if (!panel.visible)
+        panel.reveal(column !== undefined && column === panel.viewColumn ? column + 1 : undefined, true);
       if (!view) return;
       if (page.loaded) page.post({ type: 'view', view });
       else wantedView = view;
