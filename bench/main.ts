@@ -5,12 +5,12 @@ import { measureAnalysis } from './analysis';
 import { measureCore } from './core';
 import { damage } from './damage';
 import { measureDebug } from './debug';
+import { measureDiagrams } from './diagrams';
 import { measureFaults } from './faults';
 import { generateWith } from './generate';
 import { tableOf } from './measure';
 import type { Figure } from './measure';
 import { pageOf } from './page';
-import { measurePictures } from './pictures/pictures';
 import { measureRivals } from './rivals/measure';
 import type { Places } from './rivals/measure';
 import { measureScram } from './rivals/scram';
@@ -26,7 +26,7 @@ const parts: Readonly<Record<string, (nodes: number, machines: number, places: P
     analysis: measureAnalysis,
     debug: measureDebug,
     timeline: measureTimeline,
-    pictures: measurePictures,
+    diagrams: measureDiagrams,
     scram: measureScram,
     rivals: measureRivals,
   };

@@ -13,7 +13,10 @@ export interface Setting {
 const headlines: readonly (readonly [name: string, what: string])[] = [
   ['start of the server process, until the first diagnostics', 'open the design, until its findings appear'],
   ['keystroke anywhere, to published diagnostics', 'keystroke, until its findings appear'],
-  ['edit to picture on the screen, placement', 'keystroke, until the diagram is updated'],
+  ['keystroke to diagram, overview', 'keystroke, until the server has drawn the Overview'],
+  ['keystroke to diagram, dependencies', 'keystroke, until the server has drawn the Dependencies view'],
+  ['step to diagram, overview', 'step of a simulation, until the server has drawn the Overview'],
+  ['step to diagram, dependencies', 'step of a simulation, until the server has drawn the Dependencies view'],
   ['the same, processor time', 'simulate the failure of a node (processor time)'],
   ['events of a long run in a second of processor time', 'simulated events per second (processor time)'],
   ['verify all pairs of nodes', 'verify all pairs of nodes (processor time)'],

@@ -1,6 +1,6 @@
 // npm run bench [-- OPTIONS]: measures speed, prints tables and writes out/bench.json.
 //   --nodes 64 --vms 8000   size of the design; --generator SCRIPT prints it instead of bench/generate.ts
-//   --only core,server      some parts: core, server, simulation, analysis, debug, timeline, pictures, scram, rivals, fuzz
+//   --only core,server      some parts: core, server, simulation, analysis, debug, timeline, diagrams, scram, rivals, fuzz
 //   --fuzz 100000           number of damaged designs that are parsed and checked
 //   --page docs/speed.md    updates the page with the most important figures
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -39,7 +39,7 @@ const { values: given } = parseArgs({ options: { only: { type: 'string' }, page:
 /** Checks whether the comparison with other tools should run. `--only` can exclude it. */
 function wantsRivals() {
   const asked = String(given.only ?? 'rivals').split(',');
-  return asked.includes('rivals') || asked.includes('pictures');
+  return asked.includes('rivals');
 }
 
 /**

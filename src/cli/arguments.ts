@@ -20,7 +20,7 @@ import type {
   TestCall,
   VerifyCall,
 } from './call';
-import { defaultImageWidth, formatOfFile, graphFormats, graphViews, imageWidth } from './graph-formats';
+import { formatOfFile, graphFormatOption, viewOption, widthOption } from './graph-options';
 import { duration, hostAndMemory, hostCount, kindsOf, list, memory, namesOf, size, wholeNumber } from './option-values';
 import { version } from './version';
 
@@ -231,23 +231,14 @@ function addGraph(program: Command, take: Take): void {
     .command('graph')
     .description('draw a diagram of a design')
     .argument(...fileArgument)
-    .addOption(
-      new Option('--view <view>', 'diagram to draw; placement is the same as overview')
-        .choices(graphViews)
-        .makeOptionMandatory(),
-    )
-    .addOption(
-      new Option(
-        '--format <format>',
-        'output format (default: by the extension of the output file, otherwise json)',
-      ).choices(graphFormats),
-    )
+    .addOption(viewOption())
+    .addOption(graphFormatOption())
     .option(
       '--after <action>',
       'draw the state after an action, for example "0s fail node HostA"; can be repeated',
       collect,
     )
-    .option('--width <pixels>', 'svg, png: width to which the diagram is laid out', imageWidth, defaultImageWidth)
+    .addOption(widthOption())
     .option('--cards', 'svg, png: draw every element as a card, instead of merging those that are alike')
     .option('-o, --output <file>', 'write to a file instead of standard output; required for png')
     .action(

@@ -8,11 +8,10 @@ import { isConfiguration, isDiskResource, isVirtualMachine } from '../model/elem
 import type { Group, VirtualMachine } from '../model/elements';
 import { allGroups } from '../model/guest-clusters';
 import { quorumSetup } from '../model/quorum';
-import type { ViewName } from './diagram';
+import type { FindingCount, ViewName } from './diagram';
 import { filesOf } from './files';
 import { groupBy } from './filter/group-by';
 import { ids, machineId, resourceId, roleId, serviceId, servicesOf, soleMachineOf, volumeId } from './ids';
-import type { FindingCount } from './scene';
 
 interface Declared {
   readonly name: string;

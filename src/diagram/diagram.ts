@@ -1,9 +1,50 @@
 /** What a diagram is asked for, and the finished diagram. The panel, the command line and the report all use these. */
 
+import type { Severity } from '../language/finding';
 import type { Tree } from './paint/tree';
-import type { FindingCount, ShapeKind } from './scene';
 
 export type ViewName = 'overview' | 'dependencies' | 'storage';
+
+/** What a shape represents. Each kind has an icon and a name for screen readers. */
+export type ShapeKind =
+  | 'cluster'
+  | 'network'
+  | 'workload'
+  | 'node'
+  | 'storage'
+  | 'disk'
+  | 'passthrough'
+  | 'volume'
+  | 'mount_point'
+  | 'shared_volume'
+  | 'vhd'
+  | 'differencing'
+  | 'configuration'
+  | 'virtual_machine'
+  | 'group'
+  | 'network_name'
+  | 'ip_address'
+  | 'file_server'
+  | 'file_share'
+  | 'service'
+  | 'application'
+  | 'script'
+  | 'resource'
+  | 'witness'
+  | 'gate'
+  | 'lane'
+  | 'site'
+  | 'rack'
+  | 'guest_cluster'
+  | 'nlb_cluster';
+
+/** Findings of one element, with the highest severity. */
+export interface FindingCount {
+  readonly severity: Severity;
+  readonly count: number;
+  /** First message of that severity, for the hover card. */
+  readonly message: string;
+}
 
 /** What the reader has chosen. The same design, state and options always give the same diagram. */
 export interface DiagramOptions {

@@ -78,18 +78,32 @@ export interface LocatedFile extends MachineFile {
   readonly location: FileLocation;
 }
 
-const located = new WeakMap<VirtualMachine, { readonly paths: object; readonly files: readonly LocatedFile[] }>();
-
-/** Returns the files with their locations. Cached, because an edit changes few of thousands of virtual machines. */
 export function locatedFilesOf(cluster: Cluster, machine: VirtualMachine): readonly LocatedFile[] {
-  const known = located.get(machine);
-  if (known?.paths === cluster.paths) return known.files;
-  const files = filesOf(cluster, machine).map((file) => ({
+  return filesOf(cluster, machine).map((file) => ({
     ...file,
     location: locationOf(cluster, file.path, machine.group),
   }));
-  located.set(machine, { paths: cluster.paths, files });
-  return files;
+}
+
+/** Identifies a location: the key of a disk, or the name of a root behind a character that no key has. */
+export function locationKey(location: FileLocation): string {
+  return typeof location === 'string' ? location : `\n${location.name}`;
+}
+
+export function distinctLocations(locations: readonly FileLocation[]): readonly FileLocation[] {
+  return locations.length < 2 ? locations : [...new Map(locations.map((one) => [locationKey(one), one])).values()];
+}
+
+const known = new WeakMap<VirtualMachine, { readonly paths: object; readonly locations: readonly FileLocation[] }>();
+
+/** Returns where the files and pass-through disks of a machine are. Cached, because an edit changes few of thousands. */
+export function locationsOfMachine(cluster: Cluster, machine: VirtualMachine): readonly FileLocation[] {
+  const cached = known.get(machine);
+  if (cached?.paths === cluster.paths) return cached.locations;
+  const files = locatedFilesOf(cluster, machine).map(({ location }) => location);
+  const locations = distinctLocations([...files, ...machine.passthroughDisks.map(({ disk }) => disk.key)]);
+  known.set(machine, { paths: cluster.paths, locations });
+  return locations;
 }
 
 /** Sorts files so that each parent is followed by its differencing disks. `depth` counts the parents above a file. */

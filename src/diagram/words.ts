@@ -1,7 +1,7 @@
 /** Sizes, kinds and types as diagrams write them. */
 
 import type { Resource, ResourceKind } from '../model/elements';
-import type { ShapeKind } from './scene';
+import type { ShapeKind } from './diagram';
 
 export { sayDuration, sayMoment } from '../model/duration';
 
@@ -123,8 +123,11 @@ export function formatNumber(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** Names a list by its ends: `CSV1, CSV2`, `CSV1 to CSV8`. */
+/** Names a list briefly: `CSV1, CSV2`, `CSV1 to CSV8` if the numbers have no gaps, else `CSV1 and 7 more`. */
 export function formatRange(items: readonly { readonly name: string }[]): string {
   if (items.length <= 2) return items.map(({ name }) => name).join(', ');
-  return `${items[0]?.name ?? ''} to ${items.at(-1)?.name ?? ''}`;
+  const [first = '', last = ''] = [items[0]?.name, items.at(-1)?.name];
+  const numberOf = (name: string): number => Number(/\d{1,9}$/.exec(name)?.[0]);
+  const isRange = numberOf(last) - numberOf(first) === items.length - 1;
+  return isRange ? `${first} to ${last}` : `${first} and ${formatNumber(items.length - 1)} more`;
 }

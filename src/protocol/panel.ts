@@ -3,8 +3,7 @@
  * showed when it sent a message, so that a late click never acts on newer content.
  */
 
-import type { Diagram, DiagramOptions, ViewName } from '../diagram/diagram';
-import type { FindingCount } from '../diagram/scene';
+import type { Diagram, DiagramOptions, FindingCount, ViewName } from '../diagram/diagram';
 import type { ShapeDetailsResult } from './diagram';
 import type { FindingsView, SingleFaultsView } from './overview';
 import type { RunFromPanel, RunToPanel } from './run';

@@ -16,6 +16,10 @@ function find(piece: string) {
 
 describe('from a shape to its declaration', () => {
   const table = [
+    ['cluster:HV-CLUSTER', 'cluster "HV-CLUSTER"'],
+    ['network:LAN', 'network "LAN"'],
+    ['storage:SAN1', 'storage "SAN1"'],
+    ['workload:Order entry', 'workload "Order entry"'],
     ['node:HostA', 'node "HostA"'],
     ['disk:LUN2', 'disk "LUN2"'],
     ['volume:LUN2/G:', 'volume "G:"'],
@@ -23,7 +27,6 @@ describe('from a shape to its declaration', () => {
     ['resource:VM2 Configuration', 'virtual_machine_configuration "VM2 Configuration"'],
     ['resource:VM2', 'virtual_machine "VM2"'],
     ['resource:LUN2', 'physical_disk LUN2'],
-    ['gate:VM2', '"VM2 Configuration" and LUN2'],
     ['file:g:\\vm2\\os.vhd', 'vhd "G:\\VM2\\os.vhd"'],
     ['file:g:\\base\\data.vhd', '"G:\\Base\\data.vhd"'],
     ['file:f:\\vm1\\virtual machines\\vm1.xml', '"F:\\VM1\\Virtual Machines\\vm1.xml"'],
@@ -40,18 +43,21 @@ describe('from a shape to its declaration', () => {
 
 describe('from the cursor to a shape', () => {
   const table = [
+    ['overview', 'subnet = "10', 'network:LAN'],
+    ['overview', 'witness = Witness', 'disk:Witness'],
+    ['overview', 'failover_period', 'resource:VM2'],
+    ['overview', 'workload "Order', 'resource:VM2'],
     ['storage', 'memory         = 32GB', 'node:HostA'],
-    ['storage', 'guid = ', 'volume:LUN2/G:'],
-    ['storage', 'lun     = 2', 'disk:LUN2'],
-    ['storage', 'kind = differencing', 'file:g:\\vm2\\data.vhd'],
-    ['storage', 'boot_time', 'resource:VM2'],
-    ['storage', 'path       = "G', 'file:g:\\vm2\\virtual machines\\vm2.xml'],
-    ['storage', 'failover_period', undefined],
+    ['storage', 'guid = ', 'disk:LUN2'],
+    ['storage', 'physical_disk LUN2', 'disk:LUN2'],
+    ['storage', 'kind = differencing', 'resource:VM2'],
     ['storage', 'subnet = "10', undefined],
     ['dependencies', 'kind = differencing', 'resource:VM2'],
-    ['dependencies', 'and LUN2', 'gate:VM2'],
+    ['dependencies', 'path       = "G', 'resource:VM2 Configuration'],
+    ['dependencies', 'workload "Order', 'workload:Order entry'],
     ['dependencies', 'failover_period', 'group:VM2'],
-    ['dependencies', 'lun     = 2', undefined],
+    ['dependencies', 'lun     = 2', 'resource:LUN2'],
+    ['dependencies', 'memory         = 32GB', undefined],
   ] as const;
   it.each(table)('in the %s view "%s" is in %s', (view, piece, expected) => {
     const { declaration, offset } = find(piece);

@@ -79,3 +79,45 @@ export const designs = fc
     const storages = ['storage S { }', 'storage T { nodes = [N0, N1] }'];
     return lines(...storages, ...siteTexts, ...nodeTexts, ...diskTexts, ...machineTexts, services, '');
   });
+
+export interface ClusterSize {
+  readonly nodes: number;
+  readonly machines: number;
+  /** The number of shared volumes; 0 gives each virtual machine a disk of its own. */
+  readonly volumes: number;
+  /** The start of every name. */
+  readonly prefix?: string;
+}
+
+/** A correct design. Virtual machines are spread over nodes and volumes in turn, and every tenth has a workload. */
+export function clusterWith({ nodes, machines, volumes, prefix = '' }: ClusterSize): string {
+  const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at + 1);
+  const guid = (at: number): string => `{6f1e1d0c-2f3b-4d0e-9a39-${at.toString(16).padStart(12, '0')}}`;
+  const folder = (at: number): string =>
+    volumes === 0 ? `\\\\?\\Volume${guid(at)}` : `C:\\ClusterStorage\\Volume${((at - 1) % volumes) + 1}`;
+  const disks =
+    volumes === 0
+      ? numbers(machines).map((at) => `disk "${prefix}LUN${at}" { storage = SAN  volume { guid = "${guid(at)}" } }`)
+      : numbers(volumes).map(
+          (at) => `disk "${prefix}CSV${at}" { storage = SAN  shared_volume = true  volume "${folder(at)}" { } }`,
+        );
+  const groups = numbers(machines).map((at) =>
+    lines(
+      `group "${prefix}VM${at}" {`,
+      ` owner = "${prefix}HV${((at - 1) % nodes) + 1}"`,
+      ` virtual_machine "${prefix}VM${at}" {`,
+      '  memory = 4GB',
+      `  vhd "${folder(at)}\\VM${at}\\os.vhdx" { size = 60GB }`,
+      at % 10 === 0 ? `  workload "${prefix}App${at}" { }` : '',
+      ' }\n}',
+    ),
+  );
+  return lines(
+    'cluster PROD {\n version = "2022"\n quorum { witness = "\\\\FS01\\Witness" }\n}',
+    'network LAN { subnet = "10.0.0.0/16" }\nnetwork Heartbeat { subnet = "10.1.0.0/24"  role = cluster }',
+    ...numbers(nodes).map((at) => `node "${prefix}HV${at}" { memory = 2TB }`),
+    'storage SAN { }',
+    disks.join('\n'),
+    groups.join('\n'),
+  );
+}

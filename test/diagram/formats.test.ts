@@ -4,13 +4,13 @@ import { sceneToJson } from '../../src/diagram/formats/json';
 import { mermaidWarning, toMermaid } from '../../src/diagram/formats/mermaid';
 import { scaleFor } from '../../src/diagram/formats/pixels';
 import { figure1 } from './figure1';
-import { sceneOf } from './picture';
+import { sceneOf } from './draw';
 
 const range = { start: { line: 1, character: 0 }, end: { line: 1, character: 5 } };
 
 describe('a scene as JSON', () => {
   it('has each element with its parent, state and place', () => {
-    const json = sceneToJson(sceneOf(figure1, 'storage'), (id) => (id === 'disk:LUN2' ? range : undefined));
+    const json = sceneToJson(sceneOf(figure1, 'storage'), 'storage', (id) => (id === 'disk:LUN2' ? range : undefined));
     expect(json.version).toBe(1);
     expect(json.nodes.find(({ id }) => id === 'disk:LUN2')).toEqual({
       id: 'disk:LUN2',
@@ -26,7 +26,7 @@ describe('a scene as JSON', () => {
   it('follows dependencies through gates, and says where one of several will do', () => {
     const text =
       'group G {\n network_name N { depends_on = (I or J) and K }\n ip_address I { }\n ip_address J { }\n ip_address K { }\n}';
-    const { nodes, edges } = sceneToJson(sceneOf(text, 'dependencies'), () => undefined);
+    const { nodes, edges } = sceneToJson(sceneOf(text, 'dependencies'), 'dependencies', () => undefined);
     expect(nodes.map(({ id }) => id)).toEqual(['group:G', 'resource:N', 'resource:I', 'resource:J', 'resource:K']);
     const plain = edges.map(({ from, to, kind, any_of: choice }) => `${from} ${kind} ${to} ${choice ?? ''}`.trim());
     expect(plain).toEqual([
@@ -37,7 +37,7 @@ describe('a scene as JSON', () => {
   });
 
   it('has every kind of edge that the storage view shows', () => {
-    const kinds = sceneToJson(sceneOf(figure1, 'storage'), () => undefined).edges.map(({ kind }) => kind);
+    const kinds = sceneToJson(sceneOf(figure1, 'storage'), 'storage', () => undefined).edges.map(({ kind }) => kind);
     expect([...new Set(kinds)].sort()).toEqual(['holds', 'owns', 'parent_of', 'reaches', 'stores']);
   });
 });

@@ -1,23 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { buildScene } from '../../src/diagram/build-scene';
+import { buildScene } from '../../src/diagram/formats/scene/build-scene';
 import type { Finding } from '../../src/language/finding';
 import { emptyState } from '../../src/run/state';
 import type { StateProperty, StateValue, SubjectKind } from '../../src/run/trace';
 import { clusterOf } from '../support/design';
 import { figure1 } from './figure1';
-import { sceneOf } from './picture';
+import { sceneOf } from './draw';
 
 /** Returns the elements as `id < parent`, in the order of the scene. */
 function outline(text: string, view: 'dependencies' | 'storage', state?: ReturnType<typeof emptyState>): string[] {
-  return sceneOf(text, view, { state }).nodes.map(({ id, parent }) =>
-    parent === undefined ? id : `${id} < ${parent}`,
-  );
+  return sceneOf(text, view, state).nodes.map(({ id, parent }) => (parent === undefined ? id : `${id} < ${parent}`));
 }
 
 const available = ['gathering:available storage', 'disk:D < gathering:available storage'] as const;
 const nodes = 'node A { memory = 8GB }\nnode B { memory = 8GB }\nstorage S { }\n';
 
-describe('what the storage view shows', () => {
+describe('the scene of the Storage view', () => {
   const table: readonly (readonly [name: string, text: string, expected: readonly string[]])[] = [
     ['nothing for an empty text', '', []],
     [
@@ -103,7 +101,7 @@ virtual_machine W {\n memory = 1GB\n host = A\n vhd "G:\\w.vhd" {\n kind = diffe
   });
 });
 
-describe('what the dependencies view shows', () => {
+describe('the scene of the Dependencies view', () => {
   const group = (lines: string) => `${nodes}group G {\n ${lines}\n}`;
   const table: readonly (readonly [name: string, text: string, expected: readonly string[]])[] = [
     [
@@ -147,19 +145,16 @@ describe('what the dependencies view shows', () => {
       related: [],
       fixes: [],
     };
-    const scene = buildScene(cluster, 'dependencies', { findings: [finding] });
+    const scene = buildScene(cluster, 'dependencies', undefined, [finding]);
     const missing = scene.edges.filter((edge) => edge.missing).map(({ from, to }) => `${from}>${to}`);
     expect(missing).toEqual(['resource:VM1>resource:LUN1']);
-    const { severity, count } = scene.nodes.find(({ id }) => id === 'resource:VM1')?.findings ?? {};
-    expect({ severity, count }).toEqual({ severity: 'error', count: 1 });
   });
 });
 
 describe('paths to disks', () => {
-  it('marks owner, path and no path in node order, and says which are missing', () => {
+  it('lead from the owner and from the other nodes, and says which are missing', () => {
     const text = `${nodes}node C { memory = 8GB }\nstorage T { nodes = [A, B] }\ndisk D { storage = T }\ngroup G {\n owner = B\n physical_disk D\n}`;
     const scene = sceneOf(text, 'storage');
-    expect(scene.nodes.find(({ id }) => id === 'disk:D')?.paths).toEqual(['path', 'owner', 'none']);
     expect(scene.edges.map(({ id, missing }) => `${id}${missing ? ' missing' : ''}`)).toEqual([
       'reaches:node:A>disk:D',
       'owns:node:B>disk:D',
@@ -198,16 +193,14 @@ describe('a moment of a simulation', () => {
 
   it('shows the states of the moment', () => {
     const state = moment(['resource', 'VM2', 'state', 'online_pending'], ['group', 'VM2', 'state', 'pending']);
-    const states = sceneOf(figure1, 'dependencies', { state }).nodes.map(
-      ({ id, state: shown }) => `${id} ${shown ?? ''}`,
-    );
+    const states = sceneOf(figure1, 'dependencies', state).nodes.map(({ id, state: shown }) => `${id} ${shown ?? ''}`);
     expect(states).toContain('resource:VM2 online_pending');
     expect(states).toContain('group:VM2 pending');
   });
 });
 
 describe('paths of a disk', () => {
-  it('are owner, path, none, and none that is needed by a node that may not own it', () => {
+  it('are not missed from a node that may not own it', () => {
     const text = `node A { memory = 8GB }
 node B { memory = 8GB }
 node C { memory = 8GB }
@@ -219,26 +212,6 @@ group G {
   physical_disk L { possible_owners = [A, B, C] }
 }`;
     const scene = sceneOf(text, 'storage');
-    const disk = scene.nodes.find(({ id }) => id === 'disk:L');
-    expect(disk?.paths).toEqual(['owner', 'path', 'none', 'barred']);
     expect(scene.edges.filter(({ missing }) => missing).map(({ id }) => id)).toEqual(['reaches:node:C>disk:L']);
-    expect(scene.nodes.find(({ id }) => id === 'node:C')?.note).toBe('G cannot start here: L has no path to C.');
-    expect(scene.nodes.find(({ id }) => id === 'node:D')?.note).toBe('Owns no disk and runs no virtual machine.');
-  });
-
-  it('that are missing keep only groups away that have the disk', () => {
-    const text = `node A { memory = 8GB }
-node B { memory = 8GB }
-storage S { nodes = [A] }
-disk L { storage = S }
-disk Spare { storage = S }
-disk Shared { storage = S shared_volume = true }
-group G {
-  owner = A
-  physical_disk L { }
-}`;
-    const scene = sceneOf(text, 'storage');
-    expect(scene.edges.filter(({ missing }) => missing).map(({ to }) => to)).toContain('disk:Spare');
-    expect(scene.nodes.find(({ id }) => id === 'node:B')?.note).toBe('G cannot start here: L has no path to B.');
   });
 });

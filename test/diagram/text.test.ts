@@ -1,26 +1,37 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fit, widthOf } from '../../src/diagram/paint/text';
+import { widthOf, wrap } from '../../src/diagram/paint/text';
+import { formatRange } from '../../src/diagram/words';
 
 const style = { size: 12 } as const;
 
 describe('text in a given width', () => {
-  const table = [
-    ['fits', 'LUN2', 200, 'LUN2'],
-    ['is cut in the middle', 'A very long name of a virtual machine', 110, 'A very …machine'],
-    ['of a path keeps drive and file name', 'G:\\Some folder\\Another folder\\os.vhd', 110, 'G:\\…older\\os.vhd'],
-    ['of a share keeps its end', '\\\\server\\share\\folder\\os.vhd', 100, '\\\\…older\\os.vhd'],
-    ['is never empty', 'LUN2', 1, '…'],
-  ] as const;
-  it.each(table)('%s', (_, text, width, expected) => {
-    expect(fit(text, width, style)).toBe(expected);
+  it.each([
+    ['LUN2', 200, ['LUN2']],
+    ['SQL Server (MSSQLSERVER)', 120, ['SQL Server ', '(MSSQLSERVER)']],
+    ['G:\\Some-folder\\os-disk.vhd', 130, ['G:\\Some-folder\\', 'os-disk.vhd']],
+    ['SQL-NODE-01', 80, ['SQL-NODE-', '01']],
+    ['WWWW', 30, ['WW', 'WW']],
+  ])('%s in %i px', (text, width, expected) => {
+    expect(wrap(text, width, style)).toEqual(expected);
   });
 
-  it('is never wider than the available space', () => {
+  it('is complete, and never wider than the space', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 80 }), fc.integer({ min: 20, max: 300 }), (text, width) => {
-        expect(widthOf(fit(text, width, style), style)).toBeLessThanOrEqual(width);
+        const lines = wrap(text, width, style);
+        expect(lines.join('')).toBe(text);
+        expect(Math.max(...lines.map((line) => widthOf(line.trimEnd(), style)))).toBeLessThanOrEqual(width);
       }),
     );
   });
+});
+
+it.each([
+  ['A B', 'A, B'],
+  ['CSV1 CSV2 CSV3', 'CSV1 to CSV3'],
+  ['CSV1 CSV3 CSV5', 'CSV1 and 2 more'],
+  ['A B C', 'A and 2 more'],
+])('%s is named %s', (names, expected) => {
+  expect(formatRange(names.split(' ').map((name) => ({ name })))).toBe(expected);
 });

@@ -143,7 +143,7 @@ describe('hacluster lsp', () => {
     await connection.sendNotification(DidOpenTextDocumentNotification.type, {
       textDocument: { uri, languageId: 'hacluster', version: 1, text },
     });
-    for (const method of ['textDocument/hover', 'shutdown', 'hacluster/picture', 'no/such']) {
+    for (const method of ['textDocument/hover', 'shutdown', 'hacluster/diagram', 'no/such']) {
       expect(await codeOf(method, hover)).toBe(ErrorCodes.ServerNotInitialized);
     }
     expect(await codeOf('initialize', hello)).toBe('answered');

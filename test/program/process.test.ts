@@ -100,10 +100,20 @@ describe('the bundled program', () => {
   });
 
   it('reports the scale of a diagram that is too large for a PNG file', async () => {
-    const nodes = Array.from({ length: 250 }, (_, number) => `node "Host${number}" { memory = 8GB }\n`);
+    const nodes = Array.from({ length: 900 }, (_, number) => `node "Host${number}" { memory = 8GB }\n`);
     const tall = put(folder, 'tall.hacluster', soundDesign + nodes.join(''));
     const output = path.join(folder, 'tall.png');
-    const { code, stderr } = await runProgram(['graph', tall, '--view', 'storage', '--cards', '-o', output]);
+    const { code, stderr } = await runProgram([
+      'graph',
+      tall,
+      '--view',
+      'overview',
+      '--width',
+      '320',
+      '--cards',
+      '-o',
+      output,
+    ]);
     expect(stderr).toMatch(/^hacluster: [^\n]*drawn at \d+ % of its size[^\n]*\n$/);
     expect([code, readFileSync(output).readUInt32BE(20)]).toEqual([0, 16_000]);
   });

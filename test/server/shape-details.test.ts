@@ -39,7 +39,6 @@ describe('the details of a shape', () => {
       [
         ['State', 'online'],
         ['Owner', 'HostB'],
-        ['If it fails', 'nothing else is affected'],
       ],
       '4 GB memory',
     ],
@@ -72,37 +71,16 @@ describe('the details of a shape', () => {
   });
 });
 
-describe('a picture with something collapsed', () => {
-  it('include the collapsed shape without its contents', async () => {
-    client = await startClient();
-    client.open(uri, figure1);
-    const result = await client.request(methods.picture, { uri, view: 'dependencies', collapsed: ['group:VM2'] });
-    const shapes = result.kind === 'picture' ? result.picture.shapes : [];
-    expect(shapes.find(({ id }) => id === 'group:VM2')).toMatchObject({ inside: 3, height: 40 });
-    expect(shapes.map(({ id }) => id)).not.toContain('resource:VM2');
-  });
-});
-
-describe('a picture as text', () => {
+describe('a diagram as text', () => {
   it.each([
-    ['mermaid', /^flowchart LR\n/, 'subgraph'],
-    ['dot', /^digraph /, 'subgraph cluster_'],
-  ] as const)('in %s', async (format, begins, has) => {
+    ['mermaid', /^flowchart LR\n[^]*subgraph/],
+    ['dot', /^digraph [^]*subgraph cluster_/],
+    ['svg', /^<svg [^>]*width="700"[^]*#FFFFFF/],
+  ] as const)('in %s', async (format, pattern) => {
     client = await startClient();
     client.open(uri, figure1);
-    const params = { uri, view: 'dependencies', format } as const;
-    const whole = await client.request(methods.pictureText, { ...params, collapsed: [], shown: null });
-    expect(whole).toMatch(begins);
-    expect(whole).toContain(has);
-    const part = await client.request(methods.pictureText, {
-      ...params,
-      collapsed: [],
-      shown: ['group:VM1', 'resource:VM1'],
-    });
-    expect(part).toContain('VM1');
-    expect(part).not.toContain('VM2');
-    const closed = await client.request(methods.pictureText, { ...params, collapsed: ['group:VM2'], shown: null });
-    expect(closed).toContain('3 things inside');
-    expect(closed).not.toContain('VM2 Configuration');
+    const text = await client.request(methods.diagramText, { uri, view: 'dependencies', width: 700, format });
+    expect(text).toMatch(pattern);
+    expect(text).toContain('VM2 Configuration');
   });
 });

@@ -5,7 +5,6 @@ import { toDot } from '../../diagram/formats/dot';
 import { sceneToJson } from '../../diagram/formats/json';
 import { mermaidWarning, toMermaid } from '../../diagram/formats/mermaid';
 import { scaleFor, sizeOf } from '../../diagram/formats/pixels';
-import { buildScene } from '../../diagram/formats/scene/build-scene';
 import { imageOf } from '../../diagram/paint/paint';
 import { toSvgText } from '../../diagram/paint/tree';
 import type { DiagramSource } from '../../diagram/views/input';
@@ -14,7 +13,7 @@ import type { Diagnostic } from '../../interchange/diagnostics';
 import type { Range } from '../../language/span';
 import type { Design } from '../../model/design';
 import type { RunInput } from '../../run/input';
-import { sourceAtStart, sourceInRun } from '../../server/diagram/source';
+import { sceneOf, sourceAtStart, sourceInRun } from '../../server/diagram/source';
 import { inlineLayout } from '../../server/layout/inline';
 import { simulate } from '../../simulation/simulate';
 import { answer, json, Unusable } from '../call';
@@ -77,7 +76,7 @@ async function drawImage(source: DiagramSource, call: GraphCall): Promise<Drawn>
 async function draw(design: Design, call: GraphCall, source: DiagramSource): Promise<Drawn> {
   const { format } = call;
   if (format === 'svg' || format === 'png') return drawImage(source, call);
-  const scene = buildScene(design.cluster, viewOf(call), source.state, source.findings);
+  const scene = sceneOf(source, viewOf(call));
   switch (format) {
     case 'json':
       return { content: json(sceneToJson(scene, call.view, rangesOf(design))) };

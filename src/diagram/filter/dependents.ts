@@ -1,13 +1,14 @@
 /** Finds everything that needs an element. Where one of several is enough, the loss of one is not passed on. */
 
-import type { Unit, Vertex } from '../views/dependency-graph';
+import type { DependencyGraph, Unit } from '../views/dependency-graph';
+import type { Vertex } from '../views/dependency-vertices';
 import { groupBy } from './group-by';
 
 /** Returns the ids of the vertices that are lost, or cannot do without what is lost. */
-export function lostVertices(vertices: readonly Vertex[], isLost: (id: string) => boolean): ReadonlySet<string> {
+export function lostVertices(vertices: readonly Vertex[], isLostAlready: (id: string) => boolean): ReadonlySet<string> {
   const needs = vertices.flatMap((vertex) => vertex.needs.map(({ to }) => ({ to, vertex })));
   const users = groupBy(needs, ({ to }) => to);
-  const lost = new Set([...vertices.map(({ id }) => id), ...users.keys()].filter(isLost));
+  const lost = new Set([...vertices.map(({ id }) => id), ...users.keys()].filter(isLostAlready));
   const losses = new Map<Vertex, number>();
   for (const id of lost) {
     for (const { vertex } of users.get(id) ?? []) {
@@ -19,24 +20,17 @@ export function lostVertices(vertices: readonly Vertex[], isLost: (id: string) =
   return lost;
 }
 
-/** Returns a function that finds the ids of a unit and of all units that need it. Its time grows with their number. */
-export function dependentsFinder(units: ReadonlyMap<string, Unit>): (id: string) => ReadonlySet<string> {
-  const users = new Map<string, Unit[]>();
-  for (const unit of units.values()) {
-    for (const id of unit.needs) {
-      const known = users.get(id);
-      if (known) known.push(unit);
-      else users.set(id, [unit]);
-    }
-  }
-  return (first) => {
-    const lost = new Set([first]);
-    for (const id of lost) {
-      for (const unit of users.get(id) ?? []) {
-        if (unit.hasAlternatives !== true || lostVertices(unit.vertices(), (one) => lost.has(one)).has(unit.id))
-          lost.add(unit.id);
-      }
-    }
-    return lost;
+/** Returns the ids of a unit and of all units that need it. The time grows with their number. */
+export function lostUnits(
+  { users }: DependencyGraph,
+  first: string,
+  verticesOf: (unit: Unit) => readonly Vertex[],
+): ReadonlySet<string> {
+  const lost = new Set([first]);
+  const isLost = (unit: Unit): boolean => {
+    if (unit.enough !== undefined) return unit.needs.filter((id) => !lost.has(id)).length < unit.enough;
+    return !unit.hasAlternatives || lostVertices(verticesOf(unit), (id) => lost.has(id)).has(unit.id);
   };
+  for (const id of lost) for (const unit of users.get(id) ?? []) if (isLost(unit)) lost.add(unit.id);
+  return lost;
 }

@@ -66,12 +66,3 @@ export function merge<T extends { readonly id: string }>(
     typeof key === 'string' ? entriesOf(`merged:${scope}/${key}`, members, unfolded) : [single(key)],
   );
 }
-
-/** Returns the entry that shows each element, by the id of the element. */
-export function entriesByMember<T extends { readonly id: string }>(
-  entries: readonly Entry<T>[],
-): Map<string, Entry<T>> {
-  const found = new Map<string, Entry<T>>();
-  for (const entry of entries) for (const { id } of entry.members) found.set(id, entry);
-  return found;
-}

@@ -5,7 +5,7 @@
 
 import type { Box } from '../diagram';
 import type { Tree } from '../paint/tree';
-import { setText, type Card, type CardText } from './card';
+import { naturalWidth, setText, type Card, type CardText } from './card';
 
 export interface Point {
   readonly x: number;
@@ -61,6 +61,11 @@ export function cardBlock(card: Card, width: number, marks: readonly Tree[] = []
 /** A drawing that belongs to no card. */
 export function markBlock(width: number, height: number, draw: (x: number, y: number) => readonly Tree[]): Block {
   return { width, height, place: (canvas, x, y) => canvas.marks.push(...draw(x, y)) };
+}
+
+export function centered(block: Block, width: number): Block {
+  const shift = Math.floor((width - block.width) / 2);
+  return { width, height: block.height, place: (canvas, x, y) => block.place(canvas, x + shift, y) };
 }
 
 /** Puts blocks below each other. Empty blocks take no gap. */
@@ -140,6 +145,22 @@ export function grid<T>(
     ),
   );
   return stack(rows, gap);
+}
+
+export const cardGap = 5;
+export const minCardWidth = 140;
+const maxCardWidth = 240;
+
+/** Lays out cards of the same width and form inside a frame: with one line each or with two, whichever is lower. */
+export function cardGrid(cards: readonly Card[], width: number): Block {
+  const gridWith = (detailPlace: Card['detailPlace'], maxWidth: number): Block => {
+    const all = cards.map((card) => ({ ...card, detailPlace }));
+    const widest = all.reduce((most, card) => Math.max(most, naturalWidth(card)), minCardWidth);
+    const columns = columnsFor(all.length, width, Math.min(maxWidth, widest), cardGap);
+    return grid(all, { width, columns, gap: cardGap }, cardBlock);
+  };
+  const [oneLine, twoLines] = [gridWith('auto', width), gridWith('below', maxCardWidth)];
+  return oneLine.height <= twoLines.height ? oneLine : twoLines;
 }
 
 /** Space between a frame and its content. */

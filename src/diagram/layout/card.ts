@@ -1,9 +1,8 @@
 /** A card: an icon, a whole name, a detail and a state. This file sets its text to a width; texts wrap and are never cut. */
 
-import type { Shape } from '../diagram';
+import type { Shape, ShapeKind } from '../diagram';
 import { widthOf, wrap, type TextStyle } from '../paint/text';
 import type { Role } from '../paint/theme';
-import type { ShapeKind } from '../scene';
 
 /**
  * - `frame` (filled) and `outline` hold other cards; `bar` is a network.
@@ -22,7 +21,10 @@ export interface Card {
   readonly name: string;
   readonly detail?: string | undefined;
   readonly detailColor?: Role | undefined;
-  /** Where the detail goes: behind the name if it fits and else below (the default), always below, or behind or nowhere. */
+  /**
+   * `auto`, the default: behind the name if it fits, else below. `behind`: only there; if it does not fit, its first
+   * part or nothing.
+   */
   readonly detailPlace?: 'auto' | 'below' | 'behind' | undefined;
   /** What screen readers say in addition to the visible text. */
   readonly description?: string | undefined;
@@ -88,22 +90,24 @@ export function nameWidth(card: Card): number {
   return naturalWidth({ ...card, detail: undefined });
 }
 
+/** Returns the width at which the name of the card wraps only between words. */
+export function wordWidth(card: Card): number {
+  return Math.max(...card.name.split(' ').map((name) => nameWidth({ ...card, name })));
+}
+
 /** Sets the text of a card to a width. `reserved`: px at the right that something else uses. */
 export function setText(card: Card, width: number, reserved = 0): CardText {
   const { name, detail = '', detailPlace = 'auto' } = card;
   const [left, right, oneLine] = metrics[card.style ?? 'card'];
   const room = width - left - right - reserved;
   const style = nameStyle(card);
-  const isBehind = detailPlace !== 'below' && widthOf(name, style) + detailGap + widthOf(detail, detailStyle) <= room;
-  const details = isBehind || detailPlace === 'behind' || detail === '' ? [] : wrap(detail, room, detailStyle);
+  const fitsBehind = (text: string): boolean => widthOf(name, style) + detailGap + widthOf(text, detailStyle) <= room;
+  const choices = { auto: [detail], below: [], behind: [detail, detail.split(' · ')[0] ?? ''] }[detailPlace];
+  const behind = detail === '' ? undefined : choices.find(fitsBehind);
+  const isBelow = detail !== '' && behind === undefined && detailPlace !== 'behind';
   const rows = [
-    ...wrap(name, room, style).map((text) => ({
-      ...style,
-      text,
-      isDetail: false,
-      detail: isBehind && detail !== '' ? detail : undefined,
-    })),
-    ...details.map((text) => ({ ...detailStyle, text, isDetail: true })),
+    ...wrap(name, room, style).map((text) => ({ ...style, text, isDetail: false, detail: behind })),
+    ...(isBelow ? wrap(detail, room, detailStyle) : []).map((text) => ({ ...detailStyle, text, isDetail: true })),
   ];
   const height = rows.length === 1 ? oneLine : oneLine - 2 + (rows.length - 1) * lineHeight;
   const first = (height - (rows.length - 1) * lineHeight) / 2 + 4;

@@ -6,7 +6,7 @@ export interface LayoutGraph {
   readonly arrows: readonly (readonly [from: number, to: number])[];
 }
 
-/** Layers count from 0 at the top. Neighbors in a layer are at least one `column` apart. */
+/** Layers count downwards. Neighbors in a layer are at least one `column` apart. */
 export interface Position {
   readonly layer: number;
   readonly column: number;

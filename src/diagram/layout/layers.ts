@@ -30,6 +30,7 @@ const gap = 16;
 const trackGap = 7;
 /** Cards are widened to match the others up to this width. */
 const maxEvenWidth = 168;
+const maxShrunkWidth = 240;
 /** What is tried in turn to leave free beside the rows for lines that pass them. */
 const reserves = [0, 16, 40, 72];
 
@@ -38,14 +39,14 @@ const maxEngineNodes = 80;
 
 function byLongestPath({ count, arrows }: LayoutGraph): readonly Position[] {
   const positions = Array.from({ length: count }, (_, column) => ({ layer: 0, column, waiting: 0 }));
-  const targets = groupBy(arrows, ([from]) => from);
-  for (const [, to] of arrows) if (positions[to]) positions[to].waiting += 1;
+  const sources = groupBy(arrows, ([, to]) => to);
+  for (const [from] of arrows) if (positions[from]) positions[from].waiting += 1;
   const ready = positions.filter(({ waiting }) => waiting === 0);
   for (const { column, layer } of ready) {
-    for (const target of targets.get(column)?.flatMap(([, to]) => positions[to] ?? []) ?? []) {
-      target.layer = Math.max(target.layer, layer + 1);
-      target.waiting -= 1;
-      if (target.waiting === 0) ready.push(target);
+    for (const source of sources.get(column)?.flatMap(([from]) => positions[from] ?? []) ?? []) {
+      source.layer = Math.min(source.layer, layer - 1);
+      source.waiting -= 1;
+      if (source.waiting === 0) ready.push(source);
     }
   }
   return positions;
@@ -91,9 +92,13 @@ function blocksOf(layer: Layer, even: number, width: number): readonly GraphBloc
         ? Math.min(width, Math.max(widths.least, Math.min(most, Math.max(least, widths.natural))))
         : (others[index]?.width ?? 0),
     );
-  const limits = Array.from({ length: 24 }, (_, step) => 300 - 8 * step);
-  const attempts = [() => widthsWith(even, width), ...limits.map((most) => () => widthsWith(0, most))];
-  const chosen = (attempts.find((attempt) => totalWidth(attempt()) <= width) ?? (() => widthsWith(even, width)))();
+  let chosen = widthsWith(even, width);
+  for (let most = maxShrunkWidth; most > 0 && totalWidth(chosen) > width; most -= 8) chosen = widthsWith(0, most);
+  if (totalWidth(chosen) > width) {
+    // The layer wraps. Most cards get one width, so that they form columns with gaps for the lines.
+    const naturals = layer.flatMap(({ node }) => node.widths?.natural ?? []).sort((one, other) => one - other);
+    chosen = widthsWith(naturals[Math.floor(naturals.length * 0.8)] ?? 0, width);
+  }
   return layer.map(({ node }, index) => others[index] ?? node.blockOf(chosen[index] ?? width));
 }
 

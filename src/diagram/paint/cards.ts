@@ -2,7 +2,7 @@
 
 import { detailGap, detailStyle, type CardStyle, type CardText, type TextLine } from '../layout/card';
 import type { PlacedCard } from '../layout/blocks';
-import type { FindingCount } from '../scene';
+import type { FindingCount } from '../diagram';
 import { icon } from './icons';
 import { label, stroke } from './marks';
 import { stateGlyph, stateLook } from './states';
@@ -43,7 +43,8 @@ function boxOf(card: PlacedCard): BoxLook {
   const box = boxes[card.style ?? 'card'];
   const state = stateLook(card.state);
   if (isInverted(card)) return { ...box, fill: 'muted', line: undefined };
-  if (state?.tint && box.line) return { ...box, fill: box.fill && state.tint, line: state.role };
+  if (state?.tint && box.line && (card.style !== 'outline' || state.glyph === 'failed'))
+    return { ...box, fill: box.fill && state.tint, line: state.role };
   return card.emphasis === 'marked' && box.line ? { ...box, fill: box.fill && 'moved-tint', line: 'accent' } : box;
 }
 

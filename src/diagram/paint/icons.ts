@@ -1,4 +1,4 @@
-import type { ShapeKind } from '../scene';
+import type { ShapeKind } from '../diagram';
 import { element, type Tree } from './tree';
 import type { Ink, Role } from './theme';
 

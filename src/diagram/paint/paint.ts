@@ -2,15 +2,14 @@
 
 import { countOf } from '../../model/words';
 import { addFindings } from '../anchors';
-import type { Diagram, Shape } from '../diagram';
+import type { Diagram, FindingCount, Shape } from '../diagram';
 import type { Canvas, PlacedCard } from '../layout/blocks';
-import type { FindingCount } from '../scene';
 import type { ViewInput } from '../views/input';
 import { kindNames } from '../words';
 import { isFormer, paintCard } from './cards';
 import { dimmedOpacity, paintLines } from './lines';
 import { stateLook } from './states';
-import { fonts, lightTheme, panelInk, roles } from './theme';
+import { fonts, lightTheme, panelInk, roles, type Theme } from './theme';
 import { element, type Tree } from './tree';
 
 /** Returns the ids of the elements that a card stands for. An unfolded card leaves that to its members. */
@@ -74,30 +73,33 @@ export function paint(
   return { shapes, drawing: element('svg', root, [...groups, marks, paintLines(canvas.lines)]) };
 }
 
-const lightColors: ReadonlyMap<unknown, string> = new Map(roles.map((role) => [panelInk(role), lightTheme[role]]));
-
-function inLightColors(tree: Tree | string): Tree | string {
+function withColors(tree: Tree | string, colors: ReadonlyMap<unknown, string>): Tree | string {
   if (typeof tree === 'string') return tree;
   const { fill, stroke } = tree.attributes;
-  const colors = { fill: lightColors.get(fill) ?? fill, stroke: lightColors.get(stroke) ?? stroke };
-  return element(tree.tag, { ...tree.attributes, ...colors }, tree.children.map(inLightColors));
+  const attributes = { ...tree.attributes, fill: colors.get(fill) ?? fill, stroke: colors.get(stroke) ?? stroke };
+  return element(
+    tree.tag,
+    attributes,
+    tree.children.map((child) => withColors(child, colors)),
+  );
 }
 
-/** Returns the diagram as an image that stands alone: in light colors, on white, with a title for each shape. */
-export function imageOf({ drawing, shapes, title, width, height }: Diagram): Tree {
+/** Returns the diagram as an image that stands alone: in the colors of a theme, with a title for each shape. */
+export function imageOf({ drawing, shapes, title, width, height }: Diagram, theme: Theme = lightTheme): Tree {
+  const colors = new Map(roles.map((role) => [panelInk(role), theme[role]]));
   const names = new Map(shapes.map(({ id, accessibleName: name }) => [id, name]));
   const titled = drawing.children.map((child) => {
     const name = typeof child === 'string' ? undefined : names.get(child.key ?? '');
     if (typeof child === 'string' || name === undefined) return child;
     return element(child.tag, child.attributes, [element('title', {}, [name]), ...child.children]);
   });
-  // The panel has a sentence above the diagram, so only an image needs a margin at the top.
+  // The panel has a sentence above the diagram, so only an image needs more space above and below.
   const top = 8;
   const whole = { width, height: height + 2 * top };
   const root = { xmlns: 'http://www.w3.org/2000/svg', ...whole, viewBox: `0 ${-top} ${width} ${whole.height}` };
   return element('svg', { ...root, role: 'img', 'font-family': fonts.file }, [
     element('title', {}, [title]),
-    element('rect', { y: -top, ...whole, fill: lightTheme.canvas }),
-    ...titled.map(inLightColors),
+    element('rect', { y: -top, ...whole, fill: theme.canvas }),
+    ...titled.map((child) => withColors(child, colors)),
   ]);
 }

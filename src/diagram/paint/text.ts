@@ -28,7 +28,7 @@ const otherWidth = 70;
 const wideWidth = 100;
 const firstWide = 0x1100;
 /** Factor for other fonts: DejaVu Sans, used if neither of the two is installed, is wider than the table. */
-export const otherFonts = 1.12;
+const otherFonts = 1.12;
 /** Factor for semibold text. */
 const boldFactor = 1.05;
 
@@ -46,10 +46,12 @@ export function widthOf(text: string, { size, bold = false }: TextStyle): number
   return (sum / 100) * size * otherFonts * (bold ? boldFactor : 1);
 }
 
-/** Splits a word that is too long for a line: after a separator if possible, else between any two characters. */
-function piecesOf(word: string, fits: (text: string) => boolean): readonly string[] {
-  if (fits(word)) return [word];
-  return word.split(/(?<=[-_\\/.])/).flatMap((piece) => (fits(piece) ? [piece] : Array.from(piece)));
+/** Where a line may end, from the best to the worst place: after a space, a folder, a hyphen, any character. */
+const breaks = [/(?<= )/, /(?<=[\\/])/, /(?<=[-_])/, /(?:)/u];
+
+function piecesOf(text: string, fits: (text: string) => boolean, level = 0): readonly string[] {
+  const pattern = breaks[level];
+  return fits(text) || !pattern ? [text] : text.split(pattern).flatMap((piece) => piecesOf(piece, fits, level + 1));
 }
 
 /** Breaks a text into lines of at most `width` px. Nothing is left out. */
@@ -58,7 +60,7 @@ export function wrap(text: string, width: number, style: TextStyle): readonly st
   if (fits(text)) return [text];
   const lines: string[] = [];
   let current = '';
-  for (const piece of text.split(/(?<= )/).flatMap((word) => piecesOf(word, fits))) {
+  for (const piece of piecesOf(text, fits)) {
     if (current !== '' && !fits(current + piece)) {
       lines.push(current);
       current = '';
@@ -66,54 +68,4 @@ export function wrap(text: string, width: number, style: TextStyle): readonly st
     current += piece;
   }
   return [...lines, current];
-}
-
-const ellipsis = '…';
-
-/** Returns the longest candidate that fits; undefined if none does. `candidates` returns a text for a length. */
-function longestFitting(
-  candidates: (length: number) => string,
-  most: number,
-  fits: (text: string) => boolean,
-): string | undefined {
-  let low = 0;
-  let high = most;
-  let best: string | undefined;
-  while (low <= high) {
-    const length = (low + high) >> 1;
-    const candidate = candidates(length);
-    if (fits(candidate)) {
-      best = candidate;
-      low = length + 1;
-    } else {
-      high = length - 1;
-    }
-  }
-  return best;
-}
-
-/**
- * Shortens a text to `width` px by cutting it in the middle. A path keeps its drive and its end, above all the file
- * name.
- */
-export function fit(text: string, width: number, style: TextStyle): string {
-  const fits = (candidate: string): boolean => widthOf(candidate, style) <= width;
-  if (fits(text)) return text;
-  const characters = Array.from(text);
-  const count = characters.length;
-  const slash = characters.lastIndexOf('\\');
-  if (slash > 0) {
-    const drive = text.startsWith('\\\\') ? '\\\\' : characters.slice(0, characters.indexOf('\\') + 1).join('');
-    const path = longestFitting((length) => drive + ellipsis + characters.slice(count - length).join(''), count, fits);
-    if (path !== undefined && path.length - drive.length > count - slash) return path;
-  }
-  const middle = longestFitting(
-    (length) => {
-      const start = Math.ceil(length / 2);
-      return characters.slice(0, start).join('') + ellipsis + characters.slice(count - (length - start)).join('');
-    },
-    count - 1,
-    fits,
-  );
-  return middle ?? ellipsis;
 }

@@ -74,14 +74,10 @@ export const lightTheme: Theme = {
   'moved-tint': '#E8F0F8',
 };
 
-/** Returns the colour of a role: a custom property in the panel, a fixed colour in a file. */
+/** Returns the colour of a role as a custom property of the panel. */
 export type Ink = (role: Role) => string;
 
 export const panelInk: Ink = (role) => `var(--hacd-${role})`;
-
-export function fixedInk(theme: Theme): Ink {
-  return (role) => theme[role];
-}
 
 export const fonts = {
   /** The reader's computer uses the first font it has. Shapes have space for the widest of them. */

@@ -1,16 +1,16 @@
 /** Turns the vertices of the Dependencies view into boxes for the layered layout: cards with their forks, and frames. */
 
 import { groupBy } from '../filter/group-by';
-import { cardBlock, frame, type Block } from '../layout/blocks';
-import { nameWidth, naturalWidth, type Card } from '../layout/card';
+import { cardBlock, centered, frame, type Block } from '../layout/blocks';
+import { naturalWidth, wordWidth, type Card } from '../layout/card';
 import type { LayoutEngine } from '../layout/engine';
 import { layeredBlock, layersOf, type GraphBlock, type GraphNode, type Layer } from '../layout/layers';
 import type { Arrow } from '../layout/routes';
-import type { Vertex } from './dependency-graph';
+import type { Vertex } from './dependency-vertices';
 
-/** A vertex as it is drawn. The members of a merged card may need different things, and then it has no gate. */
+/** A vertex as it is drawn: its needs lead to cards, which may be merged. `gate` names its fork, if it has one. */
 export interface DrawnVertex extends Vertex {
-  readonly hasNoGate?: boolean;
+  readonly gate: string | undefined;
 }
 
 /** Returns how something is drawn while an element is selected. */
@@ -30,7 +30,9 @@ function arrowsOf({ id, needs }: Vertex, emphasisOf: Emphasis): readonly Arrow[]
   });
 }
 
-export function gateName({ needs, enough = needs.length }: Vertex): string {
+/** Returns the name of the fork of a vertex; undefined if it has none. */
+export function gateOf({ card, needs, enough = needs.length }: Vertex): string | undefined {
+  if (card && (needs.length < 2 || card.style === 'frame')) return undefined;
   return enough === needs.length ? 'AND' : enough === 1 ? 'OR' : `${enough} OF ${needs.length}`;
 }
 
@@ -38,8 +40,8 @@ export function cardNode(vertex: DrawnVertex, emphasisOf: Emphasis): GraphNode {
   const { id, needs } = vertex;
   const emphasis = emphasisOf(id);
   const card: Card | undefined = vertex.card && { ...vertex.card, emphasis, bold: true, detailPlace: 'below' };
-  const hasGate = !card || (needs.length > 1 && vertex.hasNoGate !== true);
-  const gate: Card = { id: card ? `gate:${id}` : id, kind: 'gate', name: gateName(vertex), style: 'gate', emphasis };
+  const hasGate = vertex.gate !== undefined;
+  const gate: Card = { id: card ? `gate:${id}` : id, kind: 'gate', name: vertex.gate ?? '', style: 'gate', emphasis };
   const blockOf = (available: number): GraphBlock => {
     const pill = cardBlock(gate, Math.max(36, naturalWidth(gate)));
     const body = card && cardBlock(card, available);
@@ -66,11 +68,10 @@ export function cardNode(vertex: DrawnVertex, emphasisOf: Emphasis): GraphNode {
     return { width, height, place, exits: arrows.map((arrow) => ({ arrow, x: middle, isFork: arrows.length > 1 })) };
   };
   const natural = card && Math.min(maxCardWidth, Math.max(minCardWidth, naturalWidth(card)));
-  const longestWord = Math.max(
-    ...(card?.name ?? '').split(' ').map((name) => nameWidth({ ...gate, style: 'card', bold: true, name })),
-  );
   const widths =
-    natural === undefined ? undefined : { natural, least: Math.min(natural, Math.max(minCardWidth, longestWord)) };
+    card && natural !== undefined
+      ? { natural, least: Math.min(natural, Math.max(minCardWidth, wordWidth(card))) }
+      : undefined;
   return { id, targets: needs.map(({ to }) => to), widths, blockOf };
 }
 
@@ -87,7 +88,7 @@ function once(blockOf: (width: number) => GraphBlock): (width: number) => GraphB
 /** A role as a frame around its resources. `head` holds the title and what the role as a whole needs. */
 export async function frameNode(
   head: Vertex,
-  inner: readonly Vertex[],
+  inner: readonly DrawnVertex[],
   emphasisOf: Emphasis,
   engine: LayoutEngine,
 ): Promise<GraphNode> {
@@ -100,8 +101,7 @@ export async function frameNode(
     const graph = layeredBlock(layers, available - 2 * framePadding);
     const width = Math.min(available, Math.max(graph.width + 2 * framePadding, naturalWidth(card)));
     const shift = Math.floor((width - graph.width) / 2);
-    const content: Block = { ...graph, place: (canvas, x, y) => graph.place(canvas, x - framePadding + shift, y) };
-    const whole = frame(card, width, content, { inset: framePadding });
+    const whole = frame(card, width, centered(graph, width - 2 * framePadding), { inset: framePadding });
     const exits = graph.exits.map(({ arrow, x }) => ({ arrow, x: x + shift }));
     const isFree = (x: number): boolean => exits.every((exit) => Math.abs(exit.x - x) >= 10);
     const x = [0.5, 0.4, 0.6, 0.3, 0.7].map((share) => Math.round(width * share)).find(isFree) ?? framePadding;
@@ -134,22 +134,39 @@ function componentsOf(nodes: readonly GraphNode[]): readonly (readonly GraphNode
   return [...groupBy(nodes, ({ id }) => rootOf(id)).values()];
 }
 
-/** Lays out each connected part of `nodes` alone, so that it stays together when rows wrap, with `bottom` below them. */
+/**
+ * Lays out each connected part of `nodes` alone, so that it stays together when rows wrap. Of `bottom`, what one part needs
+ * joins that part, and what several need lies below them all.
+ */
 export async function graphBlock(
   nodes: readonly GraphNode[],
   bottom: readonly GraphNode[],
   width: number,
   engine: LayoutEngine,
 ): Promise<Block> {
+  const components = componentsOf(nodes).map((members) => ({
+    members,
+    needs: new Set(members.flatMap(({ targets }) => targets)),
+  }));
+  const users = groupBy(bottom, ({ id }) => {
+    const [only, second] = components.filter(({ needs }) => needs.has(id));
+    return second ? undefined : only;
+  });
+  const shared = users.get(undefined) ?? [];
   const parts = await Promise.all(
-    componentsOf(nodes).map(async (component): Promise<Layer[number]> => {
-      const [only] = component;
-      if (only && component.length === 1 && !only.targets.includes(only.id)) return { node: only };
-      const layers = await layersOf(component, engine);
-      return { node: { id: '', targets: [], blockOf: once((available) => layeredBlock(layers, available)) } };
+    components.map(async (component) => {
+      const members = [...component.members, ...(users.get(component) ?? [])];
+      const isAbove = shared.some(({ id }) => component.needs.has(id));
+      const [only] = members;
+      if (only && members.length === 1 && !only.targets.includes(only.id)) return { node: only, isAbove };
+      const layers = await layersOf(members, engine);
+      return { node: { id: '', targets: [], blockOf: once((available) => layeredBlock(layers, available)) }, isAbove };
     }),
   );
-  const graph = layeredBlock([parts, bottom.map((node) => ({ node }))], width);
-  const shift = Math.floor((width - graph.width) / 2);
-  return { width, height: graph.height, place: (canvas, x, y) => graph.place(canvas, x + shift, y) };
+  const layers: readonly Layer[] = [
+    parts.filter(({ isAbove }) => isAbove),
+    shared.map((node) => ({ node })),
+    parts.filter(({ isAbove }) => !isAbove),
+  ];
+  return centered(layeredBlock(layers, width), width);
 }

@@ -7,9 +7,9 @@ import { reaches } from '../../model/owners';
 import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
 import { ids, serviceId, type Service } from '../ids';
 import type { Card } from '../layout/card';
-import type { ShapeKind } from '../scene';
-import { formatCount } from '../words';
-import type { ViewInput } from './input';
+import type { ShapeKind } from '../diagram';
+import { formatCount, line } from '../words';
+import { steadyCache, type ViewInput } from './input';
 import { roleOf } from './roles';
 
 /** The card of a declared element. */
@@ -36,7 +36,7 @@ export function hasPath(node: ClusterNode, storage: Storage | undefined, input: 
   return reaches(node, storage) && !(storage && input.isDisconnected(node.key, 'storage', storage.key));
 }
 
-export const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
+const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
   fibre_channel: 'Fibre Channel',
   iscsi: 'iSCSI',
   sas: 'SAS',
@@ -66,7 +66,8 @@ export interface OwnedDisk {
 export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   const { cluster, standing, former, invalid } = input;
   const id = ids.disk(disk.name);
-  const owner = standing.ownerOfDisk(disk);
+  const assigned = input.source.sharedDisks?.get('disk', disk.name, 'owner');
+  const owner = typeof assigned === 'string' ? assigned : standing.ownerOfDisk(disk);
   const first = former?.ownerOfDisk(disk);
   const state = input.observed('disk', disk.name) ?? standing.diskState(disk);
   const isWitness = cluster.quorum?.values.witness?.key === disk.key;
@@ -81,8 +82,23 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   };
 }
 
-export function countDisks(disks: readonly Pick<OwnedDisk, 'kind'>[]): string {
-  return formatCount(disks.length, disks.every(({ kind }) => kind === 'shared_volume') ? 'shared volume' : 'disk');
+const mapDisks = steadyCache<OwnedDisk>();
+
+export function disksOf(input: ViewInput): readonly OwnedDisk[] {
+  const { disks, diskResources } = input.cluster;
+  const isSteady = ({ disk: { key }, owner = '' }: OwnedDisk, changing: ReadonlySet<string>): boolean =>
+    ![key, owner.toLowerCase(), diskResources.get(key)?.key, diskResources.get(key)?.group].some((one) =>
+      changing.has(one ?? ''),
+    );
+  return mapDisks(input, disks.all, (disk) => ownedDisk(disk, input), isSteady);
+}
+
+export function diskNoun(disks: readonly OwnedDisk[]): string {
+  return disks.every(({ kind }) => kind === 'shared_volume') ? 'shared volume' : 'disk';
+}
+
+export function countDisks(disks: readonly OwnedDisk[]): string {
+  return formatCount(disks.length, diskNoun(disks));
 }
 
 export interface VoteCount {
@@ -109,7 +125,7 @@ export function votesOf({ cluster, source: { state } }: ViewInput): VoteCount {
   return { present: total, total, needed: neededOf(total), hasQuorum: total > 0 };
 }
 
-/** The detail says how many members run. */
+/** The detail names the members, or says how many of them run. */
 export function serviceCard(service: Service, input: ViewInput): Card {
   const members = membersOf(input.cluster, service);
   const running = members.filter((machine) => {
@@ -119,6 +135,12 @@ export function serviceCard(service: Service, input: ViewInput): Card {
   const declared = running === members.length && running > 0 ? 'online' : running > 0 ? 'partial_online' : 'offline';
   const state = input.observed(service.kind, service.name) ?? declared;
   const kind = service.kind === 'guest_cluster' ? 'guest cluster' : 'NLB cluster';
-  const count = `${running === members.length ? '' : `${running} of `}${formatCount(members.length, 'member')}`;
-  return { ...elementCard(serviceId(service), service.kind, service.name, state), detail: `${kind} · ${count}` };
+  const all = formatCount(members.length, 'member');
+  const count =
+    running < members.length
+      ? `${running} of ${all} running`
+      : members.length > 4
+        ? all
+        : members.map(({ name }) => name).join(', ');
+  return { ...elementCard(serviceId(service), service.kind, service.name, state), detail: line(kind, count) };
 }

@@ -9,11 +9,16 @@ import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import type { SubjectKind } from '../../run/trace';
 import { anchorsOf, findingCounts, frameOrCardId, isOneCard } from '../anchors';
-import type { Diagram, DiagramOptions } from '../diagram';
+import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { parseId, resourceId, roleId } from '../ids';
 import type { Block } from '../layout/blocks';
-import type { FindingCount } from '../scene';
 import { standingOf, type Standing } from '../standing';
+import { missingDependencies } from './missing-dependencies';
+
+export interface NodeStop {
+  readonly time_ms: number;
+  readonly byQuorum: boolean;
+}
 
 /** The run that a diagram shows a step of. */
 export interface DiagramRun {
@@ -22,12 +27,18 @@ export interface DiagramRun {
   readonly final: ClusterState;
   /** The actions that have been carried out. */
   readonly actions: RunInput['actions'];
+  /** Keys of the elements whose state or owner changes at any time in the run. The same object for every step. */
+  readonly changing: ReadonlySet<string>;
+  /** When each node last went down, by its name, and whether it did so because it lost quorum. */
+  readonly stops: ReadonlyMap<string, NodeStop>;
 }
 
 export interface DiagramSource {
   readonly cluster: Cluster;
   /** Left out: everything is as the design declares it. */
   readonly state?: ClusterState | undefined;
+  /** Without `state`: a state that has the owners of the disks in no group. */
+  readonly sharedDisks?: ClusterState | undefined;
   readonly run?: DiagramRun | undefined;
   readonly findings?: readonly Finding[] | undefined;
 }
@@ -39,10 +50,11 @@ export interface ViewInput {
   /** The width without the margins, in px. */
   readonly width: number;
   readonly standing: Standing;
-  /** Owners and states at the start of the run; undefined without a run. */
+  /** Owners and states at the start and at the end of the run; undefined without a run. */
   readonly former: Standing | undefined;
+  readonly eventual: Standing | undefined;
   readonly findings: ReadonlyMap<string, FindingCount>;
-  /** Ids of the roles with errors. Outside a simulation they are not shown as online, because they may not start. */
+  /** Ids of the elements with errors. Outside a run such roles and disks are not shown as online: they may not start. */
   readonly invalid: ReadonlySet<string>;
   /** The id under which this view shows the selected element. */
   readonly selected: string | undefined;
@@ -50,6 +62,7 @@ export interface ViewInput {
   /** Ids that leave their merged cards. */
   readonly pinned: ReadonlySet<string>;
   readonly unfolded: ReadonlySet<string>;
+  readonly missingIn: ReturnType<typeof missingDependencies>;
   /** Returns the observed state of an element; undefined if there is no state. */
   observed(kind: SubjectKind, name: string): string | undefined;
   /** Whether an action has disconnected a node from a network or storage. All are given by key. */
@@ -67,6 +80,30 @@ export const margins = { side: 16, top: 8, bottom: 4 } as const;
 /** Further matches of a search stay in their merged cards, which are marked. */
 const maxPinned = 40;
 
+/**
+ * Returns a function that maps the items of a design. A run changes few of thousands, so it computes those that
+ * `isSteady` confirms only for the first step.
+ */
+export function steadyCache<T>() {
+  const runs = new WeakMap<object, (T | undefined)[]>();
+  return <I>(
+    { source: { run } }: ViewInput,
+    items: readonly I[],
+    compute: (item: I) => T,
+    isSteady: (value: T, changing: ReadonlySet<string>) => boolean,
+  ): readonly T[] => {
+    if (!run) return items.map(compute);
+    const steady = runs.get(run.changing);
+    const values = items.map((item, index) => steady?.[index] ?? compute(item));
+    if (!steady)
+      runs.set(
+        run.changing,
+        values.map((value) => (isSteady(value, run.changing) ? value : undefined)),
+      );
+    return values;
+  };
+}
+
 /** Returns the group that is or contains the element. */
 export function groupOfElement(cluster: Cluster, id: string): Group | undefined {
   const { kind, key } = parseId(id);
@@ -77,7 +114,7 @@ export function groupOfElement(cluster: Cluster, id: string): Group | undefined 
 }
 
 /** Returns the id under which a view shows an element that may have been selected in another view. */
-export function shownId(cluster: Cluster, view: DiagramOptions['view'], id: string): string {
+function shownId(cluster: Cluster, view: DiagramOptions['view'], id: string): string {
   const { kind, key } = parseId(id);
   const group = groupOfElement(cluster, id);
   if (view !== 'dependencies') return group ? roleId(group) : id;
@@ -123,12 +160,14 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     width: options.width - 2 * margins.side,
     standing: standingOf(cluster, state),
     former: run && standingOf(cluster, run.initial),
+    eventual: run && standingOf(cluster, run.final),
     findings: findingCounts(cluster, view, findings),
     invalid: new Set(findingCounts(cluster, 'overview', errors).keys()),
     selected,
     matches,
     pinned,
     unfolded: new Set(options.unfolded),
+    missingIn: missingDependencies(cluster, findings),
     observed: (kind, name) => state && observedState(cluster, state, { kind, name }),
     isDisconnected: (node, kind, key) => cut.size > 0 && cut.has(`${kind}\n${node}\n${key}`),
   };

@@ -3,19 +3,19 @@
 import type { ClusterNode, Rack, Site } from '../../model/elements';
 import { mbPerGb, nodeMb } from '../../model/memory';
 import { siteOf } from '../../model/sites';
-import type { Box } from '../diagram';
 import { groupBy } from '../filter/group-by';
-import { entriesByMember, merge, type Entry } from '../filter/merge';
+import { merge, type Entry } from '../filter/merge';
 import { ids } from '../ids';
 import { cardBlock, columnsFor, frame, grid, markBlock, padding, stack } from '../layout/blocks';
-import type { Block, Canvas, Line } from '../layout/blocks';
-import { detailStyle, nameWidth, type Card } from '../layout/card';
+import type { Block, Canvas } from '../layout/blocks';
+import { detailStyle, nameWidth, naturalWidth, wordWidth, type Card } from '../layout/card';
+import { moveArrows, type MoveEnd } from '../layout/moves';
 import { label, memoryBar } from '../paint/marks';
 import { worst } from '../paint/states';
 import { widthOf } from '../paint/text';
-import { formatCount, formatNumber, formatRange, size } from '../words';
+import { formatCount, formatNumber, formatRange, sayDuration, size } from '../words';
 import { elementCard } from './elements';
-import type { ViewInput } from './input';
+import type { NodeStop, ViewInput } from './input';
 import { ghostCard, ghostOf, isGhost, memoryOf, roleCard, roleKey, stateDetail, type Role } from './roles';
 
 /** A node with the roles that are on it, and those that have left it in this run. */
@@ -33,6 +33,7 @@ export interface Folding {
   readonly secondLines?: boolean;
   readonly storage?: boolean;
   readonly unaffectedRoles?: boolean;
+  readonly affectedRoles?: boolean;
 }
 
 /** A box that networks and storage are connected to: a node, or a frame that stands for all nodes in it. */
@@ -51,6 +52,7 @@ export interface NodeArea {
 /** All sizes are in px. */
 const minNodeWidth = 132;
 const minRoleWidth = 150;
+const minOneLineWidth = 205;
 /** Longer names wrap, so that they do not take away columns. */
 const maxNameWidth = 230;
 const roleGap = 5;
@@ -96,11 +98,25 @@ function formatMemory(usedMb: number, totalMb: number): string {
   return `${formatNumber(Math.round(usedMb / unitMb))} of ${formatNumber(Math.round(totalMb / unitMb))} ${unit}`;
 }
 
+function describeStop(stop: NodeStop | undefined): string | undefined {
+  return stop && (stop.byQuorum ? 'down: no quorum' : `down since ${sayDuration(stop.time_ms)}`);
+}
+
 /** Returns the line below the name of a node: its state if that is unusual, else its memory. */
-function statusLine(hosts: readonly Host[], roles: readonly Role[], width: number): { block: Block; text: string } {
+function statusLine(
+  hosts: readonly Host[],
+  roles: readonly Role[],
+  width: number,
+  { source }: ViewInput,
+): { block: Block; text: string } {
   const trouble = stateDetail(worst(hosts.map(({ state }) => state)));
   if (trouble) {
-    const { detail, detailColor: color } = trouble;
+    const color = trouble.detailColor;
+    const [stop, other] = new Set(
+      hosts.map(({ name, state }) => describeStop(state === 'down' ? source.run?.stops.get(name) : undefined)),
+    );
+    const detail =
+      stop !== undefined && other === undefined && widthOf(stop, detailStyle) <= width - 3 ? stop : trouble.detail;
     return { text: detail, block: markBlock(width, 12, (x, y) => [label(detail, x + 3, y + 8, { color })]) };
   }
   const here = roles.filter((role) => !isGhost(role));
@@ -127,40 +143,14 @@ export function roleEntries(
   columns: number,
   folding: Folding,
 ): readonly Entry<Role>[] {
-  const isNamed =
-    roles.filter(({ isAffected }) => isAffected).length <=
-    maxRolesInColumn - (folding.unaffectedRoles === true ? 1 : 0);
+  const maxNamed = folding.affectedRoles === true ? 0 : maxRolesInColumn - (folding.unaffectedRoles === true ? 1 : 0);
+  const isNamed = roles.filter(({ isAffected }) => isAffected).length <= maxNamed;
   return merge(roles, input, {
     scope,
     over: folding.unaffectedRoles === true ? 1 : maxRolesInColumn * columns,
     keyOf: (role) => (isGhost(role) ? 'left' : roleKey(role)),
     keep: ({ isAffected }) => isAffected && isNamed,
   });
-}
-
-/** Leads from the side of one card to the side of another, through the gaps between their nodes. */
-function moveArrow(from: Box, source: Box, to: Box, target: Box, gap: number): Line {
-  const isRight = target.x >= source.x;
-  const entersLeft = target.x > source.x;
-  const beside = (box: Box, right: boolean): number =>
-    Math.round(right ? box.x + box.width + gap / 2 : box.x - gap / 2);
-  const start = { x: isRight ? from.x + from.width : from.x, y: Math.round(from.y + from.height / 2) };
-  const end = { x: entersLeft ? to.x - 1 : to.x + to.width, y: Math.round(to.y + to.height / 2) };
-  const [out, into] = [beside(source, isRight), beside(target, !entersLeft)];
-  const lane = target.y < source.y ? source.y - 5 : source.y + source.height + 4;
-  const between =
-    Math.abs(out - into) < minNodeWidth / 2
-      ? [
-          { x: out, y: start.y },
-          { x: out, y: end.y },
-        ]
-      : [
-          { x: out, y: start.y },
-          { x: out, y: lane },
-          { x: into, y: lane },
-          { x: into, y: end.y },
-        ];
-  return { points: [start, ...between, end], style: 'move', end: 'arrow' };
 }
 
 /** A site, a rack or a node. `minWidth` is the width of one column of nodes in it. */
@@ -175,12 +165,22 @@ export function nodeArea(hosts: readonly Host[], input: ViewInput, folding: Fold
   const innerGap = source.run ? 14 : 8;
   /** The entries of the roles on each node card, by the id of the card. */
   const shown = new Map<string, readonly Entry<Role>[]>();
-  let gap = source.run ? 20 : 14;
 
-  const cardsOf = (entries: readonly Entry<Role>[]): readonly Card[] =>
+  const cardsOf = (entries: readonly Entry<Role>[], width: number): readonly Card[] =>
     entries.map((entry) => {
       const card = isGhost(entry.members[0]) ? ghostCard(entry) : roleCard(entry, cluster);
-      return { ...card, detailPlace: folding.secondLines === true ? 'behind' : 'auto' };
+      const isMachine = card.kind === 'virtual_machine';
+      if (entry.members[0].problem !== undefined) return card;
+      if (folding.secondLines === true) return { ...card, detailPlace: 'behind' };
+      if (entry.toggle) return card;
+      // Cards of one width have one form, so that they line up across the nodes.
+      if (width < minOneLineWidth || !isMachine) {
+        const below: Card = { ...card, detailPlace: 'below' };
+        if (entry.members[0].from === undefined || naturalWidth(below) <= width || card.detailColor === 'failed')
+          return below;
+        return { ...below, detail: card.style === 'ghost' ? 'was here' : 'moved here', description: card.detail };
+      }
+      return { ...card, detailPlace: card.detailColor ? 'auto' : 'behind' };
     });
 
   const nodePart = ({ id, members, toggle }: Entry<Host>): Part => {
@@ -195,12 +195,13 @@ export function nodeArea(hosts: readonly Host[], input: ViewInput, folding: Fold
           kind: 'node',
           name: formatCount(members.length, 'node'),
           detail: formatRange(members),
+          detailPlace: source.run ? 'behind' : 'auto',
           state,
           style: 'frame',
         }
       : { ...elementCard(id, 'node', name, state), detail: memory, detailPlace: 'behind', style: 'frame' };
     const roles = toggle?.unfolded === true ? [] : members.flatMap((host) => host.roles);
-    const named = roles.length > maxRolesInColumn ? [] : roles.map(({ info }) => nameWidth(info) + 2 * padding);
+    const named = roles.length > maxRolesInColumn ? [] : roles.map(({ info }) => wordWidth(info) + 2 * padding);
     const blockOf = (width: number): Block => {
       if (toggle?.unfolded === true) return frame(card, width, stack([], 0));
       const inner = width - 2 * padding;
@@ -208,10 +209,11 @@ export function nodeArea(hosts: readonly Host[], input: ViewInput, folding: Fold
       const fitting = source.run ? 1 : Math.max(1, Math.floor(inner / (minRoleWidth + roleGap)));
       const entries = roleEntries(roles, input, id, fitting, folding);
       shown.set(id, entries);
-      const cards = cardsOf(entries);
-      const widest = Math.min(maxNameWidth, Math.max(minRoleWidth, ...cards.map(nameWidth)));
-      const columns = Math.min(fitting, columnsFor(cards.length, inner, widest, roleGap));
-      const status = hasMachines || state !== 'up' ? statusLine(members, roles, inner) : undefined;
+      const widest = entries.reduce((most, { members: [{ info }] }) => Math.max(most, nameWidth(info)), minRoleWidth);
+      const count = entries.length > maxRolesInColumn ? entries.length : 1;
+      const columns = Math.min(fitting, columnsFor(count, inner, Math.min(maxNameWidth, widest), roleGap));
+      const cards = cardsOf(entries, inner / columns);
+      const status = hasMachines || state !== 'up' ? statusLine(members, roles, inner, input) : undefined;
       const list = grid(cards, { width: inner, columns, gap: roleGap }, cardBlock);
       return frame({ ...card, description: status?.text }, width, stack([status?.block, list], roleGap));
     };
@@ -256,29 +258,38 @@ export function nodeArea(hosts: readonly Host[], input: ViewInput, folding: Fold
   };
 
   const parts = partsOf(hosts, 0, 'nodes');
-  const isOneRow = columnsFor(parts.length, input.width, widestOf(parts), gap) >= parts.length;
+  const rowGap = (source.run ? [20, 14, 10] : [14, 10]).find(
+    (gap) => columnsFor(parts.length, input.width, widestOf(parts), gap) >= parts.length,
+  );
   const clusterCard = elementCard(ids.cluster(cluster.name), 'cluster', cluster.name || 'Cluster', undefined);
-  const terminals = isOneRow
-    ? parts
-    : [framePart({ ...clusterCard, detail: formatCount(hosts.length, 'node') }, parts)];
-  const block = partsGrid(terminals, input.width, gap);
-  if (!isOneRow || parts.some(({ id }) => !shown.has(id))) gap = innerGap;
+  const terminals =
+    rowGap === undefined ? [framePart({ ...clusterCard, detail: formatCount(hosts.length, 'node') }, parts)] : parts;
+  const block = partsGrid(terminals, input.width, rowGap ?? 0);
 
   const drawMoves = (canvas: Canvas): void => {
     const boxes = new Map(canvas.cards.map((card) => [card.id, card]));
-    const places = new Map<string, readonly [card: string, node: string]>();
-    for (const [node, entries] of shown) {
-      const moving = entries.filter(({ members: [first] }) => first.from !== undefined);
-      for (const [role, { id }] of entriesByMember(moving)) places.set(role, [id, node]);
+    const ends = new Map<string, MoveEnd>();
+    for (const [id, entries] of shown) {
+      for (const entry of entries.filter(({ members: [first] }) => first.from !== undefined)) {
+        const [card, node] = [boxes.get(entry.id), boxes.get(id)];
+        const end = card && node && { card, node };
+        if (end) for (const role of entry.members) ends.set(role.id, end);
+      }
     }
-    const drawn = new Set<string>();
-    for (const [role, [to, target]] of places) {
-      const [from = '', origin = ''] = places.get(ids.left(role)) ?? [];
-      const [a, b, c, d] = [from, origin, to, target].map((id) => boxes.get(id));
-      if (!a || !b || !c || !d || origin === target || drawn.has(`${from}>${to}`)) continue;
-      drawn.add(`${from}>${to}`);
-      canvas.lines.push(moveArrow(a, b, c, d, gap));
+    const moves: (readonly [MoveEnd, MoveEnd])[] = [];
+    for (const [role, to] of ends) {
+      const from = ends.get(ids.left(role));
+      if (from && from.node !== to.node && !moves.some(([one, other]) => one === from && other === to))
+        moves.push([from, to]);
     }
+    const isFramed = rowGap === undefined || parts.some(({ id }) => !shown.has(id));
+    canvas.lines.push(
+      ...moveArrows(
+        moves,
+        [...shown.keys()].flatMap((id) => boxes.get(id) ?? []),
+        isFramed ? innerGap : rowGap,
+      ),
+    );
   };
   return { block, terminals, drawMoves };
 }

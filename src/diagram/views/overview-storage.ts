@@ -1,19 +1,32 @@
 /** The bottom of the Overview: storage with its disks, the witness, and the clusters that virtual machines form. */
 
 import type { Storage } from '../../model/elements';
-import { membersOf } from '../../model/guest-clusters';
 import { quorumSetup, witnessKinds } from '../../model/quorum';
 import { someOf } from '../../model/words';
 import { groupBy } from '../filter/group-by';
 import { merge, type Entry } from '../filter/merge';
-import { ids, machineId, serviceId, servicesOf, type Service } from '../ids';
-import { cardBlock, columnsFor, frame, grid, markBlock, padding, row, stack, type Block } from '../layout/blocks';
-import { detailStyle, naturalWidth, type Card } from '../layout/card';
+import { ids, serviceId, servicesOf, type Service } from '../ids';
+import {
+  cardBlock,
+  cardGap,
+  cardGrid,
+  columnsFor,
+  minCardWidth,
+  frame,
+  grid,
+  markBlock,
+  padding,
+  row,
+  space,
+  stack,
+  type Block,
+} from '../layout/blocks';
+import { detailStyle, type Card } from '../layout/card';
 import { label } from '../paint/marks';
 import { worst } from '../paint/states';
 import { wrap } from '../paint/text';
 import { formatCount, formatRange, line } from '../words';
-import { countDisks, elementCard, hasPath, ownedDisk, serviceCard, storageCard, votesOf } from './elements';
+import { countDisks, disksOf, elementCard, hasPath, serviceCard, storageCard, votesOf } from './elements';
 import type { OwnedDisk } from './elements';
 import type { ViewInput } from './input';
 import type { Folding } from './overview-nodes';
@@ -21,23 +34,11 @@ import { roleCard, roleOf, stateDetail } from './roles';
 
 /** All sizes are in px. */
 const gap = 12;
-const cardGap = 5;
 const minBoxWidth = 190;
-const minCardWidth = 140;
-const maxCardWidth = 240;
 const quorumWidth = 176;
-/** More disks of a storage, more storages and more clusters of virtual machines are merged. */
+/** More disks of a storage, and more storages, are merged. */
 const maxCards = 6;
-
-/** Lays out cards of the same width inside a frame. */
-export function cardGrid(cards: readonly Card[], width: number): Block {
-  const widest = cards.reduce(
-    (most, card) => Math.max(most, naturalWidth({ ...card, detailPlace: 'below' })),
-    minCardWidth,
-  );
-  const columns = columnsFor(cards.length, width, Math.min(maxCardWidth, widest), cardGap);
-  return grid(cards, { width, columns, gap: cardGap }, cardBlock);
-}
+const maxServices = 4;
 
 function diskCard({ id, members, toggle }: Entry<OwnedDisk>, input: ViewInput): Card {
   const [{ kind, name, owner, from, state, disk }] = members;
@@ -59,7 +60,6 @@ function diskCard({ id, members, toggle }: Entry<OwnedDisk>, input: ViewInput): 
     ...elementCard(id, kind, name, state),
     detail,
     detailColor: votes ? undefined : detailColor,
-    detailPlace: 'below',
     ...stateDetail(state),
   };
 }
@@ -110,6 +110,8 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
   const card: Card = { ...base, style: 'frame', detail: line(base.detail, note), ...stateDetail(base.state) };
   const blockOf = (width: number): Block => {
     if (folding.storage === true) {
+      if (isForGuests && disks.every(({ state }) => state === 'online') && base.state === 'online')
+        return space(width, 0);
       const news = base.state === 'online' && paths === undefined && disks.length > 0 ? newsOf(disks, input) : {};
       const isImpaired =
         base.state === 'online' && news.detailColor !== undefined && news.detailColor !== 'accent-text';
@@ -126,11 +128,12 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
   return { id: base.id, isConnected: !isForGuests, blockOf };
 }
 
-/** The witness with the votes of the cluster, or the votes alone. A disk witness is shown in its storage. */
+/** The witness with the votes of the cluster, or the votes alone. A disk witness is shown in its storage, with the votes. */
 function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   const { witness, disk, model } = quorumSetup(input.cluster);
   const { present, total, needed, hasQuorum } = votesOf(input);
-  if (input.cluster.nodes.all.length === 0 || (disk !== undefined && folding.storage !== true)) return undefined;
+  if (input.cluster.nodes.all.length === 0 || (disk !== undefined && folding.storage !== true && hasQuorum))
+    return undefined;
   const isWitness = witness !== undefined && disk === undefined;
   const state = isWitness ? (input.observed('witness', witness) ?? 'online') : hasQuorum ? 'online' : 'failed';
   const id = ids.witness(witness ?? '');
@@ -143,15 +146,23 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
     const inner = width - 2 * padding;
     const tally = `${votes}, ${needed} needed`;
     const lines = [
-      ...wrap(isWitness ? witness : 'no witness', inner - 4, detailStyle).map(
-        (text) => ({ text, color: 'text' }) as const,
-      ),
+      ...wrap(
+        witness === undefined ? 'no witness' : isWitness ? witness : `disk witness ${witness}`,
+        inner - 4,
+        detailStyle,
+      ).map((text) => ({ text, color: 'text' }) as const),
       ...wrap(tally, inner - 4, detailStyle).map((text) => ({ text, color }) as const),
     ];
     const texts = markBlock(inner, lines.length * 16 + 2, (x, y) =>
       lines.map((one, index) => label(one.text, x + 3, y + 12 + index * 16, one)),
     );
-    return frame({ ...card, style: 'frame', description: line(witness, tally) }, width, texts);
+    const own = frame({ ...card, style: 'frame', description: line(witness, tally) }, width, texts);
+    // It matches the height of its neighbor only if that leaves little empty.
+    return {
+      ...own,
+      place: (canvas, x, y, height = 0) =>
+        own.place(canvas, x, y, height - own.height <= 24 ? Math.max(height, own.height) : own.height),
+    };
   };
   return { id, isConnected: isWitness, blockOf };
 }
@@ -162,10 +173,7 @@ export function storageArea(
   folding: Folding,
 ): { readonly block: Block; readonly connected: readonly string[] } {
   const { cluster, width } = input;
-  const disks = groupBy(
-    cluster.disks.all.map((disk) => ownedDisk(disk, input)),
-    ({ disk }) => disk.values.storage?.key,
-  );
+  const disks = groupBy(disksOf(input), ({ disk }) => disk.values.storage?.key);
   const all = cluster.storages.all.map((storage) => ({ ...storageCard(storage, input), storage }));
   const keyOf = ({ storage, state }: (typeof all)[number]): string => `${storage.values.kind}/${state ?? ''}`;
   const storages = merge(all, input, { scope: 'storage', over: maxCards, keyOf }).map(
@@ -186,13 +194,15 @@ export function storageArea(
     },
   );
   const quorum = quorumBox(input, folding);
-  const [only] = storages;
   const connectedOf = (boxes: readonly LowerBox[]) =>
     boxes.filter(({ isConnected }) => isConnected).map(({ id }) => id);
-  if (only && quorum && storages.length === 1 && width >= minBoxWidth + gap + quorumWidth) {
+  const [only, second] = storages.filter(({ isConnected }) => isConnected);
+  if (only && !second && quorum && width >= minBoxWidth + gap + quorumWidth) {
     const right = Math.max(folding.storage === true ? minBoxWidth : quorumWidth, Math.round(width / 4));
+    const first = row([only.blockOf(width - gap - right), quorum.blockOf(right)], gap);
+    const others = storages.filter((box) => box !== only).map((box) => box.blockOf(width));
     return {
-      block: row([only.blockOf(width - gap - right), quorum.blockOf(right)], gap),
+      block: stack([first, ...others], folding.storage === true ? cardGap : gap),
       connected: connectedOf([only, quorum]),
     };
   }
@@ -204,7 +214,7 @@ export function storageArea(
   return { block, connected: connectedOf(boxes.slice(0, columns)) };
 }
 
-/** A guest cluster with its roles, or an NLB cluster. Members are named again, with the nodes that they run on. */
+/** A guest cluster with its roles, or an NLB cluster.  */
 function serviceBlock(service: Service, width: number, input: ViewInput, folding: Folding): Block {
   const { cluster } = input;
   const card = serviceCard(service, input);
@@ -224,23 +234,8 @@ function serviceBlock(service: Service, width: number, input: ViewInput, folding
     const isPlaced = !entry.toggle && node !== undefined && (from !== undefined || own.detailColor === undefined);
     return isPlaced ? { ...own, detail: `on ${node}` } : own;
   });
-  const members = (isFolded ? [] : membersOf(cluster, service)).map((machine): Card => {
-    const { node, state } = roleOf(cluster.groups.get(machine.group) ?? machine, input);
-    const own = elementCard(
-      machineId(machine),
-      'virtual_machine',
-      machine.name,
-      input.observed('virtual_machine', machine.name) ?? state,
-    );
-    return {
-      ...own,
-      id: `member:${card.id}>${own.id}`,
-      detail: node === undefined ? undefined : `on ${node}`,
-      ...stateDetail(own.state),
-    };
-  });
   const title: Card = { ...card, style: 'frame', detailPlace: isFolded ? 'behind' : 'auto' };
-  return frame(title, width, cardGrid([...roles, ...members], width - 2 * padding));
+  return frame(title, width, cardGrid(roles, width - 2 * padding));
 }
 
 export function serviceArea(input: ViewInput, folding: Folding): Block {
@@ -248,11 +243,11 @@ export function serviceArea(input: ViewInput, folding: Folding): Block {
   const all = servicesOf(cluster).map((service) => ({
     id: serviceId(service),
     service,
-    state: serviceCard(service, input).state,
+    state: input.observed(service.kind, service.name) ?? serviceCard(service, input).state,
   }));
   const entries = merge(all, input, {
     scope: 'guests',
-    over: maxCards,
+    over: maxServices,
     keyOf: ({ service, state }) => `${service.kind}/${state ?? ''}`,
   });
   const columns = columnsFor(entries.length, width, minBoxWidth, gap);

@@ -6,7 +6,7 @@
 import type { Network } from '../../model/elements';
 import type { Box } from '../diagram';
 import { merge, type Entry } from '../filter/merge';
-import { cardBlock, frame, padding, stack } from '../layout/blocks';
+import { cardBlock, cardGrid, frame, padding, stack } from '../layout/blocks';
 import type { Block, Canvas, LineStyle } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { stateLook } from '../paint/states';
@@ -14,7 +14,7 @@ import { formatCount, formatNumber, line } from '../words';
 import { isOnNetwork, networkCard, networkRoles } from './elements';
 import { margins, viewInputOf, type View, type ViewInput } from './input';
 import { hostsOf, nodeArea, roleEntries, type Folding, type Host, type Terminal } from './overview-nodes';
-import { cardGrid, serviceArea, storageArea } from './overview-storage';
+import { serviceArea, storageArea } from './overview-storage';
 import { roleCard, roleNoun, rolesOf, stateDetail, type Role } from './roles';
 
 /** From the most to the least detailed. */
@@ -52,7 +52,13 @@ function networkBar({ id, members, toggle }: Entry<NetworkItem>, input: ViewInpu
   const connected = nodes.all.filter((node) => isOnNetwork(node, first.network, input)).length;
   const { subnet, role } = first.network.values;
   const some = connected < nodes.all.length ? `${connected} of ${nodes.all.length} nodes` : undefined;
-  return { ...first, detail: line(subnet, networkRoles[role], some), ...stateDetail(first.state), style: 'bar' };
+  const trouble = stateDetail(first.state);
+  return {
+    ...first,
+    ...trouble,
+    detail: line(trouble?.detail ?? line(subnet, networkRoles[role]), some),
+    style: 'bar',
+  };
 }
 
 /** Returns how a node or frame is connected to a bar; undefined if it is not by design. */
@@ -212,6 +218,9 @@ function prepare(input: ViewInput) {
 /** A cluster with more nodes does not fit anyway, so no time is spent on trying. */
 const maxNodesToFit = 8;
 
+/** The names of affected roles are worth this much more than the height that was asked for, in px. */
+const maxExcess = 280;
+
 function fit(input: ViewInput, now: ReturnType<typeof prepare>): Block {
   const { source, options } = input;
   const { height } = options;
@@ -219,9 +228,16 @@ function fit(input: ViewInput, now: ReturnType<typeof prepare>): Block {
   if (now.hosts.length > maxNodesToFit) return now.layOut({ networks: true, secondLines: true, storage: true });
   // The end of the run has to fit too, so that most steps have the same layout.
   const last = prepare(viewInputOf({ ...source, state: source.run.final, findings: [] }, options));
-  const fits = (folding: Folding): boolean =>
-    [last, now].every((one) => one.layOut(folding).height + margins.top + margins.bottom <= height);
-  return now.layOut(foldings.find(fits) ?? foldings.at(-1) ?? {});
+  let lowest: { readonly block: Block; readonly height: number } | undefined;
+  for (const folding of foldings) {
+    const block = now.layOut(folding);
+    const needed = Math.max(block.height, last.layOut(folding).height) + margins.top + margins.bottom;
+    if (needed <= height) return block;
+    if (!lowest || needed < lowest.height) lowest = { block, height: needed };
+  }
+  return lowest && lowest.height <= height + maxExcess
+    ? lowest.block
+    : now.layOut({ ...foldings.at(-1), affectedRoles: true });
 }
 
 export function overview(input: ViewInput): View {

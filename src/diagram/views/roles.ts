@@ -13,10 +13,10 @@ import { ids, machineId, roleId, soleMachineOf } from '../ids';
 import type { Card } from '../layout/card';
 import { stateLook, worst } from '../paint/states';
 import type { Role as Color } from '../paint/theme';
-import type { ShapeKind } from '../scene';
-import { standingOf, type Standing } from '../standing';
+import type { ShapeKind } from '../diagram';
+import type { Standing } from '../standing';
 import { formatCount, formatNumber, line, size } from '../words';
-import type { ViewInput } from './input';
+import { steadyCache, type ViewInput } from './input';
 
 /** What does not change during a run. */
 export interface RoleInfo {
@@ -28,6 +28,8 @@ export interface RoleInfo {
   readonly machines: readonly VirtualMachine[];
   /** Whether the design wants it to run. */
   readonly isWanted: boolean;
+  /** Memory in MB that it takes while it runs, with the overhead of its virtual machines. */
+  readonly mb: number;
 }
 
 export interface Role {
@@ -41,6 +43,8 @@ export interface Role {
   readonly from: string | undefined;
   /** Whether its node or state differs from the start of the run, now or at the end. */
   readonly isAffected: boolean;
+  /** What is wrong that the state does not tell. */
+  readonly problem: string | undefined;
 }
 
 function kindOf({ resources }: Group): ShapeKind {
@@ -51,25 +55,24 @@ function kindOf({ resources }: Group): ShapeKind {
 const infos = new WeakMap<Group | VirtualMachine, RoleInfo>();
 
 /** Cached, because an edit changes few of thousands of groups. */
-export function roleInfoOf(element: Group | VirtualMachine): RoleInfo {
+function roleInfoOf(element: Group | VirtualMachine): RoleInfo {
   const known = infos.get(element);
   if (known) return known;
   const group = element.kind === 'group' ? element : undefined;
   const machine = element.kind === 'group' ? soleMachineOf(element) : element;
+  const machines = element.kind === 'group' ? machinesOf(element) : [element];
+  const running = machines.filter(({ values }) => machines.length === 1 || values.state === 'running');
   const info: RoleInfo = {
     id: element.kind === 'group' ? roleId(element) : machineId(element),
     kind: group && !machine ? kindOf(group) : 'virtual_machine',
     name: (machine ?? element).name,
     group,
-    machines: element.kind === 'group' ? machinesOf(element) : [element],
+    machines,
+    mb: running.reduce((sum, one) => sum + machineMb(one), 0),
     isWanted: (!group || shouldRun(group)) && (!machine || machine.values.state === 'running'),
   };
   infos.set(element, info);
   return info;
-}
-
-function roleInfosOf({ groups, virtualMachines }: Cluster): readonly RoleInfo[] {
-  return [...groups.all, ...virtualMachines.all.filter(({ group }) => group === '')].map(roleInfoOf);
 }
 
 interface Placement {
@@ -90,51 +93,62 @@ function placementOf(cluster: Cluster, state: ClusterState | undefined, standing
   return { node, state: observedState(cluster, state, subject) ?? 'offline' };
 }
 
-const placements = new WeakMap<ClusterState, { readonly cluster: Cluster; readonly all: readonly Placement[] }>();
-
-/** Returns the places of all roles in their order. Cached, because every step needs the start and the end of its run. */
-function placementsAt(
-  cluster: Cluster,
-  state: ClusterState | undefined,
-  roles: readonly RoleInfo[],
-): readonly Placement[] {
-  const known = state && placements.get(state);
-  if (known?.cluster === cluster) return known.all;
-  const standing = standingOf(cluster, state);
-  const all = roles.map((info) => placementOf(cluster, state, standing, info));
-  if (state) placements.set(state, { cluster, all });
-  return all;
+function mayChange({ group, machines }: RoleInfo, node: string | undefined, changing: ReadonlySet<string>): boolean {
+  if (group && (changing.has(group.key) || group.guestCluster !== undefined)) return true;
+  return (
+    machines.some(({ key, workloads }) => changing.has(key) || workloads.some((one) => changing.has(one.key))) ||
+    changing.has(node?.toLowerCase() ?? '')
+  );
 }
 
-function roleFrom(info: RoleInfo, { invalid }: ViewInput, now?: Placement, first = now, last = now): Role {
-  const differs = (other: Placement | undefined): boolean =>
-    other?.node !== first?.node || other?.state !== first?.state;
-  return {
-    id: info.id,
-    info,
-    node: now?.node,
-    state: now?.state === 'online' && invalid.has(info.id) ? undefined : now?.state,
-    from: now?.node === undefined || first?.node === now.node ? undefined : first?.node,
-    isAffected: differs(now) || differs(last),
-  };
-}
-
-/** Returns the roles of the host cluster in the order of the file. */
-export function rolesOf(input: ViewInput): readonly Role[] {
-  const { cluster, state, run } = input.source;
-  const all = roleInfosOf(cluster);
-  const now = placementsAt(cluster, state, all);
-  const first = run ? placementsAt(cluster, run.initial, all) : now;
-  const last = run ? placementsAt(cluster, run.final, all) : now;
-  return all.map((info, index) => roleFrom(info, input, now[index], first[index], last[index]));
+function problemOf({ isWanted, machines }: RoleInfo, state: string, input: ViewInput): string | undefined {
+  if (!input.source.run) return isWanted && state === 'offline' ? 'cannot start' : undefined;
+  for (const { workloads } of state === 'online' ? machines : []) {
+    const failed = workloads.find(({ name }) => input.observed('workload', name) === 'failed');
+    if (failed) return `${failed.name} failed`;
+  }
+  return undefined;
 }
 
 /** Returns one role, also of a guest cluster: its nodes are virtual machines. */
 export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role {
-  const { cluster, source, standing, former } = input;
+  const { cluster, source, standing, former, eventual, invalid } = input;
+  const { run } = source;
   const info = roleInfoOf(element);
-  const first = former && placementOf(cluster, source.run?.initial, former, info);
-  return roleFrom(info, input, placementOf(cluster, source.state, standing, info), first);
+  const now = placementOf(cluster, source.state, standing, info);
+  const state = now.state === 'online' && invalid.has(info.id) ? undefined : now.state;
+  const role = {
+    id: info.id,
+    info,
+    node: now.node,
+    state,
+    from: undefined,
+    isAffected: false,
+    problem: problemOf(info, now.state, input),
+  };
+  if (!run || !former || !eventual || !mayChange(info, now.node, run.changing)) return role;
+  const first = placementOf(cluster, run.initial, former, info);
+  const last = placementOf(cluster, run.final, eventual, info);
+  const isAffected =
+    role.problem !== undefined || [now, last].some((other) => other.node !== first.node || other.state !== first.state);
+  return { ...role, from: now.node === undefined || first.node === now.node ? undefined : first.node, isAffected };
+}
+
+/** Returns the groups of the host cluster and the virtual machines outside any group. */
+export function roleElementsOf({ groups, virtualMachines }: Cluster): readonly (Group | VirtualMachine)[] {
+  return [...groups.all, ...virtualMachines.all.filter(({ group }) => group === '')];
+}
+
+const mapRoles = steadyCache<Role>();
+
+/** Returns the roles of the host cluster in the order of the file. */
+export function rolesOf(input: ViewInput): readonly Role[] {
+  return mapRoles(
+    input,
+    roleElementsOf(input.cluster),
+    (element) => roleOf(element, input),
+    ({ info, node }, changing) => !mayChange(info, node, changing),
+  );
 }
 
 export function resourceState(resource: Resource, role: Role, input: ViewInput): string | undefined {
@@ -151,11 +165,9 @@ const withoutMemory: ReadonlySet<string | undefined> = new Set([
   'anti_affinity_conflict',
 ]);
 
-/** Returns the memory in MB that the role uses on its node, with the overhead of its virtual machines. */
+/** Returns the memory in MB that the role uses on its node. */
 export function memoryOf({ info, state }: Role): number {
-  if (withoutMemory.has(state)) return 0;
-  const counts = (machine: VirtualMachine): boolean => info.machines.length === 1 || machine.values.state === 'running';
-  return info.machines.reduce((sum, machine) => sum + (counts(machine) ? machineMb(machine) : 0), 0);
+  return withoutMemory.has(state) ? 0 : info.mb;
 }
 
 /** Whether the role is off because the design says so. */
@@ -165,8 +177,10 @@ export function isOff({ info, state }: Role): boolean {
 
 /** Roles with the same key can share a card. Those that are off join those that are online. */
 export function roleKey(role: Role): string {
-  const state = isOff(role) ? 'online' : (role.state ?? 'invalid');
-  return `${role.info.kind === 'virtual_machine' ? 'vm' : 'role'}/${state}${role.from === undefined ? '' : '/moved'}`;
+  const own = isOff(role) ? 'online' : (role.state ?? 'invalid');
+  const state = role.problem === undefined ? own : `${own}/${role.problem}`;
+  const key = role.info.kind === 'virtual_machine' ? state : `role/${state}`;
+  return role.from === undefined ? key : `${key}/moved`;
 }
 
 export function roleNoun(roles: readonly Role[]): string {
@@ -205,7 +219,12 @@ export function roleCard({ id, members, toggle }: Entry<Role>, cluster: Cluster)
   const state = worst([...new Set(shown.map((role) => role.state))]);
   const hasMoved = first.from !== undefined;
   const origin = members.every(({ from }) => from === first.from) ? `from ${first.from ?? ''}` : 'moved here';
-  const news = hasMoved ? ({ detail: origin, detailColor: 'accent-text' } as const) : stateDetail(state);
+  const moved =
+    hasMoved && stateLook(state)?.glyph !== 'failed'
+      ? ({ detail: origin, detailColor: 'accent-text' } as const)
+      : undefined;
+  const problem = first.problem === undefined ? undefined : ({ detail: first.problem, detailColor: 'failed' } as const);
+  const news = problem ?? moved ?? stateDetail(state);
   const common = { id, state, style: hasMoved ? 'moved' : 'card' } as const;
   if (!toggle) {
     const { kind, name } = first.info;

@@ -98,7 +98,8 @@ function pill(row: Row, { id, owned, name }: Cell, width: number, text = `owns $
     description: `owner ${name}`,
     style: 'pill',
   };
-  return cardBlock(card, Math.min(width, naturalWidth(card)));
+  const fitting = naturalWidth(card) <= width ? card : { ...card, name: 'owner', description: `${text}, ${name}` };
+  return cardBlock(fitting, Math.min(width, naturalWidth(fitting)));
 }
 
 /** All sizes are in px. */

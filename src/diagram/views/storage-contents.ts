@@ -3,7 +3,16 @@
 import type { Disk, VirtualMachine } from '../../model/elements';
 import { isDiskResource } from '../../model/elements';
 import { hostVolumeOf } from '../../model/paths';
-import { inTreeOrder, locatedFilesOf, locationOf, type FileLocation, type LocatedFile } from '../files';
+import {
+  distinctLocations,
+  inTreeOrder,
+  locatedFilesOf,
+  locationKey,
+  locationOf,
+  locationsOfMachine,
+  type FileLocation,
+  type LocatedFile,
+} from '../files';
 import { merge } from '../filter/merge';
 import { firstOfEach, ids, volumeId } from '../ids';
 import { cardBlock, row, space, stack, type Block } from '../layout/blocks';
@@ -17,27 +26,14 @@ import type { Role, RoleInfo } from './roles';
 /** Returns the disks and other places that a role uses, each once. */
 export function locationsOf(cluster: Cluster, { group, machines }: RoleInfo): readonly FileLocation[] {
   const found: FileLocation[] = [];
-  const add = (location: FileLocation): void => {
-    const isKnown = found.some((one) =>
-      typeof one === 'string' || typeof location === 'string' ? one === location : one.name === location.name,
-    );
-    if (!isKnown) found.push(location);
-  };
   for (const resource of group?.resources ?? []) {
-    if (isDiskResource(resource)) add(resource.disk.key);
+    if (isDiskResource(resource)) found.push(resource.disk.key);
     if (resource.kind === 'file_share' && resource.values.path)
-      add(locationOf(cluster, resource.values.path.text, resource.group));
+      found.push(locationOf(cluster, resource.values.path.text, resource.group));
   }
-  for (const machine of machines) {
-    for (const { location } of locatedFilesOf(cluster, machine)) add(location);
-    for (const { disk } of machine.passthroughDisks) add(disk.key);
-  }
-  return found;
-}
-
-/** Identifies a location: the key of a disk, or the name of a root behind a character that no key has. */
-export function locationKey(location: FileLocation): string {
-  return typeof location === 'string' ? location : `\n${location.name}`;
+  for (const machine of machines)
+    for (const one of locationsOfMachine(cluster, machine)) if (!found.includes(one)) found.push(one);
+  return distinctLocations(found);
 }
 
 /** A line of the list that unfolds under a disk. `depth` counts the parents of a differencing disk. */

@@ -2,12 +2,12 @@
 
 import type { ClusterNode, Storage } from '../../model/elements';
 import { listOf } from '../../model/words';
-import type { Root } from '../files';
+import { locationKey, type Root } from '../files';
 import { groupBy } from '../filter/group-by';
 import { merge, type Entry } from '../filter/merge';
 import { ids } from '../ids';
-import { cardBlock, frame, row as sideBySide, space, stack, type Block } from '../layout/blocks';
-import { detailStyle, nameWidth, naturalWidth, setText, type Card } from '../layout/card';
+import { cardBlock, cardGrid, frame, row as sideBySide, space, stack, type Block } from '../layout/blocks';
+import { detailStyle, naturalWidth, setText, wordWidth, type Card } from '../layout/card';
 import { legend, type LegendItem } from '../layout/legend';
 import { icon } from '../paint/icons';
 import { filledBox, label, pathRing, stroke } from '../paint/marks';
@@ -16,19 +16,25 @@ import { widthOf } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
 import { element } from '../paint/tree';
 import { formatCount, formatRange, line, size, sizeOf } from '../words';
-import { countDisks, elementCard, hasPath, ownedDisk, storageCard, type OwnedDisk } from './elements';
+import { countDisks, diskNoun, disksOf, elementCard, hasPath, storageCard, type OwnedDisk } from './elements';
 import type { View, ViewInput } from './input';
-import { cardGrid } from './overview-storage';
 import { roleCard, roleKey, roleNoun, roleOf, rolesOf, stateDetail, type Role } from './roles';
 import { describePaths, listedCells, matrixCells, type Columns, type Row } from './storage-cells';
-import { contentList, contentsOf, countContents, locationKey, locationsOf, mountPointsOf } from './storage-contents';
+import { contentList, contentsOf, countContents, locationsOf, mountPointsOf } from './storage-contents';
 
 /** All sizes are in px. */
 const inset = 4;
 const rowGap = 5;
+/** Columns hold names if the names of the roles fit. From `maxNamedColumn` on they do in any case, and long names wrap. */
 const minNamedColumn = 125;
+const maxNamedColumn = 200;
+/** More roles are merged in most cells, so their names do not count. */
+const maxSampled = 64;
+/** Up to this many roles are named below cells that hold only counts. */
+const maxAlwaysListed = 4;
 const minColumn = 25;
-/** With more nodes there are no columns, and with more disks in a storage they are merged. */
+const minWideHead = 130;
+/** With more nodes there are no columns, and more disks are merged. */
 const maxColumns = 16;
 const maxRows = 16;
 
@@ -41,18 +47,20 @@ interface Matrix {
   readonly mountPoints: ReturnType<typeof mountPointsOf>;
 }
 
-function columnsOf({ cluster, width }: ViewInput): Columns | undefined {
+function columnsOf({ cluster, width, source }: ViewInput, roles: readonly Role[]): Columns | undefined {
   const count = cluster.nodes.all.length;
   const each = (width - 2 * inset) / count;
   if (count === 0 || (count > maxColumns && each < minNamedColumn) || each < minColumn) return undefined;
   const edges = Array.from({ length: count + 1 }, (_, index) => Math.round(index * each));
-  return { edges, hasNames: each >= minNamedColumn };
+  const sample = roles.length > maxSampled ? [] : roles;
+  const needed = Math.max(minNamedColumn, ...sample.map(({ info }) => wordWidth(info) + (source.run ? 20 : 12)));
+  return { edges, hasNames: each >= Math.min(needed, maxNamedColumn) };
 }
 
 /** A node above a narrow column: its name is below its state, and stands upright if it is too long. */
 function narrowHead(card: Card, width: number, uprightHeight: number): Block {
   const look = stateLook(card.state);
-  const hasIcon = width >= 40;
+  const hasIcon = width >= 38;
   const height = uprightHeight > 0 ? uprightHeight + 32 : 44;
   const style = { color: 'text', bold: true } as const;
   const name =
@@ -96,20 +104,21 @@ function columnHeads({ edges, hasNames }: Columns, disks: readonly OwnedDisk[], 
   const cards = cluster.nodes.all.map(cardOf);
   const narrowest = (edges[1] ?? 0) - gap - 1;
   const longest = Math.ceil(Math.max(...cards.map(({ name }) => widthOf(name, { ...detailStyle, bold: true }))));
-  const isWide = hasNames && (cards.every((card) => nameWidth(card) <= narrowest) || longest > narrowest - 4);
+  const isWide = hasNames && (narrowest >= minWideHead || longest > narrowest - 4);
   const heads = cards.map((card, index) => {
     const width = (edges[index + 1] ?? 0) - (edges[index] ?? 0) - gap;
     return isWide ? frame(card, width, space(0, 0)) : narrowHead(card, width, longest > narrowest - 2 ? longest : 0);
   });
   const all = sideBySide(heads, gap);
-  const [storage] = cluster.storages.all;
+  // With several storages, a line to the first would say nothing about the others.
+  const [storage, second] = cluster.storages.all;
   return {
     width: input.width,
     height: all.height + 14,
     place: (canvas, left, y) => {
       all.place(canvas, left + inset + gap / 2, y);
+      if (!storage || second) return;
       for (const [index, node] of cluster.nodes.all.entries()) {
-        if (!storage || cluster.storages.all.length > 1) break;
         const x = left + inset + Math.round(((edges[index] ?? 0) + (edges[index + 1] ?? 0)) / 2);
         const style = hasPath(node, storage, input) && standing.nodeState(node) !== 'down' ? 'link' : 'broken';
         canvas.lines.push({
@@ -140,15 +149,21 @@ function describeDisk({ disk, kind, owner }: OwnedDisk, usedBytes: number, { inp
   );
 }
 
-/** The roles of a row whose cells hold no names: all of them if it is unfolded, else those that are selected or found. */
+/** Names the roles below cells with counts: all if they are few or unfolded, else the selected and found ones. */
 function roleList(row: Row, isUnfolded: boolean, width: number, { input, columns }: Matrix): Block | undefined {
   if (columns?.hasNames === true) return undefined;
-  const roles = isUnfolded ? row.users : row.users.filter(({ id }) => input.pinned.has(id));
+  const roles =
+    isUnfolded || row.users.length <= maxAlwaysListed ? row.users : row.users.filter(({ id }) => input.pinned.has(id));
   const cards = merge(roles, input, { scope: `roles:${row.id}`, over: 12, keyOf: roleKey }).map((entry): Card => {
     const card = roleCard(entry, input.cluster);
     return entry.toggle
       ? card
-      : { ...card, id: `${row.id}>${card.id}`, detail: card.description, detailColor: undefined };
+      : {
+          ...card,
+          id: `${row.id}>${card.id}`,
+          detail: card.description,
+          detailColor: card.style === 'moved' ? 'accent-text' : undefined,
+        };
   });
   return cardGrid(cards, width);
 }
@@ -163,13 +178,10 @@ function rowBlock(
 ): Block {
   const { input, columns } = matrix;
   const id = `contents:${row.id}`;
-  const hasNames = columns?.hasNames === true;
+  const hasNames = columns?.hasNames === true || row.users.length <= maxAlwaysListed;
   const isUnfolded = input.unfolded.has(id) || input.options.unmerged === true;
-  const name =
-    contents.length > 0 && (hasNames || row.users.length === 0)
-      ? countContents(contents)
-      : formatCount(row.users.length, roleNoun(row.users));
-  const canUnfold = !title.toggle && (contents.length > 0 || (!hasNames && row.users.length > 0));
+  const name = hasNames ? countContents(contents) : formatCount(row.users.length, roleNoun(row.users));
+  const canUnfold = !title.toggle && (contents.length > 0 || !hasNames);
   const link: Card = {
     id,
     kind: 'lane',
@@ -179,7 +191,7 @@ function rowBlock(
     toggle: { id, unfolded: isUnfolded },
   };
   const linkWidth = canUnfold ? naturalWidth(link) : 0;
-  const card: Card = { ...title, bold: true, description: describePaths(row, input) };
+  const card: Card = { ...title, bold: true, description: line(title.description, describePaths(row, input)) };
   const text = setText(card, width, linkWidth);
   const isHead = title.toggle?.unfolded === true || (row.storage === undefined && row.users.length === 0);
   const cells = isHead ? undefined : columns ? matrixCells(row, columns, input) : listedCells(row, width, input);
@@ -216,6 +228,10 @@ function diskRow(
   const isInGuest = input.standing.guestClusterOf(disk) !== undefined;
   const row: Row = { id, disks: members, users: isInGuest ? [] : users, storage: isInGuest ? undefined : storage };
   if (toggle) {
+    const origins = new Set(members.map(({ from }) => from));
+    const origin = origins.size === 1 ? (first.from ?? '') : formatCount(origins.size, 'node');
+    const moved =
+      first.from === undefined ? undefined : ({ detail: `from ${origin}`, detailColor: 'accent-text' } as const);
     const title: Card = {
       id,
       members,
@@ -224,7 +240,7 @@ function diskRow(
       name: countDisks(members),
       state,
       detail: formatRange(members),
-      ...stateDetail(state),
+      ...(stateDetail(state) ?? moved),
     };
     return rowBlock(title, row, [], width, matrix);
   }
@@ -239,6 +255,8 @@ function diskRow(
   const title = {
     ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
     detail: line(trouble?.detail, detail),
+    description:
+      first.owner === undefined || detail.includes(`owner ${first.owner}`) ? undefined : `owner ${first.owner}`,
   };
   return rowBlock(title, row, contents, width, matrix);
 }
@@ -250,7 +268,7 @@ function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[],
     input.pinned.size > 0 && (matrix.users.get(disk.key)?.some(({ id }) => input.pinned.has(id)) ?? false);
   const entries = merge(disks, input, {
     scope: base.id,
-    over: maxRows,
+    over: input.cluster.disks.all.length > maxRows ? 2 : Infinity,
     keyOf: ({ kind, state, from, disk }) =>
       `${kind}/${state ?? ''}/${String(from !== undefined)}/${input.standing.guestClusterOf(disk)?.key ?? ''}`,
     finer: [({ owner }) => owner ?? ''],
@@ -301,13 +319,11 @@ function summarize(disks: readonly OwnedDisk[], input: ViewInput): View['sentenc
   const owners = [...groupBy(owned, ({ owner }) => owner ?? '')];
   const [first] = owners;
   if (!first) return { lead: disks.length === 0 ? 'The design has no disks' : 'No node owns a disk', rest: '.' };
-  const what = (some: readonly OwnedDisk[]): string =>
-    some.length === 1
-      ? formatRange(some)
-      : `${some.length === disks.length ? (some.length === 2 ? 'both' : 'all') + ' ' : ''}${countDisks(some)}`.replace(
-          'both 2',
-          'both',
-        );
+  const what = (some: readonly OwnedDisk[]): string => {
+    if (some.length === 1) return formatRange(some);
+    if (some.length < disks.length) return countDisks(some);
+    return some.length === 2 ? `both ${diskNoun(some)}s` : `all ${countDisks(some)}`;
+  };
   const lead =
     owners.length <= 2
       ? listOf(owners.map(([owner, some]) => `${owner} owns ${what(some)}`))
@@ -352,9 +368,10 @@ export function storageView(input: ViewInput): View {
       if (typeof location !== 'string' && role.info.group?.guestCluster === undefined) roots.set(key, location);
     }
   }
-  const disks = cluster.disks.all.map((disk) => ownedDisk(disk, input));
-  const byStorage = groupBy(disks, ({ disk }) => cluster.storages.get(disk.values.storage?.key));
-  const matrix: Matrix = { input, columns: columnsOf(input), users, mountPoints: mountPointsOf(cluster) };
+  const disks = disksOf(input);
+  const witnessLast = disks.toSorted((one, other) => Number(one.kind === 'witness') - Number(other.kind === 'witness'));
+  const byStorage = groupBy(witnessLast, ({ disk }) => cluster.storages.get(disk.values.storage?.key));
+  const matrix: Matrix = { input, columns: columnsOf(input, roles), users, mountPoints: mountPointsOf(cluster) };
   const storages = [...cluster.storages.all, ...(byStorage.has(undefined) ? [undefined] : [])];
   const frames = storages.map((storage) => storageFrame(storage, byStorage.get(storage) ?? [], matrix));
   const hasMoves = disks.some(({ from }) => from !== undefined) || roles.some(({ from }) => from !== undefined);

@@ -4,7 +4,6 @@ import { placeOfShape, shapeAt } from '../../diagram/anchors';
 import { drawDiagram } from '../../diagram/draw';
 import { toDot } from '../../diagram/formats/dot';
 import { toMermaid } from '../../diagram/formats/mermaid';
-import { buildScene } from '../../diagram/formats/scene/build-scene';
 import { imageOf } from '../../diagram/paint/paint';
 import { toSvgText } from '../../diagram/paint/tree';
 import type { DiagramSource } from '../../diagram/views/input';
@@ -30,7 +29,7 @@ import type { Simulations } from '../runs/simulations';
 import { newestFor } from '../work/newest';
 import type { Analysis, OpenDesign, Workspace } from '../workspace';
 import { shapeDetailsOf } from './shape-details';
-import { sourceAtStart, sourceInRun } from './source';
+import { sceneOf, sourceAtStart, sourceInRun } from './source';
 
 export interface Diagrams {
   draw(params: DiagramParams): Promise<DiagramResult>;
@@ -74,10 +73,7 @@ export function createDiagrams(
   const sourceOf = (uri: string, { design }: Analysis, findings: readonly Finding[]): DiagramSource => {
     const shown = simulations.presentationOf(uri)?.presentation;
     if (!shown) return sourceAtStart(design.cluster, findings);
-    return sourceInRun(shown.design.cluster, findings, shown.run, {
-      state: shown.state,
-      time_ms: shown.event?.time_ms,
-    });
+    return sourceInRun(shown.design.cluster, findings, shown.run, shown);
   };
 
   const draw = async (params: DiagramParams): Promise<DiagramResult> => {
@@ -110,7 +106,7 @@ export function createDiagrams(
       const analysis = workspace.analyse(open);
       const source = sourceOf(uri, analysis, analysis.findings);
       if (format === 'svg') return toSvgText(imageOf(await drawDiagram(source, params, layout)));
-      const scene = buildScene(source.cluster, view, source.state, source.findings);
+      const scene = sceneOf(source, view);
       return format === 'mermaid' ? toMermaid(scene) : toDot(scene);
     },
     locate: ({ uri, id }) => {

@@ -5,8 +5,7 @@
 
 import type { Finding } from '../../../language/finding';
 import type { Cluster } from '../../../model/cluster';
-import type { ViewName } from '../../diagram';
-import type { ShapeKind } from '../../scene';
+import type { ShapeKind, ViewName } from '../../diagram';
 import type { Standing } from '../../standing';
 
 export interface SceneInput {

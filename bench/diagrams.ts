@@ -1,0 +1,77 @@
+/**
+ * How fast the server answers with a diagram after a keystroke and after a step of a simulation, up to the text of its
+ * message. Each figure is the processor time or the time on the clock, whichever is less.
+ */
+
+import { createChecker } from '../src/checks/incremental/checker';
+import { inputOfActions } from '../src/cli/scenario';
+import type { ViewName } from '../src/diagram/diagram';
+import { drawDiagram } from '../src/diagram/draw';
+import type { DiagramSource } from '../src/diagram/views/input';
+import { createDocument } from '../src/language/document';
+import { createDesignReader } from '../src/model/design';
+import { historyOf } from '../src/run/history';
+import { sourceAtStart, sourceInRun } from '../src/server/diagram/source';
+import { inlineLayout } from '../src/server/layout/inline';
+import { simulate } from '../src/simulation/simulate';
+import { typist } from './core';
+import { generateDesign } from './generate';
+import { figureOf, undisturbed, type Figure } from './measure';
+
+const views: readonly ViewName[] = ['overview', 'dependencies', 'storage'];
+const panel = { width: 540, height: 290 } as const;
+const warmups = 4;
+const runs = 20;
+
+/** In ms. */
+const aims = { keystroke: 100, step: 50 } as const;
+
+export async function measureDiagrams(nodes: number, machines: number): Promise<readonly Figure[]> {
+  const text = generateDesign(nodes, machines);
+  const [reader, checker, layout] = [createDesignReader(), createChecker(), inlineLayout()];
+  const type = typist(text, /^ +memory +=.*/gm);
+  let document = createDocument('bench.hacluster', text);
+
+  const measure = async (name: string, view: ViewName, aim: number, sourceOf: (run: number) => DiagramSource) => {
+    const answers = [];
+    for (let run = 0; run < warmups + runs; run += 1) {
+      const draw = async () => JSON.stringify(await drawDiagram(sourceOf(run), { view, ...panel }, layout)).length;
+      answers.push(await undisturbed(draw));
+    }
+    const counted = answers.slice(warmups);
+    return [
+      figureOf(
+        `${name}, ${view}`,
+        'ms',
+        counted.map(({ ms }) => ms),
+        aim,
+      ),
+      figureOf(
+        '  its message',
+        'B',
+        counted.map(({ result }) => result),
+      ),
+    ];
+  };
+
+  const figures: Figure[] = [];
+  const afterKeystroke = (run: number): DiagramSource => {
+    document = type(run, document);
+    const design = reader.read([document]);
+    return sourceAtStart(design.cluster, checker.check(design));
+  };
+  for (const view of views)
+    figures.push(...(await measure('keystroke to diagram', view, aims.keystroke, afterKeystroke)));
+
+  const design = reader.read([document]);
+  const { cluster } = design;
+  const findings = checker.check(design);
+  const failover = simulate(cluster, inputOfActions([`0s fail node "${cluster.nodes.all[0]?.name ?? ''}"`], 'bench'));
+  const history = historyOf(failover);
+  const atStep = (run: number): DiagramSource => {
+    const step = Math.round((failover.events.length * run) / (warmups + runs - 1));
+    return sourceInRun(cluster, findings, failover, { step, state: history.at(step) });
+  };
+  for (const view of views) figures.push(...(await measure('step to diagram', view, aims.step, atStep)));
+  return figures;
+}

@@ -1,0 +1,128 @@
+/** Decides which units of the Dependencies view share a card, and makes that card. */
+
+import { groupBy } from '../filter/group-by';
+import { merge, type Entry } from '../filter/merge';
+import type { Card } from '../layout/card';
+import { formatCount, formatRange, kindNames } from '../words';
+import type { DependencyGraph, Unit } from './dependency-graph';
+import { verticesOf } from './dependency-vertices';
+import type { ViewInput } from './input';
+import { roleCard, roleKey, roleOf, rolesOf, type Role } from './roles';
+
+/** A unit at the current step. */
+export interface Item {
+  readonly id: string;
+  readonly unit: Unit;
+  readonly role: Role | undefined;
+}
+
+/** Room that a card takes in a row, in px. Cards merge when they do not fit into one row. */
+const cardPitch = 150;
+const maxFrames = 4;
+/** With more different needs than this, roles merge by their storage, or else whatever they need. */
+const maxMergedCards = 16;
+
+export function itemsOf({ units }: DependencyGraph, input: ViewInput): readonly Item[] {
+  const roles = rolesOf(input);
+  let next = 0;
+  return Array.from(units.values(), (unit) => {
+    const { id, element } = unit;
+    if (element.kind !== 'group' && element.kind !== 'virtual_machine') return { id, unit, role: undefined };
+    // The roles come in the same order, unless a name is declared twice or the group is in a guest cluster.
+    const known = roles[next++];
+    const isKnown = known !== undefined && (known.info.group ?? known.info.machines[0]) === element;
+    return { id, unit, role: isKnown ? known : roleOf(element, input) };
+  });
+}
+
+/** Whether all members of a card need the same. */
+export function isUniform({ members }: Entry<Item>): boolean {
+  const first = members[0].unit.needs;
+  return members.every(
+    ({ unit: { needs } }) => needs.length === first.length && needs.every((id, index) => id === first[index]),
+  );
+}
+
+function headOf({ unit }: Item, input: ViewInput): Card | undefined {
+  return verticesOf(unit, input)[0]?.card;
+}
+
+function categoryOf({ unit: { element, isFrame } }: Item) {
+  if (element.kind === 'group' && element.guestCluster !== undefined) return 'guest role';
+  if (element.kind === 'group' || element.kind === 'virtual_machine') return isFrame ? 'frame' : 'role';
+  return element.kind;
+}
+
+/** `marked`: ids of the units that need the selected element. They merge among themselves. */
+export function mergeItems(
+  items: readonly Item[],
+  { units, users }: DependencyGraph,
+  marked: ReadonlySet<string> | undefined,
+  input: ViewInput,
+): readonly Entry<Item>[] {
+  const perRow = Math.max(2, Math.floor(input.width / cardPitch));
+  const categories = groupBy(items, categoryOf);
+  const isLarge = (categories.get('role')?.length ?? 0) + (categories.get('frame')?.length ?? 0) > maxMergedCards;
+  const needsKey = ({ unit: { needs } }: Item): string => (needs.length === 1 ? (needs[0] ?? '') : needs.join(' '));
+  const storageOf = (id: string): string => {
+    const unit = units.get(id);
+    return unit?.element.kind === 'disk' ? (unit.needs[0] ?? '') : unit?.element.kind === 'group' ? '' : id;
+  };
+  const storageKey = ({ unit: { needs } }: Item): string =>
+    needs.length === 1 ? storageOf(needs[0] ?? '') : [...new Set(needs.map(storageOf))].sort().join(' ');
+  /** Keeps apart roles that different things need. */
+  const exactKey = (item: Item): string => {
+    const hasWorkloads = item.role?.info.machines.some(({ workloads }) => workloads.length > 0) === true;
+    return [needsKey(item), hasWorkloads ? item.id : '', ...(users.get(item.id) ?? []).map(({ id }) => id)].join('/');
+  };
+  const keyOf = (item: Item): string => {
+    const head = item.role ? undefined : headOf(item, input);
+    const key = item.role ? roleKey(item.role) : `${head?.kind ?? ''}/${head?.state ?? ''}`;
+    return marked?.has(item.id) === true ? `${key}/marked` : key;
+  };
+  const entriesOf = (
+    scope: ReturnType<typeof categoryOf>,
+    over: number,
+    finer: readonly (typeof needsKey)[] = [],
+    maxCards = maxMergedCards,
+  ) => merge(categories.get(scope) ?? [], input, { scope, over, keyOf, finer, maxCards });
+
+  const byNeeds = [...(isLarge ? [] : [exactKey]), needsKey, storageKey];
+  const roles = [...entriesOf('frame', maxFrames, byNeeds), ...entriesOf('role', perRow, byNeeds)];
+  return [
+    ...roles,
+    // Among many roles, the members of guest clusters have no cards to point to, so these clusters merge too.
+    ...(['guest role', 'guest_cluster', 'nlb_cluster'] as const).flatMap((scope) =>
+      entriesOf(scope, isLarge ? 1 : maxFrames),
+    ),
+    // Volumes are told apart only while the roles above them are.
+    ...entriesOf('disk', roles.every(isUniform) ? maxMergedCards : 2 * perRow, [needsKey], 2 * perRow),
+    ...(['root', 'storage', 'network'] as const).flatMap((scope) => entriesOf(scope, 2 * perRow)),
+  ];
+}
+
+const nouns: Readonly<Partial<Record<Card['kind'], string>>> = {
+  shared_volume: 'shared volume',
+  storage: 'storage system',
+  nlb_cluster: 'NLB cluster',
+};
+
+function describePlace(roles: readonly [Role, ...Role[]]): string {
+  const [{ node, info }] = roles;
+  if (roles.length === 2) return formatRange(roles.map((role) => role.info));
+  if (info.group?.guestCluster !== undefined) return 'in guest clusters';
+  const nodes = new Set(roles.map((role) => role.node));
+  return nodes.size === 1 ? `on ${node ?? 'no node'}` : `on ${nodes.size} nodes`;
+}
+
+export function mergedCard({ id, members, toggle }: Entry<Item>, input: ViewInput): Card {
+  const [first, ...others] = members;
+  if (first.role) {
+    const roles = [first.role, ...others.map(({ role }) => role).filter((role) => role !== undefined)] as const;
+    const card = roleCard({ id, members: roles, toggle }, input.cluster);
+    return { ...card, members, detail: card.detail ?? describePlace(roles) };
+  }
+  const { kind = 'lane', state } = headOf(first, input) ?? {};
+  const name = formatCount(members.length, nouns[kind] ?? kindNames[kind].toLowerCase());
+  return { id, members, toggle, kind, name, state, detail: formatRange(members.map(({ unit }) => unit.element)) };
+}

@@ -1,0 +1,174 @@
+/** Expands a unit of the dependency graph into the cards and gates that show it, with their current states. */
+
+import type { Cluster } from '../../model/cluster';
+import { isDiskResource, isVirtualMachine } from '../../model/elements';
+import type { Group, Resource, VirtualMachine } from '../../model/elements';
+import type { Dependency } from '../../model/values';
+import { firstOfEach, ids, machineId, resourceId } from '../ids';
+import type { Card } from '../layout/card';
+import { formatRange, kindNames, line, resourceKinds, size, typeName } from '../words';
+import { impliedBy, neededByGroup, unitId, type Unit, type UnitElement } from './dependency-graph';
+import { elementCard, networkCard, networkRoles, ownedDisk, serviceCard, storageCard } from './elements';
+import type { ViewInput } from './input';
+import { resourceState, roleCard, roleOf, stateDetail, type Role } from './roles';
+
+/** `part` is not drawn: a frame needs the resources in it. */
+export interface Need {
+  readonly to: string;
+  readonly style: 'enforced' | 'implied' | 'missing' | 'part';
+}
+
+export interface Vertex {
+  readonly id: string;
+  /** undefined for a gate inside an expression. */
+  readonly card: Card | undefined;
+  readonly needs: readonly Need[];
+  /** How many of the needs are enough; left out: all. */
+  readonly enough?: number | undefined;
+}
+
+/** Only the order in which groups start is enforced between units. */
+export function needOfUnit(element: UnitElement): Need {
+  return { to: unitId(element), style: element.kind === 'group' ? 'enforced' : 'implied' };
+}
+
+function resourceDetail(resource: Resource, cluster: Cluster): string {
+  if (isVirtualMachine(resource))
+    return line('VM', resource.values.memory === undefined ? undefined : size(resource.values.memory));
+  if (resource.kind === 'ip_address') return resource.values.address ?? typeName(resource);
+  if (resource.kind === 'file_share') return resource.values.path?.text ?? typeName(resource);
+  if (!isDiskResource(resource)) return typeName(resource) === resource.name ? 'Resource' : typeName(resource);
+  const disk = cluster.disks.get(resource.disk.key);
+  const letters = disk?.volumes.flatMap(({ path }) => (path?.text.length === 2 ? [path.text] : [])) ?? [];
+  return line(['Disk', ...letters].join(' '), disk?.values.size === undefined ? undefined : size(disk.values.size));
+}
+
+function describeOrder(group: Group | undefined): string | undefined {
+  const earlier = group?.values.starts_after ?? [];
+  return earlier.length === 0 ? undefined : `starts after ${formatRange(earlier)}`;
+}
+
+function workloadsOf(machine: VirtualMachine, state: string | undefined, input: ViewInput): readonly Vertex[] {
+  return machine.workloads.map(({ name }) => {
+    const own = state === undefined ? undefined : (input.observed('workload', name) ?? state);
+    const card = { ...elementCard(ids.workload(name), 'workload', name, own), detail: 'Workload', ...stateDetail(own) };
+    return { id: card.id, card, needs: [{ to: machineId(machine), style: 'implied' }] };
+  });
+}
+
+/** Returns a resource with the gates of its expression, and cards for names in it that its group does not have. */
+function resourceVertices(
+  resource: Resource,
+  role: Role,
+  missing: readonly Need[],
+  input: ViewInput,
+): readonly Vertex[] {
+  const { cluster } = input;
+  const id = resourceId(resource);
+  const extra: Vertex[] = [];
+  const needOf = (dependency: Dependency, path: readonly number[]): Need => {
+    if (dependency.kind !== 'resource') {
+      const gate = ids.gate(resource.name, path);
+      const needs = dependency.operands.map((operand, index) => needOf(operand, [...path, index]));
+      extra.push({ id: gate, card: undefined, needs, enough: dependency.kind === 'or' ? 1 : undefined });
+      return { to: gate, style: 'enforced' };
+    }
+    const provider = cluster.resources.get(dependency.ref.key);
+    if (provider?.group === resource.group) return { to: resourceId(provider), style: 'enforced' };
+    const to = `${ids.absent(dependency.ref.name)}/${resource.group}`;
+    const detail = provider || cluster.disks.get(dependency.ref.key) ? 'not in this role' : 'not declared';
+    extra.push({
+      id: to,
+      card: { id: to, kind: 'resource', name: dependency.ref.name, detail, detailColor: 'failed', style: 'ghost' },
+      needs: [],
+    });
+    return { to, style: 'missing' };
+  };
+  const others = [...missing, ...impliedBy(cluster, resource).map(needOfUnit)];
+  const { depends_on: expression } = resource.values;
+  // The outermost gate belongs to the card, unless it is an OR and the resource needs other things as well.
+  const outermost =
+    expression && expression.kind !== 'resource' && (expression.kind === 'and' || others.length === 0)
+      ? expression
+      : undefined;
+  const declared =
+    outermost?.operands.map((operand, index) => needOf(operand, [index])) ??
+    (expression ? [needOf(expression, [])] : []);
+  const state = resourceState(resource, role, input);
+  const kind = resource.kind === 'resource' ? 'service' : resourceKinds[resource.kind];
+  const card = { ...elementCard(id, kind, resource.name, state), detail: resourceDetail(resource, cluster) };
+  const vertex = { id, card, needs: [...declared, ...others], enough: outermost?.kind === 'or' ? 1 : undefined };
+  return [...(isVirtualMachine(resource) ? workloadsOf(resource, state, input) : []), vertex, ...extra];
+}
+
+function frameVertices(group: Group, role: Role, input: ViewInput): readonly Vertex[] {
+  const id = ids.group(group.name);
+  const missing = input.missingIn(group);
+  const inner = firstOfEach(
+    group.resources.flatMap((resource) => {
+      const own = missing.filter(({ from }) => from === resourceId(resource));
+      return resourceVertices(
+        resource,
+        role,
+        own.map(({ to }) => ({ to, style: 'missing' })),
+        input,
+      );
+    }),
+  );
+  const resources = inner.filter(({ card }) => card?.kind !== 'workload');
+  const needed = new Set(resources.flatMap(({ needs }) => needs.map(({ to }) => to)));
+  const parts = resources.filter((one) => !needed.has(one.id)).map((one): Need => ({ to: one.id, style: 'part' }));
+  const place = role.node === undefined ? 'on no node' : line(`on ${role.node}`, role.from && `from ${role.from}`);
+  const card: Card = {
+    ...elementCard(id, 'group', group.name, role.state),
+    detail: line(place, describeOrder(group)),
+    detailColor: role.from === undefined ? undefined : 'accent-text',
+    style: 'frame',
+  };
+  return [{ id, card, needs: [...neededByGroup(input.cluster, group).map(needOfUnit), ...parts] }, ...inner];
+}
+
+/** A role that is one card, with the workloads of its virtual machine. */
+function machineVertices(role: Role, input: ViewInput): readonly Vertex[] {
+  const { cluster } = input;
+  const { group, machines } = role.info;
+  const needed = [
+    ...(group ? neededByGroup(cluster, group) : []),
+    ...machines.flatMap((machine) => impliedBy(cluster, machine)),
+  ];
+  const base = roleCard({ id: role.id, members: [role], toggle: undefined }, cluster);
+  const card =
+    base.detailColor || role.node === undefined
+      ? base
+      : { ...base, detail: line(`on ${role.node}`, describeOrder(group)) };
+  const workloads = machines.flatMap((machine) => workloadsOf(machine, role.state, input));
+  return [{ id: role.id, card, needs: needed.map(needOfUnit) }, ...workloads];
+}
+
+function cardOf(element: Exclude<UnitElement, Group | VirtualMachine>, input: ViewInput): Card {
+  switch (element.kind) {
+    case 'guest_cluster':
+    case 'nlb_cluster':
+      return { ...serviceCard(element, input), detail: kindNames[element.kind] };
+    case 'disk': {
+      const { id, kind, name, state } = ownedDisk(element, input);
+      const bytes = element.values.size;
+      return { ...elementCard(id, kind, name, state), detail: bytes === undefined ? undefined : size(bytes) };
+    }
+    case 'storage':
+      return storageCard(element, input);
+    case 'network':
+      return { ...networkCard(element, input), detail: element.values.subnet ?? networkRoles[element.values.role] };
+    case 'root':
+      return { ...element, id: unitId(element), kind: 'volume' };
+  }
+}
+
+/** The first vertex has the id of the unit; for a frame it is the frame, and the others lie inside it. */
+export function verticesOf({ id, element, isFrame, needs, enough }: Unit, input: ViewInput): readonly Vertex[] {
+  if (element.kind !== 'group' && element.kind !== 'virtual_machine') {
+    return [{ id, card: cardOf(element, input), needs: needs.map((to) => ({ to, style: 'implied' })), enough }];
+  }
+  const role = roleOf(element, input);
+  return isFrame && element.kind === 'group' ? frameVertices(element, role, input) : machineVertices(role, input);
+}

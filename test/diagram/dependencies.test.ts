@@ -1,0 +1,112 @@
+import { describe, expect, it } from 'vitest';
+import { contentOf, diagramOf, shapeOf } from './draw';
+import { exampleText } from './examples';
+import { figure1 } from './figure1';
+
+const view = 'dependencies';
+const lab = exampleText('three-node-lab');
+const sql = exampleText('sql-and-file-server');
+const guests = exampleText('guests');
+
+/** A role with an address in each of two subnets, and a virtual machine that starts after it. */
+const twoSubnets = `cluster C { version = "2022" }
+network East { subnet = "10.0.0.0/24" }
+network West { subnet = "10.1.0.0/24" }
+node A { memory = 16GB }
+storage SAN { }
+disk Data { storage = SAN  volume "S:" { } }
+group SQL {
+  physical_disk Data
+  ip_address IP1 { address = "10.0.0.5" }
+  ip_address IP2 { address = "10.1.0.5" }
+  network_name Name { depends_on = IP1 or IP2 }
+  generic_service Engine { depends_on = Name and Data }
+}
+group APP { starts_after = [SQL]  virtual_machine APP { memory = 2GB } }`;
+
+describe('the Dependencies view', () => {
+  it.each([
+    [
+      sql,
+      [
+        'resource:SQL Server Agent',
+        'resource:SQL Server',
+        'resource:SQL Network Name',
+        'resource:SQL IP Address 1',
+        'network:LAN',
+      ],
+    ],
+    [lab, ['workload:Orders', 'resource:SQL-01', 'disk:CSV1', 'storage:Array']],
+    [twoSubnets, ['resource:APP', 'group:SQL', 'storage:SAN']],
+    [guests, ['group:Orders database', 'guest_cluster:SQL-FC', 'resource:SQL-1', 'disk:CSV1']],
+  ])('runs downwards, case %#', async (text, chain) => {
+    const diagram = await diagramOf(text, { view });
+    const shapes = chain.map((id) => shapeOf(diagram, id));
+    expect(
+      shapes.slice(1).filter(({ y }, index) => y <= (shapes[index]?.y ?? 0) + (shapes[index]?.height ?? 0)),
+    ).toEqual([]);
+  });
+
+  it.each([
+    [lab, 'resource:SQL-01', 'needs CSV1 and CSV2'],
+    [lab, 'cluster:LAB-CLUSTER', 'needs quorum, and Management or Cluster'],
+    [twoSubnets, 'resource:Name', 'needs IP1 or IP2'],
+    [twoSubnets, 'resource:APP', 'starts after SQL'],
+    [twoSubnets.replace('IP1 or IP2', 'Data and (IP1 or IP2)'), 'resource:Name', 'needs Data and (IP1 or IP2)'],
+    [twoSubnets.replace('IP1 or IP2', 'Nope'), 'absent:Nope/sql', 'not declared'],
+    [guests, 'nlb_cluster:Web farm', 'needs 2 of 3'],
+  ])('says what an element needs, case %#', async (text, id, words) => {
+    expect(shapeOf(await diagramOf(text, { view }), id).accessibleName).toContain(words);
+  });
+
+  it('draws a dependency that is missing', async () => {
+    const diagram = await diagramOf(figure1.replace('"VM1 Configuration" and LUN1', '"VM1 Configuration"'), { view });
+    expect(shapeOf(diagram, 'resource:VM1')).toMatchObject({ findings: { severity: 'error' } });
+    expect(JSON.stringify(diagram.drawing)).toContain('"missing"');
+    expect(contentOf(diagram, 'group:VM1').map((one) => one.split(':')[0])).toEqual([
+      'VM1',
+      'AND',
+      'VM1 Configuration',
+      'LUN1',
+    ]);
+  });
+
+  it.each([
+    [lab, 'All 4 roles need Array'],
+    [sql, 'Both roles need SAN and LAN'],
+    [exampleText('sixteen-hosts'), '8 of 16 roles need SAN-A'],
+    ['node A { memory = 8GB }', 'The design has no roles'],
+  ])('begins with a sentence, case %#', async (text, lead) => {
+    expect((await diagramOf(text, { view })).sentence.lead).toBe(lead);
+  });
+});
+
+describe('what needs the selected element', () => {
+  it.each([
+    ['a shared volume', lab, 'disk:CSV2', ['WEB-02', 'SQL-01', 'BUILD-01']],
+    ['a VM', lab, 'resource:SQL-01', ['Orders']],
+    ['a disk in a role', sql, 'disk:SQL Logs', ['SQL Server', 'SQL Server Agent']],
+    ['a network', sql, 'network:LAN', ['SQL Server (MSSQLSERVER)', 'Files']],
+    ['one of two addresses', twoSubnets, 'resource:IP1', []],
+    ['one of two subnets', twoSubnets, 'network:East', []],
+    ['a role that another starts after', twoSubnets, 'resource:Data', ['Engine', 'APP']],
+    ['one of two members', guests, 'resource:SQL-1', []],
+    ['two of three members', guests, 'disk:CSV1', ['SQL-1', 'WEB-1', 'WEB-3', 'Web farm']],
+  ])('%s', async (_, text, selected, names) => {
+    const { dependents } = await diagramOf(text, { view, selected });
+    expect([dependents?.count, dependents?.listed.map(({ name }) => name)]).toEqual([names.length, names]);
+  });
+
+  it('stays bright, and the rest is dimmed', async () => {
+    const { drawing, sentence } = await diagramOf(lab, { view, selected: 'disk:CSV2' });
+    const dimmed = drawing.children.flatMap((child) =>
+      typeof child !== 'string' && child.attributes['opacity'] ? [child.key] : [],
+    );
+    expect(dimmed).toEqual(['resource:WEB-01', 'disk:CSV1', 'storage:Array']);
+    expect(sentence).toEqual({ lead: '3 of 4 roles need CSV2', rest: ': WEB-02, SQL-01 and BUILD-01.' });
+  });
+
+  it('is nothing for an element of another view', async () => {
+    expect((await diagramOf(lab, { view, selected: 'node:LAB-01' })).dependents).toBeUndefined();
+  });
+});

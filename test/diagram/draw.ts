@@ -1,0 +1,78 @@
+/** Draws designs the way the server does. */
+
+import { checkDesign } from '../../src/checks/check';
+import { inputOfActions } from '../../src/cli/scenario';
+import type { Diagram, DiagramOptions, Shape, ViewName } from '../../src/diagram/diagram';
+import { drawDiagram } from '../../src/diagram/draw';
+import { buildScene } from '../../src/diagram/formats/scene/build-scene';
+import type { Scene } from '../../src/diagram/formats/scene/scene';
+import type { DiagramSource } from '../../src/diagram/views/input';
+import { historyOf } from '../../src/run/history';
+import { endState, type ClusterState } from '../../src/run/state';
+import { sourceAtStart, sourceInRun } from '../../src/server/diagram/source';
+import { inlineLayout } from '../../src/server/layout/inline';
+import { simulate } from '../../src/simulation/simulate';
+import { clusterOf, designOf } from '../support/design';
+
+export const views: readonly ViewName[] = ['overview', 'dependencies', 'storage'];
+
+export type Options = Partial<DiagramOptions> & Pick<DiagramOptions, 'view'>;
+
+const layout = inlineLayout();
+
+export function draw(source: DiagramSource, options: Options): Promise<Diagram> {
+  return drawDiagram(source, { width: 540, ...options }, layout);
+}
+
+/** The design with its findings, after the cluster has started. */
+export function sourceOf(text: string): DiagramSource {
+  const design = designOf(text);
+  return sourceAtStart(design.cluster, checkDesign(design));
+}
+
+export function diagramOf(text: string, options: Options): Promise<Diagram> {
+  return draw(sourceOf(text), options);
+}
+
+/** Every step of a run, from before the first event to after the last. */
+export function stepsOf(text: string, actions: readonly string[]): readonly DiagramSource[] {
+  const cluster = clusterOf(text);
+  const run = simulate(cluster, inputOfActions(actions, '--after'));
+  const history = historyOf(run);
+  return Array.from({ length: run.events.length + 1 }, (_, step) =>
+    sourceInRun(cluster, [], run, { step, state: history.at(step) }),
+  );
+}
+
+export function diagramAfter(text: string, actions: readonly string[], options: Options): Promise<Diagram> {
+  const cluster = clusterOf(text);
+  return draw(sourceInRun(cluster, [], simulate(cluster, inputOfActions(actions, '--after'))), options);
+}
+
+export function stateAfter(text: string, ...actions: readonly string[]): ClusterState {
+  return endState(simulate(clusterOf(text), inputOfActions(actions, '--after')));
+}
+
+export function sceneOf(text: string, view: ViewName, state?: ClusterState): Scene {
+  return buildScene(clusterOf(text), view, state);
+}
+
+/** Throws if there is no such shape. */
+export function shapeOf({ shapes }: Diagram, id: string): Shape {
+  const shape = shapes.find((candidate) => candidate.id === id);
+  if (!shape) throw new Error(`${id} is not in the diagram: ${shapes.map((one) => one.id).join(', ')}`);
+  return shape;
+}
+
+export function contains(outer: Shape, inner: Shape): boolean {
+  const isAcross = inner.x >= outer.x && inner.x + inner.width <= outer.x + outer.width;
+  return outer !== inner && isAcross && inner.y >= outer.y && inner.y + inner.height <= outer.y + outer.height;
+}
+
+/** Returns the names of the shapes inside a frame, with their states. */
+export function contentOf(diagram: Diagram, id: string): readonly string[] {
+  const frame = shapeOf(diagram, id);
+  return diagram.shapes
+    .filter((shape) => contains(frame, shape))
+    .map(({ name, state }) => (state ? `${name}: ${state}` : name));
+}

@@ -1,0 +1,151 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { Diagram } from '../../src/diagram/diagram';
+import { servicesOf } from '../../src/diagram/ids';
+import type { DiagramSource } from '../../src/diagram/views/input';
+import { allGroups } from '../../src/model/guest-clusters';
+import { observedState } from '../../src/run/observed';
+import { clusterOf } from '../support/design';
+import { clusterWith, designs, type ClusterSize } from './designs';
+import { diagramAfter, draw, sourceOf, stepsOf, views } from './draw';
+import { examples, exampleText } from './examples';
+import { fitProblems } from './fit';
+import { fullHosts } from './full-hosts';
+import { guestDisks } from './guest-disks';
+
+const widths = [460, 540, 1100];
+/** Less is unfolded in a design of more characters, to save time. */
+const large = 100_000;
+const longName = 'Production-Datacenter-Frankfurt-Building-7-';
+
+const sizes: readonly ClusterSize[] = [
+  { nodes: 1, machines: 1, volumes: 1 },
+  { nodes: 2, machines: 9, volumes: 0 },
+  { nodes: 3, machines: 5, volumes: 2, prefix: longName },
+  { nodes: 4, machines: 14, volumes: 3 },
+  { nodes: 4, machines: 400, volumes: 4 },
+  { nodes: 12, machines: 300, volumes: 8 },
+  { nodes: 16, machines: 40, volumes: 20, prefix: longName },
+  { nodes: 24, machines: 200, volumes: 0 },
+  { nodes: 64, machines: 8000, volumes: 64 },
+];
+
+const all: readonly (readonly [name: string, text: string])[] = [
+  ...examples.map((name) => [name, exampleText(name)] as const),
+  ['full hosts', fullHosts],
+  ['guest disks', guestDisks],
+  ...sizes.map((size) => [JSON.stringify(size), clusterWith(size)] as const),
+];
+
+/** Draws a view, then unfolds up to `count` of its merged cards, and returns the problems of both. */
+async function problemsOf(source: DiagramSource, view: Diagram['view'], width: number, count: number) {
+  const folded = await draw(source, { view, width });
+  const unfolded = folded.shapes.flatMap(({ toggle }) => toggle?.id ?? []).slice(0, count);
+  const diagrams = unfolded.length === 0 ? [folded] : [folded, await draw(source, { view, width, unfolded })];
+  expect(folded.width).toBe(width);
+  return diagrams.flatMap(fitProblems).map((problem) => `${view} at ${width}: ${problem}`);
+}
+
+describe('nothing is too wide, overlaps, is shortened or is too small', () => {
+  it.each(all)('in %s', async (_, text) => {
+    const source = sourceOf(text);
+    for (const view of views)
+      for (const width of widths)
+        expect(await problemsOf(source, view, width, text.length > large ? 1 : 4)).toEqual([]);
+  });
+
+  it.each(all)('in %s after its first node has failed', async (_, text) => {
+    const source = stepsOf(text, [`0s fail node "${clusterOf(text).nodes.all[0]?.name ?? ''}"`]).at(-1);
+    if (!source) throw new Error('The run has no steps.');
+    for (const view of views)
+      for (const width of widths)
+        expect(await problemsOf(source, view, width, text.length > large ? 0 : 2)).toEqual([]);
+  });
+
+  it('in random designs, most of which have errors', async () => {
+    const cases = [designs, fc.constantFrom(...views), fc.constantFrom(...widths)] as const;
+    await fc.assert(
+      fc.asyncProperty(...cases, async (text, view, width) => {
+        expect(await problemsOf(sourceOf(text), view, width, Infinity)).toEqual([]);
+      }),
+      { numRuns: 150 },
+    );
+  });
+
+  it('is noticed when a card is moved onto another', async () => {
+    const diagram = await draw(sourceOf(exampleText('figure1')), { view: 'overview' });
+    const shapes = diagram.shapes.map((shape) => (shape.id === 'resource:VM2' ? { ...shape, y: shape.y - 10 } : shape));
+    expect(fitProblems({ ...diagram, shapes })).toContain('resource:VM1 overlaps resource:VM2');
+  });
+});
+
+/** `wanted` is the height that the panel asks for, and `visible` what it can show without scrolling. */
+const panels = [
+  { width: 540, wanted: 290, visible: 660 },
+  { width: 460, wanted: 190, visible: 490 },
+] as const;
+
+/** The failure of each node, of two in turn, and every scenario. */
+function runsOf(text: string): readonly (readonly string[])[] {
+  const failures = clusterOf(text).nodes.all.map(({ name }) => [`0s fail node "${name}"`]);
+  const scenarios = text.split(/^scenario /m).slice(1);
+  return [
+    ...failures,
+    [...(failures[0] ?? []), ...(failures[1] ?? []).map((action) => action.replace('0s', '1h'))],
+    ...scenarios.map((one) => [...one.matchAll(/^ *at ([^#\n]+)/gm)].map(([, action = '']) => action)),
+  ];
+}
+
+/** Returns the nodes, the guest clusters and the affected roles that are not shown within `visible` px. */
+function outOfView(diagram: Diagram, { cluster, state, run }: DiagramSource, visible: number): readonly string[] {
+  const inView = diagram.shapes.filter(({ y, height }) => y + height <= visible);
+  const roles = allGroups(cluster).filter(({ name }) => {
+    const [first, now] = [run?.initial, state].map(
+      (at) => at && [observedState(cluster, at, { kind: 'group', name }), at.get('group', name, 'owner')].join(),
+    );
+    return first !== now;
+  });
+  const names = new Set(inView.map(({ name }) => name));
+  const isMergedInView = diagram.shapes.every(
+    (shape) => !shape.toggle || !/VMs?$|roles?$/.test(shape.name) || inView.includes(shape),
+  );
+  const hasMerged = inView.some(({ toggle, name }) => toggle && /VMs?$|roles?$/.test(name));
+  return [
+    ...[...cluster.nodes.all, ...servicesOf(cluster)].filter(({ name }) => !names.has(name)),
+    ...roles.filter(
+      (group) => ![group, ...group.resources].some(({ name }) => names.has(name)) && !(hasMerged && isMergedInView),
+    ),
+  ].map(({ name }) => name);
+}
+
+describe('during a simulation of up to four nodes', () => {
+  const small = all.filter(([name, text]) => (text.match(/^node /gm)?.length ?? 0) <= 4 && !name.includes(longName));
+
+  it.each(small)('every node and every affected role of %s is in view', async (_, text) => {
+    for (const actions of runsOf(text)) {
+      const steps = stepsOf(text, actions);
+      const stride = Math.ceil(steps.length / 12);
+      for (const step of steps.filter((__, index) => (steps.length - 1 - index) % stride === 0)) {
+        for (const { width, wanted, visible } of panels) {
+          const diagram = await draw(step, { view: 'overview', width, height: wanted });
+          expect([actions, width, ...outOfView(diagram, step, visible), ...fitProblems(diagram)]).toEqual([
+            actions,
+            width,
+          ]);
+        }
+      }
+    }
+  });
+
+  it.each([
+    ['figure1', 'HostA'],
+    ['three-node-lab', 'LAB-02'],
+    ['sql-and-file-server', 'SQL-NODE-01'],
+  ])('%s has its nodes in one row, and the height that a panel of 540 px asks for', async (name, node) => {
+    const drawAt = ({ width, wanted }: (typeof panels)[number]) =>
+      diagramAfter(exampleText(name), [`0s fail node ${node}`], { view: 'overview', width, height: wanted });
+    const [wide, narrow] = [await drawAt(panels[0]), await drawAt(panels[1])];
+    expect(wide.height).toBeLessThanOrEqual(panels[0].wanted);
+    expect(new Set(narrow.shapes.filter(({ kind }) => kind === 'node').map(({ y }) => y)).size).toBe(1);
+  });
+});

@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import { stateLook } from '../../src/diagram/paint/states';
+import { observedState } from '../../src/run/observed';
+import { clusterWith } from './designs';
+import { contentOf, diagramAfter, diagramOf, draw, shapeOf, stepsOf, views } from './draw';
+import { exampleText } from './examples';
+
+const view = 'overview';
+const lab = exampleText('three-node-lab');
+const sql = exampleText('sql-and-file-server');
+
+describe('the Overview', () => {
+  it.each([
+    ['three-node-lab', 'node:LAB-02', ['WEB-02: online', 'BUILD-01: online']],
+    ['three-node-lab', 'storage:Array', ['CSV1: online', 'CSV2: online']],
+    ['sql-and-file-server', 'node:SQL-NODE-01', ['SQL Server (MSSQLSERVER): online']],
+    ['seed-storage', 'node:OFFICE-01', ['Files and print: online']],
+    ['stretched-sites', 'site:Airport', ['AIRPORT-1: up', 'FREIGHT-01: online', 'AIRPORT-2: up', 'TICKETS-01: online']],
+    ['guests', 'guest_cluster:SQL-FC', ['Orders database: online']],
+  ])('of %s has in %s', async (name, id, expected) => {
+    expect(contentOf(await diagramOf(exampleText(name), { view }), id)).toEqual(expected);
+  });
+
+  it.each([
+    [lab, '4 roles run on 3 nodes'],
+    [exampleText('stretched-sites'), '4 roles run on 4 nodes in 2 sites'],
+    [
+      clusterWith({ nodes: 4, machines: 40, volumes: 2 }).replace('memory = 4GB', 'memory = 4GB  state = off'),
+      '39 of 40 VMs run on 4 nodes',
+    ],
+    ['cluster C { }\nnode A { memory = 8GB }', 'C has 1 node and no roles'],
+  ])('begins with a sentence, case %#', async (text, lead) => {
+    expect((await diagramOf(text, { view })).sentence.lead).toBe(lead);
+  });
+
+  it.each([
+    [lab, [], 'disk:CSV2', 'owner LAB-02'],
+    [clusterWith({ nodes: 4, machines: 600, volumes: 2 }), [], 'disk:CSV2', 'owner HV2'],
+    [lab, ['0s fail node LAB-02'], 'disk:CSV2', 'owner LAB-03'],
+    [lab, ['10s fail node LAB-02'], 'node:LAB-02', 'down since 10 s'],
+    [lab, ['0s fail node LAB-02'], 'resource:WEB-02', 'from LAB-02'],
+    [lab.replace('monitored = true', ''), ['0s fail workload Orders'], 'resource:SQL-01', 'Orders failed'],
+    [lab.replace('memory     = 16GB', 'memory     = 60GB'), [], 'resource:BUILD-01', 'cannot start'],
+    [lab, ['0s disconnect node LAB-01 from storage Array'], 'storage:Array', 'no path from LAB-01'],
+    [lab, ['0s disconnect node LAB-01 from network Cluster'], 'network:Cluster', '2 of 3 nodes'],
+    [sql, ['0s fail witness', '1m fail node SQL-NODE-02', '1m fail network LAN'], 'network:LAN', 'down'],
+    [exampleText('figure1'), ['0s fail node HostA', '2m fail witness'], 'node:HostB', 'down: no quorum'],
+    [exampleText('figure1'), ['0s fail node HostA', '2m fail witness'], 'witness:Witness', '1 of 3 votes, 2 needed'],
+  ])('says what is the case, case %#', async (text, actions, id, words) => {
+    const diagram = await (actions.length === 0 ? diagramOf(text, { view }) : diagramAfter(text, actions, { view }));
+    expect(shapeOf(diagram, id).accessibleName).toContain(words);
+  });
+
+  it('keeps the place that a role has left', async () => {
+    const diagram = await diagramAfter(sql, ['0s fail node SQL-NODE-01'], { view });
+    expect(contentOf(diagram, 'node:SQL-NODE-01')).toEqual(['SQL Server (MSSQLSERVER)']);
+    expect(contentOf(diagram, 'node:SQL-NODE-02')).toEqual(['Files: online', 'SQL Server (MSSQLSERVER): online']);
+  });
+
+  it('keeps the nodes in their places at every step', async () => {
+    const places = new Set<string>();
+    for (const step of stepsOf(lab, ['0s fail node LAB-02'])) {
+      const { shapes } = await draw(step, { view, height: 290 });
+      places.add(JSON.stringify(shapes.filter(({ kind }) => kind === 'node').map(({ x, y }) => [x, y])));
+    }
+    expect(places.size).toBe(1);
+  });
+
+  it('merges the nodes of a large cluster by what happens to them', async () => {
+    const { shapes } = await diagramAfter(clusterWith({ nodes: 20, machines: 20, volumes: 2 }), ['0s fail node HV5'], {
+      view,
+    });
+    expect(
+      shapes
+        .filter(({ kind }) => kind === 'node')
+        .map(({ name }) => name)
+        .toSorted(),
+    ).toEqual(['18 nodes', expect.stringMatching(/^HV/), 'HV5']);
+  });
+});
+
+describe('green', () => {
+  const tooLarge = lab.replace('memory     = 16GB', 'memory     = 60GB');
+  const withoutAddress = sql.replace('{ depends_on = "SQL IP Address 1" }', '{ }');
+  const largeWithError = clusterWith({ nodes: 4, machines: 600, volumes: 2 }).replace(
+    'memory = 4GB',
+    'memory = 4GB  depends_on = Nothing',
+  );
+  const largeAndFull = clusterWith({ nodes: 4, machines: 600, volumes: 2 }).replace('memory = 4GB', 'memory = 3TB');
+
+  it.each([
+    ['a VM without memory', tooLarge, 'resource:BUILD-01'],
+    ['a role whose name has no address', withoutAddress, 'group:SQL Server (MSSQLSERVER)'],
+    ['a VM with an error among hundreds', largeWithError, 'resource:VM1'],
+    ['a VM without memory among hundreds', largeAndFull, 'resource:VM1'],
+  ])('is not %s', async (_, text, id) => {
+    for (const one of views) {
+      const shown = (await diagramOf(text, { view: one, selected: id })).shapes.filter(({ element }) => element === id);
+      expect(shown.length).toBeGreaterThan(0);
+      expect(shown.map(({ state }) => stateLook(state)?.glyph)).not.toContain('online');
+    }
+  });
+
+  it.each(['0s fail node LAB-03', '0s fail disk CSV2', '0s fail storage Array', '0s crash virtual_machine SQL-01'])(
+    'and every other state of a VM is the observed one at each step after %s',
+    async (action) => {
+      for (const step of stepsOf(lab, [action])) {
+        const expected =
+          step.state && observedState(step.cluster, step.state, { kind: 'virtual_machine', name: 'SQL-01' });
+        for (const one of views) {
+          const { shapes } = await draw(step, { view: one });
+          const states = shapes.flatMap(({ element, state }) =>
+            element === 'resource:SQL-01' && state ? [state] : [],
+          );
+          expect([...new Set(states)]).toEqual([expected]);
+        }
+      }
+    },
+  );
+});
