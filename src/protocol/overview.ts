@@ -20,18 +20,23 @@ export interface FindingsView {
 
 /** Faults of one kind with the same outcome. */
 export interface SingleFaultRow {
-  /** For example `HV-01` or `Any one node`. */
+  /** For example `HV-01` or `38 nodes`. */
   readonly label: string;
   readonly faults: readonly { readonly kind: string; readonly name: string }[];
   readonly outcome: 'keepsRunning' | 'interrupted' | 'staysDown' | 'notTested';
   readonly text: string;
-  /** The action that shows the outcome, for example `fail node HV-01`. */
+  /** More about it; often empty. */
+  readonly detail: string;
+  /** The action that shows the outcome, with its time: `0s fail node HV-01`. Of several faults, the worst. */
   readonly action: string;
 }
 
 export interface SingleFaultsView {
+  /** Whether the cluster survives the loss of a node, as a sentence; empty if that is not known. */
   readonly verdict: string;
   readonly rows: readonly SingleFaultRow[];
+  /** Sentences about what the rows assume or leave out. */
+  readonly notes: readonly string[];
 }
 
 /** `version` is that of the document. */

@@ -82,7 +82,7 @@ export type FromPanel =
   | { readonly type: 'reveal'; readonly id: string; readonly focus: boolean }
   /** Explain the state of the element at the current step of the simulation. */
   | { readonly type: 'why'; readonly id: string }
-  /** Start a simulation with an action such as `fail node HostA`, or add it to the one that is shown. */
+  /** Start a simulation with an action such as `fail node HostA`, which can have a time, or add it to the one that is shown. */
   | { readonly type: 'simulate'; readonly action: string }
   /** Apply the quick fix with this title. */
   | { readonly type: 'fix'; readonly uri: string; readonly range: WireRange; readonly title: string }

@@ -17,7 +17,8 @@ import type { LayoutService } from './layout/layout';
 import { createPlans } from './plans/service';
 import { designReport } from './report/service';
 import { createResults } from './result/service';
-import { listFindings, singleFaultsOf } from './overview/overview';
+import { listFindings } from './overview/overview';
+import type { SingleFaultsService } from './overview/overview';
 import { createRuns } from './runs/runs';
 import { isSameDesign } from './runs/simulations';
 import type { Simulations } from './runs/simulations';
@@ -37,6 +38,7 @@ export interface OwnServices {
   readonly workspace: Workspace;
   readonly simulations: Simulations;
   readonly diagrams: Diagrams;
+  readonly singleFaults: SingleFaultsService;
   readonly traces: Traces;
   readonly warming: Warming;
   readonly layout: LayoutService;
@@ -124,7 +126,7 @@ export function registerOwnRequests(services: OwnServices): void {
   answer(methods.saveTrace, 'Saving the trace', (params) => saveTrace(simulations, params));
 
   answer(methods.findings, 'The findings', (params) => listFindings(workspace, params));
-  answer(methods.singleFaults, 'The outcomes of single faults', () => singleFaultsOf());
+  answer(methods.singleFaults, 'The outcomes of single faults', (params) => services.singleFaults.list(params));
   answer(methods.reviewImport, 'The import', (params) => interchange.review(params));
   answer(methods.compare, 'The comparison', (params) => interchange.compare(params));
   answer(methods.exportDesign, 'The export', (params) => interchange.export(params));

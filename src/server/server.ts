@@ -19,6 +19,7 @@ import type { LateService } from './late/late';
 import { withLateFindings } from './late/workspace';
 import type { LayoutService } from './layout/layout';
 import { answerRefused } from './life-cycle';
+import { createSingleFaults } from './overview/overview';
 import { registerOwnRequests } from './own-requests';
 import type { About } from './own-requests';
 import { clientSettings } from './personal/configuration';
@@ -160,12 +161,14 @@ export function serve(
   const verifying = { connection, workspace, service: verification, boundary };
   const moves = registerMoveVerification(verifying);
   const tolerance = registerToleranceVerification(verifying);
+  const singleFaults = createSingleFaults(workspace, verification);
   registerOwnRequests({
     connection,
     boundary,
     workspace,
     simulations,
     diagrams,
+    singleFaults,
     traces,
     warming,
     layout,
@@ -193,6 +196,7 @@ export function serve(
     warming.dispose();
     moves.dispose();
     tolerance.dispose();
+    singleFaults.dispose();
     simulations.dispose();
     layout.dispose();
   });

@@ -72,7 +72,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs test/workbench)', () =
   it('says what happens if an element fails, and starts its simulation', async () => {
     const page = await open(lab);
     await button(page, /^Array.*stay down/).click();
-    expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: 'fail storage Array' });
+    expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: '0s fail storage Array' });
     expect(await page.locator('.sentence').allInnerTexts()).toEqual([
       expect.stringMatching(/^4 roles run on 3 nodes.* any one node/),
     ]);
@@ -116,7 +116,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs test/workbench)', () =
     await shape(page, 'resource:APP-7').waitFor();
     await page.keyboard.press('Escape');
     await expect.poll(() => shape(page, 'resource:APP-7').count()).toBe(0);
-    await button(page, /13 VMs/).click();
+    await button(page, /^13 VMs/).click();
     await shape(page, 'resource:APP-7').waitFor();
   });
 

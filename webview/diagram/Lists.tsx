@@ -23,18 +23,19 @@ const faultKinds: readonly ShapeKind[] = ['node', 'site', 'rack', 'storage', 'di
 
 /** While the design is edited, the rows of the earlier version stay, so that nothing below them jumps. */
 export function SingleFaults({ state, send }: { readonly state: PanelState; readonly send: Send }): VNode | null {
-  const { singleFaults, version } = state;
-  const isCurrent = singleFaults !== undefined && singleFaults.version === version;
-  if (singleFaults?.faults.rows.length === 0) return null;
+  const { singleFaults, version = 0 } = state;
+  const isCurrent = singleFaults !== undefined && singleFaults.version >= version;
+  const { rows = [], notes = [] } = singleFaults?.faults ?? {};
+  const hint = rows.length > 0 ? 'select a row to step through it' : '';
   return (
     <section class="single-faults" aria-busy={!isCurrent}>
       <h2>
-        If it fails <span>{isCurrent ? 'select a row to step through it' : 'simulating…'}</span>
+        If it fails <span>{isCurrent ? hint : 'simulating…'}</span>
       </h2>
       <ul class={isCurrent ? 'rows' : 'rows outdated'}>
-        {singleFaults?.faults.rows.map(({ label, faults, outcome, text, action }) => (
+        {rows.map(({ label, faults, outcome, text, detail, action }) => (
           <li key={action}>
-            <button type="button" onClick={() => send({ type: 'simulate', action })}>
+            <button type="button" title={detail} onClick={() => send({ type: 'simulate', action })}>
               <span class="with-icon name">
                 <KindIcon kind={faultKinds.find((kind) => kind === faults[0]?.kind) ?? 'resource'} />
                 {label}
@@ -48,6 +49,11 @@ export function SingleFaults({ state, send }: { readonly state: PanelState; read
           </li>
         ))}
       </ul>
+      {notes.map((note) => (
+        <p key={note} class="quiet">
+          {note}
+        </p>
+      ))}
     </section>
   );
 }

@@ -1,11 +1,17 @@
 /** Describes how a run ends, or how things stand before the next action: what is down, and why. */
 
+import { reasons } from '../../analysis/failures/reasons';
+import { faultsOf } from '../../analysis/failures/faults';
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import { untestedAmong } from '../../analysis/failures/untested';
 import type { Cluster } from '../../model/cluster';
 import { sayDuration } from '../../model/duration';
-import { countOf, listOf, someOf } from '../../model/words';
+import { capitalised, countOf, listOf, someOf } from '../../model/words';
 import type { PhaseView } from '../../protocol/run';
 import { historyOf } from '../../run/history';
+import type { ClusterState } from '../../run/state';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
+import { describeWhyUntested, formatServiceNames } from '../verdict';
 import { isClusterStop } from './phases';
 
 export type PhaseWords = Pick<PhaseView, 'label' | 'state' | 'headline' | 'sentence'>;
@@ -67,16 +73,22 @@ function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: readon
   };
 }
 
-/** Returns the last event that says why a service is down. */
-function reasonFor(events: readonly TraceEvent[], down: readonly string[]): TraceEvent | undefined {
-  const names = new Set(down);
-  const isAbout = ({ subject }: TraceEvent): boolean => names.has(subject.name);
-  return (
-    events.findLast((event) => event.kind === 'placement' && event.node === undefined && isAbout(event)) ??
-    events.findLast((event) => event.kind === 'resource' && event.to === 'failed') ??
-    events.findLast((event) => event.kind === 'workload' && event.to !== 'serving' && isAbout(event)) ??
-    events.findLast((event) => event.kind !== 'group' && isAbout(event))
-  );
+/** Says why the services of a run stay down, in the words of every other verdict; undefined if only applications do. */
+function describeWhyDown(cluster: Cluster, run: Run): string | undefined {
+  const { down, unprotected, whyDown } = new FailureSimulator(cluster).evaluate(run);
+  const [first] = [...down, ...unprotected];
+  if (!first) return undefined;
+  const why = reasons[whyDown(first)];
+  const reason = down.length + unprotected.length > 1 ? `${first.name}: ${why}.` : `${capitalised(why)}.`;
+  return unprotected.length > 0 ? `${reason} Not protected: ${formatServiceNames(unprotected)}.` : reason;
+}
+
+/** Says that the run shows no outage only because the design leaves something open; undefined if it does not. */
+function describeUntestedRun(cluster: Cluster, state: ClusterState): PhaseWords | undefined {
+  const failed = faultsOf(cluster, ['network']).filter(({ name }) => state.get('network', name, 'state') === 'down');
+  const [untested] = untestedAmong(cluster, failed);
+  const headline = 'The design does not say what this fault does';
+  return untested && { label: 'Not tested', state: 'unknown', headline, sentence: describeWhyUntested(untested) };
 }
 
 function describeRecovery(cluster: Cluster, events: readonly TraceEvent[], outages: readonly Outage[]): PhaseWords {
@@ -106,16 +118,19 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
   const outages = run.outages.filter(({ from_ms, to_ms }) => from_ms <= end_ms && (to_ms ?? Infinity) > start_ms);
   const open = outages.filter(({ to_ms }) => to_ms === null || to_ms > end_ms);
   const down = serviceNames(cluster, open);
-  const isStopped = historyOf(run).at(last).get('cluster', cluster.name, 'state') === 'stopped';
+  const state = historyOf(run).at(last);
+  const isStopped = state.get('cluster', cluster.name, 'state') === 'stopped';
   const stop = isStopped ? run.events.findLast((event) => event.id <= last && isClusterStop(event)) : undefined;
   if (stop) return describeStop(cluster, run, stop, down);
-  if (down.length === 0) return describeRecovery(cluster, events, outages);
-  const staysDown = last === run.events.length;
-  const reason = reasonFor(events, down);
+  if (down.length === 0) return describeUntestedRun(cluster, state) ?? describeRecovery(cluster, events, outages);
+  if (last < run.events.length) {
+    return { label: 'Down', state: 'failed', headline: `${withVerb(down, 'is', 'are')} still down`, sentence: '' };
+  }
+  const lastWord = events.findLast(({ subject }) => down.includes(subject.name));
   return {
-    label: staysDown ? 'Stays down' : 'Down',
+    label: 'Stays down',
     state: 'failed',
-    headline: `${staysDown ? withVerb(down, 'stays', 'stay') : withVerb(down, 'is', 'are')} down`,
-    sentence: reason ? `${reason.text}.` : `${withVerb(down, 'does', 'do')} not run even without this failure.`,
+    headline: `${withVerb(down, 'stays', 'stay')} down`,
+    sentence: describeWhyDown(cluster, run) ?? (lastWord ? `${lastWord.text}.` : ''),
   };
 }

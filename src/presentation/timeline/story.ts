@@ -218,9 +218,11 @@ export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseV
   return phases.map((phase, index) => {
     const { kind, first, last, stop, episode } = phase;
     const [events, rest] = [run.events.slice(first - 1, last), run.events.slice(first - 1, episode.last)];
-    const own = describers[kind]({ cluster, run, phase, events, rest, previous: phases[index - 1], isSingle });
-    const result = index === phases.length - 1 ? describeOutcome(cluster, run, 1, last) : own;
+    const context = { cluster, run, phase, events, rest, previous: phases[index - 1], isSingle };
+    const result = index === phases.length - 1 ? describeOutcome(cluster, run, 1, last) : undefined;
+    // A last phase that is not an outcome keeps its label, such as that of its action.
+    const own = result && kind === 'outcome' ? result : describers[kind](context);
     const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : sayDuration(timeOf(run, stop));
-    return { ...result, label: kind === 'outcome' ? result.label : own.label, when, first, last, stop };
+    return { ...(result ?? own), label: own.label, when, first, last, stop };
   });
 }

@@ -6,6 +6,7 @@ import { longestInterruption } from '../../analysis/failures/simulator';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatCount, formatNumber, listOf } from '../../model/words';
+import type { SingleFaultRow } from '../../protocol/overview';
 import {
   afterSettling,
   describeDownAtRest,
@@ -16,19 +17,6 @@ import {
   formatServiceCount,
   formatServiceNames,
 } from '../verdict';
-
-/** One fault, or several of one kind that end alike. */
-export interface SingleFaultRow {
-  /** `HV-01`, `Witness` or `38 nodes`. */
-  readonly label: string;
-  readonly faults: readonly Pick<Fault, 'kind' | 'name'>[];
-  readonly outcome: 'keepsRunning' | 'interrupted' | 'staysDown' | 'notTested';
-  readonly text: string;
-  /** More about it, for a tooltip; often empty. */
-  readonly detail: string;
-  /** The action that shows it, with its time, as `--at` takes it: `0s fail node HV-01`. Of several faults, the worst. */
-  readonly action: string;
-}
 
 /** Whether a design survives the failure of any one node. */
 export interface NodeVerdict {

@@ -2,7 +2,17 @@
 
 import { shapesOfFindings } from '../../diagram/anchors';
 import type { Finding } from '../../language/finding';
-import type { DesignParams, FindingRow, FindingsView, SingleFaultsResult } from '../../protocol/overview';
+import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import type {
+  DesignParams,
+  FindingRow,
+  FindingsView,
+  SingleFaultsResult,
+  SingleFaultsView,
+} from '../../protocol/overview';
+import { problemOf } from '../unclear';
+import type { VerificationService } from '../verification/service';
 import type { Workspace } from '../workspace';
 
 /** The Problems view lists all findings. */
@@ -31,6 +41,52 @@ export async function listFindings(workspace: Workspace, { uri }: DesignParams):
   return { listed, count: all.length };
 }
 
-export function singleFaultsOf(): Promise<SingleFaultsResult> {
-  return Promise.resolve(null);
+/** Simulates the single faults of the design that the panel shows. */
+export interface SingleFaultsService {
+  list(params: DesignParams): Promise<SingleFaultsResult>;
+  dispose(): void;
+}
+
+interface Work {
+  readonly cluster: Cluster;
+  readonly uri: string;
+  readonly faults: Promise<SingleFaultsView | null>;
+  readonly stop: () => void;
+}
+
+/** The work runs in the background, for one design at a time. An edit cancels it; its answer is null then. */
+export function createSingleFaults(workspace: Workspace, verification: VerificationService): SingleFaultsService {
+  let work: Work | undefined;
+  const cancel = (): void => {
+    work?.stop();
+    work = undefined;
+  };
+  const begin = (uri: string, design: Design): Work => {
+    cancel();
+    let last: SingleFaultsView | null = null;
+    const running = verification.begin(design, { name: 'singleFaults', request: null }, (parts) => {
+      last = parts.at(-1) ?? null;
+    });
+    return { cluster: design.cluster, uri, faults: running.end.then(() => last), stop: () => running.stop() };
+  };
+  workspace.onDidChange(({ uri, cause, others }) => {
+    const isText = cause === 'edit' || cause === 'disk' || cause === 'close';
+    if (isText && work && (work.uri === uri || others.includes(work.uri))) cancel();
+  });
+  return {
+    list: async ({ uri }) => {
+      await workspace.ready(uri);
+      await workspace.checked(uri);
+      const open = workspace.get(uri);
+      if (!open) return null;
+      const { version } = open;
+      const analysis = workspace.analyse(open);
+      const problem = problemOf(analysis);
+      if (problem !== undefined) return { version, faults: { verdict: '', rows: [], notes: [problem] } };
+      if (work?.cluster !== analysis.design.cluster) work = begin(uri, analysis.design);
+      const faults = await work.faults;
+      return faults && { version, faults };
+    },
+    dispose: cancel,
+  };
 }

@@ -2,6 +2,8 @@ import { toleranceSteps } from '../../analysis/tolerance/downtimes';
 import type { ToleranceStep } from '../../analysis/tolerance/downtimes';
 import type { EffectsRequest } from '../../analysis/tolerance/effects';
 import type { Design } from '../../model/design';
+import type { SingleFaultsView } from '../../protocol/overview';
+import { singleFaultSteps } from '../overview/single-faults';
 import { rowsInTurn } from '../verify-moves/rows';
 import type { TriedRows } from '../verify-moves/rows';
 
@@ -9,6 +11,8 @@ import type { TriedRows } from '../verify-moves/rows';
 export interface JobTypes {
   readonly moves: { readonly request: null; readonly part: TriedRows };
   readonly tolerance: { readonly request: EffectsRequest; readonly part: ToleranceStep };
+  /** Only the last part is not null. */
+  readonly singleFaults: { readonly request: null; readonly part: SingleFaultsView | null };
 }
 
 /** A piece of such work. */
@@ -25,6 +29,7 @@ const works: {
 } = {
   moves: ({ cluster }) => rowsInTurn(cluster),
   tolerance: ({ cluster }, request) => toleranceSteps(cluster, request),
+  singleFaults: ({ cluster }) => singleFaultSteps(cluster),
 };
 
 /** Parts are reported at most this often, ms: as often as a reader can follow. */

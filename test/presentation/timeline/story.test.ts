@@ -35,6 +35,7 @@ describe('the phases of a run', () => {
     ['figure1', '0s fail disk LUN1', 'Fails, Detected, Fails over, Stays down', 'failed', 'VM1 stays down'],
     ['figure1', '0s fail workload "Order entry"', 'Fails', 'failed', 'Order entry stays down'],
     ['figure1', '0s fail node HostA, 2m fail witness', 'HostA fails, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
+    ['figure1', '0s fail network LAN', 'Fails', 'unknown', 'The design does not say what this fault does'],
     ['lab', '0s fail witness', 'Fails', 'online', 'No outage'],
     ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 roles stay down'],
     ['lab', '0s move group WEB-01 to LAB-03 live', 'Moves, No outage', 'online', 'No outage'],
@@ -50,7 +51,9 @@ describe('the phases of a run', () => {
     ['0s fail node HostA, 2m fail witness', 'Without the votes of the witness and HostA, it has no quorum.'],
     ['0s fail witness, 2m fail node HostB', 'Without the votes of the witness and HostB, it has no quorum.'],
     ['0s fail node HostA, 0s fail node HostB', 'Without the votes of HostA and HostB, it has no quorum.'],
-  ])('say which votes were missing after “%s”', (actions, sentence) => {
+    ['0s fail disk LUN1', 'A necessary disk or file is unavailable.'],
+    ['0s fail storage SAN1', 'VM1: a necessary disk or file is unavailable.'],
+  ])('say why roles stay down after “%s”', (actions, sentence) => {
     expect(describePhases(figure1, runIn('figure1', actions)).at(-1)?.sentence).toContain(sentence);
   });
 

@@ -46,6 +46,11 @@ function titleOf({ path }: vscode.Uri): string {
   return `Diagram: ${path.slice(path.lastIndexOf('/') + 1).replace(/\.hacluster$/, '')}`;
 }
 
+/** Returns `Fail node HostA` for `0s fail node HostA`. */
+function sessionNameOf(action: string): string {
+  return action.replace(/^(?:\d\S* )?(.)/, (_, first: string) => first.toUpperCase());
+}
+
 /** Creates the content of a webview panel, which is new or was restored by VS Code. */
 export function createDiagramPanel(
   services: Services,
@@ -105,10 +110,12 @@ export function createDiagramPanel(
       case 'problem':
         log.error(`The panel of ${uri.toString()}: ${message.message}`);
         return;
-      case 'simulate':
-        if (run.run !== undefined) return runs.inject(run.session, message.action);
-        await vscode.commands.executeCommand(commands.simulateFailover, uri, [message.action]);
+      case 'simulate': {
+        const { action } = message;
+        if (run.run !== undefined) return runs.inject(run.session, action);
+        await vscode.commands.executeCommand(commands.simulateFailover, uri, [action], sessionNameOf(action));
         return;
+      }
       case 'goToStep':
         return runs.goToStep(run.session, message.step);
       case 'session':
