@@ -144,7 +144,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs test/workbench)', () =
   it('shows names as text', async () => {
     const name = '<img src=x onerror=alert(1)>';
     const page = await open(lab.replace('node "LAB-01"', `node "${name}" { memory = 64GB }\nnode "LAB-01"`));
-    await shape(page, `node:${name}`).click({ position: { x: 8, y: 8 } });
+    await shape(page, `node:${name}`).click({ position: { x: 20, y: 20 } });
     await button(page, `Fail ${name}`).waitFor();
     expect(await page.locator('img').count()).toBe(0);
   });
