@@ -72,7 +72,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs test/workbench)', () =
   it('says what happens if an element fails, and starts its simulation', async () => {
     const page = await open(lab);
     await button(page, /^Array.*stay down/).click();
-    expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: 'fail storage Array' });
+    expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: '0s fail storage Array' });
     expect(await page.locator('.sentence').allInnerTexts()).toEqual([
       expect.stringMatching(/^4 roles run on 3 nodes.* any one node/),
     ]);
@@ -116,7 +116,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs test/workbench)', () =
     await shape(page, 'resource:APP-7').waitFor();
     await page.keyboard.press('Escape');
     await expect.poll(() => shape(page, 'resource:APP-7').count()).toBe(0);
-    await button(page, /13 VMs/).click();
+    await button(page, /^13 VMs/).click();
     await shape(page, 'resource:APP-7').waitFor();
   });
 
@@ -144,7 +144,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs test/workbench)', () =
   it('shows names as text', async () => {
     const name = '<img src=x onerror=alert(1)>';
     const page = await open(lab.replace('node "LAB-01"', `node "${name}" { memory = 64GB }\nnode "LAB-01"`));
-    await shape(page, `node:${name}`).click({ position: { x: 8, y: 8 } });
+    await shape(page, `node:${name}`).click({ position: { x: 20, y: 20 } });
     await button(page, `Fail ${name}`).waitFor();
     expect(await page.locator('img').count()).toBe(0);
   });

@@ -1,4 +1,4 @@
-import { declaredKeys } from '../../analysis';
+import { declaredKeys } from '../../analysis/scenarios';
 import { countUpTo } from '../../run/history';
 import type { History } from '../../run/history';
 import { sayMoment } from '../../model/duration';
