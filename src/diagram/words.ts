@@ -1,6 +1,7 @@
 /** Sizes, kinds and types as diagrams write them. */
 
 import type { Resource, ResourceKind } from '../model/elements';
+import { formatNumber } from '../model/words';
 import type { ShapeKind } from './diagram';
 
 export { sayDuration, sayMoment } from '../model/duration';
@@ -113,15 +114,6 @@ export const kindNames: Readonly<Record<ShapeKind, string>> = {
   guest_cluster: 'Guest cluster',
   nlb_cluster: 'NLB cluster',
 };
-
-/** Formats a count with its noun: `1 VM`, `8,000 VMs`. */
-export function formatCount(count: number, noun: string): string {
-  return `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`;
-}
-
-export function formatNumber(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
-}
 
 /** Names a list briefly: `CSV1, CSV2`, `CSV1 to CSV8` if the numbers have no gaps, else `CSV1 and 7 more`. */
 export function formatRange(items: readonly { readonly name: string }[]): string {

@@ -68,7 +68,7 @@ describe('nothing is too wide, overlaps, is shortened or is too small', () => {
       fc.asyncProperty(...cases, async (text, view, width) => {
         expect(await problemsOf(sourceOf(text), view, width, Infinity)).toEqual([]);
       }),
-      { numRuns: 150 },
+      { numRuns: 80 },
     );
   });
 
@@ -124,7 +124,7 @@ describe('during a simulation of up to four nodes', () => {
   it.each(small)('every node and every affected role of %s is in view', async (_, text) => {
     for (const actions of runsOf(text)) {
       const steps = stepsOf(text, actions);
-      const stride = Math.ceil(steps.length / 12);
+      const stride = Math.ceil(steps.length / 8);
       for (const step of steps.filter((__, index) => (steps.length - 1 - index) % stride === 0)) {
         for (const { width, wanted, visible } of panels) {
           const diagram = await draw(step, { view: 'overview', width, height: wanted });

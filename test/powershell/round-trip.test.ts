@@ -81,11 +81,12 @@ function changed(text: string): string {
   return changes.reduce((before, [from, to]) => before.replace(from, to), text);
 }
 
-/** Texts that `-Rename` leaves: words of Windows, of the script and of its processor, numbers, dates, ids, subnet masks and drives. */
+/** Texts that `-Rename` leaves: resource types, words of Windows, of the script and of its processor, numbers, dates, ids, subnet masks and drives. */
 const windowsWords = new RegExp(
   `^(?:${[
     'Cluster( Group)?|Available ?Storage|Node|Site|Rack|Majority|Up|Online|Offline|Running|Off|Saved?|SCSI|VHDX|Fixed|Dynamic|Differencing',
     'Virtual ?Machine( Configuration)?|Physical Disk|Network Name|IP Address|File (Share|Server)|Generic \\w+|(File Share|Cloud) Witness',
+    'SQL Server( Agent)?',
     'iSCSI|Fibre Channel|SAS|Unknown|External|(Same|Different)\\w+|Hyper-V|Failover-Clustering|GenuineIntel|KB\\d+|hacluster-collected/1',
     'Get-HaClusterDesign\\.ps1|th-TH|[\\d.]*|[\\d-]+T[\\d:]+Z|255[\\d.]+|[A-Z]:\\\\|(\\\\\\\\\\?\\\\Volume)?\\{?[\\da-f]{8}-[\\da-f-]{27}\\}?\\\\?',
   ].join('|')})$`,

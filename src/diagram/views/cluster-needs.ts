@@ -2,12 +2,11 @@
 
 import { carriesHeartbeats } from '../../model/networks';
 import { quorumSetup } from '../../model/quorum';
-import { listOf } from '../../model/words';
+import { formatCount, listOf } from '../../model/words';
 import { ids } from '../ids';
 import { cardBlock, centered, stack, type Block } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { layeredBlock } from '../layout/layers';
-import { formatCount } from '../words';
 import type { Need, Vertex } from './dependency-vertices';
 import { cardNode } from './dependency-nodes';
 import { elementCard, networkCard, networkRoles, votesOf } from './elements';

@@ -3,14 +3,14 @@
  * cluster itself needs. A selection marks everything that needs the element.
  */
 
-import { capitalised, listOf, someOf } from '../../model/words';
+import { capitalised, formatCount, formatNumber, listOf, someOf } from '../../model/words';
 import { lostUnits, lostVertices } from '../filter/dependents';
 import type { Entry } from '../filter/merge';
 import { stack } from '../layout/blocks';
 import type { LayoutEngine } from '../layout/engine';
 import type { GraphNode } from '../layout/layers';
 import { legend, type LegendItem } from '../layout/legend';
-import { formatCount, formatNumber, line } from '../words';
+import { line } from '../words';
 import { clusterSection } from './cluster-needs';
 import { dependencyGraphOf, type DependencyGraph, type Unit } from './dependency-graph';
 import { isUniform, itemsOf, mergedCard, mergeItems, type Item } from './dependency-merging';

@@ -1,9 +1,10 @@
 /** Decides which units of the Dependencies view share a card, and makes that card. */
 
+import { formatCount } from '../../model/words';
 import { groupBy } from '../filter/group-by';
 import { merge, type Entry } from '../filter/merge';
 import type { Card } from '../layout/card';
-import { formatCount, formatRange, kindNames } from '../words';
+import { formatRange, kindNames } from '../words';
 import type { DependencyGraph, Unit } from './dependency-graph';
 import { verticesOf } from './dependency-vertices';
 import type { ViewInput } from './input';

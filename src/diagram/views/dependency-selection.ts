@@ -1,11 +1,11 @@
 /** What a selection means in the Dependencies view: everything that needs the element, as a list and as a sentence. */
 
-import { listOf } from '../../model/words';
+import { formatCount, formatNumber, listOf } from '../../model/words';
 import { frameOrCardId } from '../anchors';
 import type { Dependent, Diagram } from '../diagram';
 import { lostUnits, lostVertices } from '../filter/dependents';
 import type { Card } from '../layout/card';
-import { formatCount, formatNumber, kindNames } from '../words';
+import { kindNames } from '../words';
 import type { DependencyGraph, Unit } from './dependency-graph';
 import { verticesOf } from './dependency-vertices';
 import { groupOfElement, type View, type ViewInput } from './input';

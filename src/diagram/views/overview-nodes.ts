@@ -3,6 +3,7 @@
 import type { ClusterNode, Rack, Site } from '../../model/elements';
 import { mbPerGb, nodeMb } from '../../model/memory';
 import { siteOf } from '../../model/sites';
+import { formatCount, formatNumber } from '../../model/words';
 import { groupBy } from '../filter/group-by';
 import { merge, type Entry } from '../filter/merge';
 import { ids } from '../ids';
@@ -13,7 +14,7 @@ import { moveArrows, type MoveEnd } from '../layout/moves';
 import { label, memoryBar } from '../paint/marks';
 import { worst } from '../paint/states';
 import { widthOf } from '../paint/text';
-import { formatCount, formatNumber, formatRange, sayDuration, size } from '../words';
+import { formatRange, sayDuration, size } from '../words';
 import { elementCard } from './elements';
 import type { NodeStop, ViewInput } from './input';
 import { ghostCard, ghostOf, isGhost, memoryOf, roleCard, roleKey, stateDetail, type Role } from './roles';

@@ -2,7 +2,7 @@
 
 import type { Storage } from '../../model/elements';
 import { quorumSetup, witnessKinds } from '../../model/quorum';
-import { someOf } from '../../model/words';
+import { formatCount, someOf } from '../../model/words';
 import { groupBy } from '../filter/group-by';
 import { merge, type Entry } from '../filter/merge';
 import { ids, serviceId, servicesOf, type Service } from '../ids';
@@ -25,7 +25,7 @@ import { detailStyle, type Card } from '../layout/card';
 import { label } from '../paint/marks';
 import { worst } from '../paint/states';
 import { wrap } from '../paint/text';
-import { formatCount, formatRange, line } from '../words';
+import { formatRange, line } from '../words';
 import { countDisks, disksOf, elementCard, hasPath, serviceCard, storageCard, votesOf } from './elements';
 import type { OwnedDisk } from './elements';
 import type { ViewInput } from './input';

@@ -5,7 +5,7 @@ import { isDiskResource } from '../../model/elements';
 import type { Group, Resource, VirtualMachine } from '../../model/elements';
 import { machineMb } from '../../model/memory';
 import { machinesOf, shouldRun } from '../../model/owners';
-import { listOf } from '../../model/words';
+import { formatCount, formatNumber, listOf } from '../../model/words';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import type { Entry } from '../filter/merge';
@@ -15,7 +15,7 @@ import { stateLook, worst } from '../paint/states';
 import type { Role as Color } from '../paint/theme';
 import type { ShapeKind } from '../diagram';
 import type { Standing } from '../standing';
-import { formatCount, formatNumber, line, size } from '../words';
+import { line, size } from '../words';
 import { steadyCache, type ViewInput } from './input';
 
 /** What does not change during a run. */

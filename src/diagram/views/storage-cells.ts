@@ -5,6 +5,7 @@
 
 import type { ClusterNode, Storage } from '../../model/elements';
 import { groupOfDisk, possibleOwners } from '../../model/owners';
+import { formatCount } from '../../model/words';
 import { groupBy } from '../filter/group-by';
 import { merge } from '../filter/merge';
 import { ids } from '../ids';
@@ -15,7 +16,7 @@ import { stateLook, worst } from '../paint/states';
 import { widthOf } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
 import { element } from '../paint/tree';
-import { formatCount, line } from '../words';
+import { line } from '../words';
 import { countDisks, hasPath, type OwnedDisk } from './elements';
 import type { ViewInput } from './input';
 import { ghostCard, ghostOf, isOff, roleCard, roleKey, roleNoun, type Role } from './roles';

@@ -3,6 +3,7 @@
 import type { Disk, VirtualMachine } from '../../model/elements';
 import { isDiskResource } from '../../model/elements';
 import { hostVolumeOf } from '../../model/paths';
+import { formatCount } from '../../model/words';
 import {
   distinctLocations,
   inTreeOrder,
@@ -19,7 +20,7 @@ import { cardBlock, row, space, stack, type Block } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { stroke } from '../paint/marks';
 import type { Cluster } from '../../model/cluster';
-import { formatCount, line, size } from '../words';
+import { line, size } from '../words';
 import type { ViewInput } from './input';
 import type { Role, RoleInfo } from './roles';
 

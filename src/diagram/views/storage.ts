@@ -1,7 +1,7 @@
 /** The Storage view: one matrix, in which nodes are columns and disks are rows inside their storage. */
 
 import type { ClusterNode, Storage } from '../../model/elements';
-import { listOf } from '../../model/words';
+import { formatCount, listOf } from '../../model/words';
 import { locationKey, type Root } from '../files';
 import { groupBy } from '../filter/group-by';
 import { merge, type Entry } from '../filter/merge';
@@ -15,7 +15,7 @@ import { stateGlyph, stateLook } from '../paint/states';
 import { widthOf } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
 import { element } from '../paint/tree';
-import { formatCount, formatRange, line, size, sizeOf } from '../words';
+import { formatRange, line, size, sizeOf } from '../words';
 import { countDisks, diskNoun, disksOf, elementCard, hasPath, storageCard, type OwnedDisk } from './elements';
 import type { View, ViewInput } from './input';
 import { roleCard, roleKey, roleNoun, roleOf, rolesOf, stateDetail, type Role } from './roles';
