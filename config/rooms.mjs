@@ -30,7 +30,7 @@ export const rooms = {
     ],
   },
   'src/debug': {
-    rooms: ['src/simulation', 'src/run', 'src/model', 'src/language', 'src/protocol'],
+    rooms: ['src/presentation', 'src/simulation', 'src/run', 'src/model', 'src/language', 'src/protocol'],
     packages: ['@vscode/debugadapter', '@vscode/debugprotocol'],
   },
   'src/server': {
@@ -68,7 +68,7 @@ export const rooms = {
   'src/extension': { rooms: ['src/protocol'], packages: ['vscode', 'vscode-languageclient', '@vscode/debugprotocol'] },
   webview: {
     rooms: ['src/protocol', 'src/diagram'],
-    packages: ['preact', 'd3-zoom', 'd3-selection', '@vscode/webview-ui-toolkit'],
+    packages: ['preact', '@vscode/webview-ui-toolkit'],
   },
 };
 

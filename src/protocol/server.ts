@@ -15,21 +15,17 @@ import type {
 } from './high-availability';
 import type {
   DesignChangedParams,
-  FindOnMapParams,
-  FindOnMapResult,
+  DiagramParams,
+  DiagramResult,
+  DiagramTextParams,
+  DiagramTextResult,
   LocateParams,
   LocateResult,
-  PictureParams,
-  PictureResult,
-  PicturePartsParams,
-  PicturePartsResult,
-  PictureTextParams,
-  PictureTextResult,
   ShapeAtParams,
   ShapeAtResult,
   ShapeDetailsParams,
   ShapeDetailsResult,
-} from './pictures';
+} from './diagram';
 import type { DebugEndParams, DebugMessageParams, MomentParams, SameDesignParams, SameDesignResult } from './sessions';
 import type {
   ResultParams,
@@ -50,7 +46,7 @@ import type {
   PlanRequestResult,
   StopPlanParams,
 } from './plans';
-import type { RoomChangeParams, RoomChangeResult, RoomParams, RoomResult, RoomWaysResult } from './room';
+import type { DesignParams, FindingsView, SingleFaultsResult } from './overview';
 import type { FindFilesParams, FindFilesResult, ReadFileParams, ReadFileResult } from './files';
 import type {
   CompareParams,
@@ -107,13 +103,11 @@ export interface ServerOptions {
 }
 
 export const methods = {
-  picture: 'hacluster/picture',
+  diagram: 'hacluster/diagram',
   locate: 'hacluster/locate',
   shapeAt: 'hacluster/shapeAt',
   shapeDetails: 'hacluster/shapeDetails',
-  pictureParts: 'hacluster/pictureParts',
-  pictureText: 'hacluster/pictureText',
-  findOnMap: 'hacluster/findOnMap',
+  diagramText: 'hacluster/diagramText',
   faults: 'hacluster/faults',
   looseMachines: 'hacluster/looseMachines',
   highAvailabilityPlan: 'hacluster/highAvailabilityPlan',
@@ -153,9 +147,8 @@ export const methods = {
   savingChange: 'hacluster/savingChange',
   resultReport: 'hacluster/resultReport',
   designReport: 'hacluster/designReport',
-  room: 'hacluster/room',
-  roomWays: 'hacluster/roomWays',
-  roomChange: 'hacluster/roomChange',
+  findings: 'hacluster/findings',
+  singleFaults: 'hacluster/singleFaults',
   reviewImport: 'hacluster/reviewImport',
   compare: 'hacluster/compare',
   exportDesign: 'hacluster/exportDesign',
@@ -167,13 +160,11 @@ export const methods = {
 
 /** Requests from the extension to the server. */
 export interface ServerRequests {
-  readonly [methods.picture]: { readonly params: PictureParams; readonly result: PictureResult };
+  readonly [methods.diagram]: { readonly params: DiagramParams; readonly result: DiagramResult };
   readonly [methods.locate]: { readonly params: LocateParams; readonly result: LocateResult };
   readonly [methods.shapeAt]: { readonly params: ShapeAtParams; readonly result: ShapeAtResult };
   readonly [methods.shapeDetails]: { readonly params: ShapeDetailsParams; readonly result: ShapeDetailsResult };
-  readonly [methods.pictureParts]: { readonly params: PicturePartsParams; readonly result: PicturePartsResult };
-  readonly [methods.pictureText]: { readonly params: PictureTextParams; readonly result: PictureTextResult };
-  readonly [methods.findOnMap]: { readonly params: FindOnMapParams; readonly result: FindOnMapResult };
+  readonly [methods.diagramText]: { readonly params: DiagramTextParams; readonly result: DiagramTextResult };
   readonly [methods.faults]: { readonly params: FaultsParams; readonly result: FaultsResult };
   readonly [methods.scenarios]: { readonly params: ScenariosParams; readonly result: ScenariosResult };
   readonly [methods.runScenario]: { readonly params: RunScenarioParams; readonly result: RunScenarioResult };
@@ -201,9 +192,8 @@ export interface ServerRequests {
   readonly [methods.resultReport]: { readonly params: ResultReportParams; readonly result: ResultReportResult };
   readonly [methods.designReport]: { readonly params: DesignReportParams; readonly result: DesignReportResult };
   readonly [methods.savingChange]: { readonly params: SavingChangeParams; readonly result: SavingChangeResult };
-  readonly [methods.room]: { readonly params: RoomParams; readonly result: RoomResult };
-  readonly [methods.roomWays]: { readonly params: RoomParams; readonly result: RoomWaysResult };
-  readonly [methods.roomChange]: { readonly params: RoomChangeParams; readonly result: RoomChangeResult };
+  readonly [methods.findings]: { readonly params: DesignParams; readonly result: FindingsView | null };
+  readonly [methods.singleFaults]: { readonly params: DesignParams; readonly result: SingleFaultsResult };
   readonly [methods.reviewImport]: { readonly params: ImportReviewParams; readonly result: ImportReviewResult };
   readonly [methods.compare]: { readonly params: CompareParams; readonly result: CompareResult };
   readonly [methods.exportDesign]: { readonly params: ExportDesignParams; readonly result: ExportDesignResult };

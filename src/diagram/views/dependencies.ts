@@ -1,169 +1,194 @@
-import type { Cluster } from '../../model/cluster';
-import type { Group, Resource, VirtualMachine } from '../../model/elements';
-import type { Dependency } from '../../model/values';
-import { countOf } from '../../model/words';
-import { gatherings, ids, machineId, resourceId } from '../ids';
-import type { Scene, SceneEdge, SceneNode, ShapeKind } from '../scene';
-import { line, sayDuration, size, typeName } from '../words';
-import type { ResourceKind } from '../../model/elements';
-import type { Sight } from './sight';
-import { missingDependencies } from './missing';
+/**
+ * The Dependencies view: roles on top, below them the volumes, storage and networks that they need, and last what the
+ * cluster itself needs. A selection marks everything that needs the element.
+ */
 
-const shapeKinds: Readonly<Record<ResourceKind, ShapeKind>> = {
-  physical_disk: 'disk',
-  storage_class: 'disk',
-  virtual_machine: 'virtual_machine',
-  virtual_machine_configuration: 'configuration',
-  ip_address: 'ip_address',
-  network_name: 'network_name',
-  file_server: 'file_server',
-  file_share: 'file_share',
-  generic_service: 'service',
-  generic_application: 'application',
-  generic_script: 'script',
-  resource: 'resource',
-};
+import { capitalised, formatCount, formatNumber, listOf, someOf } from '../../model/words';
+import { lostUnits, lostVertices } from '../filter/dependents';
+import type { Entry } from '../filter/merge';
+import { stack } from '../layout/blocks';
+import type { LayoutEngine } from '../layout/engine';
+import type { GraphNode } from '../layout/layers';
+import { legend, type LegendItem } from '../layout/legend';
+import { line } from '../words';
+import { clusterSection } from './cluster-needs';
+import { dependencyGraphOf, type DependencyGraph, type Unit } from './dependency-graph';
+import { isUniform, itemsOf, mergedCard, mergeItems, type Item } from './dependency-merging';
+import { cardNode, frameNode, gateOf, graphBlock, type DrawnVertex, type Emphasis } from './dependency-nodes';
+import { describeSelection, isRole, listDependents, selectionOf, type Selection } from './dependency-selection';
+import { needOfUnit, verticesOf, type Need } from './dependency-vertices';
+import type { View, ViewInput } from './input';
+import { roleNoun, type Role } from './roles';
 
-/** Returns the most important property of a resource, shown after its type. */
-function particular(cluster: Cluster, resource: Resource): string | undefined {
-  switch (resource.kind) {
-    case 'virtual_machine':
-      return resource.values.memory === undefined ? undefined : size(resource.values.memory);
-    case 'physical_disk':
-    case 'storage_class':
-      return cluster.disks
-        .get(resource.disk.key)
-        ?.volumes.flatMap((volume) => volume.path?.text ?? [])
-        .join(', ');
-    case 'ip_address':
-      return resource.values.network?.name;
-    case 'file_share':
-      return resource.values.path?.text;
-    default:
-      return undefined;
+/** Among more cards, workloads are only shown for the selected or found virtual machines. */
+const maxCardsWithWorkloads = 32;
+/** Below a higher graph, in px, the needs of the cluster itself are folded. */
+const maxHeightWithCluster = 400;
+
+/** A card or frame with everything that is drawn for it. */
+interface Drawn {
+  readonly entry: Entry<Item>;
+  readonly vertices: readonly DrawnVertex[];
+  /** For a single disk, storage or network: the number of roles that need it. */
+  readonly users?: number;
+}
+
+/** Returns "3 roles", "both roles" or "all 300 VMs". */
+function describeShare(count: number, roles: readonly Role[]): string {
+  const noun = roles.length > 20 ? roleNoun(roles) : 'role';
+  if (count < roles.length || count === 1) return formatCount(count, noun);
+  return count === 2 ? `both ${noun}s` : `all ${formatCount(count, noun)}`;
+}
+
+function verbFor(count: number): string {
+  return count === 1 ? 'needs' : 'need';
+}
+
+function countUsers(graph: DependencyGraph, { id }: Unit, input: ViewInput): number {
+  let count = 0;
+  for (const one of lostUnits(graph, id, (unit) => verticesOf(unit, input))) {
+    const unit = graph.units.get(one);
+    if (unit && isRole(unit)) count += 1;
   }
+  return count;
 }
 
-function groupDetail(group: Group, { standing }: Sight): string {
-  const owner = standing.ownerOf(group);
-  const { failover_threshold: threshold, failover_period: period } = group.values;
-  const times = threshold === 1 ? 'once' : `${threshold} times`;
-  return line(
-    owner === undefined ? 'no owner' : `on ${owner}`,
-    group.guestCluster === undefined ? undefined : 'in a guest cluster',
-    threshold === undefined ? undefined : `fails over at most ${times} in ${sayDuration(period)}`,
-  );
-}
-
-/** Adds the edges of a dependency expression, with the gates and undeclared resources they need. */
-function expressionOf(
-  cluster: Cluster,
-  resource: Resource,
-  group: string,
-  nodes: SceneNode[],
-  edges: SceneEdge[],
-): void {
-  const absent = (name: string): string => {
-    const id = `${ids.absent(name)}/${group}`;
-    const detail = cluster.disks.get(name.toLowerCase()) ? 'Disk is not in a group' : 'Not declared';
-    const known = nodes.some((node) => node.id === id);
-    if (!known) {
-      const plain = {
-        kind: 'resource',
-        label: name,
-        detail,
-        parent: group,
-        state: undefined,
-        findings: undefined,
-      } as const;
-      nodes.push({ id, ...plain, absent: true });
-    }
-    return id;
-  };
-  const walk = (from: string, dependency: Dependency, path: readonly number[]): void => {
-    if (dependency.kind === 'resource') {
-      const provider = cluster.resources.get(dependency.ref.key);
-      const to = provider ? resourceId(provider) : absent(dependency.ref.name);
-      const wrong = provider?.group !== resource.group;
-      edges.push({ id: `depends_on:${from}>${to}`, from, to, kind: 'depends_on', ...(wrong ? { missing: true } : {}) });
-      return;
-    }
-    const id = ids.gate(resource.name, path);
-    const label = dependency.kind === 'and' ? 'AND' : 'OR';
-    const detail = dependency.kind === 'and' ? 'all of them' : 'one of them';
-    nodes.push({ id, kind: 'gate', label, detail, parent: group, state: undefined, findings: undefined });
-    edges.push({ id: `depends_on:${from}>${id}`, from, to: id, kind: 'depends_on' });
-    for (const [index, operand] of dependency.operands.entries()) walk(id, operand, [...path, index]);
-  };
-  if (resource.values.depends_on) walk(resourceId(resource), resource.values.depends_on, []);
-}
-
-function resourceNode(resource: Resource, group: string, sight: Sight): SceneNode {
-  const id = resourceId(resource);
-  return {
-    id,
-    kind: shapeKinds[resource.kind],
-    label: resource.name,
-    detail: line(typeName(resource), particular(sight.cluster, resource)),
-    parent: group,
-    state: sight.standing.resourceState(resource),
-    findings: sight.counts.get(id),
-  };
-}
-
-function looseMachines(machines: readonly VirtualMachine[], sight: Sight): readonly SceneNode[] {
-  if (machines.length === 0) return [];
-  const id = gatherings.notClustered;
-  const plain = { parent: undefined, state: undefined, findings: undefined } as const;
-  const detail = 'they stay on their host';
-  return [
-    { id, kind: 'lane', label: 'Not clustered', detail, ...plain },
-    ...machines.map((machine) => ({
-      ...resourceNode(machine, id, sight),
-      id: machineId(machine),
-      node: sight.standing.hostOf(machine),
-    })),
-  ];
-}
-
-/** Returns the groups of the host cluster and of guest clusters in the order of the file. */
-function groupsInOrder(cluster: Cluster): readonly Group[] {
-  const inside = cluster.guestClusters.all.flatMap((guest) => guest.groups);
-  if (inside.length === 0) return cluster.groups.all;
-  const order = new Map(cluster.bound.map(({ declaration }, index) => [declaration, index]));
-  const placeOf = ({ declaration }: Group): number => order.get(declaration) ?? order.size;
-  return [...cluster.groups.all, ...inside].sort((one, other) => placeOf(one) - placeOf(other));
-}
-
-/** Creates the dependencies view: a container for each group, with its resources and their dependencies. */
-export function dependenciesScene(sight: Sight): Scene {
-  const { cluster, standing, counts } = sight;
-  const groups = groupsInOrder(cluster);
-  const nodes: SceneNode[] = [];
-  const edges: SceneEdge[] = [];
-  for (const group of groups) {
-    const id = ids.group(group.name);
-    nodes.push({
-      id,
-      kind: 'group',
-      label: group.name,
-      detail: groupDetail(group, sight),
-      parent: undefined,
-      state: standing.groupState(group),
-      findings: counts.get(id),
-      node: standing.ownerOf(group),
+/** Adds to each card what its arrows show, for screen readers. */
+function withSpokenNeeds(drawn: readonly Drawn[]): readonly Drawn[] {
+  const byId = new Map(drawn.flatMap(({ vertices }) => vertices).map((vertex) => [vertex.id, vertex]));
+  const describe = ({ needs, gate }: DrawnVertex): string => {
+    const names = needs.flatMap(({ to, style }) => {
+      const target = style === 'part' ? undefined : byId.get(to);
+      return target ? [target.card?.name ?? `(${describe(target)})`] : [];
     });
-    for (const resource of group.resources) nodes.push(resourceNode(resource, id, sight));
-    for (const resource of group.resources) expressionOf(cluster, resource, id, nodes, edges);
-    edges.push(...missingDependencies(group, sight));
+    return gate === undefined || gate === 'AND'
+      ? listOf(names)
+      : gate === 'OR'
+        ? listOf(names, 'or')
+        : `${gate.toLowerCase()}: ${listOf(names)}`;
+  };
+  const spoken = (vertex: DrawnVertex): DrawnVertex => {
+    const { card } = vertex;
+    const needs = card ? describe(vertex) : '';
+    return card && needs !== ''
+      ? { ...vertex, card: { ...card, description: line(card.description, `needs ${needs}`) } }
+      : vertex;
+  };
+  return drawn.map((one) => ({ ...one, vertices: one.vertices.map(spoken) }));
+}
+
+function drawnOf(
+  entries: readonly Entry<Item>[],
+  graph: DependencyGraph,
+  roles: readonly Role[],
+  input: ViewInput,
+): readonly Drawn[] {
+  const cardOf = new Map<string, string>();
+  for (const { id, members } of entries)
+    for (const member of members) if (graph.users.has(member.id)) cardOf.set(member.id, id);
+  /** Leads needs to the cards that show their targets, each once. */
+  const redirect = (needs: readonly Need[], from: string): readonly Need[] => {
+    const found = new Map(needs.map((need) => [cardOf.get(need.to) ?? need.to, need]));
+    return [...found].flatMap(([to, need]) => (to === from && need.to !== from ? [] : [{ ...need, to }]));
+  };
+  const merged = (entry: Entry<Item>): DrawnVertex => {
+    const { id, members } = entry;
+    const targets = new Set<string>();
+    // Arrows from many guest clusters to merged members would lead everywhere and say nothing.
+    for (const { unit } of members) if (unit.enough === undefined) for (const need of unit.needs) targets.add(need);
+    const needs = [...targets].flatMap((target) => graph.units.get(target)?.element ?? []).map(needOfUnit);
+    const vertex = { id, card: mergedCard(entry, input), needs: redirect(needs, id) };
+    // A gate would be wrong for members that need different things.
+    const isAnd = isUniform(entry) && members.every(({ unit }) => !unit.hasAlternatives);
+    return { ...vertex, gate: isAnd ? gateOf(vertex) : undefined };
+  };
+  const drawn = entries.map((entry): Drawn => {
+    if (entry.toggle) return { entry, vertices: [merged(entry)] };
+    const [{ unit }] = entry.members;
+    const hasWorkloads =
+      unit.isFrame ||
+      entries.length <= maxCardsWithWorkloads ||
+      input.pinned.has(unit.id) ||
+      input.options.unmerged === true;
+    const users = ['disk', 'storage', 'network'].includes(unit.element.kind) ? countUsers(graph, unit, input) : 0;
+    const shown = verticesOf(unit, input).filter(({ card }) => hasWorkloads || card?.kind !== 'workload');
+    const vertices = shown.map(({ card, ...vertex }): DrawnVertex => {
+      const needs = redirect(vertex.needs, vertex.id);
+      const gate = gateOf({ ...vertex, card, needs: vertex.enough === undefined ? needs : vertex.needs });
+      if (!card || users === 0) return { ...vertex, card, needs, gate };
+      const detail = `${describeShare(users, roles)} ${verbFor(users)} it`;
+      return { ...vertex, card: { ...card, detail, description: card.detail }, needs, gate };
+    });
+    return { entry, vertices, users };
+  });
+  return withSpokenNeeds(drawn);
+}
+
+function emphasisFor(selection: Selection | undefined, drawn: readonly Drawn[], input: ViewInput): Emphasis {
+  if (!selection) return () => undefined;
+  const isLost = (id: string): boolean => id === selection.id || selection.lost.has(id);
+  const marked = new Set<string>();
+  for (const { entry, vertices } of drawn) {
+    const [{ id, unit }] = entry.members;
+    if (entry.toggle && isLost(id)) marked.add(entry.id);
+    if (!entry.toggle) for (const lost of lostVertices(verticesOf(unit, input), isLost)) marked.add(lost);
+    // Selecting a role selects what is in it.
+    if (entry.id === selection.id) for (const vertex of vertices) marked.add(vertex.id);
   }
-  nodes.push(
-    ...looseMachines(
-      cluster.virtualMachines.all.filter((machine) => machine.group === ''),
-      sight,
-    ),
-  );
-  const resources = groups.reduce((sum, group) => sum + group.resources.length, 0);
-  const subtitle = `${countOf(groups.length, 'group')}, ${countOf(resources, 'resource')}`;
-  return { view: 'dependencies', title: cluster.name, subtitle, nodes, edges };
+  return (id) => (marked.has(id) ? 'marked' : 'dimmed');
+}
+
+function legendOf(vertices: readonly DrawnVertex[]): readonly LegendItem[] {
+  const styles = new Set(vertices.flatMap(({ needs }) => needs.map(({ style }) => style)));
+  const gates = new Set(vertices.map(({ gate }) => gate));
+  const items: readonly (LegendItem | false)[] = [
+    styles.has('enforced') && { text: 'cluster dependency', sign: 'enforced' },
+    styles.has('implied') && { text: 'implied need', sign: 'implied' },
+    styles.has('missing') && { text: 'missing', sign: 'missing' },
+    gates.has('AND') && { text: 'AND: all of them' },
+    gates.has('OR') && { text: 'OR: one of them' },
+  ];
+  return items.filter((item) => item !== false);
+}
+
+function isAtBottom({ entry: { members } }: Drawn): boolean {
+  return ['storage', 'network'].includes(members[0].unit.element.kind);
+}
+
+/** Names the storage or network that the most roles need. */
+function summarize(drawn: readonly Drawn[], roles: readonly Role[]): View['sentence'] {
+  if (roles.length === 0) return { lead: 'The design has no roles', rest: '.' };
+  const bottom = drawn.filter(isAtBottom);
+  const most = Math.max(0, ...bottom.map(({ users = 0 }) => users));
+  const names = bottom.filter(({ users }) => users === most).map(({ entry }) => entry.members[0].unit.element.name);
+  const hasFrames = drawn.some(({ vertices }) => vertices[0]?.card?.style === 'frame');
+  const rest = hasFrames ? '; a role starts from the bottom up.' : '; select a card to see what needs it.';
+  if (most === 0) return { lead: `The design has ${formatCount(roles.length, 'role')}`, rest };
+  if (most === roles.length)
+    return { lead: `${capitalised(describeShare(most, roles))} ${verbFor(most)} ${someOf(names)}`, rest };
+  const lead = `${formatNumber(most)} of ${formatCount(roles.length, 'role')} ${verbFor(most)} ${names[0] ?? ''}`;
+  return { lead, rest: '; no storage or network is needed by all.' };
+}
+
+export async function dependenciesView(input: ViewInput, engine: LayoutEngine): Promise<View> {
+  const graph = dependencyGraphOf(input.cluster);
+  const items = itemsOf(graph, input);
+  const roles = items.map(({ role }) => role).filter((role) => role !== undefined);
+  const selection = selectionOf(graph, input);
+  const drawn = drawnOf(mergeItems(items, graph, selection?.lost, input), graph, roles, input);
+  const emphasisOf = emphasisFor(selection, drawn, input);
+  const nodesOf = async ({ vertices }: Drawn): Promise<readonly GraphNode[]> => {
+    const [head, ...inner] = vertices;
+    if (head?.card?.style === 'frame') return [await frameNode(head, inner, emphasisOf, engine)];
+    return vertices.map((vertex) => cardNode(vertex, emphasisOf));
+  };
+  const upper = await Promise.all(drawn.filter((one) => !isAtBottom(one)).map(nodesOf));
+  const bottom = await Promise.all(drawn.filter(isAtBottom).map(nodesOf));
+  const block = await graphBlock(upper.flat(), bottom.flat(), input.width, engine);
+  const core = clusterSection(selection !== undefined || block.height > maxHeightWithCluster, input);
+  return {
+    block: stack([block, legend(legendOf(drawn.flatMap(({ vertices }) => vertices)), input.width), core], 14),
+    sentence: selection ? describeSelection(selection, roles.length, input) : summarize(drawn, roles),
+    dependents: selection && listDependents(selection, input),
+  };
 }

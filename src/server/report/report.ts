@@ -3,7 +3,8 @@ import type { Progress } from '../../analysis/progress';
 import { simulationFindings } from '../../analysis/rules/rules';
 import { reportedFailures } from '../../analysis/tolerance/report';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
-import { placementIn } from '../../diagram/layout/placement';
+import { drawDiagram } from '../../diagram/draw';
+import { imageOf } from '../../diagram/paint/paint';
 import { diagnosticsOf } from '../../interchange/diagnostics';
 import type { FileDiagnostics } from '../../interchange/diagnostics';
 import type { Finding } from '../../language/finding';
@@ -12,8 +13,8 @@ import type { Design } from '../../model/design';
 import { clusterReport } from '../../presentation/report/content';
 import { htmlReport, markdownReport } from '../../presentation/report/render';
 import type { ReportFormat } from '../../protocol/report';
+import { sourceAtStart } from '../diagram/source';
 import type { LayoutService } from '../layout/layout';
-import { drawingOf } from '../pictures/drawing';
 
 /** The data of a report. `origin`: name of the program and date. */
 export interface ReportSource {
@@ -41,18 +42,8 @@ export function* simulateForReport(
   return { cluster, failures, files: diagnosticsOf(documents, [...found, ...late]) };
 }
 
-/** Four hosts in a row, px: with more, their names cannot be read on a page. */
-const widestPicture = 1200;
-
-function onPage(layout: LayoutService): LayoutService {
-  return {
-    ...layout,
-    layOut: async (scene) => {
-      const picture = await layout.layOut(scene);
-      return picture.width > widestPicture ? placementIn(picture, widestPicture) : picture;
-    },
-  };
-}
+/** Width of the Overview on the page, in px. */
+const overviewWidth = 860;
 
 /** Creates the report of a design. */
 export async function writeReport(
@@ -65,6 +56,6 @@ export async function writeReport(
   );
   const report = clusterReport(cluster, failures, diagnostics);
   if (format === 'markdown') return markdownReport(report, origin);
-  const { drawing } = await drawingOf(cluster, 'placement', onPage(layout));
-  return htmlReport(report, drawing, origin);
+  const overview = await drawDiagram(sourceAtStart(cluster), { view: 'overview', width: overviewWidth }, layout);
+  return htmlReport(report, imageOf(overview), origin);
 }
