@@ -33,7 +33,7 @@ async function addMonospaceFont(page) {
   await page.evaluate(
     async ([family, base64]) => {
       const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
-      document.fonts.add(await new FontFace(family, bytes).load());
+      globalThis.document.fonts.add(await new globalThis.FontFace(family, bytes).load());
     },
     [fontFamily, readFileSync(font, 'base64')],
   );

@@ -68,8 +68,7 @@ export type ToPanel =
   | { readonly type: 'rasterize'; readonly svg: string };
 
 /** Commands of the extension that the page may run. */
-export const panelCommands = ['newDesign', 'simulateFailover', 'exportPicture', 'showLog'] as const;
-export type PanelCommand = (typeof panelCommands)[number];
+export type PanelCommand = 'newDesign' | 'simulateFailover' | 'exportPicture' | 'showLog';
 
 export type FromPanel =
   | RunFromPanel

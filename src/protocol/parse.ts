@@ -1,12 +1,21 @@
 /** Validates messages from the other side of a channel. */
 
 import type { DiagramOptions, ViewName } from '../diagram/diagram';
-import { panelCommands } from './panel';
-import type { FromPanel, PanelState, Posted } from './panel';
-import { sessionActions } from './run';
+import type { FromPanel, PanelCommand, PanelState, Posted } from './panel';
+import type { SessionAction } from './run';
 import type { WireRange } from './wire';
 
 const views: readonly ViewName[] = ['overview', 'dependencies', 'storage'];
+const panelCommands: readonly PanelCommand[] = ['newDesign', 'simulateFailover', 'exportPicture', 'showLog'];
+const sessionActions: readonly SessionAction[] = [
+  'nextPhase',
+  'previousPhase',
+  'continue',
+  'runAgain',
+  'stop',
+  'injectFault',
+  'branchHere',
+];
 
 /** Checks whether a value is an object. */
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -184,16 +184,8 @@ export type RunToPanel =
   | { readonly type: 'savings'; readonly run: string; readonly savings: readonly SavingRow[] };
 
 /** Actions on the debug session. `continue` goes to the next breakpoint, or to the end. */
-export const sessionActions = [
-  'nextPhase',
-  'previousPhase',
-  'continue',
-  'runAgain',
-  'stop',
-  'injectFault',
-  'branchHere',
-] as const;
-export type SessionAction = (typeof sessionActions)[number];
+export type SessionAction =
+  'nextPhase' | 'previousPhase' | 'continue' | 'runAgain' | 'stop' | 'injectFault' | 'branchHere';
 
 /** Messages from a panel that shows a run. */
 export type RunFromPanel =

@@ -90,7 +90,7 @@ describe('a paused run', () => {
 
   it('is branched from its panel', async () => {
     await fromMenu(frame, 'Branch Here');
-    await window().page.locator('.tab', { hasText: 'a branch' }).waitFor();
+    await window().page.locator('.tab', { hasText: 'Side by Side' }).waitFor();
   });
 });
 

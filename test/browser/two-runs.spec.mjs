@@ -43,7 +43,9 @@ describe('two simulations of one design', () => {
   });
 
   it('are shown as one chooses in the call stack', async () => {
-    await window().page.locator('.debug-call-stack .stack-frame', { hasText: first[1] }).click();
+    await window()
+      .page.locator('.debug-call-stack .session', { hasText: 'Fail node HostA' })
+      .click({ position: { x: 30, y: 10 } });
     await bothShow(...first);
   });
 

@@ -29,7 +29,7 @@ const rows = table
 describe('the observed state', () => {
   it.each(rows)('in %s after “%s”, at “%s”: %s is %s', (design = '', action, event = '', element = '', expected) => {
     const cluster = example(design);
-    const run = runOf(cluster, [`0s ${action ?? ''}`]);
+    const run = runOf(cluster, [`0s ${action}`]);
     const step = run.events.findIndex(({ text }) => text.includes(event)) + 1;
     const [kind, ...name] = element.split(' ');
     const subject = { kind: kind as SubjectKind, name: name.join(' ') };

@@ -33,15 +33,19 @@ function isMessage(data: unknown): data is ToPanel {
 export function connectHost(): Host {
   const page = connectPage<ToPanel, Posted>((data) => (isMessage(data) ? data : undefined), undefined);
   let about: About = { version: null, run: null };
-  let hadFocus = false;
+  /** The element that had the focus when the user asked for a step. */
+  let focused: Element | null = null;
   page.listen((message) => {
     if (message.type === 'diagram') about = { version: message.version, run: message.moment?.run ?? null };
     // After each step, the debugger moves the focus to the editor.
-    if (message.type === 'keyboard' && hadFocus && !document.hasFocus()) window.focus();
+    if (message.type !== 'keyboard' || !focused || document.hasFocus()) return;
+    window.focus();
+    if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
   });
   return {
     send: (message) => {
-      if (['goToStep', 'session', 'simulate'].includes(message.type)) hadFocus = document.hasFocus();
+      if (['goToStep', 'session', 'simulate'].includes(message.type))
+        focused = document.hasFocus() ? document.activeElement : null;
       page.send({ about, message });
     },
     listen: (receive) => page.listen(receive),

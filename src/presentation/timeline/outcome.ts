@@ -9,6 +9,7 @@ import { sayDuration } from '../../model/duration';
 import { capitalised, countOf, listOf, someOf } from '../../model/words';
 import type { PhaseView } from '../../protocol/run';
 import { historyOf } from '../../run/history';
+import { isAvailable } from '../../run/outcome';
 import type { ClusterState } from '../../run/state';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { describeWhyUntested, formatServiceNames } from '../verdict';
@@ -115,10 +116,16 @@ function describeRecovery(cluster: Cluster, events: readonly TraceEvent[], outag
 export function describeOutcome(cluster: Cluster, run: Run, first: number, last: number): PhaseWords {
   const events = run.events.slice(first - 1, last);
   const [start_ms, end_ms] = [first > 1 ? (events[0]?.time_ms ?? 0) : -1, events.at(-1)?.time_ms ?? 0];
-  const outages = run.outages.filter(({ from_ms, to_ms }) => from_ms <= end_ms && (to_ms ?? Infinity) > start_ms);
+  const state = historyOf(run).at(last);
+  const isOpen = ({ subject: { kind, name } }: Outage): boolean => !isAvailable(state.get(kind, name, 'state'));
+  // The next action can follow at the same time: the outages that it causes have not begun yet.
+  const outages = run.outages.filter(
+    (outage) =>
+      (outage.from_ms < end_ms || (outage.from_ms === end_ms && isOpen(outage))) &&
+      (outage.to_ms ?? Infinity) > start_ms,
+  );
   const open = outages.filter(({ to_ms }) => to_ms === null || to_ms > end_ms);
   const down = serviceNames(cluster, open);
-  const state = historyOf(run).at(last);
   const isStopped = state.get('cluster', cluster.name, 'state') === 'stopped';
   const stop = isStopped ? run.events.findLast((event) => event.id <= last && isClusterStop(event)) : undefined;
   if (stop) return describeStop(cluster, run, stop, down);

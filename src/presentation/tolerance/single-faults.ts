@@ -1,5 +1,4 @@
 /** Single faults in a few words: the verdict on the failure of one node, and a row for each fault or for those that end alike. */
-import type { Fault } from '../../analysis/failures/faults';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import type { Service } from '../../analysis/failures/services';
 import { longestInterruption } from '../../analysis/failures/simulator';

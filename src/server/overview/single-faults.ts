@@ -26,5 +26,6 @@ export function* singleFaultSteps(cluster: Cluster): Generator<SingleFaultsView 
   let step = steps.next();
   for (; step.done !== true; step = steps.next()) yield null;
   const { verdict, rows } = presentSingleFaults(cluster, step.value);
-  yield { verdict: `The cluster ${verdict.text}.`, rows, notes: notesOf(cluster, step.value) };
+  const labeled = rows.map((row) => (row.faults.length > 1 ? { ...row, label: `Any of ${row.label}` } : row));
+  yield { verdict: `The cluster ${verdict.text}.`, rows: labeled, notes: notesOf(cluster, step.value) };
 }

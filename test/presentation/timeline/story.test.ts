@@ -6,8 +6,9 @@ import { timelineRows } from '../../../src/presentation/timeline/rows';
 import { describePhases, describeRun } from '../../../src/presentation/timeline/story';
 import { historyOf } from '../../../src/run/history';
 import { observedState } from '../../../src/run/observed';
+import { simulate } from '../../../src/simulation/simulate';
 import { example } from '../../server/run-view/support';
-import { runOf } from '../../simulation/support';
+import { actionOf, inputOf, runOf } from '../../simulation/support';
 
 const [lab, figure1, campus] = [example('three-node-lab'), example('figure1'), example('sixteen-hosts')];
 const clusters = { lab, figure1, campus };
@@ -63,6 +64,16 @@ describe('the phases of a run', () => {
     ['0s drain node HostA, 1h resume node HostA', 'HostA is drained and HostA resumes'],
   ])('of “%s” have the title “%s”', (actions, title) => {
     expect(describeRun(figure1, runIn('figure1', actions))).toBe(title);
+  });
+});
+
+describe('a fault that is added at the end of a run', () => {
+  it('leaves the phases before it as they were', () => {
+    const added = { ...actionOf('86500ms fail witness'), apart: true } as const;
+    const input = inputOf(['0s fail node HostA']);
+    const run = simulate(figure1, { ...input, actions: [...input.actions, added] });
+    const labels = describePhases(figure1, run).map(({ label }) => label);
+    expect(labels).toEqual(['HostA fails', 'Fails over', 'Available', 'Witness fails', 'Stops']);
   });
 });
 

@@ -8,7 +8,7 @@ import { UserError, guard } from '../../infrastructure/boundary';
 import { commands } from '../../infrastructure/commands';
 import { editorOf, sameUri } from '../../infrastructure/designs';
 import type { Ending } from '../../infrastructure/disposables';
-import { fillPanel } from '../../infrastructure/page';
+import { columnOfPages, fillPanel } from '../../infrastructure/page';
 import { pageInPanel } from '../../infrastructure/panel-page';
 import type { Services } from '../../infrastructure/services';
 import { actOn } from './actions';
@@ -171,7 +171,7 @@ export function createDiagramPanel(
       // In the column of its own text, the two would cover each other.
       const column = editorOf(feed.uri)?.viewColumn;
       if (!panel.visible)
-        panel.reveal(column !== undefined && column === panel.viewColumn ? column + 1 : undefined, true);
+        panel.reveal(column !== undefined && column === panel.viewColumn ? columnOfPages() : undefined, true);
       if (!view) return;
       if (page.loaded) page.post({ type: 'view', view });
       else wantedView = view;
