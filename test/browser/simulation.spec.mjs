@@ -1,6 +1,6 @@
 // A failover as a person steps through it: by phase and by event, in the panel, the debugger and the text.
 import assert from 'node:assert/strict';
-import { debug, sessionEnded, showRun, standing, stepTo } from './driver/debugging.mjs';
+import { debug, isDebugging, sessionEnded, showRun, standing, stepTo } from './driver/debugging.mjs';
 import { openFile, typeOver } from './driver/editor.mjs';
 import { drawn, endSimulation, fromMenu, goToPhase, headline, places, shape, showPicture } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
@@ -26,6 +26,7 @@ describe('a failover', () => {
     await headline(frame, 'VM1 and VM2 stop.');
     await shape(frame, 'node:HostA', 'down').waitFor();
     await shape(frame, 'resource:VM2', 'down').waitFor();
+    await isDebugging(page).waitFor();
     assert.equal(await page.locator('.debug-toolbar').isVisible(), false);
   });
 
@@ -53,7 +54,7 @@ describe('a failover', () => {
   it('goes by single events, and back to the diagram from before', async () => {
     const { page } = window();
     const [before, here] = [await places(frame), await standing(page)];
-    assert.match((await stepTo(page, 'stepInto')).line, /physical_disk LUN1/);
+    assert.match((await stepTo(page, 'stepInto')).line, /virtual_machine "VM1"/);
     await headline(frame, 'LUN1 is online on HostB');
     await fromMenu(frame, 'Next Event');
     await headline(frame, 'VM1 Configuration comes online on HostB');

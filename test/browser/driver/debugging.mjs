@@ -25,7 +25,7 @@ export async function debug(page, action) {
 }
 
 /** @param {Page} page */
-export const isDebugging = (page) => page.locator('.statusbar.debugging');
+export const isDebugging = (page) => page.locator('.activitybar [aria-label*="active session"]').first();
 
 /** @param {Page} page */
 export const sessionEnded = (page) => isDebugging(page).waitFor({ state: 'detached' });

@@ -8,7 +8,7 @@ import { UserError, guard } from '../../infrastructure/boundary';
 import { commands } from '../../infrastructure/commands';
 import { editorOf, sameUri } from '../../infrastructure/designs';
 import type { Ending } from '../../infrastructure/disposables';
-import { columnOfPages, fillPanel } from '../../infrastructure/page';
+import { fillPanel } from '../../infrastructure/page';
 import { pageInPanel } from '../../infrastructure/panel-page';
 import type { Services } from '../../infrastructure/services';
 import { actOn } from './actions';
@@ -44,6 +44,13 @@ export interface PanelOwner {
 
 function titleOf({ path }: vscode.Uri): string {
   return `Diagram: ${path.slice(path.lastIndexOf('/') + 1).replace(/\.hacluster$/, '')}`;
+}
+
+/** In the column of its own text, the two would cover each other: the panel then moves. undefined: it stays. */
+function columnBeside(uri: vscode.Uri, { viewColumn }: vscode.WebviewPanel): vscode.ViewColumn | undefined {
+  if (viewColumn === undefined || editorOf(uri)?.viewColumn !== viewColumn) return undefined;
+  const pages = vscode.window.tabGroups.all.find(({ activeTab }) => activeTab?.input instanceof vscode.TabInputWebview);
+  return pages?.viewColumn ?? vscode.ViewColumn.Beside;
 }
 
 /** Returns `Fail node HostA` for `0s fail node HostA`. */
@@ -168,10 +175,7 @@ export function createDiagramPanel(
       page.post({ type: 'design', uri: uri.toString() });
     },
     reveal: (view) => {
-      // In the column of its own text, the two would cover each other.
-      const column = editorOf(feed.uri)?.viewColumn;
-      if (!panel.visible)
-        panel.reveal(column !== undefined && column === panel.viewColumn ? columnOfPages() : undefined, true);
+      if (!panel.visible) panel.reveal(columnBeside(feed.uri, panel), true);
       if (!view) return;
       if (page.loaded) page.post({ type: 'view', view });
       else wantedView = view;
