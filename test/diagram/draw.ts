@@ -45,8 +45,9 @@ export function stepsOf(text: string, actions: readonly string[]): readonly Diag
 }
 
 export function diagramAfter(text: string, actions: readonly string[], options: Options): Promise<Diagram> {
-  const cluster = clusterOf(text);
-  return draw(sourceInRun(cluster, [], simulate(cluster, inputOfActions(actions, '--after'))), options);
+  const design = designOf(text);
+  const run = simulate(design.cluster, inputOfActions(actions, '--after'));
+  return draw(sourceInRun(design.cluster, checkDesign(design), run), options);
 }
 
 export function stateAfter(text: string, ...actions: readonly string[]): ClusterState {

@@ -51,6 +51,19 @@ describe('the Overview', () => {
     expect(shapeOf(diagram, id).accessibleName).toContain(words);
   });
 
+  it.each([
+    [exampleText('figure1'), ['0s fail witness'], 'disk:Witness', 'failed'],
+    [sql, ['0s fail node SQL-NODE-01', '0s fail node SQL-NODE-02'], 'witness:\\\\DC01\\Witness', undefined],
+    [
+      sql.replace('{ depends_on = "FS IP Address" }', '{ depends_on = "File Data" }'),
+      ['0s fail witness'],
+      'group:Files',
+      undefined,
+    ],
+  ])('shows nothing as online that does not work, case %#', async (text, actions, id, state) => {
+    expect(shapeOf(await diagramAfter(text, actions, { view }), id).state).toBe(state);
+  });
+
   it('keeps the place that a role has left', async () => {
     const diagram = await diagramAfter(sql, ['0s fail node SQL-NODE-01'], { view });
     expect(contentOf(diagram, 'node:SQL-NODE-01')).toEqual(['SQL Server (MSSQLSERVER)']);

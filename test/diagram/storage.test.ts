@@ -48,6 +48,11 @@ describe('the Storage view', () => {
     expect(added.map(({ kind }) => kind)).toEqual(kinds);
   });
 
+  it('does not speak of paths to a storage that has failed', async () => {
+    const { sentence } = await diagramAfter(lab, ['0s fail storage Array'], { view });
+    expect(sentence.rest).not.toContain('path');
+  });
+
   it('hangs a differencing disk from its parent', async () => {
     const diagram = await diagramOf(figure1, { view, unfolded: ['contents:disk:LUN2'] });
     const [parent, child] = [shapeOf(diagram, 'file:g:\\base\\data.vhd'), shapeOf(diagram, 'file:g:\\vm2\\data.vhd')];

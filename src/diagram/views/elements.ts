@@ -70,8 +70,9 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   const assigned = input.source.sharedDisks?.get('disk', disk.name, 'owner');
   const owner = typeof assigned === 'string' ? assigned : standing.ownerOfDisk(disk);
   const first = former?.ownerOfDisk(disk);
-  const state = input.observed('disk', disk.name) ?? standing.diskState(disk);
   const isWitness = cluster.quorum?.values.witness?.key === disk.key;
+  const hasFailed = isWitness && input.observed('witness', disk.name) === 'failed';
+  const state = hasFailed ? 'failed' : (input.observed('disk', disk.name) ?? standing.diskState(disk));
   return {
     id,
     name: disk.name,

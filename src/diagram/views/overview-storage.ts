@@ -135,22 +135,22 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   if (input.cluster.nodes.all.length === 0 || (disk !== undefined && folding.storage !== true && hasQuorum))
     return undefined;
   const isWitness = witness !== undefined && disk === undefined;
-  const state = isWitness ? (input.observed('witness', witness) ?? 'online') : hasQuorum ? 'online' : 'failed';
+  const own = isWitness ? (input.observed('witness', witness) ?? 'online') : 'online';
+  // A witness that works gets no tick while the cluster has no quorum.
+  const state = hasQuorum || own !== 'online' ? own : isWitness ? undefined : 'failed';
   const id = ids.witness(witness ?? '');
   const name = !isWitness ? 'Quorum' : witnessKinds[model] === 'account' ? 'Cloud witness' : 'Witness';
   const card: Card = { ...elementCard(id, 'witness', name, state), element: input.cluster.quorum && id };
   const color = hasQuorum ? 'muted' : 'failed';
   const votes = `${present} of ${formatCount(total, 'vote')}`;
+  const place = witness === undefined ? 'no witness' : isWitness ? witness : `witness on disk “${witness}”`;
+  const description = own === 'online' ? place : `${place}: ${own}`;
   const blockOf = (width: number): Block => {
     if (folding.storage === true) return cardBlock({ ...card, bold: true, detail: votes, detailColor: color }, width);
     const inner = width - 2 * padding;
     const tally = `${votes}, ${needed} needed`;
     const lines = [
-      ...wrap(
-        witness === undefined ? 'no witness' : isWitness ? witness : `disk witness ${witness}`,
-        inner - 4,
-        detailStyle,
-      ).map((text) => ({ text, color: 'text' }) as const),
+      ...wrap(description, inner - 4, detailStyle).map((text) => ({ text, color: 'text' }) as const),
       ...wrap(tally, inner - 4, detailStyle).map((text) => ({ text, color }) as const),
     ];
     const texts = markBlock(inner, lines.length * 16 + 2, (x, y) =>

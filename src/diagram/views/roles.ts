@@ -153,7 +153,7 @@ export function rolesOf(input: ViewInput): readonly Role[] {
 
 export function resourceState(resource: Resource, role: Role, input: ViewInput): string | undefined {
   const state = input.observed('resource', resource.name) ?? input.standing.resourceState(resource);
-  return role.state === undefined && state === 'online' ? undefined : state;
+  return input.invalid.has(role.id) && state === 'online' ? undefined : state;
 }
 
 /** States in which a role holds no memory on its node. */

@@ -329,6 +329,8 @@ function summarize(disks: readonly OwnedDisk[], input: ViewInput): View['sentenc
       ? listOf(owners.map(([owner, some]) => `${owner} owns ${what(some)}`))
       : `${owners.length < nodes.all.length ? `${owners.length} of ` : ''}${nodes.all.length} nodes own ${countDisks(owned)}`;
   const used = new Set(owned.map(({ disk }) => storages.get(disk.values.storage?.key)));
+  const failed = [...used].find((storage) => storage && input.observed('storage', storage.name) === 'failed');
+  if (failed) return { lead, rest: `; ${failed.name} has failed.` };
   const cut = nodes.all.filter((node) => [...used].some((storage) => !hasPath(node, storage, input)));
   const [lacking] = cut;
   if (!lacking)

@@ -64,7 +64,7 @@ function sizesIn({ virtualMachines }: Cluster): CapacityMore['like'] {
     .toSorted((one, other) => one.memory - other.memory);
 }
 
-/** `today`: the use without a failure and without extra virtual machines, which the Placement view shows. */
+/** `today`: the use without a failure and without extra virtual machines, which the Overview shows. */
 function barOf({ node, usedMb, extraMb, freeMb }: MemoryUse, today: readonly MemoryUse[]): HostBar {
   const all = Math.max(1, usedMb + extraMb + freeMb);
   const todayMb = today.find((one) => one.node.key === node.key)?.freeMb ?? freeMb;
