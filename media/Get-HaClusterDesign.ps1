@@ -3,7 +3,7 @@
 Saves the settings of a failover cluster and its Hyper-V virtual machines as one JSON file for HA Cluster Designer.
 
 .DESCRIPTION
-Run this script as administrator on a node of the cluster. It only reads, and does not read keys, passwords or user names.
+Run this script as administrator on a node of the cluster, in Windows PowerShell. It only reads, and does not read keys, passwords or user names.
 Then create a design from the file: hacluster import FILE -o cluster.hacluster
 
 .PARAMETER Path
@@ -23,6 +23,7 @@ param(
     [switch] $Rename
 )
 $ErrorActionPreference = 'Stop'
+if ($PSVersionTable.PSEdition -eq 'Core' -and ($IsWindows -or $env:OS -eq 'Windows_NT')) { throw 'Run this in Windows PowerShell (powershell.exe): PowerShell 7 only gets copies of the objects of a cluster.' }
 # In Windows PowerShell, this type data turns lists in JSON into objects with a count.
 Remove-TypeData System.Array -ErrorAction SilentlyContinue
 
@@ -41,6 +42,7 @@ function Select-Value($From, [string[]] $Name) {
     foreach ($one in $Name) {
         $value = $From.$one
         if ($value -is [enum] -or $value -is [guid] -or $value -is [version]) { $value = [string] $value }
+        elseif ($value -is [System.Collections.ICollection]) { $value = @($value | ForEach-Object { [string] $_ }) }
         $values[$one] = $value
     }
     $values
@@ -64,7 +66,14 @@ $readNode = {
             ParentPath = $vhd.ParentPath
         }
     }
-    $vmHost = Read-Part 'Get-VMHost' { Get-VMHost }
+    # Nodes for SQL Server or files have no Hyper-V.
+    $hasHyperV = [bool] (Get-Command Get-VMHost -ErrorAction SilentlyContinue)
+    $vmHost = if ($hasHyperV) { Read-Part 'Get-VMHost' { Get-VMHost } }
+    $memory, $processors = $vmHost.MemoryCapacity, $vmHost.LogicalProcessorCount
+    if (-not $memory) {
+        $computer = Read-Part 'Win32_ComputerSystem' { Get-CimInstance -ClassName Win32_ComputerSystem }
+        $memory, $processors = $computer.TotalPhysicalMemory, $computer.NumberOfLogicalProcessors
+    }
     $processor = Read-Part 'Win32_Processor' { Get-CimInstance -ClassName Win32_Processor | Select-Object -First 1 }
     $system = Read-Part 'Win32_OperatingSystem' { Get-CimInstance -ClassName Win32_OperatingSystem }
     $partitions = @(Read-Part 'Get-Partition' { Get-Partition })
@@ -84,9 +93,9 @@ $readNode = {
             Volumes = $volumes
         }
     })
-    $machines = @(Read-Part 'Get-VM' { Get-VM })
+    $machines = @(if ($hasHyperV) { Read-Part 'Get-VM' { Get-VM } })
     $compatible = @{}
-    foreach ($one in @(Read-Part 'Get-VMProcessor' { $machines | Get-VMProcessor })) { $compatible["$($one.VMId)"] = $one.CompatibilityForMigrationEnabled }
+    foreach ($one in @(if ($machines) { Read-Part 'Get-VMProcessor' { $machines | Get-VMProcessor } })) { $compatible["$($one.VMId)"] = $one.CompatibilityForMigrationEnabled }
     $texts = foreach ($vm in $machines) {
         $drives = @(Read-Part "Disks of $($vm.Name)" { Get-VMHardDiskDrive -VM $vm } | ForEach-Object {
             $drive = [ordered] @{
@@ -120,7 +129,9 @@ $readNode = {
                 ForEach-Object { [ordered] @{ Path = $_.Path } })
         })
     }
-    $switches = @(Read-Part 'Get-VMSwitch' { Get-VMSwitch } | ForEach-Object { [ordered] @{ Name = $_.Name; SwitchType = [string] $_.SwitchType } })
+    $switches = @(if ($hasHyperV) {
+        Read-Part 'Get-VMSwitch' { Get-VMSwitch } | ForEach-Object { [ordered] @{ Name = $_.Name; SwitchType = [string] $_.SwitchType } }
+    })
     $volumes = @(Read-Part 'Get-Volume' { Get-Volume } | Where-Object { $_.DriveLetter -and [string] $_.DriveType -eq 'Fixed' } |
         ForEach-Object { [ordered] @{ Path = "$($_.DriveLetter):\"; Size = $_.Size } })
     $features = @(Read-Part 'Get-WindowsFeature' { Get-WindowsFeature -Name Failover-Clustering, Hyper-V } |
@@ -129,7 +140,7 @@ $readNode = {
     ConvertTo-Json -Compress -Depth 8 -InputObject ([ordered] @{
         Name = $env:COMPUTERNAME
         Host = [ordered] @{
-            MemoryCapacity = $vmHost.MemoryCapacity; LogicalProcessorCount = $vmHost.LogicalProcessorCount
+            MemoryCapacity = $memory; LogicalProcessorCount = $processors
             ProcessorManufacturer = $processor.Manufacturer; OsBuild = $system.BuildNumber
             Switches = $switches; LocalVolumes = $volumes; Features = $features; Updates = $updates
         }
@@ -261,12 +272,15 @@ $groups = foreach ($group in @(Get-ClusterGroup)) {
 
 # Private properties that are read. All others can contain secrets.
 $allowed = 'VmId', 'VmStoreRootPath', 'DependsOnSharedVolumes', 'OfflineAction', 'ShutdownAction', 'CheckHeartbeat', 'Address', 'SubnetMask', 'Network', 'Name',
-    'Path', 'ShareName', 'SharePath', 'AccountName', 'ServiceName', 'CommandLine', 'ScriptFilepath'
+    'PrefixLength', 'EnableDhcp', 'Path', 'ShareName', 'SharePath', 'AccountName', 'ServiceName', 'CommandLine', 'ScriptFilepath'
 # A command line without arguments.
 $program = '^\s*("[^"]*"|\S*|((?!\.(exe|com|bat|cmd)\s)[^"])+\.(exe|com|bat|cmd))\s*$'
 $disks = New-Object System.Collections.ArrayList
 function Add-Disk([string] $Resource, [string] $Owner, $Parameters) {
-    $ids = @($Parameters | Where-Object { 'DiskIdGuid', 'DiskSignature', 'VirtualDiskId' -contains $_.Name } | ForEach-Object { [string] $_.Value })
+    $ids = @($Parameters | Where-Object { 'DiskIdGuid', 'DiskSignature', 'VirtualDiskId' -contains $_.Name } | ForEach-Object {
+        # The cluster has the signature of an MBR disk as a hexadecimal text, Get-Disk as a number.
+        if ("$($_.Value)" -like '0x*') { [string] [Convert]::ToUInt32($_.Value, 16) } else { [string] $_.Value }
+    } | Where-Object { $_ -ne '0' })
     # Only the owner of a disk knows its volumes.
     $known = @($hosts | Where-Object { $_.Name -eq $Owner }) + $hosts | ForEach-Object { $_.Disks } |
         Where-Object { $_.Id -and $ids -contains $_.Id } | Select-Object -First 1
@@ -328,7 +342,7 @@ $tables = [ordered] @{
     Networks = @(Get-ClusterNetwork | ForEach-Object {
         $record = Select-Value $_ 'Name', 'Id', 'Role', 'State', 'Address'
         $record.AddressMask = [string] $_.AddressMask
-        $record.Ipv6Addresses = @($_.Ipv6Addresses | Where-Object { $_ } | ForEach-Object { [string] $_ })
+        foreach ($list in 'Ipv6Addresses', 'Ipv6PrefixLengths') { $record[$list] = @($_.$list | Where-Object { $_ } | ForEach-Object { [string] $_ }) }
         $record
     })
     NetworkInterfaces = @(Get-ClusterNetworkInterface | ForEach-Object { [ordered] @{ Node = [string] $_.Node; Network = [string] $_.Network; Address = [string] $_.Address } })
@@ -359,7 +373,7 @@ if ($Rename) {
 }
 $computer = if ($Rename) { Get-NewName $env:COMPUTERNAME 'HV' } else { $env:COMPUTERNAME }
 $head = [ordered] @{
-    At = [DateTime]::UtcNow.ToString('yyyy-MM-ddTHH:mm:ssZ', [cultureinfo]::InvariantCulture); Script = 'Get-HaClusterDesign.ps1'; ScriptVersion = '1.0.0'
+    At = [DateTime]::UtcNow.ToString('yyyy-MM-ddTHH:mm:ssZ', [cultureinfo]::InvariantCulture); Script = 'Get-HaClusterDesign.ps1'; ScriptVersion = '1.1.0'
     PowerShell = [string] $PSVersionTable.PSVersion; Computer = $computer; Culture = (Get-Culture).Name; Renamed = [bool] $Rename
 }
 

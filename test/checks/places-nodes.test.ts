@@ -26,8 +26,8 @@ const rows: readonly Row[] = [
     text: addressOf('address = "10.0.9.7"  network = «LAN»'),
     says: ['10.0.9.7 is not in 10.0.0.0/24, the subnet of network LAN'],
   },
-  { code: outside, what: 'of another kind', text: addressOf('address = "fd00:b::7"  network = «DMZ»') },
-  ...['address = "10.0.9.7"  network = DMZ', 'address = "FD00:A::7"  network = Six', 'address = "10.0.9.7"'].map(
+  { code: outside, what: 'of another kind', text: addressOf('address = "10.0.9.7"  network = «Six»') },
+  ...['address = "10.0.9.7"  network = DMZ', 'address = "fd00:b::7"  network = DMZ', 'address = "FD00:A::7"  network = Six', 'address = "10.0.9.7"'].map(
     (text): Row => ({ code: outside, what: `not with ${text}`, text: addressOf(text) }),
   ),
   { code: outside, what: 'not if the address cannot be read', text: addressOf('address = "dhcp"  network = LAN') },

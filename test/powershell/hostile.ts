@@ -92,7 +92,7 @@ group ${role} {
   owner = ${a}
   ip_address ${ip1} { address = "10.0.0.8"  network = ${lan} }
   ip_address ${ip2} { address = "10.0.0.9"  network = ${lan} }
-  network_name ${name} { depends_on = ${ip1} ${operator} ${ip2} }
+  network_name ${name} { computer_name = "ROLE"  depends_on = ${ip1} ${operator} ${ip2} }
   generic_service Spooler { service_name = "Spooler" }
   generic_application App { command_line = "C:\\Program Files\\app.exe /user:sa -p made-up" }
   generic_service ${vm2} { service_name = ${other}  depends_on = ${name} and (${ip1} or ${ip2}) }

@@ -19,6 +19,28 @@ function New-Lab($Hardware) {
     $lab
 }
 
+# Starts a lab with the hardware in a folder (lab.json), and returns the parameters for its build script.
+function Start-Lab([string] $Folder) {
+    $hardware = Get-Content -Raw -Encoding UTF8 -LiteralPath "$Folder/lab.json" | ConvertFrom-Json
+    $global:Lab = New-Lab $hardware
+    $env:COMPUTERNAME = $hardware.Hosts[0].Name
+    $parameters = @{ Disk = @{}; CreateMachines = -not $hardware.Machines }
+    foreach ($one in $hardware.Choices) { $parameters.Disk[$one.Name] = $one.UniqueId }
+    $parameters
+}
+
+# Runs a build script, and again after the commands that it asks for.
+function Build-Cluster([string] $Script, [hashtable] $Parameters) {
+    $lines = New-Object System.Collections.Generic.List[string]
+    try { & $Script @Parameters -Confirm:$false -Verbose 3>&1 4>&1 6>&1 | ForEach-Object { $lines.Add("$_") } } catch {
+        $commands = @($lines | Where-Object { $_ -match '^  (Enable-ClusterStorageSpacesDirect|New-Volume .*)$' })
+        if ($commands.Count -eq 0 -and "$_" -notmatch 'The lab fails once') { throw }
+        $commands | ForEach-Object { Invoke-Expression $_ } | Out-Null
+        & $Script @Parameters -Confirm:$false -Verbose 3> $null 4>&1 6> $null | ForEach-Object { $lines.Add("$_") }
+    }
+    $lines | Get-Step
+}
+
 # The steps that a script lists with -WhatIf. Only a transcript has them.
 function Get-Plan([string] $Script, [hashtable] $Parameters) {
     $file = "$([IO.Path]::GetTempFileName()).txt"

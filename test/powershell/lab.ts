@@ -1,4 +1,4 @@
-import { maskOf } from '../../src/interchange/export/powershell/groups';
+import { maskOf } from '../../src/interchange/export/powershell/parameters';
 import type { Cluster } from '../../src/model/cluster';
 import type { Disk, VirtualMachine } from '../../src/model/elements';
 import { localDrives } from '../../src/model/paths';
@@ -62,7 +62,7 @@ export function hardwareOf(cluster: Cluster): object {
     // Windows numbers networks in an order of its own.
     Subnets: cluster.networks.all.toReversed().map(({ values }) => ({
       Address: values.subnet?.split('/')[0],
-      Mask: maskOf(values.subnet),
+      Mask: maskOf(Number(values.subnet?.split('/')[1])),
     })),
     Choices: disks
       .filter((disk) => !isSpace(disk))
@@ -74,7 +74,8 @@ export function hardwareOf(cluster: Cluster): object {
         Volume: isSpace(disk) ? disk.name.replace(/^Cluster Virtual Disk \((.+)\)$/, '$1') : null,
         BusType: busTypes[kindOf(disk)] ?? 'Unknown',
         UniqueId: `ID${numberOf(disk)}`,
-        Guid: guidOf(numberOf(disk)),
+        // Every second disk has a master boot record.
+        ...(numberOf(disk) % 2 === 0 ? { Signature: 0xabcd1200 + numberOf(disk) } : { Guid: guidOf(numberOf(disk)) }),
         Location: `Integrated : Adapter 0 : Port 0 : Target 0 : ${disk.values.lun === undefined ? '' : `LUN ${disk.values.lun}`}`,
         Partitions: disk.values.shared_volume
           ? []

@@ -1,19 +1,17 @@
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { compareSettings, designSide, fixScript, importedSide } from '../../src/interchange/compare';
+import { compareSettings, designSide, importedSide } from '../../src/interchange/compare';
+import type { Difference } from '../../src/interchange/compare';
 import { buildScript } from '../../src/interchange/export/powershell/script';
-import { importBlocks } from '../../src/interchange/import';
-import type { ImportedBlocks } from '../../src/interchange/import';
 import { clusterOf, designOf } from '../support/design';
 import { hostileDesigns } from './hostile';
 import { hardwareOf } from './lab';
-import { isInstalled, readText, runScript } from './powershell';
+import { collector, fixScriptOf, imported, isInstalled, readText, runScript, writeFiles } from './powershell';
 
 const root = path.resolve(import.meta.dirname, '../..');
-const collector = path.join(root, 'media/Get-HaClusterDesign.ps1');
 const examples = path.join(root, 'examples');
 
 /** An example for the oldest release whose cmdlets the scripts use. */
@@ -52,10 +50,10 @@ const changes = [
     'Two" }\ndisk Archive2 { storage = iSCSI  size = 3GB  shared_volume = true  volume "C:\\ClusterStorage\\One',
   ],
   ['node_weight = 0', 'node_weight = 1'],
-  ['role = cluster_and_client', 'role = client'],
+  ['role = cluster }', 'role = none }'],
   ['same_subnet_threshold = 2', 'same_subnet_threshold = 3'],
   ['auto_failback = ', 'resiliency_period = 90s  preferred_site = Berlin  auto_failback = '],
-  ['  preferred_owners = [', '  # preferred_owners = ['],
+  ['  preferred_owners = [', '  preferred_owners = []  # ['],
   ['anti_affinity_class_names = [', 'anti_affinity_class_names = ["More", '],
   ['group Plain { ', 'group Plain { anti_affinity_class_names = ["Plain"]  '],
   ['generic_application App { ', 'generic_application App { depends_on = Spooler  '],
@@ -84,7 +82,7 @@ function changed(text: string): string {
 /** Texts that `-Rename` leaves: words of Windows, of the script and of its processor, numbers, dates, ids, subnet masks and drives. */
 const windowsWords = new RegExp(
   `^(?:${[
-    'Cluster( Group)?|Available ?Storage|Node|Site|Rack|Majority|Up|Online|Offline|Running|Off|Saved?|SCSI|VHDX|Fixed|Dynamic|Differencing',
+    'Cluster( Group)?|Available ?Storage|Node|Site|Rack|Majority|AlwaysIsolate|None|ClusterAndClient|Up|Online|Offline|Running|Off|Saved?|SCSI|VHDX|Fixed|Dynamic|Differencing',
     'Virtual ?Machine( Configuration)?|Physical Disk|Network Name|IP Address|File (Share|Server)|Generic \\w+|(File Share|Cloud) Witness',
     'iSCSI|Fibre Channel|SAS|Unknown|External|(Same|Different)\\w+|Hyper-V|Failover-Clustering|GenuineIntel|KB\\d+|hacluster-collected/1',
     'Get-HaClusterDesign\\.ps1|th-TH|[\\d.]*|[\\d-]+T[\\d:]+Z|255[\\d.]+|[A-Z]:\\\\|(\\\\\\\\\\?\\\\Volume)?\\{?[\\da-f]{8}-[\\da-f-]{27}\\}?\\\\?',
@@ -126,10 +124,12 @@ afterAll(() => {
 
 const read = (...names: readonly string[]): string => readText(folder, ...names);
 
-function imported(text: string): ImportedBlocks {
-  const files = [{ name: 'cluster.json', bytes: new TextEncoder().encode(text) }];
-  const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
-  return importBlocks(files, { decode, cluster: undefined, hosts: undefined });
+/** Settings for which a new cluster can have other values than the language. */
+const usual = new Set(['same_subnet_threshold', 'restart_period', 'retry_period_on_failure', 'check_heartbeat']);
+
+/** Whether a difference is one that the scripts should have removed. */
+function isReal({ verdict, setting = '', fix = '' }: Difference): boolean {
+  return verdict !== 'unknown' && !(usual.has(setting) && fix.startsWith('# The design does not state this'));
 }
 
 /** One start of PowerShell builds and collects all designs: starting it takes longer than a design. */
@@ -137,22 +137,15 @@ describe.runIf(isInstalled)('in PowerShell', () => {
   beforeAll(() => {
     for (const [name, text] of designs) {
       const design = designOf(text);
-      mkdirSync(path.join(folder, name));
-      // The tests change nothing that needs an administrator.
-      const script = buildScript(design).text.replace('#Requires -RunAsAdministrator', '');
-      writeFileSync(path.join(folder, name, 'build.ps1'), script);
       const [changedSide, side] = [designSide(clusterOf(changed(text))), designSide(design.cluster)];
-      for (const [file, sides] of [
-        ['fixes.ps1', [changedSide, side]],
-        ['back.ps1', [side, changedSide]],
-      ] as const) {
-        const fixes = fixScript(...sides, compareSettings(...sides)).replace('#Requires -RunAsAdministrator', '');
-        writeFileSync(path.join(folder, name, file), fixes);
-      }
       const hardware = hardwareOf(design.cluster);
       const isEmpty = ['three-node-lab.hacluster', 'new machines'].includes(name);
-      const present = isEmpty ? { ...hardware, Machines: [], Vhds: [] } : hardware;
-      writeFileSync(path.join(folder, name, 'lab.json'), JSON.stringify(present));
+      writeFiles(path.join(folder, name), {
+        'build.ps1': buildScript(design).text,
+        'fixes.ps1': fixScriptOf(changedSide, side),
+        'back.ps1': fixScriptOf(side, changedSide),
+        'lab.json': JSON.stringify(isEmpty ? { ...hardware, Machines: [], Vhds: [] } : hardware),
+      });
     }
     const { status, stderr } = runScript('run.ps1', folder, collector);
     expect([status, stderr]).toEqual([0, '']);
@@ -175,14 +168,16 @@ describe.runIf(isInstalled)('in PowerShell', () => {
     });
     const { Planned, Run } = JSON.parse(read(name, 'result.json')) as Record<'Planned' | 'Run', readonly string[]>;
     // The steps for Storage Spaces Direct depend on what the administrator does in between.
-    if (!text.includes('storage_spaces_direct')) expect(Planned).toEqual([...new Set(Run)]);
+    // Before the cluster exists, -WhatIf cannot know which of the stated values Windows has anyway.
+    if (!text.includes('storage_spaces_direct'))
+      expect(Planned.filter((step) => Run.includes(step) || !/ = | - depends on /.test(step))).toEqual([...new Set(Run)]);
     const { same, differences } = compareSettings(
       designSide(clusterOf(text)),
       importedSide(imported(read(name, 'collected.json'))),
     );
     expect(
       differences
-        .filter(({ verdict }) => verdict !== 'unknown')
+        .filter(isReal)
         .map(({ subject, setting, a, b }) => [subject.name, setting, a, b]),
     ).toEqual([]);
     expect(same).toBeGreaterThan(20);
@@ -196,7 +191,7 @@ describe.runIf(isInstalled)('in PowerShell', () => {
     const design = designSide(clusterOf(changed(text)));
     const [before, afterWhatIf, after] = ['collected.json', 'unchanged.json', 'fixed.json'].map((file) =>
       compareSettings(design, importedSide(imported(read(name, file))))
-        .differences.filter(({ verdict }) => verdict !== 'unknown')
+        .differences.filter(isReal)
         .map(({ subject, setting, fix }) => [subject.name, setting, fix]),
     );
     expect(before?.length).toBeGreaterThanOrEqual(changes.length);

@@ -23,27 +23,20 @@ function Find-NewSyntax([string] $File) {
 }
 ConvertTo-Json -InputObject @(Find-NewSyntax $Collector) | Set-Content -Encoding UTF8 -LiteralPath "$Folder/collector.json"
 
+function Get-Failure([string] $Script) {
+    try { & $Script -CreateMachines -Confirm:$false 3>&1 | ForEach-Object { "$_" } | Where-Object { $_ -like 'Failed:*' } } catch { "$_" }
+}
+
 foreach ($case in Get-ChildItem -LiteralPath $Folder -Directory | Sort-Object Name) {
     $result = [ordered] @{ Error = $null; NewSyntax = @(Find-NewSyntax "$case/build.ps1") + @(Find-NewSyntax "$case/fixes.ps1") }
     try {
-        $hardware = Get-Content -Raw -Encoding UTF8 -LiteralPath "$case/lab.json" | ConvertFrom-Json
-        $global:Lab = New-Lab $hardware
-        $env:COMPUTERNAME = $hardware.Hosts[0].Name
-        $build = @{ Disk = @{}; CreateMachines = -not $hardware.Machines }
-        foreach ($one in $hardware.Choices) { $build.Disk[$one.Name] = $one.UniqueId }
+        $build = Start-Lab $case
         $result.Planned = @(Get-Plan "$case/build.ps1" $build)
         $result.BuiltByWhatIf = [bool] $global:Lab.Cluster
         $result.NeedlessQuestions = $global:Lab.Questions
         # The next run has to create the same virtual machine again.
         $global:Lab.FailOnce = $build.CreateMachines
-        $lines = New-Object System.Collections.Generic.List[string]
-        try { & "$case/build.ps1" @build -Confirm:$false -Verbose 3>&1 4>&1 6>&1 | ForEach-Object { $lines.Add("$_") } } catch {
-            $commands = @($lines | Where-Object { $_ -match '^  (Enable-ClusterStorageSpacesDirect|New-Volume .*)$' })
-            if ($commands.Count -eq 0 -and "$_" -notmatch 'The lab fails once') { throw }
-            $commands | ForEach-Object { Invoke-Expression $_ }
-            & "$case/build.ps1" @build -Confirm:$false -Verbose 3> $null 4>&1 6> $null | ForEach-Object { $lines.Add("$_") }
-        }
-        $result.Run = @($lines | Get-Step)
+        $result.Run = @(Build-Cluster "$case/build.ps1" $build)
         $questions = $global:Lab.Questions
         $result.Second = "$(& "$case/build.ps1" @build -Confirm:$false 3>&1 6>&1)"
         $result.NeedlessQuestions += $global:Lab.Questions - $questions
@@ -53,10 +46,11 @@ foreach ($case in Get-ChildItem -LiteralPath $Folder -Directory | Sort-Object Na
         & $Collector -Path "$case/renamed.json" -Rename 3> $null 6> $null
         & "$case/fixes.ps1" -CreateMachines -WhatIf 6> $null
         & $Collector -Path "$case/unchanged.json" 6> $null
-        $result.Failed = @(& "$case/fixes.ps1" -CreateMachines -Confirm:$false 3>&1 | ForEach-Object { "$_" })
-        & "$case/fixes.ps1" -CreateMachines -Confirm:$false 3> $null
+        $result.Failed = @(Get-Failure "$case/fixes.ps1")
+        # A second run must do no harm. It fails if it would add a group again.
+        try { & "$case/fixes.ps1" -CreateMachines -Confirm:$false 3> $null } catch { if ("$_" -notlike 'Steps that failed*') { throw } }
         & $Collector -Path "$case/fixed.json" 6> $null
-        $result.Failed += @(& "$case/back.ps1" -CreateMachines -Confirm:$false 3>&1 | ForEach-Object { "$_" })
+        $result.Failed += @(Get-Failure "$case/back.ps1")
         & $Collector -Path "$case/back.json" 6> $null
     } catch {
         $result.Error = "$_ $($_.ScriptStackTrace)"

@@ -26,6 +26,7 @@ const settings: Readonly<Record<string, string>> = {
   'quorum witness': 'The design has no witness for its quorum model. Add it there.',
   'network subnet': adapters,
   'network speed': adapters,
+  'network role': 'Windows does not support the role client. Use cluster_and_client in the design.',
   'network virtual_switches':
     'Connect the virtual switches to adapters in this network with Set-VMSwitch, one host after the other: it interrupts their network.',
   'node memory': hardware,
@@ -55,9 +56,11 @@ const settings: Readonly<Record<string, string>> = {
   'vhd kind':
     'Convert the disk to a new file with Convert-VHD while the virtual machine is off, and give it the name of the old one. Check it before you delete that.',
   'storage_class supports': 'This is a property of the storage software. Update it, or correct the design.',
+  'ip_address address': 'IPv4 and IPv6 addresses are different types of resources. Add another one, or correct the design.',
+  'ip_address prefix_length': 'The design has no address that this length fits. Correct the design.',
   'resource type': 'The type of a resource cannot change. Create it again, or correct the design.',
   depends_on:
-    'Set the dependencies in Failover Cluster Manager: commands cannot name a resource with brackets in its name.',
+    'Set the dependencies in Failover Cluster Manager: commands cannot name a file share, or a resource with brackets in its name.',
 };
 
 /** Settings of virtual machines that only clustered ones have. */
@@ -69,6 +72,7 @@ const elements: Readonly<Record<string, string>> = {
   storage: 'Connect the nodes to this storage. Windows finds its disks itself.',
   volume:
     'Format the disk, and give the volume this path. Formatting deletes what is on a disk, so no command does it.',
+  file_share: 'Create the share with New-SmbShare -ScopeName. It is not a resource of the cluster.',
   workload: 'This is inside a virtual machine. Install the application there.',
   guest_cluster: 'This is inside virtual machines. Create the cluster there.',
   nlb_cluster: 'This is inside virtual machines. Create the cluster there.',
@@ -91,6 +95,15 @@ export function changeByHand({ kind }: ComparedElement, setting: string): string
   const text =
     settings[`${kind} ${setting}`] ?? settings[setting] ?? (kind === 'virtual_machine' ? clusteredOnly : undefined);
   return text && `# ${text}`;
+}
+
+export const changeShare = '# A file share is not a resource of the cluster. Change it with the cmdlets for SMB shares.';
+
+export const checkName = '# An import has made up this name. Correct it in the design, and remove assumed.';
+
+/** Turns commands into comments, after the reason why no script runs them. */
+export function commentedOut(reason: string, commands: string): string {
+  return [reason, ...commands.split('\n')].map((line) => `# ${commentText(line)}`).join('\n');
 }
 
 export const changeInside = '# This is inside virtual machines. Change it there.';

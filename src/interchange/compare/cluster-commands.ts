@@ -1,7 +1,7 @@
 import { versions } from '../../language/schema/version';
 import { ruleTypes } from '../export/powershell/script';
 import { literal, literals } from '../export/powershell/text';
-import { changesIn, exchangeNames, namesIn, setOwners, unlessExists } from './command';
+import { changesIn, exchangeNames, findNetwork, namesIn, refName, setOwners, unlessExists } from './command';
 import type { Command } from './command';
 import type { ComparedElement } from './elements';
 
@@ -34,11 +34,8 @@ const leaveDomain: Command = (_, __, { name }) => `Set-ClusterFaultDomain -Name 
 const renameDomain: Command = (_, name, real) => `Set-ClusterFaultDomain -Name ${literal(real.name)} -NewName ${name}`;
 
 /** Renames a network, which is found by its address. */
-const renameNetwork: Command = (_, name, { values }, designed) => {
-  const address = String(values['subnet']).split('/')[0] ?? '';
-  const found = `Get-ClusterNetwork | Where-Object Address -eq ${literal(address)}`;
-  return exchangeNames(found, 'Get-ClusterNetwork', name, literal(`${designed.name} (${address})`));
-};
+const renameNetwork: Command = (_, name, real, designed) =>
+  exchangeNames(findNetwork(real), 'Get-ClusterNetwork', name, literal(`${designed.name} (${String(real.values['subnet'])})`));
 
 /** Exchanges the names of two Cluster Shared Volumes, which are found by their folders. */
 export function exchangeDisks({ name }: ComparedElement, folder: string): string {
@@ -47,9 +44,9 @@ export function exchangeDisks({ name }: ComparedElement, folder: string): string
 }
 
 /** The site or rack around an element. */
-function domainOf({ values }: ComparedElement): string | undefined {
-  const domain = values['rack'] ?? values['site'];
-  return typeof domain === 'object' && domain !== null && 'name' in domain ? literal(String(domain.name)) : undefined;
+export function domainOf({ values }: ComparedElement): string | undefined {
+  const name = refName(values['rack'] ?? values['site']);
+  return name === undefined ? undefined : literal(name);
 }
 
 function newDomain(type: string): (designed: ComparedElement) => string {
@@ -63,45 +60,30 @@ function newDomain(type: string): (designed: ComparedElement) => string {
 export const additions: Readonly<Record<string, (designed: ComparedElement) => string>> = {
   site: newDomain('Site'),
   rack: newDomain('Rack'),
+  // A node gets its rack before it joins: Storage Spaces Direct takes its drives at once (Microsoft, Adding servers or drives).
   node: (node) => {
-    const around = domainOf(node);
-    const place = around === undefined ? '' : `\n${setDomain('', around, node, node)}`;
-    return `Add-ClusterNode -Name ${literal(node.name)} -NoStorage${place}`;
+    const [name, around] = [literal(node.name), domainOf(node)];
+    const create = unlessExists('Get-ClusterFaultDomain', node.name, [`New-ClusterFaultDomain -Name ${name} -FaultDomainType Node -ErrorAction Stop`]);
+    const place = around === undefined ? [] : [create, `${setDomain('', around, node, node)} -ErrorAction Stop`];
+    return [...place, `Add-ClusterNode -Name ${name} -NoStorage`].join('\n');
   },
 };
+
+export function ruleTypeOf({ values }: ComparedElement): string {
+  return new Map(Object.entries(ruleTypes)).get(String(values['kind'])) ?? '';
+}
 
 /** Commands for a new affinity rule. */
 export function newRule(rule: ComparedElement): string {
   const object = `Get-ClusterAffinityRule | Where-Object Name -eq ${literal(rule.name)}`;
-  const type = new Map(Object.entries(ruleTypes)).get(String(rule.values['kind'])) ?? '';
   return unlessExists('Get-ClusterAffinityRule', rule.name, [
-    `New-ClusterAffinityRule -Name ${literal(rule.name)} -RuleType ${type}`,
+    `New-ClusterAffinityRule -Name ${literal(rule.name)} -RuleType ${ruleTypeOf(rule)}`,
     `${object} | Add-ClusterGroupToAffinityRule -Groups ${literals(namesIn(rule, 'groups'))}`,
     `${object} | Set-ClusterAffinityRule -Enabled 1`,
   ]);
 }
 
-/** A rule cannot change its type, so another one takes its place. If that fails, the old rule returns. */
-const replaceRule: Command = (object, _, { name }, designed) => {
-  const type = new Map(Object.entries(ruleTypes)).get(String(designed.values['kind'])) ?? '';
-  return [
-    `$rule = ${object}`,
-    '$create = { param($type, $groups)',
-    `    New-ClusterAffinityRule -Name ${literal(name)} -RuleType $type`,
-    `    ${object} | Add-ClusterGroupToAffinityRule -Groups $groups`,
-    `    ${object} | Set-ClusterAffinityRule -Enabled 1`,
-    '}',
-    '$rule | Remove-ClusterAffinityRule -Confirm:$false',
-    `try { & $create ${type} ${literals(namesIn(designed, 'groups'))} } catch {`,
-    `    ${object} | Remove-ClusterAffinityRule -Confirm:$false`,
-    '    & $create $rule.RuleType $rule.Groups',
-    '    throw',
-    '}',
-  ].join('\n');
-};
-
-const setRuleGroups: Command = (object, value, real, designed) => {
-  if (designed.values['kind'] !== real.values['kind']) return replaceRule(object, value, real, designed);
+const setRuleGroups: Command = (object, _, real, designed) => {
   const { added, removed } = changesIn(designed, real, 'groups');
   return [
     ...(added.length > 0 ? [`${object} | Add-ClusterGroupToAffinityRule -Groups ${literals(added)}`] : []),
@@ -109,9 +91,15 @@ const setRuleGroups: Command = (object, value, real, designed) => {
   ].join('\n');
 };
 
+/** Only virtual machines that run can move live, and any other move would stop those that do. */
 export const moveGroup: Command = (object, node, { inner }) =>
   inner.some(({ kind }) => kind === 'virtual_machine')
-    ? `${object} | Move-ClusterVirtualMachineRole -Node ${node} -MigrationType Live`
+    ? [
+        `$group = ${object}`,
+        "if ('Online', 'Offline' -notcontains [string] $group.State) { throw \"Group $group is $($group.State). Move it yourself.\" }",
+        `if ([string] $group.State -eq 'Online') { $group | Move-ClusterVirtualMachineRole -Node ${node} -MigrationType Live }`,
+        `if ([string] $group.State -eq 'Offline') { $group | Move-ClusterGroup -Node ${node} }`,
+      ].join('\n')
     : `${object} | Move-ClusterGroup -Node ${node}`;
 
 const setNodeState: Command = (object, _, real, { values }) => {
@@ -215,7 +203,7 @@ export const commands: Readonly<Record<string, Command>> = {
   'group preferred_site': setSite,
   'group anti_affinity_class_names': setClasses,
   'group starts_after': startAfter,
-  'affinity_rule kind': replaceRule,
+  'affinity_rule kind': (object, _, __, designed) => `${object} | Set-ClusterAffinityRule -RuleType ${ruleTypeOf(designed)}`,
   'affinity_rule groups': setRuleGroups,
 };
 
@@ -225,7 +213,7 @@ const unset =
   (object) =>
     `(${object}).${property} = 4294967295`;
 
-/** Commands for settings that the cluster has and the design leaves out. */
+/** Commands for settings that the cluster has and the design has empty or leaves out. */
 export const clearing: Readonly<Record<string, Command>> = {
   'cluster preferred_site': (object) => `(${object}).PreferredSite = ''`,
   'node site': leaveDomain,

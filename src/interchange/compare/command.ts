@@ -1,6 +1,14 @@
 import { literal } from '../export/powershell/text';
 import type { ComparedElement } from './elements';
 
+/** What to do about a difference. */
+export interface Fix {
+  /** Commands, or comments that say what to do by hand. */
+  readonly text: string;
+  /** Whether the commands have worked, as an expression in the script. It can use their variables. */
+  readonly check?: string | undefined;
+}
+
 /** Writes a command from the one that returns the element of the cluster, the value in the design, and the element on both sides. */
 export type Command = (object: string, value: string, real: ComparedElement, designed: ComparedElement) => string;
 
@@ -32,6 +40,37 @@ const wildcards = /[*?[\]`]/;
 export function find(cmdlet: string, name: string): string {
   const text = literal(name);
   return wildcards.test(name) ? `${cmdlet} | Where-Object Name -eq ${text}` : `${cmdlet} -Name ${text}`;
+}
+
+/** The command that returns a virtual machine, on whichever node it is. */
+export function machineNamed(name: string, nodes = '(Get-ClusterNode | ForEach-Object Name)'): string {
+  return `Get-VM -ComputerName ${nodes} | Where-Object Name -eq ${literal(name)}`;
+}
+
+/**
+ * The command that returns a resource of a virtual machine by its type: the name depends on the language of Windows and on the tool that has
+ * created it. `machine`: the name of the virtual machine, if its group has several.
+ */
+export function findMachineResource(group: string, type: string, machine: string | undefined): string {
+  const all = `${find('Get-ClusterGroup', group)} | Get-ClusterResource | Where-Object ResourceType -like ${literal(type)}`;
+  if (machine === undefined) return all;
+  return `${all} | Where-Object { [guid] ($_ | Get-ClusterParameter -Name VmId).Value -eq (${machineNamed(machine)}).Id }`;
+}
+
+/** The command that returns a network by its address, which says more than its name. */
+export function findNetwork({ values }: ComparedElement): string {
+  const address = String(values['subnet']).split('/')[0] ?? '';
+  return `Get-ClusterNetwork | Where-Object ${address.includes(':') ? 'Ipv6Addresses -contains' : 'Address -eq'} ${literal(address)}`;
+}
+
+/** The name of the element that an attribute refers to. */
+export function refName(value: unknown): string | undefined {
+  return typeof value === 'object' && value !== null && 'name' in value ? String(value.name) : undefined;
+}
+
+/** The text of an attribute that is a path. */
+export function pathText(path: unknown): string {
+  return typeof path === 'object' && path !== null && 'text' in path ? String(path.text) : '';
 }
 
 export function setOwners(object: string, nodes: string): string {

@@ -1,10 +1,12 @@
 import type { Edit, Place } from '../../language/finding';
 import type { BlockName } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
+import { isStated } from '../../model/stated';
 import { properties } from '../export/powershell/settings';
 import { adoptElement, adoptSetting } from './adopt';
 import { adoptionOf } from './adopted-text';
 import type { Adoption } from './adopted-text';
+import type { Fix } from './command';
 import { elementsOf, isCheckpoint } from './elements';
 import type { ComparedElement } from './elements';
 import { fixOf } from './fix';
@@ -46,6 +48,8 @@ export interface Difference {
   readonly places: { readonly a: Place | undefined; readonly b: Place | undefined };
   /** PowerShell that makes the real cluster as designed; undefined if there is none. */
   readonly fix: string | undefined;
+  /** A PowerShell expression for the script that says whether the fix has worked; undefined if it is a comment. */
+  readonly check: string | undefined;
   /** The edit that makes the first side say what the second one has; undefined if that is more than a change of one element. */
   readonly adoption: Edit | undefined;
 }
@@ -74,7 +78,7 @@ const notImported: ReadonlySet<string> = new Set(['guest_cluster', 'nlb_cluster'
 const open: ReadonlySet<string> = new Set([
   'processors', 'processor_vendor', 'features', 'updates', 'local_volumes', 'virtual_switches', 'site', 'rack', 'subnet',
   'lun', 'size', 'guid', 'guid_on', 'guest_os', 'address', 'network', 'service_name', 'command_line', 'script_file_path',
-  'path', 'type', 'configuration_path', 'memory', 'storage',
+  'path', 'type', 'configuration_path', 'memory', 'storage', 'prefix_length', 'computer_name',
 ]); // prettier-ignore
 
 /** Settings of a virtual machine that it only has in a group. */
@@ -199,13 +203,21 @@ export function designAndReal(a: Side, b: Side): readonly [design: 0 | 1, real: 
   return a.snapshot && !b.snapshot ? [1, 0] : [0, 1];
 }
 
-function fixFor({ a, b, others }: Context, pair: Pair, around: Both | undefined, found: Found): string | undefined {
+/** Whether a side says what an attribute is, as opposed to having its default. */
+function states({ cluster, snapshot }: Side, element: ComparedElement, attribute: string): boolean {
+  if (snapshot) return snapshot.states(element, attribute);
+  return element.source !== undefined && isStated(cluster, { ...element, ...element.source }, attribute);
+}
+
+function fixFor({ a, b, others }: Context, pair: Pair, around: Both | undefined, found: Found): Fix | undefined {
   const { setting, verdict } = found;
   const [design, real] = designAndReal(a, b);
   const value = ([found.a, found.b] as const)[design];
   if (verdict === 'unknown' || (value === null && momentary.has(setting ?? ''))) return undefined;
+  const side = ([a, b] as const)[design];
   return fixOf({
-    design: ([a, b] as const)[design].cluster,
+    design: side.cluster,
+    states: (element, attribute) => momentary.has(attribute) || states(side, element, attribute),
     cluster: ([a, b] as const)[real].cluster,
     realNames: others[design],
     setting,
@@ -281,6 +293,7 @@ export function compareSettings(a: Side, b: Side): Comparison {
       return;
     }
     const element = nameOf(left ?? right);
+    const fix = fixFor(context, pair, around, found);
     (isState ? state : differences).push({
       setting,
       a: one,
@@ -289,7 +302,8 @@ export function compareSettings(a: Side, b: Side): Comparison {
       subject: around ? nameOf(around[0]) : element,
       part: around && element,
       places: { a: placeOf(left, setting), b: placeOf(right, setting) },
-      fix: fixFor(context, pair, around, found),
+      fix: fix?.text,
+      check: fix?.check,
       adoption: adoptionFor(context, pair, found, place),
     });
   };

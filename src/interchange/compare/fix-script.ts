@@ -1,7 +1,11 @@
-import { requiredModules } from '../export/powershell/script';
+/** Writes the fixes of a comparison as one script, in an order that works. It reads back each step, and ends with an error if one has failed. */
+import type { Cluster } from '../../model/cluster';
+import type { Dependency } from '../../model/values';
+import { firstCommands, readBackFunctions, requirements } from '../export/powershell/preamble';
 import { commentText, literal, scriptText } from '../export/powershell/text';
 import { designAndReal } from './compare';
 import type { Comparison, Difference, NamedElement, Side } from './compare';
+import { oldestRelease } from './releases';
 import type { ShownValue } from './setting';
 import { unnamed } from './snapshot';
 
@@ -33,17 +37,77 @@ function rankOf({ fix = '#', setting, subject, part }: Difference): number {
   if (fix.startsWith('#')) return 8;
   if (setting === 'name')
     return part?.kind === 'vhd' ? 5 : part || subject.kind === 'virtual_machine' ? 6 : subject.kind === 'group' ? 7 : 1;
-  if (setting === undefined) return 2;
+  if (setting === undefined) return subject.kind === 'affinity_rule' ? 3 : 2;
   if (subject.kind === 'disk' || subject.kind === 'network' || part?.kind === 'physical_disk') return 0;
   if (subject.kind === 'node' && setting === 'virtual_switches') return 1;
-  if (setting === 'auto_failback') return fix.endsWith(' = 0') ? 2 : 4;
+  if (setting === 'auto_failback') return fix.endsWith(' = 0') ? 1 : 4;
   return 3;
 }
 
-function stepLines(fix: string, titles: readonly string[]): readonly string[] {
-  if (fix.startsWith('#')) return [...titles.map((title) => `# ${title}`), fix];
-  return [`Step ${literal(titles.join('; '))} {`, ...fix.split('\n').map((line) => `    ${line}`), '}'];
+function providersIn(dependency: Dependency | undefined): readonly string[] {
+  if (!dependency) return [];
+  return dependency.kind === 'resource' ? [dependency.ref.key] : dependency.operands.flatMap(providersIn);
 }
+
+/** The length of the longest chain of what an element needs. A cycle ends it. */
+function depthsOf(needs: (key: string) => readonly string[]): (key: string) => number {
+  const known = new Map<string, number>();
+  const depthOf = (key: string): number => {
+    if (!known.has(key)) {
+      known.set(key, 0);
+      known.set(key, Math.max(0, ...needs(key).map((other) => depthOf(other) + 1)));
+    }
+    return known.get(key) ?? 0;
+  };
+  return depthOf;
+}
+
+/** The order within a rank: a new resource or group follows those that it needs, and RetryPeriodOnFailure is never below RestartPeriod. */
+function orderIn(design: Cluster, real: Cluster): (difference: Difference) => number {
+  const ofGroup = depthsOf((key) => (design.groups.get(key)?.values.starts_after ?? []).map((one) => one.key));
+  const ofResource = depthsOf((key) => {
+    const resource = design.resources.get(key);
+    // A configuration comes with its virtual machine.
+    if (resource?.kind === 'virtual_machine_configuration')
+      return (design.groups.get(resource.group)?.resources ?? []).filter(({ kind }) => kind === 'virtual_machine').map((one) => one.key);
+    return providersIn(resource?.values.depends_on).filter((other) => design.resources.get(other)?.kind !== 'virtual_machine_configuration');
+  });
+  return ({ setting, subject, part }) => {
+    if (setting === 'retry_period_on_failure') {
+      const [from, to] = [real, design].map(({ resources }) => resources.get(part?.name.toLowerCase())?.values.retry_period_on_failure);
+      return Number(to) > Number(from) ? -1 : 1;
+    }
+    if (setting !== undefined || subject.kind !== 'group') return 0;
+    return part ? ofResource(part.name.toLowerCase()) : ofGroup(subject.name.toLowerCase());
+  };
+}
+
+/** The differences with the same fix. */
+interface Step {
+  readonly titles: string[];
+  readonly checks: Set<string>;
+}
+
+function stepLines(fix: string, { titles, checks }: Step): readonly string[] {
+  if (fix.startsWith('#')) return [...titles.map((title) => `# ${title}`), fix];
+  const indented = (text: string): readonly string[] => text.split('\n').map((line) => `    ${line}`);
+  const check = [...checks].map((one) => (checks.size > 1 ? `(${one})` : one)).join(' -and\n');
+  return [`Step ${literal(titles.join('; '))} {`, ...indented(fix), '} {', ...indented(check), '}'];
+}
+
+const stepFunction = String.raw`
+# The cmdlets do not all have -WhatIf, so this function asks. If a step fails, the others still run.
+function Step([string] $What, [scriptblock] $Do, [scriptblock] $Check) {
+    if (-not $PSCmdlet.ShouldProcess($cluster, $What)) { return }
+    try {
+        . $Do | Out-Null
+        Confirm-Result $Check
+    } catch {
+        $script:failed++
+        Write-Warning "Failed: $What - $_"
+    }
+}
+`.trim();
 
 /** Writes a script that makes the real cluster as designed, step by step. `files`: the names of both sides, for the heading. */
 export function fixScript(a: Side, b: Side, { differences }: Comparison, files: readonly string[] = []): string {
@@ -60,40 +124,40 @@ export function fixScript(a: Side, b: Side, { differences }: Comparison, files: 
   const unknown = differences
     .filter(({ verdict }) => verdict === 'unknown')
     .map((one) => `# - ${commentText([one.setting ?? [], elementOf(one)].flat().join(' of '))}`);
-  const steps = new Map<string, string[]>();
-  for (const one of differences.toSorted((left, right) => rankOf(left) - rankOf(right))) {
-    const { fix, verdict } = one;
+  const sides = [a.cluster, b.cluster] as const;
+  const version = oldestRelease(...sides);
+  const orderOf = orderIn(sides[design], sides[real]);
+  const steps = new Map<string, Step>();
+  for (const one of differences.toSorted((left, right) => rankOf(left) - rankOf(right) || orderOf(left) - orderOf(right))) {
+    const { fix, verdict, check = '$false' } = one;
     if (fix === undefined || verdict === 'unknown') continue;
-    const titles = steps.get(fix) ?? [];
-    titles.push(commentText(titleOf(one)));
-    steps.set(fix, titles);
+    const step = steps.get(fix) ?? { titles: [], checks: new Set() };
+    step.titles.push(commentText(titleOf(one)));
+    step.checks.add(check);
+    steps.set(fix, step);
   }
   return scriptText([
     `# Makes the failover cluster ${commentText(name)} as designed${file === undefined ? '' : ` in ${commentText(file)}`}. Written by HA Cluster Designer.`,
     '#',
-    '# Run this script as administrator on one of the nodes. With -WhatIf, it only lists its steps. It asks before each step, unless you add',
-    '# -Confirm:$false. It only creates virtual machines with -CreateMachines.',
+    '# Run this script as administrator in Windows PowerShell on one of the nodes. With -WhatIf, it only lists its steps. It asks before each',
+    '# step, unless you add -Confirm:$false. It changes only what the design states, and only creates virtual machines with -CreateMachines.',
     '',
-    '#Requires -Version 5.1',
-    '#Requires -RunAsAdministrator',
-    requiredModules([a.cluster, b.cluster]),
+    ...requirements(sides, version),
     '',
     "[CmdletBinding(SupportsShouldProcess = $true, ConfirmImpact = 'High')]",
     'param([switch] $CreateMachines)',
-    "$ErrorActionPreference = 'Stop'",
+    ...firstCommands(version),
     `$cluster = ${literal(name)}`,
     "if ((Get-Cluster).Name -ne $cluster) { throw 'This computer does not belong to the cluster.' }",
-    '$failed = @()',
+    '$failed = 0',
     '',
-    '# The cmdlets do not all have -WhatIf, so this function asks. If a step fails, the others still run.',
-    'function Step([string] $What, [scriptblock] $Do) {',
-    '    if (-not $PSCmdlet.ShouldProcess($cluster, $What)) { return }',
-    '    try { & $Do | Out-Null } catch { $script:failed += "$What - $_" }',
-    '}',
-    ...[...steps].flatMap(([fix, titles]) => ['', ...stepLines(fix, titles)]),
+    readBackFunctions,
+    '',
+    stepFunction,
+    ...[...steps].flatMap(([fix, step]) => ['', ...stepLines(fix, step)]),
     ...(unknown.length > 0 ? ['', '# Not compared, because the input does not contain it:', ...unknown] : []),
     '',
-    'foreach ($one in $failed) { Write-Warning "Failed: $one" }',
+    'if ($failed) { throw "Steps that failed: $failed. See the warnings, correct the causes, and compare again." }',
     '',
   ]);
 }

@@ -1,15 +1,18 @@
+/** Chooses what to do about a difference: commands and their read-back, or a comment. Commands only change what the design states. */
 import { blockSchema } from '../../language/schema/schema';
 import { versions } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
-import { modelOf } from '../../model/quorum';
-import { dependenciesOf, parameterNames, parametersOf } from '../export/powershell/groups';
+import { isAssumed } from '../../model/stated';
+import { hasAssumedName } from '../export/powershell/groups';
 import { sharingOf } from '../export/powershell/new-machine';
-import { quorumCommands } from '../export/powershell/script';
+import { isIpv6, statedParameters } from '../export/powershell/parameters';
+import { quorumChange } from '../export/powershell/quorum';
 import { hashtable, properties, propertyOf } from '../export/powershell/settings';
 import { literal, literals } from '../export/powershell/text';
-import { addByHand, addVolumeFirst, changeByHand, changeInside, clearByHand, mergeByHand } from './by-hand';
+import { addByHand, addVolumeFirst, changeByHand, changeInside, changeShare, checkName, clearByHand, commentedOut, mergeByHand } from './by-hand';
 import { additions, clearing, cmdlets, commands, exchangeDisks, moveGroup, newRule } from './cluster-commands';
-import { changesIn, find, namesIn, setOwners } from './command';
+import { changesIn, find, findMachineResource, namesIn, refName, setOwners } from './command';
+import type { Fix } from './command';
 import { configurationKey, isCheckpoint } from './elements';
 import type { ComparedElement } from './elements';
 import {
@@ -18,21 +21,24 @@ import {
   clearBounds,
   createMachine,
   machineCommands,
-  machineNamed,
   machineOutside,
 } from './machine-commands';
 import { missingVolume, pathAttributes } from './missing-volume';
 import { newDisk } from './new-disk';
-import { newGroup, newResource } from './new-group';
+import { newGroup, newResource, realDependencies } from './new-group';
 import { nameIn, pathIn } from './other-names';
 import type { OtherNames } from './other-names';
 import { folderOf } from './pairs';
+import { hasOwners, hasProperty, readBackElement, readBackSetting } from './read-back';
+import { lackingIn, oldestRelease } from './releases';
 import { removeElement, removeSetting } from './removals';
 import type { ShownValue } from './setting';
 
 /** What a cluster has in another way than its design. */
 export interface Deviation {
   readonly design: Cluster;
+  /** Whether the design states an attribute of one of its elements. */
+  readonly states: (element: ComparedElement, attribute: string) => boolean;
   /** The cluster that is changed. */
   readonly cluster: Cluster;
   /** Names in the cluster of what is named differently in the design. */
@@ -47,10 +53,7 @@ export interface Deviation {
   readonly around: { readonly designed: ComparedElement; readonly real: ComparedElement } | undefined;
 }
 
-/**
- * The command that returns an element of the cluster. The resources of a virtual machine can have any name, for example with Virtual Machine
- * Manager, so they are found by their type if their group has only one virtual machine.
- */
+/** The command that returns an element of the cluster. */
 function objectOf(element: ComparedElement, group: ComparedElement | undefined): string {
   const { kind, key, name } = element;
   if (kind === 'cluster') return 'Get-Cluster';
@@ -59,21 +62,13 @@ function objectOf(element: ComparedElement, group: ComparedElement | undefined):
   const machines = group?.inner.filter((one) => one.kind === 'virtual_machine') ?? [];
   const machine = machines.find((one) => one === element || configurationKey(one.key) === key);
   if (!group || !machine) return find(cmdlets[kind] ?? 'Get-ClusterResource', name);
-  const type = blockSchema(kind)?.property ?? '';
-  if (machines.length > 1)
-    return `Get-ClusterResource -VMId (${machineNamed(machine.name)}).Id | Where-Object ResourceType -like ${literal(type)}`;
-  return `${find('Get-ClusterGroup', group.name)} | Get-ClusterResource | Where-Object ResourceType -like ${literal(type)}`;
+  return findMachineResource(group.name, blockSchema(kind)?.property ?? '', machines.length > 1 ? machine.name : undefined);
 }
 
 /** Writes a value for a command: texts and lists in quotes, but neither numbers nor sizes such as `16GB`. */
 function expressionOf(value: ShownValue, setting: string): string {
   if (typeof value === 'object') return literals(value ?? []);
   return typeof value === 'number' || setting.endsWith('memory') ? String(value) : literal(String(value));
-}
-
-/** The name of the element that an attribute refers to. */
-function refName(value: unknown): string | undefined {
-  return typeof value === 'object' && value !== null && 'name' in value ? String(value.name) : undefined;
 }
 
 /** Moves a group off its node if that is not a possible owner: the cluster refuses to exclude the node of an online resource. */
@@ -86,55 +81,65 @@ function moveAway(group: ComparedElement | undefined, owners: readonly string[])
     : [moveGroup(find('Get-ClusterGroup', group.name), literal(first), group, group)];
 }
 
-/** The command for a setting that only resources have. */
-function resourceCommand(deviation: Deviation, setting: string, object: string): string | undefined {
-  const { design, designed, value, around } = deviation;
+function setParameters(object: string, parameters: string, note = ''): Fix {
+  return { text: `${object} | Set-ClusterParameter -Multiple ${parameters}${note}`, check: `Test-Parameter (${object}) ${parameters}` };
+}
+
+function setDependencies(object: string, expression: string): Fix {
+  return {
+    text: `${object} | Set-ClusterResourceDependency -Dependency ${expression}`,
+    check: `Test-Dependency (${object}) ${expression}`,
+  };
+}
+
+/** The fix for a setting that only resources have. */
+function resourceFix(deviation: Deviation, setting: string, object: string): Fix | undefined {
+  const { design, designed, real, value, around } = deviation;
   const group = design.groups.get(around?.designed.key);
   const resource = group?.resources.find(({ kind, name }) => kind === designed?.kind && name === designed.name);
   if (!group || !resource) return undefined;
   if (setting === 'possible_owners') {
-    if (typeof value !== 'object' || !value) return setOwners(object, '(Get-ClusterNode).Name');
-    return [...moveAway(around?.real, value), setOwners(object, literals(value))].join('\n');
+    const owners = typeof value === 'object' && value ? value : undefined;
+    const nodes = owners ? literals(owners) : '(Get-ClusterNode).Name';
+    const text = [...moveAway(around?.real, owners ?? []), setOwners(object, nodes)].join('\n');
+    return { text, check: hasOwners(object, nodes, false) };
   }
   if (setting === 'depends_on') {
-    const dependencies = dependenciesOf(resource, group);
-    return dependencies && `${object} | Set-ClusterResourceDependency -Dependency ${dependencies}`;
+    const dependencies = realDependencies(resource, group, deviation);
+    return dependencies === undefined ? undefined : setDependencies(object, dependencies);
   }
-  const parameters = setting in parameterNames(resource.kind) ? parametersOf(resource, design) : undefined;
-  return parameters && `${object} | Set-ClusterParameter -Multiple ${parameters}`;
+  // All together: Windows checks an address against its network and mask.
+  const stated = statedParameters(resource, design);
+  const [from, to] = [real?.values['address'], designed?.values['address']];
+  if (!stated.has(setting) || (from !== undefined && isIpv6(from) !== isIpv6(to))) return undefined;
+  const note = literal(`The new settings of ${resource.name} take effect when it next comes online. Stop and start it when it may be interrupted.`);
+  return setParameters(object, hashtable([...stated.values()]) ?? '', `\nWrite-Warning ${note}`);
 }
 
-/** The command that gives a setting the value in the design. */
-function settingCommand(
-  deviation: Deviation,
-  setting: string,
-  designed: ComparedElement,
-  real: ComparedElement,
-): string | undefined {
+/** The fix that gives a setting of the cluster the value in the design. */
+function settingFix(deviation: Deviation, setting: string, designed: ComparedElement, real: ComparedElement): Fix | undefined {
   const { design, value, around } = deviation;
   const { kind, values } = designed;
   if (kind === 'quorum') {
-    const witness = design.quorum?.values.witness?.text;
-    // An import writes the name of the resource if the input lacks its share or account.
-    const isComplete = witness
-      ? !/^(?:File Share|Cloud) Witness$/i.test(witness)
-      : modelOf(design, design.quorum) === 'node_majority';
-    return isComplete ? quorumCommands(design, "(Read-Host 'Access key' -AsSecureString)")[1] : undefined;
+    const change = quorumChange(design, "(Read-Host 'Access key' -AsSecureString)");
+    return change && { text: change.command, check: change.test };
   }
   // A node in a rack has the site of the rack.
   if (setting === 'site' && values['rack'] !== undefined) return undefined;
   const object = objectOf(real, around?.real);
-  const command = commands[`${kind} ${setting}`];
-  if (command) return command(object, expressionOf(value, setting), real, designed);
+  const name = `${kind} ${setting}`;
+  const command = commands[name];
+  if (command)
+    return { text: command(object, expressionOf(value, setting), real, designed), check: readBackSetting(name, object, real, designed) };
   const isParameter = kind === 'virtual_machine' && properties.machine.includes(setting);
   const own = new Map(Object.entries(properties)).get(kind) ?? properties.resource;
-  if (!isParameter && !own.includes(setting)) return resourceCommand(deviation, setting, object);
-  // A cluster can have settings that the release in the design lacks.
+  if (!isParameter && !own.includes(setting)) return resourceFix(deviation, setting, object);
+  // Whether the release has the property is checked for all fixes together.
   const property = propertyOf(kind, setting, values[setting], versions.at(-1) ?? design.version);
   if (!property) return undefined;
   return isParameter
-    ? `${object} | Set-ClusterParameter -Multiple ${hashtable([property]) ?? ''}`
-    : `(${object}).${property.join(' = ')}`;
+    ? setParameters(object, hashtable([property]) ?? '')
+    : { text: `(${object}).${property.join(' = ')}`, check: hasProperty(object, property) };
 }
 
 /** The command that returns the real virtual machine which an element is or belongs to. */
@@ -153,30 +158,33 @@ function machineOf({ designed, real, around }: Deviation): string | undefined {
   return group ? `${objectOf(machine, group)} | Get-VM` : machineOutside(machine);
 }
 
-/** Adds an element that the cluster lacks. */
-function addElement(deviation: Deviation, designed: ComparedElement): string {
-  const { design, around, realNames } = deviation;
+/** The commands that add an element other than a group or resource; undefined if there are none. */
+function addCommands(deviation: Deviation, designed: ComparedElement, machine: string | undefined): string | undefined {
+  const { design, realNames } = deviation;
   const { kind, key } = designed;
-  const add = additions[kind];
-  if (add) return add(designed);
-  const machine = machineOf(deviation);
   if (machine && kind === 'vhd') return addDisk(machine, designed, sharingOf(deviation.designed?.name ?? '', design));
   if (machine && kind === 'passthrough_disk') return addPassthroughDisk(machine, designed);
   if (kind === 'affinity_rule') return newRule(designed);
   const disk = kind === 'disk' && design.disks.get(key);
   if (disk) return newDisk(disk, design);
-  const group = design.groups.get(around?.designed.key ?? key);
-  if (kind === 'group' && group) return newGroup(group, { design, realNames });
-  const resource = group?.resources.find((one) => one.kind === kind && one.key === deviation.designed?.key);
-  if (around && group && resource) {
-    const { owner } = around.real.values;
-    const target = { name: around.real.name, owner: refName(owner) };
-    return newResource(resource, group, target, { design, realNames });
-  }
   const outside = kind === 'virtual_machine' ? design.virtualMachines.get(key) : undefined;
-  return outside?.values.host
-    ? createMachine(outside, outside.values.host.name, design, realNames)
-    : addByHand(designed);
+  if (outside?.values.host) return createMachine(outside, outside.values.host.name, design, realNames);
+  return additions[kind]?.(designed);
+}
+
+/** Adds an element that the cluster lacks. */
+function addElement(deviation: Deviation, designed: ComparedElement): Fix {
+  const { design, around } = deviation;
+  const { kind, key } = designed;
+  const group = design.groups.get(around?.designed.key ?? key);
+  if (isAssumed(designed) || (kind === 'group' && group && hasAssumedName(group))) return { text: checkName };
+  if (kind === 'group' && group) return newGroup(group, deviation);
+  const resource = around && group?.resources.find((one) => one.kind === kind && one.name === designed.name);
+  if (around && group && resource && kind !== 'file_share')
+    return newResource(resource, group, { name: around.real.name, owner: refName(around.real.values['owner']) }, deviation);
+  const machine = machineOf(deviation);
+  const text = addCommands(deviation, designed, machine) ?? addByHand(designed);
+  return { text, check: readBackElement(designed, machine ?? '') };
 }
 
 /**
@@ -213,44 +221,81 @@ const withFiles: ReadonlySet<string> = new Set(['group', 'virtual_machine', 'vir
 /** Clusters in virtual machines, which the cmdlets of the hosts do not reach. */
 const guests: ReadonlySet<string> = new Set(['guest_cluster', 'nlb_cluster']);
 
-/**
- * Returns PowerShell commands that make a cluster as designed, to be pasted into a console on one of its nodes. What no command can or should do
- * is a comment that says what to do by hand.
- */
-export function fixOf(deviation: Deviation): string | undefined {
-  const { setting, value, real, around, realNames } = deviation;
-  const designed = deviation.designed && withRealNames(deviation.designed, realNames);
-  const top = around?.designed ?? designed ?? real;
-  if (guests.has(top?.kind ?? '') && (around ?? setting) !== undefined) return changeInside;
-  const machine = machineOf(deviation);
-  const name = `${(real ?? designed)?.kind ?? ''} ${setting ?? ''}`;
-  if (real && (!designed || (name === 'disk clustered' && value === false)))
-    return removeElement(real, objectOf(real, around?.real), machine ?? '', around?.real.kind === 'group');
-  if (!designed) return undefined;
-  const hasFiles = withFiles.has(designed.kind) && (!real || places.has(setting ?? ''));
-  const volume = hasFiles ? missingVolume(designed, deviation.cluster, realNames) : undefined;
-  if (volume !== undefined) return addVolumeFirst(volume);
-  if (!real || setting === undefined || name === 'disk clustered') return addElement(deviation, designed);
-  if (isCheckpoint(real)) return mergeByHand;
-  const folder = real.inner.find(({ key }) => key === folderOf(real))?.name;
-  if (name === 'disk name' && folder !== undefined && isTaken(realNames, designed))
-    return exchangeDisks(designed, folder.replace(/\\+$/, ''));
+/** What to do about a setting that the design has no value for, or about a removal; undefined if it is neither. */
+function surplusFix(deviation: Deviation, setting: string, designed: ComparedElement, real: ComparedElement): Fix | undefined {
+  const { value, around } = deviation;
+  const [name, object, machine] = [`${real.kind} ${setting}`, objectOf(real, around?.real), machineOf(deviation)];
   const isSurplus =
     value === null ||
     (setting === 'shared_volume' && value === false) ||
     (setting === 'virtual_switches' && changesIn(designed, real, setting).added.length === 0);
-  const removal = isSurplus && removeSetting(name, objectOf(real, around?.real), real, designed, machine ?? '');
-  if (removal) return removal;
-  if (value === null) {
-    if (machine && setting.endsWith('imum_memory')) return clearBounds(machine, real, designed) ?? clearByHand(setting);
-    if (setting === 'depends_on')
-      return `${objectOf(real, around?.real)} | Set-ClusterResourceDependency -Dependency ''`;
-    if (setting !== 'witness')
-      return clearing[name]?.(objectOf(real, around?.real), '', real, designed) ?? clearByHand(setting);
-  }
-  return (
-    (machine && machineCommands[name]?.(machine, expressionOf(value, setting), real, designed)) ??
-    (top && top.kind in cmdlets ? settingCommand(deviation, setting, designed, real) : undefined) ??
-    changeByHand(designed, setting)
-  );
+  const removal = isSurplus && removeSetting(name, object, real, designed, machine ?? '');
+  if (removal) return { text: removal };
+  if (value !== null || setting === 'witness') return undefined;
+  if (setting === 'depends_on') return setDependencies(object, "''");
+  const isBound = machine !== undefined && setting.endsWith('imum_memory');
+  const text = isBound ? clearBounds(machine, real, designed) : clearing[name]?.(object, '', real, designed);
+  return { text: text ?? clearByHand(setting), check: readBackSetting(name, isBound ? machine : object, real, designed) };
+}
+
+/** What would make the cluster as the model of the design is, defaults included. */
+function anyFix(deviation: Deviation): Fix | undefined {
+  const { setting, value, real, around, realNames } = deviation;
+  const designed = deviation.designed && withRealNames(deviation.designed, realNames);
+  const top = around?.designed ?? designed ?? real;
+  if (guests.has(top?.kind ?? '') && (around ?? setting) !== undefined) return { text: changeInside };
+  const machine = machineOf(deviation);
+  const name = `${(real ?? designed)?.kind ?? ''} ${setting ?? ''}`;
+  if (real && (!designed || (name === 'disk clustered' && value === false)))
+    return { text: removeElement(real, objectOf(real, around?.real), machine ?? '', around?.real.kind === 'group') };
+  if (!designed) return undefined;
+  const hasFiles = withFiles.has(designed.kind) && (!real || places.has(setting ?? ''));
+  const volume = hasFiles ? missingVolume(designed, deviation.cluster, realNames) : undefined;
+  if (volume !== undefined) return { text: addVolumeFirst(volume) };
+  if (!real || setting === undefined || name === 'disk clustered') return addElement(deviation, designed);
+  if (isCheckpoint(real)) return { text: mergeByHand };
+  if (real.kind === 'file_share') return { text: changeShare };
+  const folder = real.inner.find(({ key }) => key === folderOf(real))?.name;
+  if (name === 'disk name' && folder !== undefined && isTaken(realNames, designed))
+    return { text: exchangeDisks(designed, folder.replace(/\\+$/, '')), check: readBackSetting(name, '', real, designed) };
+  const surplus = surplusFix(deviation, setting, designed, real);
+  if (surplus) return surplus;
+  const command = machineCommands[name];
+  if (machine && command)
+    return { text: command(machine, expressionOf(value, setting), real, designed), check: readBackSetting(name, machine, real, designed) };
+  const fix = top && top.kind in cmdlets ? settingFix(deviation, setting, designed, real) : undefined;
+  const byHand = changeByHand(designed, setting);
+  return fix ?? (byHand === undefined ? undefined : { text: byHand });
+}
+
+/** Whether a difference is about a name that an import has made up. */
+function isAboutAssumedName({ design, designed, setting, value }: Deviation): boolean {
+  if (!designed) return false;
+  if (setting === 'name') return isAssumed(designed);
+  const site = design.sites.get(refName(designed.values['site'])?.toLowerCase());
+  const group = design.groups.get(String(value).toLowerCase());
+  const other = setting === 'group' ? group : setting === 'site' || setting === undefined ? site : undefined;
+  return other !== undefined && isAssumed(other);
+}
+
+function isStatedChange({ designed, setting, states }: Deviation): boolean {
+  if (!designed || setting === undefined || setting === 'name' || setting === 'group') return true;
+  // `model = node_majority` states that there is no witness.
+  return states(designed, setting) || (setting === 'witness' && states(designed, 'model'));
+}
+
+/**
+ * Returns PowerShell commands that make a cluster as designed, to be pasted into a console on one of its nodes. What no command can or should do
+ * is a comment that says what to do by hand.
+ */
+export function fixOf(deviation: Deviation): Fix | undefined {
+  const fix = anyFix(deviation);
+  if (!fix || fix.text.startsWith('#')) return fix && { text: fix.text };
+  if (isAboutAssumedName(deviation)) return { text: checkName };
+  const version = oldestRelease(deviation.design, deviation.cluster);
+  const lacking = lackingIn(version, fix.text);
+  if (lacking !== undefined)
+    return { text: `# Windows Server ${version} does not have ${lacking}. Make this change by hand, or correct the design.` };
+  if (isStatedChange(deviation)) return fix;
+  return { text: commentedOut('The design does not state this, so no script changes it. Write the value into the design, or run:', fix.text) };
 }

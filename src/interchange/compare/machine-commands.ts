@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
 import { creationOf, sharingOf } from '../export/powershell/new-machine';
 import { literal, literals } from '../export/powershell/text';
-import { changesIn } from './command';
+import { changesIn, machineNamed, pathText } from './command';
 import type { Command } from './command';
 import type { ComparedElement } from './elements';
 import { pathIn } from './other-names';
@@ -11,11 +11,6 @@ import type { OtherNames } from './other-names';
 import { withoutFile } from './setting';
 
 const isOff = '  # The virtual machine must be off.';
-
-/** The text of an attribute that is a path. */
-function pathText(path: unknown): string {
-  return typeof path === 'object' && path !== null && 'text' in path ? String(path.text) : '';
-}
 
 /** Parameters for the memory of a virtual machine. */
 const memory = {
@@ -26,9 +21,9 @@ const memory = {
 
 /**
  * Sets all that differs in the memory of a virtual machine at once: Hyper-V refuses a value outside the range. With dynamic memory, a running
- * virtual machine only accepts a larger range (*Set-VMMemory*).
+ * virtual machine only accepts a larger range (*Set-VMMemory*). `otherwise`: parameters for a design without dynamic memory.
  */
-const setMemory: Command = (machine, _, real, designed) => {
+function memoryCommand(machine: string, real: ComparedElement, designed: ComparedElement, otherwise: readonly string[]): string {
   const isDynamic = ({ values }: ComparedElement): boolean =>
     values['minimum_memory'] !== undefined || values['maximum_memory'] !== undefined;
   const changes = Object.entries(memory).flatMap(([name, parameter]) => {
@@ -38,11 +33,13 @@ const setMemory: Command = (machine, _, real, designed) => {
   const isGrowing = changes.every(
     ({ name, from, to }) => (name === 'minimum_memory' && to < from) || (name === 'maximum_memory' && to > from),
   );
-  const wanted = isDynamic(designed) ? ['-DynamicMemory'] : isDynamic(real) ? ['-StaticMemory'] : [];
+  const wanted = isDynamic(designed) ? ['-DynamicMemory'] : otherwise;
   const options = [...wanted, ...changes.map(({ parameter, to }) => `${parameter} ${writeSize(to)}`)];
-  const mustBeOff = wanted.length > 0 && !(isDynamic(designed) && isGrowing);
+  const mustBeOff = (isDynamic(real) || isDynamic(designed)) && !(isDynamic(designed) && isGrowing);
   return `${machine} | Set-VM ${options.join(' ')}${mustBeOff ? isOff : ''}`;
-};
+}
+
+const setMemory: Command = (machine, _, real, designed) => memoryCommand(machine, real, designed, []);
 
 /** Connects an adapter that is connected to no switch, or adds one. */
 function addAdapter(machine: string, name: string): string {
@@ -97,7 +94,7 @@ export function addDisk(machine: string, { name, values }: ComparedElement, shar
 
 /** Adds a pass-through disk. Only the administrator knows its number on the node. */
 export function addPassthroughDisk(machine: string, { name }: ComparedElement): string {
-  return `${machine} | Add-VMHardDiskDrive -DiskNumber (Read-Host ${literal(`Number of disk ${name}`)})`;
+  return `$number = Read-Host ${literal(`Number of disk ${name}`)}\n${machine} | Add-VMHardDiskDrive -DiskNumber $number`;
 }
 
 /** Enlarges a virtual disk. Making it smaller would cut off files. */
@@ -137,7 +134,11 @@ const moveMachine: Command = (machine, host, _, { inner }) => {
 
 /** Monitors an application in a virtual machine, or no longer. Only the administrator knows the name of its service. */
 const monitor: Command = (machine, _, { name }, { values }) =>
-  `${values['monitored'] === true ? 'Add' : 'Remove'}-ClusterVMMonitoredItem -VMId (${machine}).Id -Service (Read-Host ${literal(`Service of ${name}`)})`;
+  [
+    `$service = Read-Host ${literal(`Service of ${name}`)}`,
+    `$resource = Get-ClusterResource -VMId (${machine}).Id | Where-Object ResourceType -like 'Virtual Machine'`,
+    `$resource | ${values['monitored'] === true ? 'Add' : 'Remove'}-ClusterVMMonitoredItem -Service $service`,
+  ].join('\n');
 
 const states: Readonly<Record<string, string>> = { running: 'Start-VM', off: 'Stop-VM', saved: 'Save-VM' };
 
@@ -171,12 +172,7 @@ export const machineCommands: Readonly<Record<string, Command>> = {
 /** Turns off dynamic memory if the design has no limits for it. */
 export function clearBounds(machine: string, real: ComparedElement, designed: ComparedElement): string | undefined {
   const { minimum_memory: least, maximum_memory: most } = designed.values;
-  return least === undefined && most === undefined ? setMemory(machine, '', real, designed) : undefined;
-}
-
-/** The command that returns a virtual machine, on whichever node it is. */
-export function machineNamed(name: string, nodes = '(Get-ClusterNode | ForEach-Object Name)'): string {
-  return `Get-VM -ComputerName ${nodes} | Where-Object Name -eq ${literal(name)}`;
+  return least === undefined && most === undefined ? memoryCommand(machine, real, designed, ['-StaticMemory']) : undefined;
 }
 
 /** The command that returns a virtual machine outside the cluster. */

@@ -34,7 +34,7 @@ export function newDisk(disk: Disk, design: Cluster): string {
   const create = isSpace(disk, design)
     ? [
         newVolume(disk, design),
-        `$disk = @(Get-ClusterResource; Get-ClusterSharedVolume) | Where-Object Name -eq ${literal(`Cluster Virtual Disk (${volumeName(disk)})`)} | Select-Object -First 1`,
+        `$disk = @(Get-ClusterResource; Get-ClusterSharedVolume) | Where-Object { $_.Name.EndsWith(${literal(` (${volumeName(disk)})`)}) } | Select-Object -First 1`,
       ]
     : [
         'Get-ClusterAvailableDisk | Format-Table Name, Number, Size | Out-Host',

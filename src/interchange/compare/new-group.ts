@@ -1,16 +1,21 @@
-import { blockSchema } from '../../language/schema/schema';
+/** The commands that add a group, or a resource to a group, with the tests that read back their settings. */
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource, isVirtualMachine } from '../../model/elements';
 import type { Group, Resource, VirtualMachine } from '../../model/elements';
 import { possibleOwners, shouldRun } from '../../model/owners';
-import { clusterName, dependenciesOf, parametersOf } from '../export/powershell/groups';
-import { changedProperties } from '../export/powershell/settings';
+import { isStated } from '../../model/stated';
+import { clusterName, dependenciesOf, machineOfResource } from '../export/powershell/groups';
+import { initialParameters, resourceTypeOf } from '../export/powershell/parameters';
+import { defaultOf, hashtable, statedProperties } from '../export/powershell/settings';
+import type { Property } from '../export/powershell/settings';
 import { literal, literals } from '../export/powershell/text';
 import { changeStartOrder, setClasses } from './cluster-commands';
-import { find, setOwners } from './command';
-import { createMachine, machineNamed } from './machine-commands';
+import { find, findMachineResource, machineNamed, setOwners } from './command';
+import type { Fix } from './command';
+import { createMachine } from './machine-commands';
 import { nameIn } from './other-names';
 import type { OtherNames } from './other-names';
+import { hasClasses, hasOwners, hasProperty, hasSite, startsAfter } from './read-back';
 
 /** Where new elements come from, and the names that the cluster has for the others. */
 interface Origin {
@@ -22,6 +27,20 @@ interface Origin {
 interface Target {
   readonly name: string;
   readonly owner: string | undefined;
+}
+
+/** The command that returns a resource of a virtual machine; undefined for other resources, which have their names in the design. */
+function lookUp(resource: Resource, group: Group, { realNames }: Origin): string | undefined {
+  const machine = machineOfResource(resource, group);
+  if (!machine) return undefined;
+  const isOneOfMany = group.resources.filter(isVirtualMachine).length > 1;
+  const name = isOneOfMany ? nameIn(realNames, 'virtual_machine', machine.name) : undefined;
+  return findMachineResource(nameIn(realNames, 'group', group.name), resourceTypeOf(resource) ?? '', name);
+}
+
+/** The dependencies of a resource with the names that the cluster has. */
+export function realDependencies(resource: Resource, group: Group, origin: Origin): string | undefined {
+  return dependenciesOf(resource, group, (provider) => lookUp(provider, group, origin));
 }
 
 function createMissing(machine: VirtualMachine, group: Group, target: Target, { design, realNames }: Origin): string {
@@ -45,8 +64,9 @@ function addMachine(machine: VirtualMachine, target: Target, isFirst: boolean): 
     `$node = [string] (${find('Get-ClusterGroup', target.name)}).OwnerNode`,
     'if ([string] $role.OwnerNode -ne $node) { throw "Group $role is on $($role.OwnerNode). Move it to $node first, then run this again." }',
     // The virtual machine and its configuration can move together.
-    'foreach ($name in @(Get-ClusterResource -VMId $id | ForEach-Object Name)) {',
-    `    Get-ClusterResource -VMId $id | Where-Object { $_.Name -eq $name -and [string] $_.OwnerGroup -ne ${group} } | Move-ClusterResource -Group ${group}`,
+    "$own = $role | Get-ClusterResource | Where-Object { 'Virtual Machine', 'Virtual Machine Configuration' -contains [string] $_.ResourceType }",
+    'foreach ($name in @($own | Where-Object { [guid] ($_ | Get-ClusterParameter -Name VmId).Value -eq $id } | ForEach-Object Name)) {',
+    `    Get-ClusterResource | Where-Object { $_.Name -eq $name -and [string] $_.OwnerGroup -ne ${group} } | Move-ClusterResource -Group ${group}`,
     '}',
     'if (-not ($role | Get-ClusterResource)) { $role | Remove-ClusterGroup -Force }',
   ];
@@ -66,90 +86,116 @@ function takeDisk(name: string, target: Target): readonly string[] {
 function createResource(resource: Resource, group: Group, target: Target): readonly string[] {
   if (isDiskResource(resource)) return takeDisk(resource.disk.name, target);
   if (isVirtualMachine(resource) || isConfiguration(resource)) return [];
-  const type = resource.kind === 'resource' ? resource.values.type : blockSchema(resource.kind)?.property;
+  const type = resourceTypeOf(resource);
   const known = type === undefined ? "(Read-Host 'Type of the resource')" : literal(type);
   return [
     `Add-ClusterResource -Name ${literal(clusterName(resource, group))} -ResourceType ${known} -Group ${literal(target.name)}`,
   ];
 }
 
-/** The settings of a resource that are not those of a new one. */
-function resourceSettings(resource: Resource, group: Group, design: Cluster): readonly string[] {
-  const object = find('Get-ClusterResource', clusterName(resource, group));
+/** Sets properties in their order, but one of them last. */
+function assignments(object: string, properties: readonly Property[], last: string): readonly Fix[] {
+  return properties
+    .toSorted(([one], [other]) => Number(one === last) - Number(other === last))
+    .map((one) => ({ text: `(${object}).${one.join(' = ')}`, check: hasProperty(object, one) }));
+}
+
+/** The settings of a new resource. The first one only checks that it is in its group. */
+function resourceSettings(resource: Resource, group: Group, target: Target, origin: Origin): readonly Fix[] {
+  const { design } = origin;
+  const object = lookUp(resource, group, origin) ?? find('Get-ClusterResource', clusterName(resource, group));
   const isMachine = isVirtualMachine(resource);
-  const parameters = isMachine
-    ? changedProperties(resource, 'machine', design.version).map((one) => `@{ ${one.join(' = ')} }`)
-    : [parametersOf(resource, design)];
-  const { depends_on: dependency, possible_owners: owners } = resource.values;
+  const { parameters: initial, lacking } = initialParameters(resource, design);
+  const parameters = hashtable(isMachine ? statedProperties(resource, 'machine', design) : initial);
+  const { depends_on: dependency, possible_owners: owners, retry_period_on_failure: retry } = resource.values;
   // A virtual machine depends on its configuration from the start.
-  const dependencies = isMachine && dependency?.kind === 'resource' ? undefined : dependenciesOf(resource, group);
+  const dependencies = isMachine && dependency?.kind === 'resource' ? undefined : realDependencies(resource, group, origin);
+  // RetryPeriodOnFailure must never be below RestartPeriod.
+  const last = retry >= Number(defaultOf(resource.kind, 'restart_period', design.version)) ? 'RestartPeriod' : 'RetryPeriodOnFailure';
+  const nodes = isStated(design, resource, 'possible_owners') ? owners?.map(({ name }) => name) : undefined;
+  const note = literal(`Set the ${lacking.join(' and ')} of ${resource.name} yourself, which the design lacks.`);
   return [
-    ...parameters.flatMap((one) => (one === undefined ? [] : [`${object} | Set-ClusterParameter -Multiple ${one}`])),
-    ...changedProperties(resource, 'resource', design.version).map((one) => `(${object}).${one.join(' = ')}`),
-    ...(dependencies === undefined ? [] : [`${object} | Set-ClusterResourceDependency -Dependency ${dependencies}`]),
-    ...(owners ? [setOwners(object, literals(owners.map(({ name }) => name)))] : []),
+    { text: lacking.length > 0 ? `Write-Warning ${note}` : '', check: `[string] (${object}).OwnerGroup -eq ${literal(target.name)}` },
+    ...(parameters === undefined
+      ? []
+      : [{ text: `${object} | Set-ClusterParameter -Multiple ${parameters}`, check: `Test-Parameter (${object}) ${parameters}` }]),
+    ...assignments(object, statedProperties(resource, 'resource', design), last),
+    ...(dependencies === undefined
+      ? []
+      : [{ text: `${object} | Set-ClusterResourceDependency -Dependency ${dependencies}`, check: `Test-Dependency (${object}) ${dependencies}` }]),
+    ...(nodes ? [{ text: setOwners(object, literals(nodes)), check: hasOwners(object, literals(nodes), false) }] : []),
   ];
 }
 
+/** One fix of commands and the settings that follow them. */
+function joined(commands: readonly string[], settings: readonly Fix[]): Fix {
+  return {
+    text: [...commands, ...settings.map(({ text }) => text)].filter((text) => text !== '').join('\n'),
+    check: settings.flatMap(({ check }) => (check === undefined ? [] : `(${check})`)).join(' -and\n'),
+  };
+}
+
 /** Starts a resource, which is created offline. In a group that is stopped, it stays offline. */
-function startResource(resource: Resource, group: Group, target: Target): readonly string[] {
+function startResource(resource: Resource, group: Group, target: Target): readonly Fix[] {
   if (isDiskResource(resource) || isVirtualMachine(resource) || isConfiguration(resource) || !shouldRun(group))
     return [];
-  const start = `${find('Get-ClusterResource', clusterName(resource, group))} | Start-ClusterResource`;
-  return [`if ((${find('Get-ClusterGroup', target.name)}).State -ne 'Offline') { ${start} }`];
+  const object = find('Get-ClusterResource', clusterName(resource, group));
+  const state = `(${find('Get-ClusterGroup', target.name)}).State`;
+  const text = `if (${state} -ne 'Offline') { ${object} | Start-ClusterResource }`;
+  return [{ text, check: `${state} -eq 'Offline' -or (${object}).State -eq 'Online'` }];
 }
 
 /** Adds a resource to a group that the cluster has. */
-export function newResource(resource: Resource, group: Group, target: Target, origin: Origin): string {
+export function newResource(resource: Resource, group: Group, target: Target, origin: Origin): Fix {
   const create = isVirtualMachine(resource)
     ? [createMissing(resource, group, target, origin), ...addMachine(resource, target, false)]
     : createResource(resource, group, target);
-  const settings = resourceSettings(resource, group, origin.design);
-  return [...create, ...settings, ...startResource(resource, group, target)].join('\n');
+  return joined(create, [...resourceSettings(resource, group, target, origin), ...startResource(resource, group, target)]);
+}
+
+function groupSettings(group: Group, object: string, { design, realNames }: Origin): readonly Fix[] {
+  const { preferred_site: site, anti_affinity_class_names: classes = [] } = group.values;
+  const namesIn = (list: 'preferred_owners' | 'starts_after'): readonly string[] =>
+    isStated(design, group, list) ? (group.values[list] ?? []).map(({ name }) => name) : [];
+  const owners = namesIn('preferred_owners');
+  const others = namesIn('starts_after').map((name) => nameIn(realNames, 'group', name));
+  return [
+    ...(owners.length > 0 ? [{ text: setOwners(object, literals(owners)), check: hasOwners(object, literals(owners), true) }] : []),
+    ...(site ? [{ text: `(${object}).PreferredSite = ${literal(site.name)}`, check: hasSite(object, site.name) }] : []),
+    ...(classes.length > 0 ? [{ text: setClasses(object, literals(classes)), check: hasClasses(object, classes) }] : []),
+    // A group could fail back before its hours are set.
+    ...assignments(object, statedProperties(group, 'group', design), 'AutoFailbackType'),
+    ...(others.length > 0 ? [{ text: changeStartOrder(group.name, others, []), check: startsAfter(group.name, others) }] : []),
+  ];
 }
 
 /** Creates a group with its resources and settings. Virtual machines are not started: their disks are new. */
-export function newGroup(group: Group, origin: Origin): string {
-  const { design, realNames } = origin;
-  const { name, resources, values } = group;
+export function newGroup(group: Group, origin: Origin): Fix {
+  const { name, values } = group;
   const target: Target = { name, owner: values.owner?.name };
   const object = find('Get-ClusterGroup', name);
+  const resources = group.resources.filter(({ kind }) => kind !== 'file_share');
   const machines = resources.filter(isVirtualMachine);
-  const {
-    preferred_site: site,
-    anti_affinity_class_names: classes,
-    preferred_owners: owners,
-    starts_after: others,
-  } = values;
-  // A group could fail back before its hours are set.
-  const properties = changedProperties(group, 'group', design.version).toSorted(
-    ([one], [other]) => Number(one === 'AutoFailbackType') - Number(other === 'AutoFailbackType'),
-  );
-  const lines = [
+  const shares = group.resources.filter(({ kind }) => kind === 'file_share');
+  const commands = [
     ...(machines.length === 0 ? [`Add-ClusterGroup -Name ${literal(name)}`] : []),
     ...machines.map((machine) => createMissing(machine, group, target, origin)),
     ...machines.flatMap((machine, index) => addMachine(machine, target, index === 0)),
     ...resources.flatMap((resource) => createResource(resource, group, target)),
-    ...resources.flatMap((resource) => resourceSettings(resource, group, design)),
-    ...(owners?.length ? [setOwners(object, literals(owners.map((owner) => owner.name)))] : []),
-    ...(site ? [`(${object}).PreferredSite = ${literal(site.name)}`] : []),
-    ...(classes?.length ? [setClasses(object, literals(classes))] : []),
-    ...properties.map((one) => `(${object}).${one.join(' = ')}`),
-    ...(others?.length
-      ? [
-          changeStartOrder(
-            name,
-            others.map((one) => nameIn(realNames, 'group', one.name)),
-            [],
-          ),
-        ]
-      : []),
-    ...(machines.length === 0 && resources.length > 0 && shouldRun(group) ? [`${object} | Start-ClusterGroup`] : []),
+    ...shares.map((share) => `Write-Warning ${literal(`Create the file share ${share.name} with New-SmbShare -ScopeName.`)}`),
   ];
+  const isStarted = machines.length === 0 && resources.length > 0 && shouldRun(group);
+  const { text, check } = joined(commands, [
+    { text: '', check: object },
+    ...resources.flatMap((resource) => resourceSettings(resource, group, target, origin)),
+    ...groupSettings(group, object, origin),
+    ...(isStarted ? [{ text: `${object} | Start-ClusterGroup`, check: `(${object}).State -eq 'Online'` }] : []),
+  ]);
   // An earlier run can have failed halfway. One statement, so that a console runs nothing of it after the error.
-  return [
+  const lines = [
     `if (Get-ClusterGroup | Where-Object Name -eq ${literal(name)}) { throw ${literal(`The group ${name} exists already. Compare again.`)} } else {`,
-    ...lines.flatMap((line) => line.split('\n')).map((line) => `    ${line}`),
+    ...text.split('\n').map((line) => `    ${line}`),
     '}',
-  ].join('\n');
+  ];
+  return { text: lines.join('\n'), check };
 }

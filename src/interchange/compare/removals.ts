@@ -1,4 +1,5 @@
 import { literal } from '../export/powershell/text';
+import { commentedOut } from './by-hand';
 import { changesIn, find } from './command';
 import type { ComparedElement } from './elements';
 
@@ -118,8 +119,7 @@ const settings: Readonly<Record<string, (designed: ComparedElement) => Removal>>
 
 /** Nothing is removed by the script: only the administrator knows whether it is still needed. So the commands are comments. */
 function comment({ effect }: Removal, commands: string): string {
-  const reason = `Only the cluster has this. Add it to the design, or remove it: ${effect}.`;
-  return [reason, ...commands.split('\n')].map((line) => `# ${line}`).join('\n');
+  return commentedOut(`Only the cluster has this. Add it to the design, or remove it: ${effect}.`, commands);
 }
 
 /** Elements that no command removes. */

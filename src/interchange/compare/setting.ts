@@ -130,7 +130,7 @@ export function withoutFile(path: string): string {
 
 /** Attributes of an element that are compared. */
 export function attributesOf(kind: BlockName): readonly string[] {
-  const own = Object.keys(blockSchema(kind)?.attributes ?? {});
+  const own = Object.keys(blockSchema(kind)?.attributes ?? {}).filter((name) => name !== 'assumed');
   return kind === 'cluster' ? ['name', ...own] : own;
 }
 

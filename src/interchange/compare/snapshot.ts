@@ -1,5 +1,6 @@
+import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { Draft } from '../import/draft';
-import { plainText } from '../import/draft';
+import { isAccepted, plainText } from '../import/draft';
 import { withoutDanglingReferences } from '../import/references';
 import type { ComparedElement } from './elements';
 import type { NamedElement } from './compare';
@@ -24,6 +25,16 @@ function withInner(draft: Draft): readonly Draft[] {
   return [draft, ...(draft.blocks ?? []).flatMap(withInner)];
 }
 
+/** The attributes that the input has, with a value that the language has, too. */
+function knownAttributes({ keyword, values = {}, assumed = [] }: Draft): ReadonlySet<string> {
+  const schema = blockSchema(keyword);
+  const known = Object.entries(values).filter(([name, value]) => {
+    const attribute = schema && attributeSchema(schema, name);
+    return value !== undefined && !assumed.includes(name) && (value === null || !attribute || isAccepted(attribute, value));
+  });
+  return new Set(known.map(([name]) => name));
+}
+
 /** The name of an imported cluster whose own name is not in the input. */
 export const unnamed = 'cluster';
 
@@ -32,13 +43,13 @@ export function snapshotOf(drafts: readonly Draft[]): Snapshot {
   const all = drafts.flatMap(withInner);
   const kinds = new Set<string>(all.flatMap(({ keyword, complete = [] }) => [keyword, ...complete]));
   const attributes = new Map(
-    all.map(({ keyword, label = '', values = {}, assumed = [] }) => [
-      idOf(keyword, keyword === 'cluster' ? '' : label),
-      new Set(Object.keys(values).filter((name) => values[name] !== undefined && !assumed.includes(name))),
-    ]),
+    all.map((draft) => [idOf(draft.keyword, draft.keyword === 'cluster' ? '' : (draft.label ?? '')), knownAttributes(draft)]),
   );
   const unnamedElements = all.filter(({ assumed }) => assumed?.includes('name'));
-  const incomplete = new Set(unnamedElements.map(({ keyword }) => keyword as string));
+  const incomplete = new Set<string>([
+    ...unnamedElements.map(({ keyword }) => keyword),
+    ...drafts.flatMap((draft) => draft.incomplete ?? []),
+  ]);
   const madeUp = new Set(unnamedElements.map(({ keyword, label = '' }) => idOf(keyword, label)));
   const failed = new Set(
     drafts.flatMap(({ keyword, label = '', hasFailed }) => (hasFailed ? [idOf(keyword, label)] : [])),
@@ -53,8 +64,9 @@ export function snapshotOf(drafts: readonly Draft[]): Snapshot {
       if (kind === 'cluster' && attribute === 'name') return String(values['name']).toLowerCase() !== unnamed;
       return attributes.get(idOf(kind, kind === 'cluster' ? '' : name))?.has(attribute) === true;
     },
+    // File shares are not among the resources that the cmdlets return.
     describes: (kind, around) =>
-      around ? !partial.has(idOf(around.kind, around.name)) : kinds.has(kind) && !incomplete.has(kind),
+      around ? kind !== 'file_share' && !partial.has(idOf(around.kind, around.name)) : kinds.has(kind) && !incomplete.has(kind),
     hasFailed: ({ kind, name }) => failed.has(idOf(kind, name)),
     names: ({ kind, name }) => !madeUp.has(idOf(kind, name)),
   };

@@ -2,7 +2,7 @@ import type { Version } from '../../language/schema/version';
 import type { ClusterRecords } from './cluster-records';
 import { writeName } from './draft';
 import type { Draft, DraftValue } from './draft';
-import { entryOf, flagOf, isFields, namesOf, numberOf, textOf, wordOf } from './record';
+import { entryOf, flagOf, isFields, namesOf, numberOf, textOf, valueOf, wordOf } from './record';
 import type { Fields } from './record';
 import type { Report } from './remark';
 
@@ -87,13 +87,18 @@ export function witnessOf(
 function quorumBlock({ quorum, resources }: ClusterRecords, report: Report): Draft | undefined {
   if (!quorum) return undefined;
   const name = textOf(quorum, 'QuorumResource');
-  if (name === undefined) return { keyword: 'quorum', values: { model: 'node_majority', witness: null } };
+  if (name === undefined) {
+    // Only an empty value says that there is no witness.
+    const isNone = quorum.has('quorumresource') && valueOf(quorum, 'QuorumResource') === undefined;
+    return isNone ? { keyword: 'quorum', values: { model: 'node_majority', witness: null } } : undefined;
+  }
   const { resource, type } = witnessOf(quorum, resources);
   const [model, parameter] = entryOf(witnesses, type) ?? [];
-  if (diskOnly.test(textOf(quorum, 'QuorumType') ?? ''))
+  const quorumType = textOf(quorum, 'QuorumType');
+  if (diskOnly.test(quorumType ?? ''))
     return { keyword: 'quorum', values: { model: 'disk_only', witness: { written: writeName(name) } } };
   if (model !== undefined && parameter === undefined)
-    return { keyword: 'quorum', values: { model, witness: { written: writeName(name) } } };
+    return { keyword: 'quorum', values: { model: quorumType && model, witness: { written: writeName(name) } } };
   const parameters = resource?.get('parameters');
   const witness = parameters instanceof Map && parameter !== undefined ? textOf(parameters, parameter) : undefined;
   if (witness !== undefined) return { keyword: 'quorum', values: { model, witness } };

@@ -125,12 +125,15 @@ export function joinRecords(tables: Tables): ClusterRecords {
   };
 }
 
-/** Nodes that are only known because something is on them. */
+/** Nodes that are only known because something is on them or may be. */
 function namedNodes(all: ClusterRecords['all']): readonly Fields[] {
   const names = [
     ...all('Hosts').flatMap((host) => textOf(host, 'ComputerName', 'Name') ?? []),
     ...all('Groups').flatMap((group) => textOf(group, 'OwnerNode') ?? []),
     ...all('VMs').flatMap((machine) => textOf(machine, 'ComputerName') ?? []),
+    ...[...all('Groups'), ...all('Resources'), ...all('Owners')].flatMap((one) =>
+      namesOf(one, 'PreferredOwners', 'PossibleOwners', 'OwnerNodes'),
+    ),
   ];
   const unique = new Map(names.map((name) => [nodeKey(name), name]));
   return [...unique.values()].sort().map((name): Fields => new Map([['name', name]]));

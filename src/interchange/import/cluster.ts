@@ -8,7 +8,7 @@ import { diskBlocks } from './disk-blocks';
 import type { Draft } from './draft';
 import { groupBlocks } from './group-blocks';
 import { nodeBlocks } from './node-blocks';
-import { entryOf, flagOf, namesOf, textOf, wordOf } from './record';
+import { flagOf, namesOf, textOf, wordOf } from './record';
 import type { Report } from './remark';
 import type { TableName } from './tables';
 
@@ -19,21 +19,15 @@ const expected: readonly (readonly [table: TableName, content: string, cmdlet: s
   ['VMs', 'virtual machines', 'Get-VM'],
 ];
 
-const ruleTypes = { 1: 'samefaultdomain', 2: 'samenode', 3: 'differentfaultdomain', 4: 'differentnode' } as const;
-
-const ruleKinds: Readonly<Record<string, string>> = {
-  samefaultdomain: 'same_fault_domain',
-  samenode: 'same_node',
-  differentfaultdomain: 'different_fault_domain',
-  differentnode: 'different_node',
-};
+const ruleKinds = { 1: 'same_fault_domain', 2: 'same_node', 3: 'different_fault_domain', 4: 'different_node' } as const;
 
 /** Blocks for the affinity rules that are enabled. A rule can also have Cluster Shared Volumes, which the language leaves out. */
 function affinityRules(records: ClusterRecords, report: Report): readonly Draft[] {
   const known = new Set(records.groups.map((group) => textOf(group, 'Name')?.toLowerCase()));
   return records.all('AffinityRules').flatMap((rule): readonly Draft[] => {
     const label = textOf(rule, 'Name') ?? '';
-    const groups = namesOf(rule, 'Groups').filter((name) => known.has(name.toLowerCase()));
+    const named = namesOf(rule, 'Groups');
+    const groups = named.filter((name) => known.has(name.toLowerCase()));
     if (groups.length < 2 || flagOf(rule, 'Enabled') === false) {
       report.collect(
         'left_out',
@@ -46,7 +40,8 @@ function affinityRules(records: ClusterRecords, report: Report): readonly Draft[
       {
         keyword: 'affinity_rule',
         label,
-        values: { kind: entryOf(ruleKinds, wordOf(rule, 'RuleType', ruleTypes)), groups },
+        values: { kind: wordOf(rule, 'RuleType', ruleKinds), groups },
+        assumed: groups.length < named.length ? ['groups'] : [],
       },
     ];
   });
@@ -83,5 +78,10 @@ export function clusterDrafts({ name, tables }: ChosenCluster, report: Report): 
       ? (['affinity_rule'] as const)
       : []),
   ];
-  return [{ ...cluster, complete }, ...nodes, ...disks.blocks, ...groups, ...affinityRules(records, report)];
+  // Without their own tables, only those are known that something else names.
+  const incomplete: readonly BlockName[] = [
+    ...(records.has('Nodes') ? [] : (['node'] as const)),
+    ...(records.has('Groups') ? [] : (['group', 'affinity_rule'] as const)),
+  ];
+  return [{ ...cluster, complete, incomplete }, ...nodes, ...disks.blocks, ...groups, ...affinityRules(records, report)];
 }

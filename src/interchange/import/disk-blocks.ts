@@ -1,4 +1,5 @@
 import { witnessOf } from './cluster-block';
+import { hasFailed } from './cluster-records';
 import type { ClusterRecords } from './cluster-records';
 import type { Draft } from './draft';
 import { wholeMegabytes } from './node-blocks';
@@ -101,7 +102,7 @@ function sharedSizeOf(volume: Fields): number | undefined {
 }
 
 /** Storage Spaces Direct creates this volume for its own measurements ("Performance history for Storage Spaces Direct", Microsoft). */
-const ownVolume = /^(?:Cluster Virtual Disk \()?ClusterPerformanceHistory\)?$/i;
+const ownVolume = /(?:^|\()ClusterPerformanceHistory\)?$/i;
 
 function disksOf(records: ClusterRecords): readonly ClusterDisk[] {
   const details = new Map(records.all('Disks').map((disk) => [textOf(disk, 'Resource')?.toLowerCase() ?? '', disk]));
@@ -198,7 +199,8 @@ function completedPaths(
   return [...completed, ...unnamed];
 }
 
-function diskBlock(disk: ClusterDisk, storage: string, guidsInUse: ReadonlySet<string>): Draft {
+/** `areSharedKnown`: whether the input says which disks are Cluster Shared Volumes. */
+function diskBlock(disk: ClusterDisk, storage: string, guidsInUse: ReadonlySet<string>, areSharedKnown: boolean): Draft {
   const guids = disk.guids.filter((guid) => guidsInUse.has(guid));
   const volumes = disk.paths.map((label): Draft => ({ keyword: 'volume', label }));
   const [first, ...others] = volumes;
@@ -212,8 +214,8 @@ function diskBlock(disk: ClusterDisk, storage: string, guidsInUse: ReadonlySet<s
     notes: disk.size === undefined ? ['size: not in the input'] : [],
     ...(disk.isUnnamed && { assumed: ['name'] }),
     isMadeUp: disk.isMadeUp === true,
-    isPartial: disk.paths.length === 0 && (disk.isShared || disk.size === undefined),
-    values: { storage, lun: disk.lun, size: wholeMegabytes(disk.size), shared_volume: disk.isShared },
+    isPartial: disk.paths.length === 0 && (disk.isShared || !areSharedKnown || disk.size === undefined),
+    values: { storage, lun: disk.lun, size: wholeMegabytes(disk.size), shared_volume: disk.isShared || (areSharedKnown ? false : undefined) },
     blocks: withGuid,
   };
 }
@@ -248,6 +250,9 @@ export function diskBlocks(records: ClusterRecords, report: Report): ClusterDisk
   const used = pathsInUse(records);
   const disks = completedPaths(disksOf(records), used, report);
   const guidsInUse = new Set(used.flatMap((path) => volumeGuid.exec(path)?.[1]?.toLowerCase() ?? []));
+  const areSharedKnown =
+    records.has('SharedVolumes') ||
+    (records.lists('SharedVolumes') && !hasFailed(records.all('Warnings'), 'Get-ClusterSharedVolume'));
   const storages = new Map<string, Draft>();
   const blocks = disks.map((disk) => {
     const [kind, label] = entryOf(storageOfBus, disk.bus) ?? [undefined, unknownStorage];
@@ -259,7 +264,7 @@ export function diskBlocks(records: ClusterRecords, report: Report): ClusterDisk
         disk.name,
         (names) => `The size of ${names} is not in the input. Add it to the disk as size.`,
       );
-    return diskBlock(disk, label, guidsInUse);
+    return diskBlock(disk, label, guidsInUse, areSharedKnown);
   });
   if (storages.has(unknownStorage)) {
     const text =

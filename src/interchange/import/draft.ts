@@ -23,10 +23,12 @@ export interface Draft {
   readonly blocks?: readonly Draft[];
   /** Comments at the top of the block, for example about a value that the input lacks. */
   readonly notes?: readonly string[];
-  /** Attributes whose value replaces one that the input lacks. */
+  /** Attributes, or `name`, whose value replaces one that the input lacks. The design says so, and scripts do not apply them. */
   readonly assumed?: readonly string[];
   /** In the cluster: kinds of blocks at top level of which the input says that there are no others, or none. */
   readonly complete?: readonly BlockName[];
+  /** In the cluster: kinds of blocks at top level of which the input can lack some. */
+  readonly incomplete?: readonly BlockName[];
   /** Whether the input does not say which blocks are in this one. */
   readonly isPartial?: boolean;
   /** Whether the input does not have this element: the design needs it to make sense. */
@@ -77,7 +79,7 @@ function isDefault({ default: known }: AttributeSchema, value: DraftValue, versi
 }
 
 /** Whether the language accepts a value. Other programs and later releases of Windows may have words and numbers that it does not know. */
-function isAccepted(schema: AttributeSchema, value: DraftValue): boolean {
+export function isAccepted(schema: AttributeSchema, value: DraftValue): boolean {
   if (schema.type === 'keyword') return typeof value === 'string' && schema.words.includes(value);
   if (typeof value !== 'number') return true;
   const { min = 0, max = Infinity } = 'min' in schema || 'max' in schema ? schema : {};
@@ -85,9 +87,10 @@ function isAccepted(schema: AttributeSchema, value: DraftValue): boolean {
 }
 
 /** The attributes that are written, each with its value in the language. */
-function attributesOf({ keyword, values = {} }: Draft, version: Version): readonly (readonly [string, string])[] {
+function attributesOf({ keyword, values = {}, assumed = [] }: Draft, version: Version): readonly (readonly [string, string])[] {
   const schema = blockSchema(keyword);
-  return Object.entries(values).flatMap(([name, value]): readonly (readonly [string, string])[] => {
+  const all = assumed.length > 0 ? { ...values, assumed } : values;
+  return Object.entries(all).flatMap(([name, value]): readonly (readonly [string, string])[] => {
     const attribute = schema && attributeSchema(schema, name);
     if (!attribute || value === undefined || value === null || !isAccepted(attribute, value)) return [];
     if (isDefault(attribute, value, version)) return [];

@@ -8,7 +8,7 @@ import type { MachineBlock } from './machine-block';
 import { entryOf, flagOf, idOf, isCutOff, namesOf, numberOf, settingOf, textOf, wordOf } from './record';
 import type { Fields } from './record';
 import type { Report } from './remark';
-import { machineValues, operandsOf, parametersOf, resourceBlock, typeOf, writeDependency } from './resource-block';
+import { machineValues, operandsOf, ownersIn, parametersOf, resourceBlock, typeOf, writeDependency } from './resource-block';
 
 type Values = Readonly<Record<string, DraftValue | undefined>>;
 
@@ -75,10 +75,7 @@ function groupValues(group: Fields, records: ClusterRecords, report: Report): Va
   return {
     owner: records.nodeNamed(textOf(group, 'OwnerNode')),
     state: state === usual ? undefined : state,
-    preferred_owners: filled(
-      'PreferredOwners',
-      namesOf(group, 'PreferredOwners').flatMap((name) => records.nodeNamed(name) ?? []),
-    ),
+    preferred_owners: filled('PreferredOwners', ownersIn(group, 'PreferredOwners', records)),
     priority,
     starts_after: filled('StartsAfter', namesOf(group, 'StartsAfter')),
     anti_affinity_class_names: filled('AntiAffinityClassNames', namesOf(group, 'AntiAffinityClassNames')),
@@ -231,9 +228,9 @@ export function groupBlocks(sources: Sources): readonly Draft[] {
         own,
         `Another resource or virtual machine is also named ${own}: this one is ${name} in the design.`,
       );
-    const block = record ? machineBlock(record, name, values, disks, report) : unknownMachine(name, values, report);
-    written.push(block);
-    return block;
+    const machine = record ? machineBlock(record, name, values, disks, report) : unknownMachine(name, values, report);
+    written.push(machine);
+    return name === own ? machine : { ...machine, block: { ...machine.block, assumed: ['name'] } };
   };
 
   const blocks = groups.map((group): Draft => {
@@ -323,6 +320,7 @@ export function groupBlocks(sources: Sources): readonly Draft[] {
       keyword: 'group',
       label: machine.block.label ?? name,
       values: { owner: host },
+      assumed: ['name'],
       blocks: clusteredBlocks(parts, (one) => one, sources),
     };
   });

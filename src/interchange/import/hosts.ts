@@ -25,6 +25,11 @@ export interface NewCluster {
 /** Kinds of blocks that describe the old hosts. */
 const old: ReadonlySet<string> = new Set(['node', 'site', 'rack']);
 
+/** On new hosts, a name that the import has made up is as good as any other. */
+function asPlanned(draft: Draft): Draft {
+  return { ...draft, assumed: [], blocks: (draft.blocks ?? []).map(asPlanned) };
+}
+
 /** Replaces the nodes of a design by equal new ones, HV01 and so on. The old ones may have had the same names: references to them go first. */
 export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: Report): readonly Draft[] {
   const { first = 'HV01', count } = hosts;
@@ -35,7 +40,7 @@ export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: 
     values: { memory: hosts.memory, memory_reserve: hosts.reserve, processors: hosts.processors },
     notes: hosts.memory === undefined ? ['memory: not stated (--host-memory)'] : [],
   }));
-  const kept = drafts.filter(({ keyword }) => !old.has(keyword));
+  const kept = drafts.filter(({ keyword }) => !old.has(keyword)).map(asPlanned);
   const [cluster, ...others] = withoutDanglingReferences(kept, () => undefined);
   const replaced = drafts.filter(({ keyword }) => keyword === 'node').length;
   if (replaced > 0)

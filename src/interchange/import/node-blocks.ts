@@ -12,29 +12,28 @@ export function wholeMegabytes(bytes: number | undefined): number | undefined {
   return bytes === undefined || bytes < megabyte ? undefined : Math.floor(bytes / megabyte) * megabyte;
 }
 
-const roles: Readonly<Record<string, string>> = {
-  none: 'none',
-  cluster: 'cluster',
-  client: 'client',
-  clusterandclient: 'cluster_and_client',
-};
+const roles = { 0: 'none', 1: 'cluster', 2: 'client', 3: 'cluster_and_client' } as const;
 
 /** The number of leading ones in a mask such as 255.255.255.0. */
-function prefixOf(mask: string | undefined): number | undefined {
+export function prefixOf(mask: string | undefined): number | undefined {
   if (mask === undefined || !/^\d+(?:\.\d+){3}$/.test(mask)) return undefined;
   const bits = mask.split('.').map((part) => Number(part).toString(2).padStart(8, '0'));
   return bits.join('').replace(/0+$/, '').length;
 }
 
+function subnetOf(address: string | undefined, prefix: number): string | undefined {
+  return address !== undefined && prefix >= 0 ? `${address}/${prefix}` : undefined;
+}
+
+/** A network with both protocols has its IPv4 subnet. */
 function networkBlock(network: Fields): Draft {
-  const address = textOf(network, 'Address') ?? namesOf(network, 'Ipv4Addresses')[0];
-  const prefix =
-    numberOf(network, 'PrefixLength') ??
-    prefixOf(textOf(network, 'AddressMask')) ??
-    Number(namesOf(network, 'Ipv4PrefixLengths')[0]);
-  const subnet = address !== undefined && prefix >= 0 ? `${address}/${prefix}` : undefined;
-  const role = wordOf(network, 'Role', { 0: 'none', 1: 'cluster', 2: 'client', 3: 'clusterandclient' });
-  return { keyword: 'network', label: textOf(network, 'Name') ?? '', values: { subnet, role: entryOf(roles, role) } };
+  const first = (list: string): string | undefined => namesOf(network, list)[0];
+  const prefix = numberOf(network, 'PrefixLength') ?? prefixOf(textOf(network, 'AddressMask'));
+  const subnet =
+    subnetOf(textOf(network, 'Address') ?? first('Ipv4Addresses'), prefix ?? Number(first('Ipv4PrefixLengths'))) ??
+    subnetOf(first('Ipv6Addresses'), Number(first('Ipv6PrefixLengths')));
+  const values = { subnet, role: wordOf(network, 'Role', roles) };
+  return { keyword: 'network', label: textOf(network, 'Name') ?? '', values };
 }
 
 /** Names of the networks that each node has an interface in, by node. */
@@ -104,7 +103,7 @@ function sitesByNetwork(nodes: readonly string[], networks: ReadonlyMap<string, 
     const site = siteOf.get(node);
     return site === undefined ? {} : { site };
   };
-  return { blocks: names.map((label): Draft => ({ keyword: 'site', label, isMadeUp: true })), placeOf };
+  return { blocks: names.map((label): Draft => ({ keyword: 'site', label, assumed: ['name'], isMadeUp: true })), placeOf };
 }
 
 const vendors: Readonly<Record<string, string>> = { genuineintel: 'intel', authenticamd: 'amd' };
@@ -177,7 +176,7 @@ export function nodeBlocks(records: ClusterRecords, report: Report): readonly Dr
         'missing',
         label,
         (list) =>
-          `Memory and processors of ${list} are not in the input${reason}. Get-VMHost on these nodes returns them.`,
+          `Memory and processors of ${list} are not in the input${reason}. Get-CimInstance Win32_ComputerSystem on these nodes returns them.`,
       );
     }
     return {

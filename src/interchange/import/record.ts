@@ -125,10 +125,11 @@ export function namesOf(fields: Fields, ...names: readonly string[]): readonly s
   });
 }
 
-/** The word of an enumeration in lower case, by its number if it was written as one. */
+/** The word for a value of an enumeration, which PowerShell writes as its number or its name: `AlwaysIsolate` is `always_isolate`. Others are in lower case. */
 export function wordOf(fields: Fields, name: string, words: Readonly<Record<number, string>>): string | undefined {
-  const text = textOf(fields, name);
-  return text !== undefined && /^\d+$/.test(text) ? entryOf(words, String(Number(text))) : text?.toLowerCase();
+  const text = textOf(fields, name)?.toLowerCase();
+  if (text !== undefined && /^\d+$/.test(text)) return entryOf(words, String(Number(text)));
+  return Object.values(words).find((word) => word.replaceAll('_', '') === text) ?? text;
 }
 
 /** The entry of a table for a text of the input, which may be the name of a property that every object has. */

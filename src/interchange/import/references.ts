@@ -9,7 +9,7 @@ function keyOf(kind: string, name: string): string {
   return `${kind} ${plainText(name).toLowerCase()}`;
 }
 
-/** Drops references to elements that the design does not declare. `onDropped` gets the kind and name of each. */
+/** Drops references to elements that the design does not declare; what is left of a list is assumed. `onDropped` gets the kind and name of each. */
 export function withoutDanglingReferences(
   drafts: readonly Draft[],
   onDropped: (kind: string, name: string) => void,
@@ -29,7 +29,11 @@ export function withoutDanglingReferences(
       const kind = attribute && 'to' in attribute && declaredKinds.has(attribute.to) ? attribute.to : undefined;
       return [name, kind === undefined || value === undefined ? value : kept(kind, value)] as const;
     });
-    return { ...draft, values: Object.fromEntries(values), blocks: (draft.blocks ?? []).map(clean) };
+    const shortened = values.flatMap(([name, value]) =>
+      value !== undefined && value !== draft.values?.[name] ? [name] : [],
+    );
+    const assumed = [...(draft.assumed ?? []), ...shortened];
+    return { ...draft, values: Object.fromEntries(values), assumed, blocks: (draft.blocks ?? []).map(clean) };
   };
   return drafts.map(clean);
 }

@@ -3,6 +3,7 @@ import type { ClusterRecords } from './cluster-records';
 import { writeName } from './draft';
 import type { Draft, DraftValue } from './draft';
 import { hasSecret } from './json';
+import { prefixOf } from './node-blocks';
 import { entryOf, flagOf, isFields, namesOf, numberOf, textOf, wordOf } from './record';
 import type { Fields } from './record';
 import type { Report } from './remark';
@@ -10,11 +11,11 @@ import type { Report } from './remark';
 type Values = Readonly<Record<string, DraftValue | undefined>>;
 
 /** Blocks by resource type, and the parameters that they have as attributes. */
-export const resourceTypes: Readonly<Record<string, readonly [BlockName, Readonly<Record<string, string>>?]>> = {
+const resourceTypes: Readonly<Record<string, readonly [BlockName, Readonly<Record<string, string>>?]>> = {
   'physical disk': ['physical_disk'],
   'ip address': ['ip_address', { address: 'Address', network: 'Network' }],
   'ipv6 address': ['ip_address', { address: 'Address', network: 'Network' }],
-  'network name': ['network_name'],
+  'network name': ['network_name', { computer_name: 'Name' }],
   'file server': ['file_server'],
   'file share': ['file_share', { path: 'Path' }],
   'generic service': ['generic_service', { service_name: 'ServiceName' }],
@@ -27,11 +28,17 @@ export function typeOf(resource: Fields): string {
   return textOf(resource, 'ResourceType')?.toLowerCase() ?? '';
 }
 
+/** The nodes of an owner list. One that the input lacks stays in it, so that it is reported and the list counts as incomplete. */
+export function ownersIn(record: Fields, list: string, { nodeNamed }: ClusterRecords): readonly string[] {
+  return namesOf(record, list).map((name) => nodeNamed(name) ?? name);
+}
+
 /** Attributes that every resource has. */
 export function commonValues(resource: Fields, records: ClusterRecords): Values {
-  const owners = namesOf(resource, 'PossibleOwners').flatMap((name) => records.nodeNamed(name) ?? []);
+  const owners = ownersIn(resource, 'PossibleOwners', records);
+  const isEveryNode = records.nodes.every((node) => owners.includes(textOf(node, 'Name') ?? ''));
   return {
-    possible_owners: owners.length === 0 ? undefined : owners.length < records.nodes.length ? owners : null,
+    possible_owners: owners.length === 0 ? undefined : isEveryNode ? null : owners,
     restart_action: wordOf(resource, 'RestartAction', { 0: 'none', 1: 'restart', 2: 'restart_and_fail_over' }),
     restart_threshold: numberOf(resource, 'RestartThreshold'),
     restart_period: numberOf(resource, 'RestartPeriod'),
@@ -109,6 +116,12 @@ function commandLineOf(resource: Fields, report: Report): string | undefined {
   return undefined;
 }
 
+/** The length of the prefix of an address. An address from DHCP is not a setting. */
+function addressValues(parameters: Fields): Values {
+  if (flagOf(parameters, 'EnableDhcp') === true) return { address: undefined };
+  return { prefix_length: numberOf(parameters, 'PrefixLength') ?? prefixOf(textOf(parameters, 'SubnetMask')) };
+}
+
 /** The block of a resource other than a virtual machine. `nameOf` returns the names of resources in the design. */
 export function resourceBlock(
   resource: Fields,
@@ -130,6 +143,7 @@ export function resourceBlock(
     values: {
       ...(keyword === 'resource' && { type }),
       ...Object.fromEntries(own),
+      ...(keyword === 'ip_address' && addressValues(parameters)),
       depends_on: expression === undefined ? noDependency(resource) : writeDependency(expression, nameOf),
       ...commonValues(resource, records),
     },

@@ -1,4 +1,5 @@
 import { sources } from '../sources';
+import { assumed } from './assumed';
 import type { BlockSchema } from './types';
 
 const reliability = {
@@ -31,7 +32,7 @@ export const fabricBlocks = {
         words: ['none', 'cluster', 'client', 'cluster_and_client'],
         default: 'cluster_and_client',
         property: 'Role',
-        doc: 'Whether the network is used for cluster communication (heartbeats), for clients, or for both.',
+        doc: 'Whether the network is used for cluster communication (heartbeats), for clients, or for both. Windows does not support the role client, so scripts do not set it.',
         source: sources.networkRole,
       },
       speed: {
@@ -153,7 +154,7 @@ export const fabricBlocks = {
     label: 'name',
     top: true,
     doc: 'A site: nodes and storage that can fail together.',
-    attributes: { ...reliability },
+    attributes: { ...reliability, assumed },
   },
   rack: {
     label: 'name',
@@ -253,6 +254,7 @@ export const fabricBlocks = {
         source: sources.volumeResiliency,
       },
       ...reliability,
+      assumed,
     },
   },
   volume: {

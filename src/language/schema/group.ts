@@ -1,4 +1,5 @@
 import { sources } from '../sources';
+import { assumed } from './assumed';
 import type { BlockSchema } from './types';
 
 /** Resource types that a group can contain, in the order of Failover Cluster Manager. */
@@ -130,6 +131,7 @@ export const groupBlocks = {
         doc: 'Site in which the group should run.',
         source: sources.groupProperties,
       },
+      assumed,
     },
   },
   affinity_rule: {
@@ -155,6 +157,7 @@ export const groupBlocks = {
         doc: 'Groups that the rule applies to.',
         source: sources.affinityRules,
       },
+      assumed,
     },
   },
 } as const satisfies Readonly<Record<string, BlockSchema>>;

@@ -1,4 +1,5 @@
 import { sources } from '../sources';
+import { assumed } from './assumed';
 import type { AttributeSchema, BlockSchema } from './types';
 
 const forever = 4_294_967_295;
@@ -99,6 +100,7 @@ export const commonResourceAttributes = {
     doc: 'Time between two thorough health checks.',
     source: sources.resourceProperties,
   },
+  assumed,
 } as const satisfies Readonly<Record<string, AttributeSchema>>;
 
 /** Returns the attributes for the times in ms that a resource takes to come online and to go offline. */
@@ -151,7 +153,20 @@ export const resourceBlocks = {
     attributes: {
       ...commonResourceAttributes,
       ...transitions(1000, 500),
-      address: { type: 'string', property: 'Address', doc: 'The address.', source: sources.resourceDependencies },
+      address: {
+        type: 'string',
+        property: 'Address',
+        doc: 'The IPv4 or IPv6 address. Without one, a script creates the resource with DHCP.',
+        source: sources.resourceDependencies,
+      },
+      prefix_length: {
+        type: 'integer',
+        min: 1,
+        max: 128,
+        defaultText: 'that of the subnet of its network',
+        property: 'SubnetMask, PrefixLength',
+        doc: 'Length of the prefix of the address, for scripts: 32 is the mask 255.255.255.255.',
+      },
       network: {
         type: 'reference',
         to: 'network',
@@ -167,7 +182,16 @@ export const resourceBlocks = {
     doc: 'A name that clients connect to. It requires an IP address.',
     source: sources.resourceDependencies,
     property: 'Network Name',
-    attributes: { ...commonResourceAttributes, ...transitions(2000, 500) },
+    attributes: {
+      ...commonResourceAttributes,
+      ...transitions(2000, 500),
+      computer_name: {
+        type: 'string',
+        property: 'Name',
+        defaultText: 'the name of the resource',
+        doc: 'The name on the network, for scripts. That of a SQL Server listener differs from the name of its resource.',
+      },
+    },
   },
   file_server: {
     label: 'name',
@@ -180,7 +204,6 @@ export const resourceBlocks = {
     label: 'name',
     doc: 'A file share on a clustered file server.',
     source: sources.resourceDependencies,
-    property: 'File Share',
     attributes: {
       ...generic,
       path: {

@@ -60,6 +60,8 @@ export type Declared = {
 /** A declaration converted to elements of the model, with its references and findings. */
 export interface BoundDeclaration {
   readonly declaration: Declaration;
+  /** What applies to attributes that its blocks do not have. */
+  readonly defaults: Defaults;
   readonly declared: readonly Declared[];
   /** The same elements, by collection of the cluster. */
   readonly parts: Parts;
@@ -84,6 +86,7 @@ export function bindDeclaration(declaration: Declaration, defaults: Defaults): B
   }
   return {
     declaration,
+    defaults,
     declared: fitted(declared),
     parts: partsIn(declared),
     words: wordsIn(declaration.blocks, defaults),

@@ -128,7 +128,7 @@ function withPlans(one: BoundDeclaration, plans: readonly GroupPlan[]): BoundDec
   });
   const { declaration, uses, findings } = one;
   const words = writtenWords([...one.words, 'virtual_machine_configuration', 'physical_disk']);
-  return { declaration, declared, parts: partsIn(declared), words, uses, findings };
+  return { declaration, defaults: bound.defaults, declared, parts: partsIn(declared), words, uses, findings };
 }
 
 /** Returns a value that is equal for equal plans. */

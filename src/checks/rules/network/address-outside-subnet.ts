@@ -22,6 +22,8 @@ function misplaced({ networks }: Cluster, resource: Resource): readonly Found[] 
   const network = networks.get(ref?.key);
   const subnet = network?.values.subnet;
   if (address === undefined || !network || subnet === undefined || isInSubnet(address, subnet) !== false) return [];
+  // A network can have IPv6 addresses beside its IPv4 subnet.
+  if (address.includes(':') && !subnet.includes(':')) return [];
   const place = valueOf(resource, 'network');
   const other = networks.all.find(({ values }) => isInSubnet(address, values.subnet ?? '') === true);
   const change = other && { title: `Use network ${other.name}`, newText: writeName(other.name) };

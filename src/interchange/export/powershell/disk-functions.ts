@@ -2,13 +2,20 @@
 export const diskFunctions = String.raw`
 # Returns those disks of a node that a resource of the cluster is for.
 function Select-Disk($Resource, $All) {
-    $ids = @($Resource | Get-ClusterParameter | Where-Object { 'DiskIdGuid', 'DiskSignature' -contains $_.Name -and $_.Value } | ForEach-Object { [string] $_.Value })
+    $ids = @($Resource | Get-ClusterParameter | Where-Object { 'DiskIdGuid', 'DiskSignature' -contains $_.Name -and $_.Value } | ForEach-Object {
+        # The cluster has the signature of an MBR disk as a hexadecimal text, Get-Disk as a number.
+        if ("$($_.Value)" -like '0x*') { [string] [Convert]::ToUInt32($_.Value, 16) } else { [string] $_.Value }
+    } | Where-Object { $_ -ne '0' })
     $All | Where-Object { $ids -contains $(if ($_.Guid) { $_.Guid } else { $_.Signature }) }
 }
 
 # Stops unless each disk of the design is in the cluster or has been chosen with -Disk.
 function Confirm-Disk($Sizes) {
     $missing = @($Sizes.Keys | Where-Object { $isPlan -or -not (Find Resource $_) })
+    if ($missing -and -not (Get-Command Get-Disk -ErrorAction SilentlyContinue)) {
+        Stop-Run "add disks to the cluster, give them these names, and run the script again: $($missing -join ', ')"
+        return
+    }
     $open = @($missing | Where-Object { -not $Disk[$_] })
     if ($isPlan -and $open) { Stop-Run "choose disks for $($open -join ', ') with -Disk. The cluster has to exist to list them" }
     if ($isPlan -or $missing.Count -eq 0) { return }
@@ -44,9 +51,15 @@ function Confirm-Disk($Sizes) {
     Stop-Run 'choose a disk for each name, and run the script again: -Disk @{ ''NAME'' = ''UniqueId'' }'
 }
 
-# Stops unless the volumes of Storage Spaces Direct exist. New-Volume adds them to the cluster under a name of its own.
+# New-Volume adds a volume to the cluster as 'Cluster Virtual Disk (NAME)', in the language of the server.
+function Find-Volume([string] $Name) {
+    @(Get-ClusterResource | Where-Object { [string] $_.ResourceType -eq 'Physical Disk' }) + @(Get-ClusterSharedVolume) |
+        Where-Object { $_.Name.EndsWith(" ($Name)", 'OrdinalIgnoreCase') } | Select-Object -First 1
+}
+
+# Stops unless the volumes of Storage Spaces Direct exist.
 function Confirm-Volume($Commands) {
-    $open = @($Commands.Keys | Where-Object { $isPlan -or -not ((Find Resource $_) -or (Find Resource "Cluster Virtual Disk ($_)")) })
+    $open = @($Commands.Keys | Where-Object { $isPlan -or -not ((Find Resource $_) -or (Find-Volume ($_ -replace '^Cluster Virtual Disk \((.+)\)$', '$1'))) })
     if ($open.Count -eq 0) { return }
     Write-Host 'Run these commands, then this script again.'
     if ($isPlan -or -not (Get-Cluster).S2DEnabled) { Write-Host '  Enable-ClusterStorageSpacesDirect' }
@@ -55,7 +68,7 @@ function Confirm-Volume($Commands) {
 }
 
 function Set-VolumeName([string] $Name, [string] $Volume) {
-    Step "Name volume $Volume $Name" { Find Resource $Name } { (Find Resource "Cluster Virtual Disk ($Volume)").Name = $Name }
+    Step "Name volume $Volume $Name" { Find Resource $Name } { (Find-Volume $Volume).Name = $Name }
 }
 
 function Add-Disk([string] $Name) {
@@ -74,9 +87,10 @@ function Add-Disk([string] $Name) {
 function Add-SharedVolume([string] $Name, [string] $Folder) {
     $current = { @((Find SharedVolume $Name).SharedVolumeInfo)[0].FriendlyVolumeName }
     $rename = { if ($Folder -and (& $current) -ne $Folder) { Rename-Item -LiteralPath (& $current) -NewName ($Folder -split '\\')[-1] } }
+    $test = { (& $current) -and (-not $Folder -or (& $current) -eq $Folder) }
     $old = try { & $current } catch { }
     if (-not $old) {
-        Step "Make disk $Name a Cluster Shared Volume$(if ($Folder) { ", $Folder" })" { $false } {
+        Step "Make disk $Name a Cluster Shared Volume$(if ($Folder) { ", $Folder" })" $test {
             Find Resource $Name | Add-ClusterSharedVolume
             & $rename
         }
@@ -84,7 +98,7 @@ function Add-SharedVolume([string] $Name, [string] $Folder) {
         Write-Note "the folder $old is not renamed to $Folder, because it has files. Correct the design: until then, no virtual machines are created"
         $script:CreateMachines = $false
     } else {
-        Step "Rename the folder $old to $Folder" { -not $Folder -or $old -eq $Folder } $rename
+        Step "Rename the folder $old to $Folder" $test $rename
     }
 }
 

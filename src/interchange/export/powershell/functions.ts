@@ -3,8 +3,7 @@
  * asterisks in a name for wildcards. The cmdlets have no `-WhatIf` themselves, so `Step` asks instead.
  */
 export const functions = String.raw`
-$ErrorActionPreference = 'Stop'
-$count = @{ Run = 0; Done = 0 }
+$count = @{ Run = 0; Done = 0; Left = 0; Failed = 0 }
 # Resources of virtual machines that are not named as usual, for example 'Virtual Machine SQL01'.
 $realNames = @{}
 
@@ -12,7 +11,11 @@ $realNames = @{}
 $listed = @{}
 $planned = @{}
 
-# Runs a step, unless it is done already.
+# What this run adds to the cluster.
+$newGroups = @{}
+$newResources = @{}
+
+# Runs a step, unless it is done already. The same test has to pass afterwards.
 function Step([string] $What, [scriptblock] $Test, [scriptblock] $Do) {
     $What = $What -replace '\p{Cc}', ' '
     $isDone = $false
@@ -22,13 +25,23 @@ function Step([string] $What, [scriptblock] $Test, [scriptblock] $Do) {
         $count.Done++
         Write-Verbose "$at - done already: $What"
     } elseif ($PSCmdlet.ShouldProcess($clusterName, "$at - $What")) {
-        try { & $Do | Out-Null } catch { throw "$at - $What - failed: $_ - The steps before it are done. Correct the cause, then run the script again." }
+        try { & $Do | Out-Null; Confirm-Result $Test } catch { throw "$at - $What - failed: $_ - The steps before it are done. Correct the cause, then run the script again." }
         $count.Run++
-    }
+    } else { $count.Left++ }
     $listed[$What] = $true
 }
 
-function Write-Note([string] $Text) { Write-Warning ("$at - $Text" -replace '\p{Cc}', ' ') }
+# What the script leaves to the administrator.
+function Write-Note([string] $Text) {
+    $count.Left++
+    Write-Warning ("$at - $Text" -replace '\p{Cc}', ' ')
+}
+
+function Write-Summary {
+    $text = "$($count.Run) steps run, $($count.Done) were done already$(if ($count.Left) { ", $($count.Left) are still to do" })."
+    if ($count.Failed) { throw "$text $($count.Failed) failed: see the warnings." }
+    Write-Host $text
+}
 
 # What has to be done before the script can continue. With -WhatIf, it only says so.
 function Stop-Run([string] $Text) {
@@ -45,8 +58,13 @@ function Find([string] $Kind, [string] $Name) {
 }
 
 function Set-Property([string] $Kind, [string] $Name, $Values) {
-    # Last: a group could fail back before its hours are set.
-    foreach ($key in $Values.Keys | Sort-Object { $_ -eq 'AutoFailbackType' }, { $_ }) {
+    # A group could fail back before its hours are set, and RetryPeriodOnFailure must never be below RestartPeriod.
+    $last = @('AutoFailbackType')
+    if ($Values.Contains('RetryPeriodOnFailure')) {
+        $now = try { (Find $Kind $Name).RestartPeriod } catch { }
+        $last += if ($Values.RetryPeriodOnFailure -ge $now) { 'RestartPeriod' } else { 'RetryPeriodOnFailure' }
+    }
+    foreach ($key in $Values.Keys | Sort-Object { $last -contains $_ }, { $_ }) {
         $value = $Values[$key]
         Step "$Kind $Name - $key = $value" { (Find $Kind $Name).$key -eq $value } { (Find $Kind $Name).$key = $value }
     }
@@ -61,7 +79,7 @@ function Set-LowerPriority([string] $Node) {
 
 function Set-AntiAffinity([string] $Name, [string[]] $Classes) {
     Step "Group $Name - AntiAffinityClassNames = $($Classes -join ', ')" {
-        (@((Find Group $Name).AntiAffinityClassNames) -join '|') -eq ($Classes -join '|')
+        Test-List @((Find Group $Name).AntiAffinityClassNames) $Classes
     } {
         $names = New-Object System.Collections.Specialized.StringCollection
         $names.AddRange($Classes)
@@ -105,18 +123,23 @@ function Add-AffinityRule([string] $Name, [string] $Type, [string[]] $Groups) {
 }
 
 function Set-Parameter([string] $Resource, $Values) {
+    # A new resource has them from the start.
+    if ($newResources[$Resource]) { return }
+    $test = { Test-Parameter (Find Resource $Resource) $Values }
+    $isDelayed = try {
+        $found = Find Resource $Resource
+        [string] $found.State -eq 'Online' -and [string] $found.ResourceType -ne 'Virtual Machine' -and -not (& $test)
+    } catch { }
     $words = ($Values.Keys | ForEach-Object { "$_ = $($Values[$_])" }) -join ', '
-    Step "Resource $Resource - $words" {
-        $parameters = Find Resource $Resource | Get-ClusterParameter
-        -not ($Values.Keys | Where-Object { $key = $_; ($parameters | Where-Object { $_.Name -eq $key }).Value -ne $Values[$key] })
-    } { Find Resource $Resource | Set-ClusterParameter -Multiple $Values }
+    Step "Resource $Resource - $words" $test { Find Resource $Resource | Set-ClusterParameter -Multiple $Values }
+    if ($isDelayed) { Write-Note "the new settings of $Resource take effect when it next comes online. Stop and start it when it may be interrupted" }
 }
 
 function Set-Dependency([string] $Resource, [string] $Expression) {
     foreach ($usual in $realNames.Keys) { $Expression = $Expression.Replace("[$usual]", "[$($realNames[$usual])]") }
-    Step "Resource $Resource - depends on $Expression" {
-        (Find Resource $Resource | Get-ClusterResourceDependency).DependencyExpression -eq $Expression
-    } { Find Resource $Resource | Set-ClusterResourceDependency -Dependency $Expression }
+    Step "Resource $Resource - depends on $Expression" { Test-Dependency (Find Resource $Resource) $Expression } {
+        Find Resource $Resource | Set-ClusterResourceDependency -Dependency $Expression
+    }
 }
 
 function Move-Group($Group, [string] $Node) {
@@ -127,12 +150,7 @@ function Move-Group($Group, [string] $Node) {
 
 # Sets the preferred owners of a group, in this order, or the possible owners of a resource.
 function Set-Owner([string] $Kind, [string] $Name, [string[]] $Nodes) {
-    $test = {
-        $owners = @((Find $Kind $Name | Get-ClusterOwnerNode).OwnerNodes | ForEach-Object { $_.Name })
-        $wanted = $Nodes
-        if ($Kind -eq 'Resource') { $owners = @($owners | Sort-Object); $wanted = @($Nodes | Sort-Object) }
-        ($owners -join '|') -eq ($wanted -join '|')
-    }
+    $test = { Test-List @((Find $Kind $Name | Get-ClusterOwnerNode).OwnerNodes | ForEach-Object { $_.Name }) $Nodes -InOrder:($Kind -eq 'Group') }
     $resource = if ($Kind -eq 'Resource') { try { Find Resource $Name } catch { } }
     # Windows refuses to exclude the node on which a resource is online.
     if ($resource -and [string] $resource.State -ne 'Offline' -and $Nodes -notcontains [string] $resource.OwnerGroup.OwnerNode -and -not (& $test)) {
@@ -142,39 +160,38 @@ function Set-Owner([string] $Kind, [string] $Name, [string[]] $Nodes) {
             Write-Note "the possible owners of $Name are not set, because it runs on $($group.OwnerNode). Move group $group to $($Nodes[0]) when it may be interrupted, then run the script again"
             return
         }
-        Step "Move group $group to $($Nodes[0]) by live migration" { $false } { Move-Group $group $Nodes[0] }
+        Step "Move group $group to $($Nodes[0]) by live migration" { [string] (Find Group $group.Name).OwnerNode -eq $Nodes[0] } { Move-Group $group $Nodes[0] }
     }
     Step "$Kind $Name - owners $($Nodes -join ', ')" $test { Find $Kind $Name | Set-ClusterOwnerNode -Owners $Nodes }
 }
 
 # Finds a network by its address: its name can be that of another one in the design.
-function Set-Network([string] $Name, [string] $Address, [int] $Role) {
-    $find = { Get-ClusterNetwork | Where-Object { $_.Address -eq $Address } | Select-Object -First 1 }
-    Step "Network $Address - Name = $Name, Role = $Role" { $network = & $find; $network.Name -eq $Name -and $network.Role -eq $Role } {
+function Set-NetworkName([string] $Name, [string] $Address) {
+    $find = { Get-ClusterNetwork | Where-Object { $_.Address -eq $Address -or $_.Ipv6Addresses -contains $Address } | Select-Object -First 1 }
+    Step "Network $Address - Name = $Name" { (& $find).Name -eq $Name } {
         $network = & $find
         if (-not $network) { throw "the cluster has no network with this address" }
         $other = Find Network $Name
-        if ($other -and $other.Address -ne $Address) {
+        if ($other) {
             $old = $network.Name
             $network.Name = "$Name ($Address)"
             $other.Name = $old
         }
-        if ($network.Name -ne $Name) { $network.Name = $Name }
-        if ($network.Role -ne $Role) { $network.Role = $Role }
+        $network.Name = $Name
     }
 }
 
-function Add-FaultDomain([string] $Name, [string] $Type, [string] $Parent) {
-    if ($Type) { Step "Add $Type $Name" { Find FaultDomain $Name } { New-ClusterFaultDomain -Name $Name -FaultDomainType $Type } }
-    if ($Parent) {
-        Step "Put $Name into $Parent" { (Find FaultDomain $Name).ParentName -eq $Parent } {
-            Set-ClusterFaultDomain -Name $Name -FaultDomain $Parent
-        }
-    }
+function Add-FaultDomain([string] $Name, [string] $Type) {
+    # The nodes of a new cluster are fault domains from the start.
+    if ($isPlan -and $Type -eq 'Node') { return }
+    Step "Add fault domain $Name ($Type)" { Find FaultDomain $Name } { New-ClusterFaultDomain -Name $Name -FaultDomainType $Type }
+}
+
+function Set-FaultDomain([string] $Name, [string] $Parent) {
+    Step "Put $Name into $Parent" { Test-Within $Name $Parent } { Set-ClusterFaultDomain -Name $Name -FaultDomain $Parent }
 }
 
 # Adds a group on a node, or where Windows wants.
-$newGroups = @{}
 function Add-Group([string] $Name, [string] $Node) {
     $planned[$Name] = $true
     Step "Add group $Name" { Find Group $Name } {
@@ -193,9 +210,20 @@ function Confirm-Place([string] $Group, [string[]] $Names) {
     }
 }
 
-function Add-Resource([string] $Name, [string] $Type, [string] $Group) {
+# Adds a resource with its private properties. Those that the design does not state are only set here.
+function Add-Resource([string] $Name, [string] $Type, [string] $Group, $Values) {
+    $newResources[$Name] = -not $(try { Find Resource $Name } catch { })
     Step "Add resource $Name to group $Group" { Find Resource $Name } {
-        Add-ClusterResource -Name $Name -ResourceType $Type -Group $Group
+        $added = Add-ClusterResource -Name $Name -ResourceType $Type -Group $Group
+        if ($Values.Count -eq 0) { return }
+        try {
+            $added | Set-ClusterParameter -Multiple $Values
+            Confirm-Result { Test-Parameter (Find Resource $Name) $Values }
+        } catch {
+            # The next run would take an incomplete resource for a complete one.
+            $added | Remove-ClusterResource -Force
+            throw
+        }
     }
 }
 
@@ -211,7 +239,7 @@ function Move-Resource([string] $Name, [string] $Group) {
     Find Resource $Name | Move-ClusterResource -Group $Group
 }
 
-# Starts a group that this run has added. If it fails, the script continues with the other groups.
+# Starts a group that this run has added. If it fails, the script continues with the other groups, and ends with an error.
 function Start-Group([string] $Name) {
     $group = try { Find Group $Name } catch { }
     if ($group -and -not $newGroups[$Name]) {
@@ -219,6 +247,9 @@ function Start-Group([string] $Name) {
         if ([string] $group.State -eq 'Offline') { Write-Note "group $Name is offline. If it should run, start it with Start-ClusterGroup" }
         return
     }
-    try { Step "Start group $Name" { [string] (Find Group $Name).State -eq 'Online' } { Find Group $Name | Start-ClusterGroup } } catch { Write-Warning "$_" }
+    try { Step "Start group $Name" { [string] (Find Group $Name).State -eq 'Online' } { Find Group $Name | Start-ClusterGroup } } catch {
+        $count.Failed++
+        Write-Warning "$_"
+    }
 }
 `.trim();

@@ -1,129 +1,149 @@
-import { blockSchema } from '../../../language/schema/schema';
-import type { Cluster } from '../../../model/cluster';
+/** The steps of a build script for a group and its resources. */
+import { isAtLeast } from '../../../language/schema/version';
 import { isConfiguration, isDiskResource, isVirtualMachine } from '../../../model/elements';
-import type { Group, Resource } from '../../../model/elements';
-import type { Dependency } from '../../../model/values';
-import { resourceTypes } from '../../import/resource-block';
-import { fieldsOf } from '../values';
+import type { Group, Resource, VirtualMachine } from '../../../model/elements';
+import { isAssumed, isStated } from '../../../model/stated';
+import type { Dependency, Ref } from '../../../model/values';
+import { listOf } from '../../../model/words';
 import { creationOf, ownFiles } from './new-machine';
+import { initialParameters, resourceTypeOf, statedParameters } from './parameters';
 import type { Part, Script } from './script';
-import { hashtable, settingsOf } from './settings';
+import { hashtable, statedProperties } from './settings';
 import { literal, literals } from './text';
 
-/** The name that a resource gets in the cluster. `Add-ClusterVirtualMachineRole` names those of a virtual machine after it. */
-export function clusterName(resource: Resource, { resources }: Group): string {
-  if (isDiskResource(resource)) return resource.disk.name;
-  if (isVirtualMachine(resource)) return `Virtual Machine ${resource.name}`;
-  if (!isConfiguration(resource)) return resource.name;
+/** Whether an import has made up the name of a group or of one of its virtual machines. */
+export function hasAssumedName(group: Group): boolean {
+  return [group, ...group.resources].some((one) => isAssumed(one));
+}
+
+/** The virtual machine that a resource is or configures. */
+export function machineOfResource(resource: Resource, { resources }: Group): VirtualMachine | undefined {
+  if (!isConfiguration(resource)) return isVirtualMachine(resource) ? resource : undefined;
   const machines = resources.filter(isVirtualMachine);
-  const owner = machines.find(({ values }) => values.configuration?.key === resource.key) ?? machines[0];
-  return `Virtual Machine Configuration ${owner?.name ?? resource.name}`;
+  return machines.find(({ values }) => values.configuration?.key === resource.key) ?? machines[0];
 }
 
-/** A dependency as cmdlets write it: `([A]) and ([B] or [C])`. */
-function expressionOf(dependency: Dependency, nameOf: (key: string) => string): string {
-  if (dependency.kind === 'resource') return `[${nameOf(dependency.ref.key)}]`;
-  const parts = dependency.operands.map((one) => {
-    const text = expressionOf(one, nameOf);
-    return one.kind !== 'resource' || dependency.kind === 'and' ? `(${text})` : text;
-  });
-  return parts.join(` ${dependency.kind} `);
+/** The name that a resource gets in the cluster. `Add-ClusterVirtualMachineRole` names those of a virtual machine after it. */
+export function clusterName(resource: Resource, group: Group): string {
+  if (isDiskResource(resource)) return resource.disk.name;
+  if (!isVirtualMachine(resource) && !isConfiguration(resource)) return resource.name;
+  return `${resourceTypeOf(resource) ?? ''} ${(machineOfResource(resource, group) ?? resource).name}`;
 }
 
-/** The mask of an IPv4 subnet such as 10.0.0.0/24. */
-export function maskOf(subnet: string | undefined): string | undefined {
-  const prefix = Number(/^[\d.]+\/(\d+)$/.exec(subnet ?? '')?.[1] ?? NaN);
-  if (!(prefix <= 32)) return undefined;
-  return [0, 8, 16, 24].map((start) => 256 - 2 ** (8 - Math.min(8, Math.max(0, prefix - start)))).join('.');
-}
-
-/** The dependencies of a resource as cmdlets write them; undefined if a name in them contains brackets, which have a meaning there. */
-export function dependenciesOf({ values }: Resource, group: Group): string | undefined {
-  const { depends_on: dependency } = values;
-  if (!dependency) return undefined;
-  const nameOf = (key: string): string => {
-    const found = group.resources.find((one) => one.key === key);
-    return found ? clusterName(found, group) : key;
-  };
-  const expression = expressionOf(dependency, nameOf);
-  const names = group.resources.map((one) => clusterName(one, group));
-  if (names.some((one) => /[[\]]/.test(one) && expression.includes(one))) return undefined;
-  return literal(dependency.kind === 'and' ? expression : `(${expression})`);
-}
-
-/** The parameters that a kind of resource has as attributes, by attribute. */
-export function parameterNames(kind: string): Readonly<Record<string, string>> {
-  return Object.values(resourceTypes).find(([keyword]) => keyword === kind)?.[1] ?? {};
-}
-
-/** Private properties of a resource other than a virtual machine. */
-export function parametersOf(resource: Resource, { networks }: Cluster): string | undefined {
-  const fields = fieldsOf(resource);
-  const own = Object.entries(parameterNames(resource.kind)).flatMap(
-    ([attribute, parameter]): readonly (readonly [string, string])[] => {
-      const value = fields[attribute];
-      return typeof value === 'string' ? [[parameter, literal(value)]] : [];
-    },
-  );
-  const mask =
-    resource.kind === 'ip_address' && resource.values.address !== undefined
-      ? maskOf(networks.get(resource.values.network?.key)?.values.subnet)
-      : undefined;
-  return hashtable([
-    ...own,
-    ...(mask === undefined ? [] : ([['SubnetMask', literal(mask)]] as const)),
-    ...(resource.kind === 'network_name' ? ([['Name', literal(resource.name)]] as const) : []),
-    ...(resource.kind === 'file_share' ? ([['ShareName', literal(resource.name)]] as const) : []),
+/** A dependency as cmdlets write it, in pieces: `([A]) and ([B] or [C])`. */
+function piecesOf(dependency: Dependency): readonly (string | Ref)[] {
+  if (dependency.kind === 'resource') return ['[', dependency.ref, ']'];
+  return dependency.operands.flatMap((one, index) => [
+    ...(index > 0 ? [` ${dependency.kind} `] : []),
+    ...(one.kind !== 'resource' || dependency.kind === 'and' ? ['(', ...piecesOf(one), ')'] : piecesOf(one)),
   ]);
 }
 
-function resourceLines(resource: Resource, group: Group, { cluster, missing }: Script): readonly string[] {
-  const name = literal(clusterName(resource, group));
-  const of = literal(group.name);
-  const { depends_on: dependency, possible_owners: owners } = resource.values;
-  const lines: string[] = [];
-  if (isDiskResource(resource)) lines.push(`Move-Disk ${name} ${of}`);
-  else if (!isVirtualMachine(resource) && !isConfiguration(resource)) {
-    const type = resource.kind === 'resource' ? resource.values.type : blockSchema(resource.kind)?.property;
-    if (type === undefined) {
-      missing.push(`Resource ${resource.name}: its type is missing in the design.`);
-      return [];
+/**
+ * The dependencies of a resource as a PowerShell expression. Undefined if they have a file share, which is no resource, or a name with brackets,
+ * which have a meaning there. `lookUp`: the command that returns a resource whose name only the cluster knows.
+ */
+export function dependenciesOf(
+  { values: { depends_on: dependency } }: Resource,
+  group: Group,
+  lookUp: (resource: Resource) => string | undefined = () => undefined,
+): string | undefined {
+  if (!dependency) return undefined;
+  const terms: string[] = [];
+  let text = '';
+  for (const piece of dependency.kind === 'and' ? piecesOf(dependency) : ['(', ...piecesOf(dependency), ')']) {
+    if (typeof piece === 'string') {
+      text += piece;
+      continue;
     }
-    lines.push(`Add-Resource ${name} ${literal(type)} ${of}`);
+    const provider = group.resources.find(({ key }) => key === piece.key);
+    const name = provider ? clusterName(provider, group) : piece.name;
+    if (provider?.kind === 'file_share' || /[[\]]/.test(name)) return undefined;
+    const command = provider && lookUp(provider);
+    if (command !== undefined) terms.push(literal(text), `(${command}).Name`);
+    text = command === undefined ? text + name : '';
   }
-  const parameters = isVirtualMachine(resource)
-    ? settingsOf(resource, 'machine', cluster.version)
-    : parametersOf(resource, cluster);
-  if (parameters !== undefined) lines.push(`Set-Parameter ${name} ${parameters}`);
-  const settings = settingsOf(resource, 'resource', cluster.version);
-  if (settings !== undefined) lines.push(`Set-Property Resource ${name} ${settings}`);
+  return terms.length === 0 ? literal(text) : `(${[...terms, literal(text)].join(' + ')})`;
+}
+
+/** What only follows from the rest of the design is left as it is in a group that exists. */
+function ifNew(group: Group, line: string): string {
+  return `if ($newGroups[${literal(group.name)}]) { ${line} }`;
+}
+
+/** Whether the script can create a resource, or it comes with a disk or virtual machine. */
+function isBuilt(resource: Resource, { missing }: Script): boolean {
+  if (resource.kind === 'file_share')
+    missing.push(`File share ${resource.name}: create it with New-SmbShare -ScopeName. It is not a resource of the cluster.`);
+  else if (isDiskResource(resource) || resourceTypeOf(resource) !== undefined) return true;
+  else missing.push(`Resource ${resource.name}: its type is missing in the design.`);
+  return false;
+}
+
+function creationLines(resource: Resource, group: Group, { cluster, missing }: Script): readonly string[] {
+  if (isVirtualMachine(resource) || isConfiguration(resource)) return [];
+  const [name, of] = [literal(clusterName(resource, group)), literal(group.name)];
+  if (isDiskResource(resource)) {
+    const move = `Move-Disk ${name} ${of}`;
+    return [resource.isImplied ? ifNew(group, move) : move];
+  }
+  const { parameters, lacking } = initialParameters(resource, cluster);
+  if (lacking.length > 0)
+    missing.push(`Resource ${resource.name}: if it is new, set its ${listOf(lacking)} yourself, which the design lacks.`);
+  return [`Add-Resource ${name} ${literal(resourceTypeOf(resource) ?? '')} ${of} ${hashtable(parameters) ?? '@{}'}`];
+}
+
+function dependencyLines(resource: Resource, group: Group, { cluster, missing }: Script): readonly string[] {
+  const { depends_on: dependency } = resource.values;
+  const isWritten = isStated(cluster, resource, 'depends_on');
   // A virtual machine depends on its configuration from the start.
-  const isUsual = dependency?.kind === 'resource' && isVirtualMachine(resource);
-  if (dependency && !isUsual) {
-    const expression = dependenciesOf(resource, group);
-    if (expression === undefined)
-      missing.push(`Resource ${resource.name}: set its dependencies by hand, because a name contains brackets.`);
-    else lines.push(`Set-Dependency ${name} ${expression}`);
+  if (!dependency || (!isWritten && dependency.kind === 'resource' && isVirtualMachine(resource))) return [];
+  const expression = dependenciesOf(resource, group);
+  if (expression === undefined) {
+    missing.push(`Resource ${resource.name}: set its dependencies by hand, because they have a file share or a name with brackets.`);
+    return [];
   }
-  if (owners) lines.push(`Set-Owner Resource ${name} ${literals(owners.map((owner) => owner.name))}`);
-  return lines;
+  const line = `Set-Dependency ${literal(clusterName(resource, group))} ${expression}`;
+  return [isWritten ? line : ifNew(group, line)];
+}
+
+function settingLines(resource: Resource, group: Group, script: Script): readonly string[] {
+  const { cluster } = script;
+  const name = literal(clusterName(resource, group));
+  const parameters = hashtable(
+    isVirtualMachine(resource)
+      ? statedProperties(resource, 'machine', cluster)
+      : [...statedParameters(resource, cluster).values()],
+  );
+  const settings = hashtable(statedProperties(resource, 'resource', cluster));
+  const owners = isStated(cluster, resource, 'possible_owners') ? resource.values.possible_owners : undefined;
+  return [
+    ...(parameters === undefined ? [] : [`Set-Parameter ${name} ${parameters}`]),
+    ...(settings === undefined ? [] : [`Set-Property Resource ${name} ${settings}`]),
+    ...dependencyLines(resource, group, script),
+    ...(owners ? [`Set-Owner Resource ${name} ${literals(owners.map((owner) => owner.name))}`] : []),
+  ];
 }
 
 /** The steps for a group: its virtual machines, resources and settings. */
 export function groupPart(group: Group, script: Script): Part {
   const name = literal(group.name);
   const machines = group.resources.filter(isVirtualMachine);
-  const settings = settingsOf(group, 'group', script.cluster.version);
+  const { cluster } = script;
+  const resources = group.resources.filter((resource) => isBuilt(resource, script));
+  const settings = hashtable(statedProperties(group, 'group', cluster));
   const { anti_affinity_class_names: classes, preferred_owners: owners, preferred_site: site } = group.values;
   const lines = [
-    ...group.resources.flatMap((resource) => resourceLines(resource, group, script)),
+    // All exist before one depends on another.
+    ...resources.flatMap((resource) => creationLines(resource, group, script)),
+    ...resources.flatMap((resource) => settingLines(resource, group, script)),
     // Before failback is switched on: it would move the group to its old preferred owner.
-    ...(owners?.length ? [`Set-Owner Group ${name} ${literals(owners.map((owner) => owner.name))}`] : []),
+    ...(owners?.length && isStated(cluster, group, 'preferred_owners') ? [`Set-Owner Group ${name} ${literals(owners.map((owner) => owner.name))}`] : []),
     ...(settings === undefined ? [] : [`Set-Property Group ${name} ${settings}`]),
-    ...(site ? [`Set-Property Group ${name} @{ PreferredSite = ${literal(site.name)} }`] : []),
+    ...(site && isAtLeast(cluster.version, '2016') ? [`Set-Property Group ${name} @{ PreferredSite = ${literal(site.name)} }`] : []),
     ...(classes?.length ? [`Set-AntiAffinity ${name} ${literals(classes)}`] : []),
   ];
-  const others = group.resources.filter((resource) => !isVirtualMachine(resource) && !isConfiguration(resource));
+  const others = resources.filter((resource) => !isVirtualMachine(resource) && !isConfiguration(resource));
   const names = literals(others.map((resource) => clusterName(resource, group)));
   const confirm = others.length > 0 ? [`Confirm-Place ${name} ${names}`] : [];
   const host = script.hosts.get(group.key);
@@ -144,9 +164,9 @@ export function groupPart(group: Group, script: Script): Part {
     element: group,
     lines: [
       ...machines.flatMap((machine) => [
-        `New-Machine ${literal(machine.name)} ${name} ${ownFiles(machine, script.cluster)} {`,
+        `New-Machine ${literal(machine.name)} ${name} ${ownFiles(machine, cluster)} {`,
         ...moves,
-        ...creationOf(machine, host, script.cluster, undefined, numberOf).map((line) => `    ${line}`),
+        ...creationOf(machine, host, cluster, undefined, numberOf).map((line) => `    ${line}`),
         '}',
       ]),
       `if (${exist}) {`,

@@ -25,6 +25,12 @@ function Read-Machine {
 
 function Find-Machine([string] $Name) { Get-Machine | Where-Object { $_.Name -eq $Name } }
 
+# Returns the resource of a virtual machine and that of its configuration.
+function Find-MachineResource([guid] $Id) {
+    Get-ClusterGroup -VMId $Id | Get-ClusterResource |
+        Where-Object { [string] $_.ResourceType -like 'Virtual Machine*' -and (($_ | Get-ClusterParameter | Where-Object { $_.Name -eq 'VmId' }).Value -as [guid]) -eq $Id }
+}
+
 # Why a virtual machine that was not found must not be created: it can exist under another name, and two with the same disks destroy their data.
 function Find-Obstacle([string] $Name, [string] $Group, [string[]] $Files) {
     foreach ($file in $Files) {
@@ -51,8 +57,8 @@ function New-Machine([string] $Name, [string] $Group, [string[]] $Files, [script
         Write-Note "virtual machine $Name $obstacle, then run the script again"
         return
     }
-    Step "Create virtual machine $Name" { $false } {
-        # Someone else can have created it since the script started.
+    Step "Create virtual machine $Name" { Find-Machine $Name } {
+        # Someone else can have created it while the script asked.
         if (Find-Machine $Name) { return }
         if ($silent.Count -gt 0) { throw "$($silent.Keys -join ', ') did not answer" }
         $isComplete = $false
@@ -86,13 +92,14 @@ function Add-Machine([string] $Name, [string] $Group) {
     }
     $planned[$Group] = $true
     $what = if ($own -and -not $target) { "Rename group $own to $Group" } else { "Add virtual machine $Name to the cluster, group $Group" }
-    Step $what { $own.Name -eq $Group } {
+    if (-not $own) { $newGroups[$Group] = $true }
+    Step $what { (Get-ClusterGroup -VMId $id).Name -eq $Group } {
         if (-not $own) { $own = Add-ClusterVirtualMachineRole -VMId $id -Name $(if ($target) { $temporary } else { $Group }) }
         if (-not $target) { $own.Name = $Group; return }
-        foreach ($resource in @(Get-ClusterResource -VMId $id)) { Move-Resource $resource.Name $Group }
+        foreach ($resource in @(Find-MachineResource $id)) { Move-Resource $resource.Name $Group }
         if (-not ($own | Get-ClusterResource)) { $own | Remove-ClusterGroup -Force }
     }
-    foreach ($resource in @(try { Get-ClusterResource -VMId $id } catch { })) {
+    foreach ($resource in @(try { Find-MachineResource $id } catch { })) {
         $usual = "$($resource.ResourceType) $Name"
         if ($resource.Name -ne $usual) { $realNames[$usual] = $resource.Name }
     }

@@ -1,5 +1,6 @@
 import { machineBlocks } from '../../../language/schema/machine';
 import { writeSize } from '../../../language/schema/units';
+import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import { diskFormatOf } from '../../../model/disk-formats';
 import type { Vhd, VirtualMachine } from '../../../model/elements';
@@ -69,13 +70,13 @@ export function ownFiles({ vhds }: VirtualMachine, cluster: Cluster): string {
  */
 export function sharingOf(path: string, cluster: Cluster): string {
   const isShared = diskFormatOf(path)?.ending === '.vhds' || sharedFilesOf(cluster).has(path.toLowerCase());
-  return isShared ? ' -ControllerType SCSI -SupportPersistentReservations' : '';
+  return isShared && isAtLeast(cluster.version, '2012R2') ? ' -ControllerType SCSI -SupportPersistentReservations' : '';
 }
 
 /**
  * The commands that create a virtual machine as designed, with empty disks where their files are missing. `owner`: the name of its host.
  * `realPath`: returns where a path of the design is in the cluster. `numberOf`: writes the command that returns the number of a physical disk on
- * the host.
+ * the host. Later commands get the object from `New-VM`, because `-VMName` is a pattern.
  */
 export function creationOf(
   machine: VirtualMachine,
@@ -87,7 +88,7 @@ export function creationOf(
   const { memory, minimum_memory: least, maximum_memory: most, processors, generation } = machine.values;
   const { automatic_critical_error_action_timeout: critical, processor_compatibility: isCompatible } = machine.values;
   const host = owner === undefined ? '' : ` -ComputerName ${literal(owner)}`;
-  const name = literal(machine.name);
+  const { version } = cluster;
   const option = (parameter: string, value: string | undefined): string =>
     value === undefined ? '' : ` -${parameter} ${value}`;
   const bytes = (parameter: string, value: number | undefined): string =>
@@ -115,27 +116,34 @@ export function creationOf(
       ? ''
       : ` -DynamicMemory${bytes('MemoryMinimumBytes', least)}${bytes('MemoryMaximumBytes', most)}`;
   const timeout =
-    critical === usualTimeout ? '' : ` -AutomaticCriticalErrorActionTimeout ${Math.round(critical / 60_000)}`;
+    critical === usualTimeout || !isAtLeast(version, '2016') ? '' : ` -AutomaticCriticalErrorActionTimeout ${Math.round(critical / 60_000)}`;
   const settings = `${processors > 1 ? ` -ProcessorCount ${processors}` : ''}${dynamic}${timeout}`;
+  const driveCount = attached.length + machine.passthroughDisks.length;
+  const differences = [
+    ...(memory === undefined ? [] : [`$vm.MemoryStartup -ne ${writeSize(memory)}`]),
+    `$vm.ProcessorCount -ne ${processors}`,
+    `@($vm | Get-VMHardDiskDrive).Count -ne ${driveCount}`,
+  ];
   return [
     ...createDisks,
     [
-      `New-VM${host} -Name ${name}${option('Path', store && literal(realPath(store)))} -Generation ${generation}`,
+      `$vm = New-VM${host} -Name ${literal(machine.name)}${option('Path', store && literal(realPath(store)))}`,
+      isAtLeast(version, '2012R2') ? ` -Generation ${generation}` : '',
       bytes('MemoryStartupBytes', memory),
       option('SwitchName', network && literal(network)),
       first ? ` -VHDPath ${first.path}` : ' -NoVHD',
-      settings === '' ? '' : ` | Set-VM${settings}`,
     ].join(''),
+    ...(settings === '' ? [] : [`$vm | Set-VM${settings}`]),
     ...attached
       .filter((one) => one !== first)
-      .map(({ path, sharing }) => `Add-VMHardDiskDrive${host} -VMName ${name} -Path ${path}${sharing}`),
-    ...machine.passthroughDisks.map(
-      ({ disk }) => `Add-VMHardDiskDrive${host} -VMName ${name} -DiskNumber (${numberOf(disk.name)})`,
-    ),
-    ...networks.map((other) => `Add-VMNetworkAdapter${host} -VMName ${name} -SwitchName ${literal(other)}`),
-    ...(isCompatible ? [`Set-VMProcessor${host} -VMName ${name} -CompatibilityForMigrationEnabled $true`] : []),
-    ...(machine.values.protected_network
+      .map(({ path, sharing }) => `$vm | Add-VMHardDiskDrive -Path ${path}${sharing}`),
+    ...machine.passthroughDisks.map(({ disk }) => `$vm | Add-VMHardDiskDrive -DiskNumber (${numberOf(disk.name)})`),
+    ...networks.map((other) => `$vm | Add-VMNetworkAdapter -SwitchName ${literal(other)}`),
+    ...(isCompatible ? ['$vm | Set-VMProcessor -CompatibilityForMigrationEnabled $true'] : []),
+    ...(machine.values.protected_network || !isAtLeast(version, '2012R2')
       ? []
-      : [`Get-VMNetworkAdapter${host} -VMName ${name} | Set-VMNetworkAdapter -NotMonitoredInCluster $true`]),
+      : ['$vm | Get-VMNetworkAdapter | Set-VMNetworkAdapter -NotMonitoredInCluster $true']),
+    `$vm = Get-VM${host} -Id $vm.Id`,
+    `if (${differences.join(' -or ')}) { throw 'The new virtual machine is not as designed.' }`,
   ];
 }

@@ -1,8 +1,10 @@
+/** Writes the script that builds the cluster of a design. In a cluster that exists, it changes only what the design states. */
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import { isVirtualMachine } from '../../../model/elements';
-import type { Disk } from '../../../model/elements';
+import type { ClusterNode, Disk, Group } from '../../../model/elements';
 import { modelOf } from '../../../model/quorum';
+import { isAssumed, isStated } from '../../../model/stated';
 import { listOf } from '../../../model/words';
 import { isAtLeast } from '../../../language/schema/version';
 import type { Declaration } from '../../../language/declaration';
@@ -10,11 +12,13 @@ import type { Block } from '../../../language/tree';
 import { locatorOf } from '../../diagnostics';
 import { diskFunctions } from './disk-functions';
 import { functions } from './functions';
-import { groupPart } from './groups';
+import { groupPart, hasAssumedName } from './groups';
 import { hostsOf } from './hosts';
 import { machineFunctions } from './machine-functions';
 import { creationOf, ownFiles, switchesOf } from './new-machine';
-import { propertyOf, settingsOf } from './settings';
+import { firstCommands, hasHyperVCmdlets, noCmdlets, readBackFunctions, requirements } from './preamble';
+import { quorumChange } from './quorum';
+import { hashtable, statedProperties } from './settings';
 import { isSpace, newVolume, volumeName } from './spaces';
 import { commentText, literal, literals, scriptText } from './text';
 
@@ -44,26 +48,51 @@ export interface BuildScript {
   readonly missing: readonly string[];
 }
 
-function domainParts({ cluster, missing }: Script): readonly Part[] {
-  const nodes = cluster.nodes.all.filter(({ values }) => values.rack ?? values.site);
+/** Leaves out elements with a name that an import has made up: the cluster can have them under another one. */
+function withKnownNames<T extends { readonly name: string }>(
+  all: readonly T[],
+  isMadeUp: (one: T) => boolean,
+  what: string,
+  { missing }: Script,
+): readonly T[] {
+  const names = all.filter(isMadeUp).map(({ name }) => name);
+  if (names.length > 0)
+    missing.push(`${what} with names that an import has made up: ${listOf(names)}. Check the names, and remove assumed.`);
+  return all.filter((one) => !isMadeUp(one));
+}
+
+function domainParts(script: Script): readonly Part[] {
+  const { cluster, missing } = script;
   if (cluster.sites.all.length + cluster.racks.all.length === 0) return [];
   if (!isAtLeast(cluster.version, '2016')) {
     missing.push('Sites and racks: Windows Server has them from 2016 on.');
     return [];
   }
-  const add = (name: string, type: string, parent: string | undefined): string =>
-    `Add-FaultDomain ${literal(name)} ${literal(type)} ${literal(parent ?? '')}`;
+  const sites = withKnownNames(cluster.sites.all, (site) => isAssumed(site), 'Sites', script);
   return [
-    ...cluster.sites.all.map((site): Part => ({ element: site, lines: [add(site.name, 'Site', undefined)] })),
-    ...cluster.racks.all.map((rack): Part => ({
-      element: rack,
-      lines: [add(rack.name, 'Rack', rack.values.site?.name)],
-    })),
-    ...nodes.map((node): Part => ({
-      element: node,
-      lines: [add(node.name, '', (node.values.rack ?? node.values.site)?.name)],
-    })),
+    ...sites.map((site): Part => ({ element: site, lines: [`Add-FaultDomain ${literal(site.name)} Site`] })),
+    ...cluster.racks.all.map((rack): Part => {
+      const [name, site] = [literal(rack.name), rack.values.site];
+      const place = site ? [`Set-FaultDomain ${name} ${literal(site.name)}`] : [];
+      return { element: rack, lines: [`Add-FaultDomain ${name} Rack`, ...place] };
+    }),
   ];
+}
+
+/** A node gets its rack before it joins: Storage Spaces Direct takes its drives at once (Microsoft, Adding servers or drives). */
+function nodePart(node: ClusterNode, cluster: Cluster): Part {
+  const name = literal(node.name);
+  const site = cluster.sites.get(node.values.site?.key);
+  const domain = node.values.rack ?? (site && !isAssumed(site) ? site : undefined);
+  const settings = hashtable(statedProperties(node, 'node', cluster));
+  const lines = [
+    ...(domain && isAtLeast(cluster.version, '2016')
+      ? [`Add-FaultDomain ${name} Node`, `Set-FaultDomain ${name} ${literal(domain.name)}`]
+      : []),
+    `Step ${literal(`Add node ${node.name}`)} { $isPlan -or (Find Node ${name}) } { Add-ClusterNode -Name ${name} -NoStorage }`,
+    ...(settings === undefined ? [] : [`Set-Property Node ${name} ${settings}`]),
+  ];
+  return { element: node, lines };
 }
 
 function networkParts({ cluster, missing }: Script): readonly Part[] {
@@ -73,8 +102,12 @@ function networkParts({ cluster, missing }: Script): readonly Part[] {
       missing.push(`Network ${network.name}: name it yourself, because its subnet is missing in the design.`);
       return [];
     }
-    const [, role = ''] = propertyOf('network', 'role', network.values.role, cluster.version) ?? [];
-    return [{ element: network, lines: [`Set-Network ${literal(network.name)} ${literal(address)} ${role}`] }];
+    if (network.values.role === 'client')
+      missing.push(`Network ${network.name}: Windows does not support the role client. Use cluster_and_client.`);
+    const name = literal(network.name);
+    const settings = hashtable(statedProperties(network, 'network', cluster));
+    const role = settings === undefined ? [] : [`Set-Property Network ${name} ${settings}`];
+    return [{ element: network, lines: [`Set-NetworkName ${name} ${literal(address)}`, ...role] }];
   });
 }
 
@@ -94,15 +127,18 @@ function affinityParts({ cluster, missing }: Script): readonly Part[] {
   return rules.flatMap((rule): readonly Part[] => {
     const { kind, groups = [] } = rule.values;
     const names = literals(groups.map(({ name }) => name));
-    return kind
+    return kind && isStated(cluster, rule, 'groups')
       ? [{ element: rule, lines: [`Add-AffinityRule ${literal(rule.name)} ${ruleTypes[kind]} ${names}`] }]
       : [];
   });
 }
 
 /** Virtual machines outside the cluster. */
-function machineParts({ cluster, missing }: Script): readonly Part[] {
-  const outside = cluster.virtualMachines.all.filter(({ group }) => group === '');
+function machineParts(script: Script): readonly Part[] {
+  const { cluster, missing } = script;
+  if (!hasHyperVCmdlets(cluster.version)) return [];
+  const all = cluster.virtualMachines.all.filter(({ group }) => group === '');
+  const outside = withKnownNames(all, (machine) => isAssumed(machine), 'Virtual machines', script);
   const homeless = outside.filter(({ values }) => values.host === undefined).map(({ name }) => name);
   if (homeless.length > 0) missing.push(`Virtual machines whose host is missing in the design: ${listOf(homeless)}.`);
   return outside.flatMap((machine): readonly Part[] => {
@@ -119,8 +155,8 @@ function machineParts({ cluster, missing }: Script): readonly Part[] {
 }
 
 /** Start orders come after all groups, because they name several. */
-function orderParts({ cluster, missing }: Script): readonly Part[] {
-  const ordered = cluster.groups.all.filter(({ values }) => values.starts_after?.length);
+function orderParts(groups: readonly Group[], { cluster, missing }: Script): readonly Part[] {
+  const ordered = groups.filter((group) => group.values.starts_after?.length && isStated(cluster, group, 'starts_after'));
   if (ordered.length > 0 && !isAtLeast(cluster.version, '2016')) {
     missing.push('The order in which groups start (starts_after): Windows Server has it from 2016 on.');
     return [];
@@ -132,8 +168,8 @@ function orderParts({ cluster, missing }: Script): readonly Part[] {
 }
 
 /** Groups without virtual machines: cmdlets create their resources offline. A group of virtual machines is online if these run. */
-function startParts({ cluster }: Script): readonly Part[] {
-  return cluster.groups.all
+function startParts(groups: readonly Group[]): readonly Part[] {
+  return groups
     .filter(
       ({ resources, values: { priority, state = priority === 'no_auto_start' ? 'offline' : 'online' } }) =>
         state === 'online' && resources.length > 0 && !resources.some(isVirtualMachine),
@@ -141,8 +177,16 @@ function startParts({ cluster }: Script): readonly Part[] {
     .map((group): Part => ({ element: group, lines: [`Start-Group ${literal(group.name)}`] }));
 }
 
+/** Groups that the script builds. */
+function groupsOf(script: Script): readonly Group[] {
+  const { groups, version } = script.cluster;
+  const possible = groups.all.filter(({ resources }) => hasHyperVCmdlets(version) || !resources.some(isVirtualMachine));
+  return withKnownNames(possible, hasAssumedName, 'Groups or their virtual machines', script);
+}
+
 /** Disks that the script adds to the cluster. */
-function disksOf({ cluster, missing }: Script): readonly Disk[] {
+function disksOf(script: Script): readonly Disk[] {
+  const { cluster, missing } = script;
   const kindOf = ({ values }: Disk): string | undefined => cluster.storages.get(values.storage?.key)?.values.kind;
   const others = { smb: 'File shares', third_party: 'Disks of third-party storage' } as const;
   for (const [kind, what] of Object.entries(others)) {
@@ -153,7 +197,10 @@ function disksOf({ cluster, missing }: Script): readonly Disk[] {
     missing.push(
       'Storage Spaces Direct: enable it and create its volumes. The script stops for this after it has created the racks, and lists the commands.',
     );
-  return cluster.disks.all.filter((disk) => disk.values.clustered && !Object.hasOwn(others, kindOf(disk) ?? ''));
+  const disks = cluster.disks.all.filter((disk) => disk.values.clustered && !Object.hasOwn(others, kindOf(disk) ?? ''));
+  if (disks.length > 0 && !isAtLeast(cluster.version, '2012'))
+    missing.push('Disks: add them to the cluster with their names in the design. Get-Disk exists from 2012 on.');
+  return withKnownNames(disks, (disk) => isAssumed(disk), 'Disks', script);
 }
 
 /** New disks have no volume yet. Disks that virtual machines use directly stay without one on the hosts. */
@@ -178,51 +225,38 @@ function diskPart(disk: Disk, cluster: Cluster): Part {
   return { element: disk, lines: [add, ...shared] };
 }
 
-/** A test for the quorum settings, and the command that sets them. `key`: the access key of a cloud witness as a secure string. */
-export function quorumCommands(cluster: Cluster, key: string): readonly [test: string, command: string] {
-  const witness = literal(cluster.quorum?.values.witness?.text ?? '');
-  const current = '(Get-ClusterQuorum).QuorumResource';
-  const parameter = (name: string): string => `(${current} | Get-ClusterParameter -Name ${name}).Value -eq ${witness}`;
-  const steps = {
-    node_majority: [`-not ${current}`, '-NodeMajority'],
-    node_and_disk_majority: [`[string] ${current} -eq ${witness}`, `-NodeAndDiskMajority ${witness}`],
-    node_and_file_share_majority: [parameter('SharePath'), `-NodeAndFileShareMajority ${witness}`],
-    node_and_cloud_majority: [
-      parameter('AccountName'),
-      `-CloudWitness -AccountName ${witness} -AccessKey ([Net.NetworkCredential]::new('', ${key}).Password)`,
-    ],
-    disk_only: [
-      `[string] ${current} -eq ${witness} -and (Get-ClusterQuorum).QuorumType -eq 'DiskOnly'`,
-      `-DiskOnly ${witness}`,
-    ],
-  } as const;
-  const [test, options] = steps[modelOf(cluster, cluster.quorum)];
-  return [test, `Set-ClusterQuorum ${options}`];
+function quorumLines({ cluster, missing }: Script): readonly string[] {
+  const key = "$(if ($WitnessKey) { $WitnessKey } else { Read-Host 'Access key of the storage account' -AsSecureString })";
+  const change = quorumChange(cluster, key);
+  const model = modelOf(cluster, cluster.quorum);
+  if (!change) {
+    if (model !== 'node_majority') missing.push(`Quorum: the design has no valid witness for ${model} in its release.`);
+    return [];
+  }
+  // A new cluster has no witness.
+  const [what, isUsual] = model === 'node_majority' ? [`${model}, which removes the witness`, '$isPlan -or '] : [model, ''];
+  return [`Step ${literal(`Quorum: ${what}`)} { ${isUsual}${change.test} } { ${change.command} }`];
 }
 
-function clusterLines({ cluster }: Script): readonly string[] {
+function clusterParts(script: Script): readonly Part[] {
+  const { cluster } = script;
+  const { settings: element, version } = cluster;
+  if (!element) return [];
   const name = literal(cluster.name);
-  const settings = settingsOf(cluster.settings ?? { kind: 'cluster', values: {} }, 'cluster', cluster.version);
-  const { lower_quorum_priority_node: lower, preferred_site: site } = cluster.settings?.values ?? {};
-  const [test, command] = quorumCommands(
-    cluster,
-    "$(if ($WitnessKey) { $WitnessKey } else { Read-Host 'Access key of the storage account' -AsSecureString })",
-  );
-  const model = modelOf(cluster, cluster.quorum);
-  // A new cluster has no witness.
-  const isUsual = model === 'node_majority' ? '-not $existing -or ' : '';
-  return [
-    `Step ${literal(`Quorum: ${model}`)} { ${isUsual}${test} } { ${command} }`,
+  const settings = hashtable(statedProperties(element, 'cluster', cluster));
+  const { lower_quorum_priority_node: lower, preferred_site: site } = element.values;
+  const lines = [
+    ...quorumLines(script),
     ...(settings === undefined ? [] : [`Set-Property '' ${name} ${settings}`]),
-    ...(lower ? [`Set-LowerPriority ${literal(lower.name)}`] : []),
-    ...(site ? [`Set-Property '' ${name} @{ PreferredSite = ${literal(site.name)} }`] : []),
+    ...(lower && isAtLeast(version, '2012R2') ? [`Set-LowerPriority ${literal(lower.name)}`] : []),
+    ...(site && isAtLeast(version, '2016') ? [`Set-Property '' ${name} @{ PreferredSite = ${literal(site.name)} }`] : []),
   ];
+  return lines.length > 0 ? [{ element, lines }] : [];
 }
 
 /** What happens inside virtual machines, or before the cluster exists. */
 function noteOthers({ cluster, hosts, missing }: Script): void {
-  if (cluster.version === '2008')
-    missing.push('Windows Server 2008: it has no cmdlets for clusters. Use 2008 R2 or later.');
+  if (cluster.version === '2008') missing.push(`Everything: ${noCmdlets}`);
   const namesOf = (all: readonly { readonly name: string }[]): string => listOf(all.map(({ name }) => name));
   const inside = [...cluster.guestClusters.all, ...cluster.nlbClusters.all];
   if (inside.length > 0) missing.push(`Clusters inside virtual machines: ${namesOf(inside)}.`);
@@ -231,6 +265,10 @@ function noteOthers({ cluster, hosts, missing }: Script): void {
     missing.push(`Virtual switches: create them on the nodes with New-VMSwitch first: ${listOf([...switches])}.`);
   const machines = cluster.virtualMachines.all;
   if (machines.length === 0) return;
+  if (!hasHyperVCmdlets(cluster.version)) {
+    missing.push('Virtual machines and their groups: Hyper-V has cmdlets from Windows Server 2012 on.');
+    return;
+  }
   const unconnected = machines.filter(
     (machine) => switchesOf(machine, hosts.get(machine.group) ?? machine.values.host?.name, cluster).length === 0,
   ).length;
@@ -241,15 +279,6 @@ function noteOthers({ cluster, hosts, missing }: Script): void {
   missing.push(
     `Virtual machines, unless you add -CreateMachines: then it creates those that do not exist. Copy existing disks to their folders first; missing ones are created empty. Start the virtual machines yourself.${connect}`,
   );
-}
-
-/** The modules that a script for clusters needs. Servers without virtual machines often lack that of Hyper-V. */
-export function requiredModules(clusters: readonly Cluster[]): string {
-  const isHyperV = clusters.some(
-    ({ nodes, virtualMachines }) =>
-      virtualMachines.all.length > 0 || nodes.all.some(({ values }) => values.virtual_switches?.length),
-  );
-  return `#Requires -Modules FailoverClusters${isHyperV ? ', Hyper-V' : ''}`;
 }
 
 /** Writes a PowerShell script that builds the cluster of a design. */
@@ -268,29 +297,18 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
   ];
   const disks = disksOf(script);
   const nodes = cluster.nodes.all;
-  const first: readonly Part[] = [
-    ...nodes.map((node): Part => {
-      const settings = settingsOf(node, 'node', cluster.version);
-      const name = literal(node.name);
-      const lines = [
-        `Step ${literal(`Add node ${node.name}`)} { -not $existing -or (Find Node ${name}) } { Add-ClusterNode -Name ${name} -NoStorage }`,
-      ];
-      return {
-        element: node,
-        lines: settings === undefined ? lines : [...lines, `Set-Property Node ${name} ${settings}`],
-      };
-    }),
-    ...domainParts(script),
-  ];
+  const groups = groupsOf(script);
+  const hasMachines = cluster.virtualMachines.all.length > 0 && hasHyperVCmdlets(cluster.version);
+  const first = [...domainParts(script), ...nodes.map((node) => nodePart(node, cluster))];
   const parts: readonly Part[] = [
     ...networkParts(script),
     ...disks.map((disk) => diskPart(disk, cluster)),
-    ...(cluster.settings ? [{ element: cluster.settings, lines: clusterLines(script) }] : []),
-    ...cluster.groups.all.map((group) => groupPart(group, script)),
+    ...clusterParts(script),
+    ...groups.map((group) => groupPart(group, script)),
     ...machineParts(script),
     ...affinityParts(script),
-    ...orderParts(script),
-    ...startParts(script),
+    ...orderParts(groups, script),
+    ...startParts(groups),
   ];
   noteOthers(script);
   noteVolumes(disks, script);
@@ -303,10 +321,11 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
   const lines = [
     `# Builds the failover cluster ${commentText(cluster.name)}. Written by HA Cluster Designer.`,
     '#',
-    '# Run this script as administrator on one of the nodes. With -WhatIf, it only lists its steps. It asks before each step, unless you add',
-    '# -Confirm:$false. Steps that are done already are skipped, so you can run it again. If one fails, the script stops, and what is done stays.',
+    '# Run this script as administrator in Windows PowerShell on one of the nodes. With -WhatIf, it only lists its steps. It asks before each',
+    '# step, unless you add -Confirm:$false. Steps that are done already are skipped, so you can run it again. It reads back what it has set.',
+    '# If a step fails, the script ends with an error, and what is done stays.',
     '#',
-    '# In a cluster that exists, it also sets back what somebody has changed since. It formats no disks and stops no roles. But:',
+    '# In a cluster that exists, it sets what the design states, and leaves the rest. It formats no disks and stops no roles. But:',
     '# - Running virtual machines can move to another node (live migration), and roles with failback to their preferred owners.',
     '# - Disks that are in no role can move to another node together, with their drive letters.',
     '# - A disk that becomes a Cluster Shared Volume loses its drive letters. Stop what uses them first.',
@@ -317,9 +336,7 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
     '# Not in this script:',
     ...script.missing.map((text) => `# - ${commentText(text)}`),
     '',
-    '#Requires -Version 5.1',
-    '#Requires -RunAsAdministrator',
-    requiredModules([cluster]),
+    ...requirements([cluster], cluster.version),
     '',
     "[CmdletBinding(SupportsShouldProcess = $true, ConfirmImpact = 'High')]",
     'param(',
@@ -337,11 +354,12 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
       : []),
     ')',
     '',
+    ...firstCommands(cluster.version),
     `$clusterName = ${literal(cluster.name)}`,
     `$nodes = ${literals(nodes.map(({ name }) => name))}`,
     `$designed = ${literals(cluster.virtualMachines.all.map(({ name }) => name))}`,
     '',
-    [functions, diskFunctions, machineFunctions].join('\n\n'),
+    [readBackFunctions, functions, diskFunctions, ...(hasMachines ? [machineFunctions] : [])].join('\n\n'),
     '',
     '$existing = try { (Get-Cluster).Name } catch { $null }',
     'if ($existing -and $existing -ne $clusterName) { throw "This computer belongs to the cluster $existing, not to $clusterName." }',
@@ -349,7 +367,7 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
     '# Whether the cluster is only planned yet.',
     '$isPlan = $WhatIfPreference -and -not $existing',
     ...(cluster.settings ? [placeLine(cluster.settings)] : []),
-    "Step 'Create the cluster' { $existing } {",
+    "Step 'Create the cluster' { (Get-Cluster).Name -eq $clusterName } {",
     '    $address = if ($StaticAddress) { @{ StaticAddress = $StaticAddress } } else { @{} }',
     '    New-Cluster -Name $clusterName -Node $nodes -NoStorage @address',
     '}',
@@ -358,10 +376,10 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
     // Data on Storage Spaces Direct does not move to racks that are added later (Microsoft, Fault domain awareness).
     ...(volumes.length > 0 ? [`Confirm-Volume ([ordered] @{ ${volumes.join('; ')} })`] : []),
     `Confirm-Disk ([ordered] @{ ${sizes.join('; ')} })`,
-    ...(cluster.virtualMachines.all.length > 0 ? ['Read-Machine'] : []),
+    ...(hasMachines ? ['Read-Machine'] : []),
     ...parts.flatMap(write),
     '',
-    'Write-Host "$($count.Run) steps run, $($count.Done) were done already."',
+    'Write-Summary',
     '',
   ];
   return { text: scriptText(lines), missing: script.missing };

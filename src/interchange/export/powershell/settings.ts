@@ -1,7 +1,13 @@
+/** The attributes of the language as properties of cluster objects. */
 import { attributeSchema, blockSchema } from '../../../language/schema/schema';
 import { atVersion, isAtLeast } from '../../../language/schema/version';
 import type { Version } from '../../../language/schema/version';
-import { literal } from './text';
+import type { Cluster } from '../../../model/cluster';
+import { isStated } from '../../../model/stated';
+import type { DeclaredElement } from '../../../model/stated';
+
+/** A property and its value in PowerShell, for example `['Priority', '3000']`. */
+export type Property = readonly [name: string, value: string];
 
 /** Milliseconds in the unit of properties that are not in milliseconds. */
 const units: Readonly<Record<string, number>> = {
@@ -11,9 +17,9 @@ const units: Readonly<Record<string, number>> = {
   quarantine_duration: 1000,
 };
 
-/** Numbers of the words that cmdlets have as numbers. */
+/** Numbers of the words that cmdlets have as numbers. Windows does not support the role `client` (CLUSTER_NETWORK_ROLE). */
 const numbers: Readonly<Record<string, Readonly<Record<string, number>>>> = {
-  role: { none: 0, cluster: 1, client: 2, cluster_and_client: 3 },
+  role: { none: 0, cluster: 1, cluster_and_client: 3 },
   auto_balancer_mode: { off: 0, on_join: 1, always: 2 },
   priority: { high: 3000, medium: 2000, low: 1000, no_auto_start: 0 },
   resiliency_level: { isolate_on_special_heartbeat: 1, always_isolate: 2 },
@@ -69,31 +75,24 @@ export const properties: Readonly<
   machine: ['offline_action', 'shutdown_action', 'check_heartbeat'],
 };
 
-interface Element {
-  readonly kind: string;
-  readonly values: object;
-}
-
 function expressionOf(name: string, value: unknown): string | undefined {
   if (typeof value === 'boolean') return value ? '1' : '0';
   if (typeof value === 'number') return String(Math.round(value / (units[name] ?? 1)));
-  if (typeof value !== 'string') return undefined;
-  const number = numbers[name]?.[value];
-  return number === undefined ? literal(value) : String(number);
+  return typeof value === 'string' ? numbers[name]?.[value]?.toString() : undefined;
 }
 
 /** Writes a hashtable, or undefined if it would be empty. */
-export function hashtable(entries: readonly (readonly [string, string])[]): string | undefined {
+export function hashtable(entries: readonly Property[]): string | undefined {
   return entries.length === 0 ? undefined : `@{ ${entries.map((entry) => entry.join(' = ')).join('; ')} }`;
 }
 
-/** The property of an attribute and its value, for example `['Priority', '3000']`; undefined if the release does not have it. */
+/** The property of an attribute and its value; undefined if the release does not have them. */
 export function propertyOf(
   kind: string,
   name: string,
   value: unknown,
   version: Version,
-): readonly [property: string, value: string] | undefined {
+): Property | undefined {
   const schema = blockSchema(kind);
   const attribute = schema && attributeSchema(schema, name);
   if (!attribute?.property || !isAtLeast(version, attribute.since ?? version)) return undefined;
@@ -101,24 +100,22 @@ export function propertyOf(
   return expression === undefined ? undefined : [attribute.property, expression];
 }
 
-/** The properties of an element that do not have the default value of the release. */
-export function changedProperties(
-  { kind, values }: Element,
+/** The properties of an element that the design states. */
+export function statedProperties(
+  element: DeclaredElement,
   of: keyof typeof properties,
-  version: Version,
-): readonly (readonly [property: string, value: string])[] {
-  const schema = blockSchema(kind);
-  const known = new Map<string, unknown>(Object.entries(values));
+  cluster: Cluster,
+): readonly Property[] {
+  const values = new Map<string, unknown>(Object.entries(element.values));
   return properties[of].flatMap((name) => {
-    const { default: usual } = (schema && attributeSchema(schema, name)) ?? {};
-    const value = known.get(name);
-    if (value === (typeof usual === 'object' ? atVersion(usual, version) : usual)) return [];
-    const property = propertyOf(kind, name, value, version);
+    const property = isStated(cluster, element, name) && propertyOf(element.kind, name, values.get(name), cluster.version);
     return property ? [property] : [];
   });
 }
 
-/** The settings of an element as a hashtable; undefined if all have the default value of the release. */
-export function settingsOf(element: Element, of: keyof typeof properties, version: Version): string | undefined {
-  return hashtable(changedProperties(element, of, version));
+/** The value of an attribute in a release if nothing is written. */
+export function defaultOf(kind: string, name: string, version: Version): unknown {
+  const schema = blockSchema(kind);
+  const { default: usual } = (schema && attributeSchema(schema, name)) ?? {};
+  return typeof usual === 'object' ? atVersion(usual, version) : usual;
 }

@@ -11,7 +11,7 @@ export function isSpace({ values }: Disk, { storages }: Cluster): boolean {
   return storage !== undefined && isPool(storage);
 }
 
-/** The name of a volume: Windows names its disk in the cluster `Cluster Virtual Disk (NAME)`. */
+/** The name of a volume: Windows names its disk in the cluster `Cluster Virtual Disk (NAME)`, in the language of the server. */
 export function volumeName({ name }: Disk): string {
   return /^Cluster Virtual Disk \((.+)\)$/i.exec(name)?.[1] ?? name;
 }
@@ -31,6 +31,10 @@ const layouts: Readonly<Record<Resiliency, (size: string) => string>> = {
     "-StorageTierFriendlyNames (Read-Host 'Tier for mirrors'), (Read-Host 'Tier for parity') -StorageTierSizes (Read-Host 'Size of the mirror'), (Read-Host 'Size of the rest')",
 };
 
+/** The name of the pool: `S2D on CLUSTER` unless somebody has changed it, and another one on Azure Local. */
+const poolName =
+  '(Get-CimInstance -Namespace root/Microsoft/Windows/Storage -ClassName MSFT_StoragePool | Where-Object { $_.IsClustered -and -not $_.IsPrimordial }).FriendlyName';
+
 /** The command that creates a volume and adds it to the cluster. */
 export function newVolume(disk: Disk, cluster: Cluster): string {
   const { size, shared_volume: isShared, storage, resiliency } = disk.values;
@@ -38,5 +42,5 @@ export function newVolume(disk: Disk, cluster: Cluster): string {
   const layout = layouts[resiliency ?? (pool ? defaultResiliency(serversOf(cluster, pool)) : 'two_way_mirror')];
   const system = isShared ? 'CSVFS_ReFS' : 'ReFS';
   const sizeText = size === undefined ? '(Read-Host Size)' : writeSize(size);
-  return `New-Volume -StoragePoolFriendlyName 'S2D*' -FriendlyName ${literal(volumeName(disk))} -FileSystem ${system} ${layout(sizeText)}`;
+  return `New-Volume -StoragePoolFriendlyName ${poolName} -FriendlyName ${literal(volumeName(disk))} -FileSystem ${system} ${layout(sizeText)}`;
 }

@@ -1,4 +1,8 @@
-# A cluster in memory, behind functions with the names and parameters of the real cmdlets. Its hardware is in $global:Lab (run.ps1).
+# A cluster in memory, behind functions with the names and parameters of the real cmdlets. Its hardware is in $global:Lab (lab.ps1).
+# They refuse what the real ones refuse, and where that is not known, what they might.
+
+enum ClusterResiliencyLevel { IsolateOnSpecialHeartbeat = 1; AlwaysIsolate = 2 }
+enum ClusterNetworkRole { None = 0; Cluster = 1; ClusterAndClient = 3 }
 
 class Element {
     [string] $Name
@@ -10,27 +14,59 @@ class Cluster : Element {
     [uint32] $ClusterFunctionalLevel; [uint32] $SameSubnetDelay = 1000; [uint32] $SameSubnetThreshold = 10
     [uint32] $CrossSubnetDelay = 1000; [uint32] $CrossSubnetThreshold = 20;
     [uint32] $CrossSiteDelay = 1000; [uint32] $CrossSiteThreshold = 20; [uint32] $DynamicQuorum = 1; [uint32] $LowerQuorumPriorityNodeId
-    [uint32] $ClusterEnforcedAntiAffinity; [uint32] $ResiliencyLevel = 2; [uint32] $ResiliencyDefaultPeriod = 240
+    [uint32] $ClusterEnforcedAntiAffinity; [ClusterResiliencyLevel] $ResiliencyLevel = 2; [uint32] $ResiliencyDefaultPeriod = 240
     [uint32] $QuarantineThreshold = 3; [uint32] $QuarantineDuration = 7200; [uint32] $S2DEnabled
     [uint32] $AutoBalancerMode = 2; [uint32] $AutoBalancerLevel = 1; [uint32] $MaximumParallelMigrations = 1; [string] $PreferredSite
 }
 class ClusterNode : Element { [string] $State = 'Up'; [uint32] $NodeWeight = 1; [uint32] $DynamicWeight = 1; [object] $FaultDomain }
 class ClusterNetwork : Element {
-    [string] $State = 'Up'; [uint32] $Role = 3; [string] $Address; [string] $AddressMask; [object] $Ipv6Addresses
+    [string] $State = 'Up'; [ClusterNetworkRole] $Role = 3; [string] $Address; [string] $AddressMask; [object] $Ipv6Addresses; [object] $Ipv6PrefixLengths
 }
 class ClusterGroup : Element {
     [string] $GroupType = 'Unknown'; [ClusterNode] $OwnerNode; [string] $State = 'Online'; [uint32] $PersistentState = 1; [uint32] $Priority = 2000
     [uint32] $AutoFailbackType; [uint32] $FailbackWindowStart = 4294967295; [uint32] $FailbackWindowEnd = 4294967295
     [uint32] $FailoverThreshold = 4294967295; [uint32] $FailoverPeriod = 6; [uint32] $ResiliencyPeriod = 4294967295
-    [object] $AntiAffinityClassNames; [object] $PreferredSite; [bool] $IsCoreGroup
-    hidden [object[]] $Owners = @()
+    [object] $AntiAffinityClassNames; [bool] $IsCoreGroup
+    hidden [object[]] $Owners = @(); hidden [Collections.Specialized.StringCollection] $Sites = [Collections.Specialized.StringCollection]::new()
 }
 class ClusterResource : Element {
     [string] $ResourceType; [ClusterGroup] $OwnerGroup; [ClusterNode] $OwnerNode; [string] $State = 'Online'
-    [uint32] $RestartAction = 2; [uint32] $RestartThreshold = 1; [uint32] $RestartPeriod = 900000; [uint32] $RestartDelay = 500
-    [uint32] $RetryPeriodOnFailure = 3600000; [uint32] $PendingTimeout = 180000; [uint32] $DeadlockTimeout = 300000
+    [uint32] $RestartAction = 2; [uint32] $RestartThreshold = 1; [uint32] $RestartDelay = 500
+    [uint32] $PendingTimeout = 180000; [uint32] $DeadlockTimeout = 300000
     [uint32] $LooksAlivePollInterval = 4294967295; [uint32] $IsAlivePollInterval = 4294967295
     hidden [object[]] $Owners = @(); hidden [string] $Dependency = ''; hidden [hashtable] $Parameters = @{}
+    hidden [uint32] $Period = 900000; hidden [uint32] $Retry = 3600000; hidden [object] $Disk
+}
+Update-TypeData -Force -TypeName ClusterGroup -MemberType ScriptProperty -MemberName PreferredSite -Value { , $this.Sites } -SecondValue {
+    $this.Sites.Clear()
+    if ($args[0]) { [void] $this.Sites.Add($args[0]) }
+}
+Update-TypeData -Force -TypeName ClusterResource -MemberType ScriptProperty -MemberName RestartPeriod -Value { $this.Period } -SecondValue {
+    if ($args[0] -gt $this.Retry) { throw 'RestartPeriod is above RetryPeriodOnFailure.' }
+    $this.Period = $args[0]
+}
+Update-TypeData -Force -TypeName ClusterResource -MemberType ScriptProperty -MemberName RetryPeriodOnFailure -Value { $this.Retry } -SecondValue {
+    if ($args[0] -lt $this.Period) { throw 'RetryPeriodOnFailure is below RestartPeriod.' }
+    $this.Retry = $args[0]
+}
+
+# The resource types with their private properties.
+$resourceTypes = @{
+    'Physical Disk' = @(); 'File Server' = @(); 'File Share Witness' = @(); 'Cloud Witness' = @(); 'SQL Server Availability Group' = @()
+    'IP Address' = 'Address', 'Network', 'SubnetMask', 'EnableDhcp'; 'IPv6 Address' = 'Address', 'Network', 'PrefixLength'
+    'Network Name' = 'Name', 'DnsName'; 'Generic Service' = , 'ServiceName'; 'Generic Script' = , 'ScriptFilepath'
+    'Generic Application' = 'CommandLine', 'CurrentDirectory'
+    'Virtual Machine' = 'OfflineAction', 'ShutdownAction', 'CheckHeartbeat'; 'Virtual Machine Configuration' = @()
+}
+
+# A resource only comes online with the private properties that its type requires.
+function Start-One($Resource) {
+    $required = switch ($Resource.ResourceType) {
+        'IP Address' { if ($Resource.Parameters['EnableDhcp']) { 'Network' } else { 'Address', 'Network', 'SubnetMask' } }
+        { 'IPv6 Address', 'Network Name', 'Generic Application' -contains $_ } { $resourceTypes[$_] }
+    }
+    foreach ($name in $required) { if (-not $Resource.Parameters[$name]) { throw "$Resource cannot come online without $name." } }
+    $Resource.State = 'Online'
 }
 
 function Get-Running {
@@ -49,13 +85,16 @@ function New-Cluster {
     if ($global:Lab.Cluster) { throw 'This computer is already a member of a cluster.' }
     $lab = $global:Lab
     $lab.Cluster = [Cluster] @{ Name = $Name; ClusterFunctionalLevel = $lab.Level }
+    if ($lab.Build -ge 17763) { $lab.Cluster.SameSubnetThreshold = 20 }
     $Node | Add-ClusterNode
     $lab.Groups.Add([ClusterGroup] @{ Name = 'Cluster Group'; GroupType = 'Cluster'; IsCoreGroup = $true; OwnerNode = $lab.Nodes[0] })
     $lab.Groups.Add([ClusterGroup] @{ Name = 'Available Storage'; GroupType = 'AvailableStorage'; IsCoreGroup = $true; OwnerNode = $lab.Nodes[0] })
     $number = 0
     foreach ($network in $lab.Subnets) {
         $number++
-        $lab.Networks.Add([ClusterNetwork] @{ Name = "Cluster Network $number"; Address = $network.Address; AddressMask = $network.Mask; Ipv6Addresses = @("2001:db8:b00b:$number::") })
+        $values = @{ Name = "Cluster Network $number"; Ipv6Addresses = @("2001:db8:b00b:$number::"); Ipv6PrefixLengths = @('64') }
+        if ($network.Address -like '*:*') { $values.Ipv6Addresses = @($network.Address) } else { $values += @{ Address = $network.Address; AddressMask = $network.Mask } }
+        $lab.Networks.Add([ClusterNetwork] $values)
     }
     $lab.Cluster
 }
@@ -66,8 +105,12 @@ function Add-ClusterNode {
     process {
         foreach ($one in $Name) {
             $lab = Get-Running
+            if (Get-Named $lab.Nodes $one) { throw "$one is a member already." }
+            $domain = Get-Named $lab.FaultDomains $one
+            # Windows would not refuse, but pool the drives outside any rack.
+            if ($lab.Cluster.S2DEnabled -and $lab.FaultDomains.Type -contains 'Rack' -and -not $domain.ParentName) { throw "$one is in no rack." }
             $lab.Nodes.Add([ClusterNode] @{ Name = $one; Id = $lab.Nodes.Count + 1 })
-            $lab.FaultDomains.Add([pscustomobject] @{ Name = $one; Type = 'Node'; ParentName = $null; Location = '' })
+            if (-not $domain) { New-ClusterFaultDomain -Name $one -FaultDomainType Node }
         }
     }
 }
@@ -77,18 +120,22 @@ function Get-ClusterNetworkInterface {
     $lab = Get-Running
     foreach ($node in $lab.Nodes) {
         foreach ($network in $lab.Networks) {
-            if ($lab.Hosts[$node.Name].Networks -contains $network.Address) {
-                [pscustomobject] @{ Name = "$node - $network"; Node = $node.Name; Network = $network; Address = $network.Address }
+            $address = if ($network.Address) { $network.Address } else { $network.Ipv6Addresses[0] }
+            if ($lab.Hosts[$node.Name].Networks -contains $address) {
+                [pscustomobject] @{ Name = "$node - $network"; Node = $node.Name; Network = $network; Address = $address }
             }
         }
     }
 }
 function Get-ClusterFaultDomain { param([string[]] $Name) Get-Named (Get-Running).FaultDomains $Name }
 function New-ClusterFaultDomain {
-    param([string] $Name, [Alias('Type')] [ValidateSet('Site', 'Rack', 'Chassis')] [string] $FaultDomainType, [Alias('Parent')] [string] $FaultDomain)
+    [CmdletBinding()]
+    param([string] $Name, [Alias('Type')] [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string] $FaultDomainType, [Alias('Parent')] [string] $FaultDomain)
+    if (Get-Named (Get-Running).FaultDomains $Name) { throw "The fault domain $Name exists already." }
     (Get-Running).FaultDomains.Add([pscustomobject] @{ Name = $Name; Type = $FaultDomainType; ParentName = $FaultDomain; Location = '' })
 }
 function Set-ClusterFaultDomain {
+    [CmdletBinding()]
     param([string] $Name, [Alias('Parent')] [string] $FaultDomain)
     $all = (Get-Running).FaultDomains
     [void] (Get-One $null $all $FaultDomain)
@@ -97,7 +144,9 @@ function Set-ClusterFaultDomain {
 
 function Get-ClusterGroup {
     param([string[]] $Name, [guid] $VMId)
-    if ($VMId) { (Get-ClusterResource -VMId $VMId)[0].OwnerGroup } else { Get-Named (Get-Running).Groups $Name }
+    $found = if ($VMId) { (Get-ClusterResource -VMId $VMId)[0].OwnerGroup } else { Get-Named (Get-Running).Groups $Name }
+    # As in PowerShell 7 on Windows: what is assigned to a copy is lost.
+    if ($global:Lab.ReturnsCopies) { $found | Select-Object * } else { $found }
 }
 function Add-ClusterGroup {
     param([string] $Name, [string] $GroupType = 'Unknown')
@@ -123,7 +172,7 @@ function Get-ClusterResource {
         if ($Name -and -not (Get-Named $all $Name)) { throw "The resource $Name was not found." }
         return Get-Named $all $Name
     }
-    $found = @($all | Where-Object { $_.Parameters['VmId'] -eq [string] $VMId })
+    $found = @($all | Where-Object { $_.ResourceType -eq 'Virtual Machine' -and $_.Parameters['VmId'] -eq [string] $VMId })
     if (-not $found) { throw "There is no clustered virtual machine $VMId." }
     $found
 }
@@ -131,10 +180,16 @@ function Add-ClusterResource {
     param([string] $Name, [string] $Group, [string] $ResourceType)
     $lab = Get-Running
     if (Get-Named $lab.Resources $Name) { throw "The resource $Name exists already." }
+    if (-not $resourceTypes.ContainsKey($ResourceType)) { throw "There is no resource type $ResourceType." }
     $owner = Get-One $null $lab.Groups $Group
     $resource = [ClusterResource] @{ Name = $Name; ResourceType = $ResourceType; OwnerGroup = $owner; OwnerNode = $owner.OwnerNode; State = 'Offline' }
+    if ($lab.Build -ge 20348) { $resource.Period = $resource.Retry = 600000 }
     $lab.Resources.Add($resource)
     $resource
+}
+function Remove-ClusterResource {
+    param([Parameter(ValueFromPipeline)] $InputObject, [switch] $Force)
+    [void] (Get-Running).Resources.Remove($InputObject)
 }
 function Move-ClusterResource {
     param([string] $Name, [string] $Group, [Parameter(ValueFromPipeline)] $InputObject)
@@ -150,12 +205,12 @@ function Stop-ClusterResource {
 }
 function Start-ClusterResource {
     param([Parameter(ValueFromPipeline)] $InputObject)
-    process { $InputObject.State = 'Online' }
+    process { Start-One $InputObject }
 }
 function Start-ClusterGroup {
     param([Parameter(ValueFromPipeline)] $InputObject)
+    $InputObject | Get-ClusterResource | ForEach-Object { Start-One $_ }
     $InputObject.State = 'Online'
-    $InputObject | Get-ClusterResource | ForEach-Object { $_.State = 'Online' }
 }
 function Add-ClusterVirtualMachineRole {
     param([string] $Name, [guid] $VMId)
@@ -163,12 +218,13 @@ function Add-ClusterVirtualMachineRole {
     $group = Add-ClusterGroup -Name $(if ($Name) { $Name } else { $vm.Name }) -GroupType VirtualMachine
     $group.OwnerNode = Get-ClusterNode -Name $vm.ComputerName
     if ($vm.State -ne 'Off') { $group.State = 'Online' }
-    $configuration = Add-ClusterResource -Name "Virtual Machine Configuration $($vm.Name)" -Group $group -ResourceType 'Virtual Machine Configuration'
+    $names = if ($global:Lab.IsGerman) { 'Konfiguration des virtuellen Computers', 'Virtueller Computer' } else { 'Virtual Machine Configuration', 'Virtual Machine' }
+    $configuration = Add-ClusterResource -Name "$($names[0]) $($vm.Name)" -Group $group -ResourceType 'Virtual Machine Configuration'
     $configuration.State = 'Online'
     $configuration.Parameters = @{ VmId = [string] $VMId; VmStoreRootPath = $vm.ConfigurationLocation }
-    $machine = Add-ClusterResource -Name "Virtual Machine $($vm.Name)" -Group $group -ResourceType 'Virtual Machine'
+    $machine = Add-ClusterResource -Name "$($names[1]) $($vm.Name)" -Group $group -ResourceType 'Virtual Machine'
     $machine.State = $group.State
-    $machine.Parameters = @{ VmId = [string] $VMId; OfflineAction = 1; ShutdownAction = 0; CheckHeartbeat = 0 }
+    $machine.Parameters = @{ VmId = [string] $VMId; OfflineAction = 1; ShutdownAction = 0; CheckHeartbeat = 1 }
     $machine.Dependency = "([$configuration])"
     $vm.IsClustered = $true
     $group
@@ -181,6 +237,7 @@ function Move-ClusterGroup {
 }
 function Move-ClusterVirtualMachineRole {
     param([Parameter(ValueFromPipeline)] $InputObject, [string] $Node, [string] $MigrationType)
+    if ($InputObject.State -ne 'Online' -and $MigrationType -in '', 'Live') { throw "$InputObject cannot move live: it does not run." }
     $InputObject | Move-ClusterGroup -Node $Node
 }
 
@@ -193,6 +250,12 @@ function Get-ClusterParameter {
 }
 function Set-ClusterParameter {
     param([Parameter(ValueFromPipeline)] $InputObject, [hashtable] $Multiple)
+    foreach ($key in $Multiple.Keys) {
+        if ($resourceTypes[$InputObject.ResourceType] -notcontains $key) { throw "$InputObject has no parameter $key." }
+    }
+    if ($Multiple.Name -and $Multiple.Name -notmatch '^[\w-]{1,15}$') { throw "$($Multiple.Name) is no computer name." }
+    if ($Multiple.Address -and ($Multiple.Address -like '*:*') -ne ($InputObject.ResourceType -eq 'IPv6 Address')) { throw "$InputObject is for the other protocol." }
+    if ($Multiple.Network) { [void] (Get-One $null (Get-Running).Networks $Multiple.Network) }
     foreach ($key in $Multiple.Keys) { $InputObject.Parameters[$key] = $Multiple[$key] }
 }
 function Get-ClusterResourceDependency {
@@ -219,11 +282,6 @@ function Set-ClusterOwnerNode {
 }
 
 function Get-ClusterAffinityRule { param([string[]] $Name) Get-Named (Get-Running).AffinityRules $Name }
-function Remove-ClusterAffinityRule {
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(ValueFromPipeline)] $InputObject)
-    [void] (Get-Running).AffinityRules.Remove($InputObject)
-}
 function New-ClusterAffinityRule {
     param([string] $Name, [ValidateSet('SameFaultDomain', 'SameNode', 'DifferentFaultDomain', 'DifferentNode')] [string] $RuleType)
     (Get-Running).AffinityRules.Add([pscustomobject] @{ Name = $Name; RuleType = $RuleType; Enabled = [uint32] 0; Groups = @() })
@@ -237,8 +295,8 @@ function Remove-ClusterGroupFromAffinityRule {
     $InputObject.Groups = @($InputObject.Groups | Where-Object { $Groups -notcontains $_ })
 }
 function Set-ClusterAffinityRule {
-    param([Parameter(ValueFromPipeline)] $InputObject, [uint32] $Enabled)
-    $InputObject.Enabled = $Enabled
+    param([Parameter(ValueFromPipeline)] $InputObject, [uint32] $Enabled, [string] $RuleType)
+    if ($RuleType) { $InputObject.RuleType = $RuleType } else { $InputObject.Enabled = $Enabled }
 }
 
 function Get-ClusterGroupSet { param([string[]] $Name) Get-Named (Get-Running).GroupSets $Name }
@@ -277,7 +335,7 @@ function Get-ClusterAvailableDisk {
     process {
         # Without a disk, it returns all that are free.
         if (-not $Disk) { return Get-Disk | Get-ClusterAvailableDisk }
-        if (-not ((Get-Running).Resources | Where-Object { $_.Parameters['DiskIdGuid'] -eq $Disk.Guid })) { $Disk }
+        if (-not ((Get-Running).Resources | Where-Object { $_.Disk.UniqueId -eq $Disk.UniqueId })) { $Disk }
     }
 }
 function Add-ClusterDisk {
@@ -287,14 +345,16 @@ function Add-ClusterDisk {
         while (Get-Named (Get-Running).Resources "Cluster Disk $number") { $number++ }
         $resource = Add-ClusterResource -Name "Cluster Disk $number" -Group 'Available Storage' -ResourceType 'Physical Disk'
         $resource.State = 'Online'
-        $resource.Parameters = @{ DiskIdGuid = $InputObject.Guid }
+        $resource.Disk = $InputObject
+        $resource.Parameters = @{ DiskIdGuid = [string] $InputObject.Guid; DiskSignature = '0x{0:X}' -f [uint32] $InputObject.Signature }
         $resource
     }
 }
 function Add-ClusterSharedVolume {
     param([Parameter(ValueFromPipeline)] $InputObject)
     $lab = Get-Running
-    $disk = $lab.Disks | Where-Object { $_.Guid -eq $InputObject.Parameters['DiskIdGuid'] }
+    if ($lab.SharedVolumes.Resource -contains $InputObject) { throw "$InputObject is shared already." }
+    $disk = $InputObject.Disk
     $info = [pscustomobject] @{
         FriendlyVolumeName = "C:\ClusterStorage\Volume$($lab.SharedVolumes.Count + 1)"; Partition = [pscustomobject] @{ Size = $disk.Size; FreeSpace = $disk.Size }
     }
@@ -310,7 +370,9 @@ function Set-ClusterQuorum {
         [Alias('NodeAndFileShareMajority')] [string] $FileShareWitness, [switch] $CloudWitness, [string] $AccountName, [string] $AccessKey
     )
     $lab = Get-Running
+    if ($FileShareWitness -and $FileShareWitness -notlike '\\*\*') { throw "$FileShareWitness is no file share." }
     $lab.QuorumType = if ($DiskOnly) { 'DiskOnly' } else { 'Majority' }
+    if ($lab.Witness.ResourceType -like '* Witness') { $lab.Witness | Remove-ClusterResource }
     $lab.Witness = $null
     if ($DiskWitness -or $DiskOnly) { $lab.Witness = Get-One $null $lab.Resources "$DiskWitness$DiskOnly" }
     if ($FileShareWitness) {

@@ -1,13 +1,13 @@
 # The virtual machines of the lab. Each node only knows its own.
 
 function Get-VM {
-    param([string[]] $ComputerName = $env:COMPUTERNAME, [Parameter(ValueFromPipeline)] $ClusterObject)
+    param([string[]] $ComputerName = $env:COMPUTERNAME, [Parameter(ValueFromPipeline)] $ClusterObject, [string] $Id)
     if ($MyInvocation.ExpectingInput -and -not $ClusterObject) { return }
     if ($ClusterObject) { return $global:Lab.Machines | Where-Object { $_.Id -eq $ClusterObject.Parameters['VmId'] } }
     foreach ($name in $ComputerName) { if ($global:Lab.Down -contains $name) { throw "$name does not answer." } }
     # A host only knows a clustered virtual machine while its configuration is online.
     $unknown = @($global:Lab.Resources | Where-Object { $_.ResourceType -eq 'Virtual Machine Configuration' -and $_.State -eq 'Offline' } | ForEach-Object { $_.Parameters['VmId'] })
-    $global:Lab.Machines | Where-Object { $ComputerName -contains $_.ComputerName -and $unknown -notcontains $_.Id }
+    $global:Lab.Machines | Where-Object { $ComputerName -contains $_.ComputerName -and $unknown -notcontains $_.Id -and $Id -in '', $_.Id }
 }
 function Set-VM {
     param(
@@ -51,7 +51,7 @@ function Set-VMProcessor {
     param([Parameter(ValueFromPipeline)] $VM, [bool] $CompatibilityForMigrationEnabled)
     $VM.CompatibilityForMigrationEnabled = $CompatibilityForMigrationEnabled
 }
-function Get-VMHost { $global:Lab.Hosts[$env:COMPUTERNAME] }
+function Get-VMHost { if ($global:Lab.LacksHyperV) { throw 'Hyper-V is not installed.' } else { $global:Lab.Hosts[$env:COMPUTERNAME] } }
 function Get-VMSwitch {
     param([string] $ComputerName = $env:COMPUTERNAME)
     $global:Lab.Hosts[$ComputerName].Switches | ForEach-Object { [pscustomobject] @{ Name = $_; SwitchType = 'External' } }
@@ -64,11 +64,10 @@ function New-VMSwitch {
 function Get-VMHardDiskDrive { param([Parameter(ValueFromPipeline)] $VM) $VM.HardDrives }
 function Add-VMHardDiskDrive {
     param(
-        [Parameter(ValueFromPipeline)] $VM, [string] $ComputerName, [string] $VMName, [string] $Path, [Nullable[uint32]] $DiskNumber,
+        [Parameter(ValueFromPipeline)] $VM, [string] $Path, [Nullable[uint32]] $DiskNumber,
         [ValidateSet('IDE', 'SCSI')] [string] $ControllerType, [switch] $SupportPersistentReservations
     )
-    if ($VMName) { $VM = Get-VM -ComputerName $ComputerName | Where-Object { $_.Name -eq $VMName } }
-    if ($VMName -and $global:Lab.FailOnce) {
+    if ($MyInvocation.ExpectingInput -and $global:Lab.FailOnce) {
         $global:Lab.FailOnce = $false
         throw 'The lab fails once.'
     }
@@ -83,7 +82,7 @@ function Add-VMHardDiskDrive {
     } else {
         $disk = Get-Disk | Where-Object { $_.Number -eq $DiskNumber }
         if (-not $disk) { throw "There is no disk $DiskNumber." }
-        $resource = Get-ClusterResource | Where-Object { $_.Parameters['DiskIdGuid'] -eq $disk.Guid }
+        $resource = Get-ClusterResource | Where-Object { $_.Disk.UniqueId -eq $disk.UniqueId }
         if ($resource.State -ne 'Offline') { throw "Disk $DiskNumber is online." }
         $drive.Path = "Disk $DiskNumber"
     }
@@ -108,8 +107,7 @@ function Set-VMNetworkAdapter {
     process { $VMNetworkAdapter.VM.ClusterMonitored = -not $NotMonitoredInCluster }
 }
 function Add-VMNetworkAdapter {
-    param([Parameter(ValueFromPipeline)] $VM, [string] $ComputerName, [string] $VMName, [string] $SwitchName)
-    if ($VMName) { $VM = Get-VM -ComputerName $ComputerName | Where-Object { $_.Name -eq $VMName } }
+    param([Parameter(ValueFromPipeline)] $VM, [string] $SwitchName)
     $VM.Switches += $SwitchName
 }
 function Connect-VMNetworkAdapter {

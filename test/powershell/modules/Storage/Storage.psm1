@@ -6,12 +6,12 @@ function New-Volume {
         [string] $StoragePoolFriendlyName, [string] $FriendlyName, [ValidateSet('CSVFS_ReFS', 'ReFS')] [string] $FileSystem, [long] $Size,
         [ValidateSet('Mirror', 'Parity')] [string] $ResiliencySettingName, [uint16] $PhysicalDiskRedundancy
     )
-    if (-not (Get-Cluster).S2DEnabled) { throw 'There is no storage pool.' }
+    if (-not (Get-Cluster).S2DEnabled -or 'SU1_Pool' -notlike $StoragePoolFriendlyName) { throw 'There is no such storage pool.' }
     $disk = $global:Lab.Volumes | Where-Object { $_.Volume -eq $FriendlyName }
     $disk.Size = $Size
     $global:Lab.Disks += $disk
     $resource = $disk | Add-ClusterDisk
-    $resource.Name = "Cluster Virtual Disk ($FriendlyName)"
+    $resource.Name = "$(if ($global:Lab.IsGerman) { 'Virtueller Clusterdatentraeger' } else { 'Cluster Virtual Disk' }) ($FriendlyName)"
     if ($FileSystem -eq 'CSVFS_ReFS') { $resource | Add-ClusterSharedVolume }
 }
 function Get-Partition { $global:Lab.Disks | ForEach-Object { $_.Partitions } }
@@ -21,6 +21,13 @@ function Get-HotFix { $global:Lab.Hosts[$env:COMPUTERNAME].Updates | ForEach-Obj
 function Get-CimInstance {
     param([string] $Namespace, [string] $ClassName)
     if ($ClassName -eq 'MSCluster_ResourceGroup') { return Get-ClusterGroup }
+    if ($ClassName -eq 'MSFT_StoragePool') {
+        return [pscustomobject] @{ FriendlyName = 'Primordial'; IsClustered = $true; IsPrimordial = $true }, [pscustomobject] @{ FriendlyName = 'SU1_Pool'; IsClustered = $true }
+    }
+    $computer = $global:Lab.Hosts[$env:COMPUTERNAME]
+    if ($ClassName -eq 'Win32_ComputerSystem') {
+        return [pscustomobject] @{ TotalPhysicalMemory = $computer.MemoryCapacity; NumberOfLogicalProcessors = $computer.LogicalProcessorCount }
+    }
     [pscustomobject] @{ Manufacturer = 'GenuineIntel'; BuildNumber = [string] $global:Lab.Build }
 }
 function Invoke-CimMethod {
@@ -35,6 +42,7 @@ function Invoke-Command {
     foreach ($name in $ComputerName) { $env:COMPUTERNAME = $name; & $ScriptBlock }
     $env:COMPUTERNAME = $here
 }
+function Start-Sleep { param([int] $Seconds) }
 function Read-Host {
     param([string] $Prompt, [switch] $AsSecureString)
     $global:Lab.Questions++

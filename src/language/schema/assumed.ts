@@ -1,0 +1,7 @@
+/** The attribute with which an import marks what it had to make up. */
+import type { AttributeSchema } from './types';
+
+export const assumed = {
+  type: 'strings',
+  doc: 'Attributes, or "name", that an import has made up because its input lacks them. Scripts do not apply them. Remove the entry when you have checked the value.',
+} as const satisfies AttributeSchema;

@@ -1,0 +1,34 @@
+/** Tells what a design states from what only follows from defaults or was made up by an import. Scripts change nothing but the first. */
+import type { Declaration } from '../language/declaration';
+import type { Block } from '../language/tree';
+import type { Defaults } from './bind/read-values';
+import type { Cluster } from './cluster';
+import { itemsOf } from './elements';
+
+/** An element of any kind. */
+export interface DeclaredElement {
+  readonly kind: string;
+  readonly values: object;
+  readonly block: Block;
+  readonly declaration: Declaration;
+}
+
+const defaultsByCluster = new WeakMap<Cluster, ReadonlyMap<Declaration, Defaults>>();
+
+function defaultsFor(cluster: Cluster, declaration: Declaration): Defaults | undefined {
+  const known = defaultsByCluster.get(cluster) ?? new Map(cluster.bound.map((one) => [one.declaration, one.defaults]));
+  defaultsByCluster.set(cluster, known);
+  return known.get(declaration);
+}
+
+/** Whether an import has made up an attribute of an element, or its name. */
+export function isAssumed({ values }: { readonly values: object }, attribute = 'name'): boolean {
+  return 'assumed' in values && Array.isArray(values.assumed) && values.assumed.includes(attribute);
+}
+
+/** Whether an attribute is written in the block of an element or in the `defaults` of its file, and is not assumed. */
+export function isStated(cluster: Cluster, element: DeclaredElement, attribute: string): boolean {
+  if (isAssumed(element, attribute)) return false;
+  const defaults = defaultsFor(cluster, element.declaration)?.blocks.get(element.kind);
+  return [element, defaults].some((one) => one !== undefined && itemsOf(one, attribute).length > 0);
+}

@@ -1,0 +1,205 @@
+/** Single changes of a design, made by the build script and by the script of a comparison. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { designSide } from '../../src/interchange/compare';
+import { buildScript } from '../../src/interchange/export/powershell/script';
+import { clusterOf, designOf } from '../support/design';
+import { hardwareOf } from './lab';
+import { collector, fixScriptOf, isInstalled, readText, runScript, writeFiles } from './powershell';
+
+const head = `cluster C { version = "2022" }
+network LAN { subnet = "10.0.0.0/24" }
+network Six { subnet = "fd00:a::/64"  role = cluster }
+node A { memory = 64GB }
+node B { memory = 64GB }
+`;
+
+interface Case {
+  /** The design that the cluster is built from, and the changed one. */
+  readonly from: string;
+  readonly to: string;
+  /** PowerShell that runs before the script, and after it with what it should return. */
+  readonly before?: string;
+  readonly after: readonly [command: string, result: string];
+  readonly error?: RegExp;
+  readonly message?: RegExp;
+}
+
+const parameters = (name: string): string =>
+  `Get-ClusterResource -Name '${name}' | Get-ClusterParameter | Sort-Object Name | ForEach-Object { "$($_.Name)=$($_.Value)" }`;
+const group = (text: string): string => `group G { owner = A  ${text} }`;
+const service = (text: string): string => group(`generic_service S { service_name = "S"  ${text} }`);
+const periods = "Get-ClusterResource -Name S | ForEach-Object { $_.RestartPeriod / 60000; $_.RetryPeriodOnFailure / 60000 }";
+const address = 'ip_address IP { address = "10.0.0.9" }';
+const pool = 'rack R { }\nstorage P { kind = storage_spaces_direct }\ndisk V { storage = P  size = 1TB }\n';
+const machine = (name: string, text = ''): string => `virtual_machine "${name}" { memory = 1GB  ${text} }`;
+const drives = (name: string): string => `vhd "C:\\${name}1.vhdx" { size = 1GB }  vhd "C:\\${name}2.vhdx" { size = 1GB }`;
+const collect = (options: string): string =>
+  `& $Collector -Path "$case/collected.json" ${options}; $found = Get-Content -Raw "$case/collected.json" | ConvertFrom-Json`;
+
+const cases: Readonly<Record<string, Case>> = {
+  'a resource that is declared before the one it depends on': {
+    from: group('generic_service S { service_name = "S" }'),
+    to: group(`generic_service S { service_name = "S" }  network_name APP { depends_on = IP }  ${address}`),
+    after: ['(Get-ClusterResource -Name APP).Dependency', '([IP])'],
+  },
+  'an address without its network': {
+    from: '',
+    to: group(address),
+    after: [parameters('IP'), 'Address=10.0.0.9 Network=LAN SubnetMask=255.255.255.0'],
+  },
+  'an address from DHCP': { from: '', to: group('ip_address IP'), after: [parameters('IP'), 'EnableDhcp=1 Network=LAN'] },
+  'an IPv6 address': {
+    from: '',
+    to: group('ip_address IP { address = "fd00:a::9" }'),
+    after: [parameters('IP'), 'Address=fd00:a::9 Network=Six PrefixLength=64'],
+  },
+  'another address, which keeps its mask': {
+    from: group('ip_address IP { address = "10.0.0.8"  prefix_length = 32 }'),
+    to: group(address),
+    after: [parameters('IP'), 'Address=10.0.0.9 Network=LAN SubnetMask=255.255.255.255'],
+    message: /take effect when it next comes online/,
+  },
+  'a listener': {
+    from: '',
+    to: group(`${address}  network_name AG1_SQLLSN { computer_name = "SQLLSN"  depends_on = IP }`),
+    after: [parameters('AG1_SQLLSN'), 'DnsName=SQLLSN Name=SQLLSN'],
+  },
+  'an application': {
+    from: '',
+    to: group('generic_application App { command_line = "C:\\My Apps\\app.exe /in D:\\data" }'),
+    after: ["(Get-ClusterResource -Name App).Parameters['CurrentDirectory']", 'C:\\My Apps'],
+  },
+  'a file share, which is no resource': {
+    from: '',
+    to: group('file_server FS  file_share Users { depends_on = FS }'),
+    after: ['Get-ClusterGroup -Name G | Get-ClusterResource', 'FS'],
+  },
+  'longer periods': {
+    from: service(''),
+    to: service('restart_period = 2h  retry_period_on_failure = 4h'),
+    after: [periods, '120 240'],
+  },
+  'shorter periods': {
+    from: service('restart_period = 2h  retry_period_on_failure = 4h'),
+    to: service('restart_period = 1m  retry_period_on_failure = 2m'),
+    after: [periods, '1 2'],
+  },
+  'a value that is the default, but not one that is left out': {
+    from: 'group G { priority = high  failover_period = 2h }',
+    to: 'group G { priority = medium }',
+    after: ['Get-ClusterGroup -Name G | ForEach-Object { $_.Priority; $_.FailoverPeriod }', '2000 2'],
+  },
+  'a value from defaults': {
+    from: 'group G { priority = high }',
+    to: 'defaults { group { priority = medium } }\ngroup G { }',
+    after: ['(Get-ClusterGroup -Name G).Priority', '2000'],
+  },
+  'a node in a rack of Storage Spaces Direct': {
+    from: pool,
+    to: `${pool}node N { memory = 64GB  rack = R }`,
+    after: ['(Get-ClusterFaultDomain -Name N).ParentName; (Get-ClusterNode).Name', 'R A B N'],
+  },
+  'a virtual machine whose name is a pattern': {
+    from: machine('SQL1', 'host = A'),
+    to: `${machine('SQL1', 'host = A')}\n${machine('SQL[1]', `host = A  ${drives('s')}`)}`,
+    after: ['Get-VM | ForEach-Object { "$($_.Name) $($_.HardDrives.Count)" }', 'SQL1 0 SQL[1] 2'],
+  },
+  'virtual machines on Windows in another language': {
+    from: '',
+    to: group(`${machine('X', 'restart_threshold = 3')}  ${machine('Y')}  generic_service S { depends_on = Y }`),
+    before: '$Lab.IsGerman = $true',
+    after: [
+      "(Get-ClusterResource -Name 'Virtueller Computer X').RestartThreshold; (Get-ClusterResource -Name S).Dependency; @(Get-ClusterGroup -Name G | Get-ClusterResource).Count",
+      '3 ([Virtueller Computer Y]) 5',
+    ],
+  },
+  'the possible owners of a virtual machine that is off': {
+    from: group(machine('X', 'state = off')),
+    to: group(machine('X', 'state = off  possible_owners = [B]')),
+    after: ["(Get-ClusterResource -Name 'Virtual Machine X').Owners", 'B'],
+  },
+  'a value that is lost, with an error': {
+    from: 'group G { }',
+    to: 'group G { failover_threshold = 5 }',
+    before: '$Lab.ReturnsCopies = $true',
+    after: ['(Get-ClusterGroup -Name G).FailoverThreshold', '4294967295'],
+    error: /failed/,
+    message: /does not have the new value/,
+  },
+  'a group that does not start, with an error after the other steps': {
+    from: '',
+    to: `${group('generic_application App')}\ngroup H { generic_service S }`,
+    after: ['(Get-ClusterGroup -Name H).State', 'Online'],
+    error: /failed/,
+    message: /cannot come online/,
+  },
+  'nothing in PowerShell 7 on Windows, where the collector refuses too': {
+    from: '',
+    to: 'group G { }',
+    before: "$env:OS = 'Windows_NT'",
+    after: [`@(Get-ClusterGroup -Name G).Count; try { ${collect('')} } catch { "$_" -like '*Windows PowerShell*' }`, '0 True'],
+    error: /Run this in Windows PowerShell/,
+  },
+};
+
+/** What the collector script reads from a cluster. */
+const collected: Readonly<Record<string, Case>> = {
+  'memory without Hyper-V': {
+    from: '',
+    to: '',
+    before: '$Lab.LacksHyperV = $true',
+    after: [`${collect('')}; $found.Nodes.MemoryCapacity | ForEach-Object { $_ / 1GB }`, '64 64'],
+  },
+  'no name of a preferred site with -Rename': {
+    from: 'site Secret { }\ngroup G { preferred_site = Secret }',
+    to: '',
+    after: [`${collect('-Rename')}; $found.Groups.PreferredSite`, 'Place001'],
+  },
+};
+
+const runs = [
+  ...Object.entries(cases).flatMap(([name, one]) => [
+    { name: `the build script sets ${name}`, ...one, script: buildScript(designOf(head + one.to)).text },
+    {
+      name: `the script of a comparison sets ${name}`,
+      ...one,
+      script: fixScriptOf(designSide(clusterOf(head + one.to)), designSide(clusterOf(head + one.from))),
+    },
+  ]),
+  ...Object.entries(collected).map(([name, one]) => ({ name: `the collector reads ${name}`, ...one, script: undefined })),
+].map((run, index) => ({ ...run, index }));
+
+const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-steps-'));
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
+
+describe.runIf(isInstalled)('in PowerShell', () => {
+  beforeAll(() => {
+    for (const { index, from, before = '', after, script } of runs) {
+      const design = designOf(head + from);
+      writeFiles(path.join(folder, String(index)), {
+        'lab.json': JSON.stringify(hardwareOf(design.cluster)),
+        'build.ps1': buildScript(design).text,
+        'before.ps1': before,
+        'after.ps1': after[0],
+        ...(script !== undefined && { 'script.ps1': script }),
+      });
+    }
+    const { status, stderr } = runScript('steps.ps1', folder, collector);
+    expect([status, stderr]).toEqual([0, '']);
+  }, 600_000);
+
+  it.each(runs.map((run) => [run.name, run] as const))('%s', (_, { index, after, error, message }) => {
+    const result = JSON.parse(readText(folder, String(index), 'result.json')) as {
+      readonly Error: string | null;
+      readonly Messages: readonly string[];
+    };
+    const text = [...result.Messages, result.Error].join('\n');
+    expect(result, text).toMatchObject({ Error: error ? (expect.stringMatching(error) as string) : null, After: after[1] });
+    expect(text).toMatch(message ?? '');
+  });
+});
