@@ -282,6 +282,12 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
       false,
       ['V1 quorum'],
     ],
+    [
+      'a Cluster Shared Volume loses its only path',
+      smallDesign(3, [], pool.replace('kind = storage_spaces_direct', 'nodes = [H1]')),
+      false,
+      ['VM storage'],
+    ],
     ['one does not come back', apart, false, ['V1 stuck, stays down: affinity', 'V2 stuck', 'V3 stuck']],
     [
       'the load balancer takes the memory for a later drain',
@@ -295,6 +301,15 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
       ({ service, why, staysDown }) => `${service.name} ${why}${staysDown ? `, stays down: ${staysDown}` : ''}`,
     );
     expect([plan.isPossible, found]).toEqual([isPossible, reasons]);
+  });
+
+  it('sees that the load balancer takes the reserve while a host is off', () => {
+    const text = smallDesign(4, ['49@H2', '13@H1', '40@H1']);
+    const risks = [10, 45].map((minutes) => {
+      const request = { order: ['H4'], update_ms: minutes * 60_000 };
+      return finished(planMaintenance(clusterOf(text), request)).steps[0]?.risk?.host;
+    });
+    expect(risks).toEqual([undefined, 'H2']);
   });
 
   it.each([
