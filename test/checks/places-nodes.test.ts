@@ -27,9 +27,12 @@ const rows: readonly Row[] = [
     says: ['10.0.9.7 is not in 10.0.0.0/24, the subnet of network LAN'],
   },
   { code: outside, what: 'of another kind', text: addressOf('address = "10.0.9.7"  network = «Six»') },
-  ...['address = "10.0.9.7"  network = DMZ', 'address = "fd00:b::7"  network = DMZ', 'address = "FD00:A::7"  network = Six', 'address = "10.0.9.7"'].map(
-    (text): Row => ({ code: outside, what: `not with ${text}`, text: addressOf(text) }),
-  ),
+  ...[
+    'address = "10.0.9.7"  network = DMZ',
+    'address = "fd00:b::7"  network = DMZ',
+    'address = "FD00:A::7"  network = Six',
+    'address = "10.0.9.7"',
+  ].map((text): Row => ({ code: outside, what: `not with ${text}`, text: addressOf(text) })),
   { code: outside, what: 'not if the address cannot be read', text: addressOf('address = "dhcp"  network = LAN') },
 
   {

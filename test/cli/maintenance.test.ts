@@ -124,6 +124,18 @@ describe('hacluster maintenance', () => {
     expect(stdout).toContain("Resume-ClusterNode -Name 'B' -Failback Immediate\n");
   });
 
+  it.each([
+    ['2016', 'Get-StorageFaultDomain Enable Disable'],
+    ['2019', 'Get-StorageScaleUnit Enable Disable'],
+    ['2022', ''],
+  ])('has storage maintenance mode between drain and resume where the release needs it: %s', async (version, words) => {
+    const text = `${design.replace('2022', version)}storage P { kind = storage_spaces_direct }\n`;
+    const { stdout } = await run(['maintenance', put(folder, 'pool.hacluster', text), '--format', 'powershell']);
+    const between = stdout.slice(stdout.indexOf('Suspend-ClusterNode'), stdout.indexOf('Resume-ClusterNode'));
+    expect([...new Set(between.match(/Get-Storage\w+|\w+(?=-StorageMaintenanceMode)/g))].join(' ')).toBe(words);
+    expect(stdout).toMatch(/^do \{ Start-Sleep .*\nif \(Get-VirtualDisk .* throw /m);
+  });
+
   it('names file servers, which every move interrupts', async () => {
     const files = `storage S { }
 disk D { storage = S  volume "D:" }

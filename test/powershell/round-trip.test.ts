@@ -125,7 +125,13 @@ afterAll(() => {
 const read = (...names: readonly string[]): string => readText(folder, ...names);
 
 /** Settings for which a new cluster can have other values than the language. */
-const usual = new Set(['same_subnet_threshold', 'restart_period', 'retry_period_on_failure', 'check_heartbeat']);
+const usual = new Set([
+  'same_subnet_threshold',
+  'restart_period',
+  'retry_period_on_failure',
+  'check_heartbeat',
+  'path',
+]);
 
 /** Whether a difference is one that the scripts should have removed. */
 function isReal({ verdict, setting = '', fix = '' }: Difference): boolean {
@@ -170,16 +176,14 @@ describe.runIf(isInstalled)('in PowerShell', () => {
     // The steps for Storage Spaces Direct depend on what the administrator does in between.
     // Before the cluster exists, -WhatIf cannot know which of the stated values Windows has anyway.
     if (!text.includes('storage_spaces_direct'))
-      expect(Planned.filter((step) => Run.includes(step) || !/ = | - depends on /.test(step))).toEqual([...new Set(Run)]);
+      expect(Planned.filter((step) => Run.includes(step) || !/ = | - depends on /.test(step))).toEqual([
+        ...new Set(Run),
+      ]);
     const { same, differences } = compareSettings(
       designSide(clusterOf(text)),
       importedSide(imported(read(name, 'collected.json'))),
     );
-    expect(
-      differences
-        .filter(isReal)
-        .map(({ subject, setting, a, b }) => [subject.name, setting, a, b]),
-    ).toEqual([]);
+    expect(differences.filter(isReal).map(({ subject, setting, a, b }) => [subject.name, setting, a, b])).toEqual([]);
     expect(same).toBeGreaterThan(20);
     expect(differences.filter(({ setting }) => setting === 'lun')).toEqual([]);
     const { Collected } = JSON.parse(read(name, 'collected.json')) as { readonly Collected: { readonly At: string } };

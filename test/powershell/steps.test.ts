@@ -31,11 +31,13 @@ const parameters = (name: string): string =>
   `Get-ClusterResource -Name '${name}' | Get-ClusterParameter | Sort-Object Name | ForEach-Object { "$($_.Name)=$($_.Value)" }`;
 const group = (text: string): string => `group G { owner = A  ${text} }`;
 const service = (text: string): string => group(`generic_service S { service_name = "S"  ${text} }`);
-const periods = "Get-ClusterResource -Name S | ForEach-Object { $_.RestartPeriod / 60000; $_.RetryPeriodOnFailure / 60000 }";
+const periods =
+  'Get-ClusterResource -Name S | ForEach-Object { $_.RestartPeriod / 60000; $_.RetryPeriodOnFailure / 60000 }';
 const address = 'ip_address IP { address = "10.0.0.9" }';
 const pool = 'rack R { }\nstorage P { kind = storage_spaces_direct }\ndisk V { storage = P  size = 1TB }\n';
 const machine = (name: string, text = ''): string => `virtual_machine "${name}" { memory = 1GB  ${text} }`;
-const drives = (name: string): string => `vhd "C:\\${name}1.vhdx" { size = 1GB }  vhd "C:\\${name}2.vhdx" { size = 1GB }`;
+const drives = (name: string): string =>
+  `vhd "C:\\${name}1.vhdx" { size = 1GB }  vhd "C:\\${name}2.vhdx" { size = 1GB }`;
 const collect = (options: string): string =>
   `& $Collector -Path "$case/collected.json" ${options}; $found = Get-Content -Raw "$case/collected.json" | ConvertFrom-Json`;
 
@@ -50,7 +52,11 @@ const cases: Readonly<Record<string, Case>> = {
     to: group(address),
     after: [parameters('IP'), 'Address=10.0.0.9 Network=LAN SubnetMask=255.255.255.0'],
   },
-  'an address from DHCP': { from: '', to: group('ip_address IP'), after: [parameters('IP'), 'EnableDhcp=1 Network=LAN'] },
+  'an address from DHCP': {
+    from: '',
+    to: group('ip_address IP'),
+    after: [parameters('IP'), 'EnableDhcp=1 Network=LAN'],
+  },
   'an IPv6 address': {
     from: '',
     to: group('ip_address IP { address = "fd00:a::9" }'),
@@ -140,7 +146,10 @@ const cases: Readonly<Record<string, Case>> = {
     from: '',
     to: 'group G { }',
     before: "$env:OS = 'Windows_NT'",
-    after: [`@(Get-ClusterGroup -Name G).Count; try { ${collect('')} } catch { "$_" -like '*Windows PowerShell*' }`, '0 True'],
+    after: [
+      `@(Get-ClusterGroup -Name G).Count; try { ${collect('')} } catch { "$_" -like '*Windows PowerShell*' }`,
+      '0 True',
+    ],
     error: /Run this in Windows PowerShell/,
   },
 };
@@ -169,7 +178,11 @@ const runs = [
       script: fixScriptOf(designSide(clusterOf(head + one.to)), designSide(clusterOf(head + one.from))),
     },
   ]),
-  ...Object.entries(collected).map(([name, one]) => ({ name: `the collector reads ${name}`, ...one, script: undefined })),
+  ...Object.entries(collected).map(([name, one]) => ({
+    name: `the collector reads ${name}`,
+    ...one,
+    script: undefined,
+  })),
 ].map((run, index) => ({ ...run, index }));
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-steps-'));
@@ -199,7 +212,10 @@ describe.runIf(isInstalled)('in PowerShell', () => {
       readonly Messages: readonly string[];
     };
     const text = [...result.Messages, result.Error].join('\n');
-    expect(result, text).toMatchObject({ Error: error ? (expect.stringMatching(error) as string) : null, After: after[1] });
+    expect(result, text).toMatchObject({
+      Error: error ? (expect.stringMatching(error) as string) : null,
+      After: after[1],
+    });
     expect(text).toMatch(message ?? '');
   });
 });

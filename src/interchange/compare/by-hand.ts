@@ -5,6 +5,7 @@ const planned = 'Only designs have this setting, for planning. Change it there.'
 const hardware = 'This is the hardware of the host. Change it, or correct the design.';
 const adapters = 'The cluster takes this from the network adapters of the nodes. Change them, or correct the design.';
 const storage = 'This is a setting of the storage system. Change it there, or correct the design.';
+const witness = 'The design has no valid witness. Add it there, or write model = node_majority to have none.';
 const moved = 'A disk cannot change this. Create another one as designed, and move the files there.';
 
 /**
@@ -22,8 +23,8 @@ const settings: Readonly<Record<string, string>> = {
   witness_site: planned,
   repair_time: planned,
   'cluster name': 'Rename the cluster in Failover Cluster Manager, which takes its name offline for that.',
-  'quorum model': 'The design has no witness for this quorum model. Add it there.',
-  'quorum witness': 'The design has no witness for its quorum model. Add it there.',
+  'quorum model': witness,
+  'quorum witness': witness,
   'network subnet': adapters,
   'network speed': adapters,
   'network role': 'Windows does not support the role client. Use cluster_and_client in the design.',
@@ -56,7 +57,8 @@ const settings: Readonly<Record<string, string>> = {
   'vhd kind':
     'Convert the disk to a new file with Convert-VHD while the virtual machine is off, and give it the name of the old one. Check it before you delete that.',
   'storage_class supports': 'This is a property of the storage software. Update it, or correct the design.',
-  'ip_address address': 'IPv4 and IPv6 addresses are different types of resources. Add another one, or correct the design.',
+  'ip_address address':
+    'IPv4 and IPv6 addresses are different types of resources. Add another one, or correct the design.',
   'ip_address prefix_length': 'The design has no address that this length fits. Correct the design.',
   'resource type': 'The type of a resource cannot change. Create it again, or correct the design.',
   depends_on:
@@ -97,9 +99,12 @@ export function changeByHand({ kind }: ComparedElement, setting: string): string
   return text && `# ${text}`;
 }
 
-export const changeShare = '# A file share is not a resource of the cluster. Change it with the cmdlets for SMB shares.';
+export const changeShare =
+  '# A file share is not a resource of the cluster. Change it with the cmdlets for SMB shares.';
 
 export const checkName = '# An import has made up this name. Correct it in the design, and remove assumed.';
+
+export const completeInput = '# The input lacks the name that this has in the cluster. Collect the settings again.';
 
 /** Turns commands into comments, after the reason why no script runs them. */
 export function commentedOut(reason: string, commands: string): string {

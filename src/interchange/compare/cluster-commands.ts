@@ -35,7 +35,12 @@ const renameDomain: Command = (_, name, real) => `Set-ClusterFaultDomain -Name $
 
 /** Renames a network, which is found by its address. */
 const renameNetwork: Command = (_, name, real, designed) =>
-  exchangeNames(findNetwork(real), 'Get-ClusterNetwork', name, literal(`${designed.name} (${String(real.values['subnet'])})`));
+  exchangeNames(
+    findNetwork(real),
+    'Get-ClusterNetwork',
+    name,
+    literal(`${designed.name} (${String(real.values['subnet'])})`),
+  );
 
 /** Exchanges the names of two Cluster Shared Volumes, which are found by their folders. */
 export function exchangeDisks({ name }: ComparedElement, folder: string): string {
@@ -63,9 +68,16 @@ export const additions: Readonly<Record<string, (designed: ComparedElement) => s
   // A node gets its rack before it joins: Storage Spaces Direct takes its drives at once (Microsoft, Adding servers or drives).
   node: (node) => {
     const [name, around] = [literal(node.name), domainOf(node)];
-    const create = unlessExists('Get-ClusterFaultDomain', node.name, [`New-ClusterFaultDomain -Name ${name} -FaultDomainType Node -ErrorAction Stop`]);
-    const place = around === undefined ? [] : [create, `${setDomain('', around, node, node)} -ErrorAction Stop`];
-    return [...place, `Add-ClusterNode -Name ${name} -NoStorage`].join('\n');
+    const create = unlessExists('Get-ClusterFaultDomain', node.name, [
+      `New-ClusterFaultDomain -Name ${name} -FaultDomainType Node -ErrorAction Stop`,
+    ]);
+    const add = `Add-ClusterNode -Name ${name} -NoStorage`;
+    if (around === undefined) return add;
+    return unlessExists('Get-ClusterNode', node.name, [
+      create,
+      `${setDomain('', around, node, node)} -ErrorAction Stop`,
+      add,
+    ]);
   },
 };
 
@@ -203,7 +215,8 @@ export const commands: Readonly<Record<string, Command>> = {
   'group preferred_site': setSite,
   'group anti_affinity_class_names': setClasses,
   'group starts_after': startAfter,
-  'affinity_rule kind': (object, _, __, designed) => `${object} | Set-ClusterAffinityRule -RuleType ${ruleTypeOf(designed)}`,
+  'affinity_rule kind': (object, _, __, designed) =>
+    `${object} | Set-ClusterAffinityRule -RuleType ${ruleTypeOf(designed)}`,
   'affinity_rule groups': setRuleGroups,
 };
 

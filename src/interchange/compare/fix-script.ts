@@ -69,12 +69,18 @@ function orderIn(design: Cluster, real: Cluster): (difference: Difference) => nu
     const resource = design.resources.get(key);
     // A configuration comes with its virtual machine.
     if (resource?.kind === 'virtual_machine_configuration')
-      return (design.groups.get(resource.group)?.resources ?? []).filter(({ kind }) => kind === 'virtual_machine').map((one) => one.key);
-    return providersIn(resource?.values.depends_on).filter((other) => design.resources.get(other)?.kind !== 'virtual_machine_configuration');
+      return (design.groups.get(resource.group)?.resources ?? [])
+        .filter(({ kind }) => kind === 'virtual_machine')
+        .map((one) => one.key);
+    return providersIn(resource?.values.depends_on).filter(
+      (other) => design.resources.get(other)?.kind !== 'virtual_machine_configuration',
+    );
   });
   return ({ setting, subject, part }) => {
     if (setting === 'retry_period_on_failure') {
-      const [from, to] = [real, design].map(({ resources }) => resources.get(part?.name.toLowerCase())?.values.retry_period_on_failure);
+      const [from, to] = [real, design].map(
+        ({ resources }) => resources.get(part?.name.toLowerCase())?.values.retry_period_on_failure,
+      );
       return Number(to) > Number(from) ? -1 : 1;
     }
     if (setting !== undefined || subject.kind !== 'group') return 0;
@@ -128,7 +134,9 @@ export function fixScript(a: Side, b: Side, { differences }: Comparison, files: 
   const version = oldestRelease(...sides);
   const orderOf = orderIn(sides[design], sides[real]);
   const steps = new Map<string, Step>();
-  for (const one of differences.toSorted((left, right) => rankOf(left) - rankOf(right) || orderOf(left) - orderOf(right))) {
+  for (const one of differences.toSorted(
+    (left, right) => rankOf(left) - rankOf(right) || orderOf(left) - orderOf(right),
+  )) {
     const { fix, verdict, check = '$false' } = one;
     if (fix === undefined || verdict === 'unknown') continue;
     const step = steps.get(fix) ?? { titles: [], checks: new Set() };

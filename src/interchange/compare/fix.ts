@@ -9,7 +9,18 @@ import { isIpv6, statedParameters } from '../export/powershell/parameters';
 import { quorumChange } from '../export/powershell/quorum';
 import { hashtable, properties, propertyOf } from '../export/powershell/settings';
 import { literal, literals } from '../export/powershell/text';
-import { addByHand, addVolumeFirst, changeByHand, changeInside, changeShare, checkName, clearByHand, commentedOut, mergeByHand } from './by-hand';
+import {
+  addByHand,
+  addVolumeFirst,
+  changeByHand,
+  changeInside,
+  changeShare,
+  checkName,
+  clearByHand,
+  commentedOut,
+  completeInput,
+  mergeByHand,
+} from './by-hand';
 import { additions, clearing, cmdlets, commands, exchangeDisks, moveGroup, newRule } from './cluster-commands';
 import { changesIn, find, findMachineResource, namesIn, refName, setOwners } from './command';
 import type { Fix } from './command';
@@ -62,7 +73,11 @@ function objectOf(element: ComparedElement, group: ComparedElement | undefined):
   const machines = group?.inner.filter((one) => one.kind === 'virtual_machine') ?? [];
   const machine = machines.find((one) => one === element || configurationKey(one.key) === key);
   if (!group || !machine) return find(cmdlets[kind] ?? 'Get-ClusterResource', name);
-  return findMachineResource(group.name, blockSchema(kind)?.property ?? '', machines.length > 1 ? machine.name : undefined);
+  return findMachineResource(
+    group.name,
+    blockSchema(kind)?.property ?? '',
+    machines.length > 1 ? machine.name : undefined,
+  );
 }
 
 /** Writes a value for a command: texts and lists in quotes, but neither numbers nor sizes such as `16GB`. */
@@ -82,7 +97,10 @@ function moveAway(group: ComparedElement | undefined, owners: readonly string[])
 }
 
 function setParameters(object: string, parameters: string, note = ''): Fix {
-  return { text: `${object} | Set-ClusterParameter -Multiple ${parameters}${note}`, check: `Test-Parameter (${object}) ${parameters}` };
+  return {
+    text: `${object} | Set-ClusterParameter -Multiple ${parameters}${note}`,
+    check: `Test-Parameter (${object}) ${parameters}`,
+  };
 }
 
 function setDependencies(object: string, expression: string): Fix {
@@ -112,12 +130,19 @@ function resourceFix(deviation: Deviation, setting: string, object: string): Fix
   const stated = statedParameters(resource, design);
   const [from, to] = [real?.values['address'], designed?.values['address']];
   if (!stated.has(setting) || (from !== undefined && isIpv6(from) !== isIpv6(to))) return undefined;
-  const note = literal(`The new settings of ${resource.name} take effect when it next comes online. Stop and start it when it may be interrupted.`);
+  const note = literal(
+    `The new settings of ${resource.name} take effect when it next comes online. Stop and start it when it may be interrupted.`,
+  );
   return setParameters(object, hashtable([...stated.values()]) ?? '', `\nWrite-Warning ${note}`);
 }
 
 /** The fix that gives a setting of the cluster the value in the design. */
-function settingFix(deviation: Deviation, setting: string, designed: ComparedElement, real: ComparedElement): Fix | undefined {
+function settingFix(
+  deviation: Deviation,
+  setting: string,
+  designed: ComparedElement,
+  real: ComparedElement,
+): Fix | undefined {
   const { design, value, around } = deviation;
   const { kind, values } = designed;
   if (kind === 'quorum') {
@@ -130,7 +155,10 @@ function settingFix(deviation: Deviation, setting: string, designed: ComparedEle
   const name = `${kind} ${setting}`;
   const command = commands[name];
   if (command)
-    return { text: command(object, expressionOf(value, setting), real, designed), check: readBackSetting(name, object, real, designed) };
+    return {
+      text: command(object, expressionOf(value, setting), real, designed),
+      check: readBackSetting(name, object, real, designed),
+    };
   const isParameter = kind === 'virtual_machine' && properties.machine.includes(setting);
   const own = new Map(Object.entries(properties)).get(kind) ?? properties.resource;
   if (!isParameter && !own.includes(setting)) return resourceFix(deviation, setting, object);
@@ -181,7 +209,12 @@ function addElement(deviation: Deviation, designed: ComparedElement): Fix {
   if (kind === 'group' && group) return newGroup(group, deviation);
   const resource = around && group?.resources.find((one) => one.kind === kind && one.name === designed.name);
   if (around && group && resource && kind !== 'file_share')
-    return newResource(resource, group, { name: around.real.name, owner: refName(around.real.values['owner']) }, deviation);
+    return newResource(
+      resource,
+      group,
+      { name: around.real.name, owner: refName(around.real.values['owner']) },
+      deviation,
+    );
   const machine = machineOf(deviation);
   const text = addCommands(deviation, designed, machine) ?? addByHand(designed);
   return { text, check: readBackElement(designed, machine ?? '') };
@@ -222,7 +255,12 @@ const withFiles: ReadonlySet<string> = new Set(['group', 'virtual_machine', 'vir
 const guests: ReadonlySet<string> = new Set(['guest_cluster', 'nlb_cluster']);
 
 /** What to do about a setting that the design has no value for, or about a removal; undefined if it is neither. */
-function surplusFix(deviation: Deviation, setting: string, designed: ComparedElement, real: ComparedElement): Fix | undefined {
+function surplusFix(
+  deviation: Deviation,
+  setting: string,
+  designed: ComparedElement,
+  real: ComparedElement,
+): Fix | undefined {
   const { value, around } = deviation;
   const [name, object, machine] = [`${real.kind} ${setting}`, objectOf(real, around?.real), machineOf(deviation)];
   const isSurplus =
@@ -235,7 +273,10 @@ function surplusFix(deviation: Deviation, setting: string, designed: ComparedEle
   if (setting === 'depends_on') return setDependencies(object, "''");
   const isBound = machine !== undefined && setting.endsWith('imum_memory');
   const text = isBound ? clearBounds(machine, real, designed) : clearing[name]?.(object, '', real, designed);
-  return { text: text ?? clearByHand(setting), check: readBackSetting(name, isBound ? machine : object, real, designed) };
+  return {
+    text: text ?? clearByHand(setting),
+    check: readBackSetting(name, isBound ? machine : object, real, designed),
+  };
 }
 
 /** What would make the cluster as the model of the design is, defaults included. */
@@ -254,15 +295,21 @@ function anyFix(deviation: Deviation): Fix | undefined {
   if (volume !== undefined) return { text: addVolumeFirst(volume) };
   if (!real || setting === undefined || name === 'disk clustered') return addElement(deviation, designed);
   if (isCheckpoint(real)) return { text: mergeByHand };
-  if (real.kind === 'file_share') return { text: changeShare };
+  if (real.kind === 'file_share') return { text: changeByHand(designed, setting) ?? changeShare };
   const folder = real.inner.find(({ key }) => key === folderOf(real))?.name;
   if (name === 'disk name' && folder !== undefined && isTaken(realNames, designed))
-    return { text: exchangeDisks(designed, folder.replace(/\\+$/, '')), check: readBackSetting(name, '', real, designed) };
+    return {
+      text: exchangeDisks(designed, folder.replace(/\\+$/, '')),
+      check: readBackSetting(name, '', real, designed),
+    };
   const surplus = surplusFix(deviation, setting, designed, real);
   if (surplus) return surplus;
   const command = machineCommands[name];
   if (machine && command)
-    return { text: command(machine, expressionOf(value, setting), real, designed), check: readBackSetting(name, machine, real, designed) };
+    return {
+      text: command(machine, expressionOf(value, setting), real, designed),
+      check: readBackSetting(name, machine, real, designed),
+    };
   const fix = top && top.kind in cmdlets ? settingFix(deviation, setting, designed, real) : undefined;
   const byHand = changeByHand(designed, setting);
   return fix ?? (byHand === undefined ? undefined : { text: byHand });
@@ -292,10 +339,20 @@ export function fixOf(deviation: Deviation): Fix | undefined {
   const fix = anyFix(deviation);
   if (!fix || fix.text.startsWith('#')) return fix && { text: fix.text };
   if (isAboutAssumedName(deviation)) return { text: checkName };
+  // A virtual machine is found by way of its group.
+  const targets = [deviation.real, deviation.around?.real];
+  if (targets.some((one) => one && one.kind !== 'virtual_machine' && isAssumed(one))) return { text: completeInput };
   const version = oldestRelease(deviation.design, deviation.cluster);
   const lacking = lackingIn(version, fix.text);
   if (lacking !== undefined)
-    return { text: `# Windows Server ${version} does not have ${lacking}. Make this change by hand, or correct the design.` };
+    return {
+      text: `# Windows Server ${version} does not have ${lacking}. Make this change by hand, or correct the design.`,
+    };
   if (isStatedChange(deviation)) return fix;
-  return { text: commentedOut('The design does not state this, so no script changes it. Write the value into the design, or run:', fix.text) };
+  return {
+    text: commentedOut(
+      'The design does not state this, so no script changes it. Write the value into the design, or run:',
+      fix.text,
+    ),
+  };
 }

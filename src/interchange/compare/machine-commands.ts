@@ -23,7 +23,12 @@ const memory = {
  * Sets all that differs in the memory of a virtual machine at once: Hyper-V refuses a value outside the range. With dynamic memory, a running
  * virtual machine only accepts a larger range (*Set-VMMemory*). `otherwise`: parameters for a design without dynamic memory.
  */
-function memoryCommand(machine: string, real: ComparedElement, designed: ComparedElement, otherwise: readonly string[]): string {
+function memoryCommand(
+  machine: string,
+  real: ComparedElement,
+  designed: ComparedElement,
+  otherwise: readonly string[],
+): string {
   const isDynamic = ({ values }: ComparedElement): boolean =>
     values['minimum_memory'] !== undefined || values['maximum_memory'] !== undefined;
   const changes = Object.entries(memory).flatMap(([name, parameter]) => {
@@ -172,7 +177,9 @@ export const machineCommands: Readonly<Record<string, Command>> = {
 /** Turns off dynamic memory if the design has no limits for it. */
 export function clearBounds(machine: string, real: ComparedElement, designed: ComparedElement): string | undefined {
   const { minimum_memory: least, maximum_memory: most } = designed.values;
-  return least === undefined && most === undefined ? memoryCommand(machine, real, designed, ['-StaticMemory']) : undefined;
+  return least === undefined && most === undefined
+    ? memoryCommand(machine, real, designed, ['-StaticMemory'])
+    : undefined;
 }
 
 /** The command that returns a virtual machine outside the cluster. */

@@ -109,20 +109,37 @@ function resourceSettings(resource: Resource, group: Group, target: Target, orig
   const parameters = hashtable(isMachine ? statedProperties(resource, 'machine', design) : initial);
   const { depends_on: dependency, possible_owners: owners, retry_period_on_failure: retry } = resource.values;
   // A virtual machine depends on its configuration from the start.
-  const dependencies = isMachine && dependency?.kind === 'resource' ? undefined : realDependencies(resource, group, origin);
+  const dependencies =
+    isMachine && dependency?.kind === 'resource' ? undefined : realDependencies(resource, group, origin);
   // RetryPeriodOnFailure must never be below RestartPeriod.
-  const last = retry >= Number(defaultOf(resource.kind, 'restart_period', design.version)) ? 'RestartPeriod' : 'RetryPeriodOnFailure';
+  const last =
+    retry >= Number(defaultOf(resource.kind, 'restart_period', design.version))
+      ? 'RestartPeriod'
+      : 'RetryPeriodOnFailure';
   const nodes = isStated(design, resource, 'possible_owners') ? owners?.map(({ name }) => name) : undefined;
   const note = literal(`Set the ${lacking.join(' and ')} of ${resource.name} yourself, which the design lacks.`);
   return [
-    { text: lacking.length > 0 ? `Write-Warning ${note}` : '', check: `[string] (${object}).OwnerGroup -eq ${literal(target.name)}` },
+    {
+      text: lacking.length > 0 ? `Write-Warning ${note}` : '',
+      check: `[string] (${object}).OwnerGroup -eq ${literal(target.name)}`,
+    },
     ...(parameters === undefined
       ? []
-      : [{ text: `${object} | Set-ClusterParameter -Multiple ${parameters}`, check: `Test-Parameter (${object}) ${parameters}` }]),
+      : [
+          {
+            text: `${object} | Set-ClusterParameter -Multiple ${parameters}`,
+            check: `Test-Parameter (${object}) ${parameters}`,
+          },
+        ]),
     ...assignments(object, statedProperties(resource, 'resource', design), last),
     ...(dependencies === undefined
       ? []
-      : [{ text: `${object} | Set-ClusterResourceDependency -Dependency ${dependencies}`, check: `Test-Dependency (${object}) ${dependencies}` }]),
+      : [
+          {
+            text: `${object} | Set-ClusterResourceDependency -Dependency ${dependencies}`,
+            check: `Test-Dependency (${object}) ${dependencies}`,
+          },
+        ]),
     ...(nodes ? [{ text: setOwners(object, literals(nodes)), check: hasOwners(object, literals(nodes), false) }] : []),
   ];
 }
@@ -150,7 +167,10 @@ export function newResource(resource: Resource, group: Group, target: Target, or
   const create = isVirtualMachine(resource)
     ? [createMissing(resource, group, target, origin), ...addMachine(resource, target, false)]
     : createResource(resource, group, target);
-  return joined(create, [...resourceSettings(resource, group, target, origin), ...startResource(resource, group, target)]);
+  return joined(create, [
+    ...resourceSettings(resource, group, target, origin),
+    ...startResource(resource, group, target),
+  ]);
 }
 
 function groupSettings(group: Group, object: string, { design, realNames }: Origin): readonly Fix[] {
@@ -160,12 +180,18 @@ function groupSettings(group: Group, object: string, { design, realNames }: Orig
   const owners = namesIn('preferred_owners');
   const others = namesIn('starts_after').map((name) => nameIn(realNames, 'group', name));
   return [
-    ...(owners.length > 0 ? [{ text: setOwners(object, literals(owners)), check: hasOwners(object, literals(owners), true) }] : []),
+    ...(owners.length > 0
+      ? [{ text: setOwners(object, literals(owners)), check: hasOwners(object, literals(owners), true) }]
+      : []),
     ...(site ? [{ text: `(${object}).PreferredSite = ${literal(site.name)}`, check: hasSite(object, site.name) }] : []),
-    ...(classes.length > 0 ? [{ text: setClasses(object, literals(classes)), check: hasClasses(object, classes) }] : []),
+    ...(classes.length > 0
+      ? [{ text: setClasses(object, literals(classes)), check: hasClasses(object, classes) }]
+      : []),
     // A group could fail back before its hours are set.
     ...assignments(object, statedProperties(group, 'group', design), 'AutoFailbackType'),
-    ...(others.length > 0 ? [{ text: changeStartOrder(group.name, others, []), check: startsAfter(group.name, others) }] : []),
+    ...(others.length > 0
+      ? [{ text: changeStartOrder(group.name, others, []), check: startsAfter(group.name, others) }]
+      : []),
   ];
 }
 
@@ -182,7 +208,9 @@ export function newGroup(group: Group, origin: Origin): Fix {
     ...machines.map((machine) => createMissing(machine, group, target, origin)),
     ...machines.flatMap((machine, index) => addMachine(machine, target, index === 0)),
     ...resources.flatMap((resource) => createResource(resource, group, target)),
-    ...shares.map((share) => `Write-Warning ${literal(`Create the file share ${share.name} with New-SmbShare -ScopeName.`)}`),
+    ...shares.map(
+      (share) => `Write-Warning ${literal(`Create the file share ${share.name} with New-SmbShare -ScopeName.`)}`,
+    ),
   ];
   const isStarted = machines.length === 0 && resources.length > 0 && shouldRun(group);
   const { text, check } = joined(commands, [

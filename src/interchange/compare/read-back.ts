@@ -126,9 +126,11 @@ const settings: Readonly<Record<string, Test>> = {
   'disk name': hasDiskName,
   'network name': (_, { name }, real) => hasProperty(findNetwork(real), ['Name', literal(name)]),
   'group name': exists,
-  'group preferred_owners': (object, designed) => hasOwners(object, literals(namesIn(designed, 'preferred_owners')), true),
+  'group preferred_owners': (object, designed) =>
+    hasOwners(object, literals(namesIn(designed, 'preferred_owners')), true),
   'group preferred_site': hasPreferredSite,
-  'group anti_affinity_class_names': (object, designed) => hasClasses(object, namesIn(designed, 'anti_affinity_class_names')),
+  'group anti_affinity_class_names': (object, designed) =>
+    hasClasses(object, namesIn(designed, 'anti_affinity_class_names')),
   'group starts_after': (_, designed, { name }) => startsAfter(name, namesIn(designed, 'starts_after')),
   'group failover_threshold': isUnset('FailoverThreshold'),
   'group failback_window_start': isUnset('FailbackWindowStart'),
@@ -143,7 +145,10 @@ const settings: Readonly<Record<string, Test>> = {
   'virtual_machine maximum_memory': hasMemoryBound('MemoryMaximum', 'maximum_memory'),
   'virtual_machine processors': hasNumber('ProcessorCount', 'processors'),
   'virtual_machine processor_compatibility': (machine, { values }) =>
-    hasProperty(`${machine} | Get-VMProcessor`, ['CompatibilityForMigrationEnabled', `$${String(values['processor_compatibility'])}`]),
+    hasProperty(`${machine} | Get-VMProcessor`, [
+      'CompatibilityForMigrationEnabled',
+      `$${String(values['processor_compatibility'])}`,
+    ]),
   'virtual_machine protected_network': (machine, { values }) =>
     `-not (${machine} | Get-VMNetworkAdapter | Where-Object ClusterMonitored -ne $${String(values['protected_network'])})`,
   'virtual_machine automatic_critical_error_action_timeout': hasNumber(
@@ -157,7 +162,8 @@ const settings: Readonly<Record<string, Test>> = {
   'virtual_machine_configuration path': hasConfigurationIn,
   'vhd name': hasFile,
   'vhd size': (machine, designed, real) => hasNumber('Size', 'size')(fileOf(machine, real), designed, real),
-  'vhd parent': (machine, { values }, real) => hasProperty(fileOf(machine, real), ['ParentPath', literal(pathText(values['parent']))]),
+  'vhd parent': (machine, { values }, real) =>
+    hasProperty(fileOf(machine, real), ['ParentPath', literal(pathText(values['parent']))]),
   'workload monitored': (_, { values }) =>
     `($resource | Get-ClusterVMMonitoredItem).Name -${values['monitored'] === true ? '' : 'not'}contains $service`,
 };

@@ -30,7 +30,9 @@ function knownAttributes({ keyword, values = {}, assumed = [] }: Draft): Readonl
   const schema = blockSchema(keyword);
   const known = Object.entries(values).filter(([name, value]) => {
     const attribute = schema && attributeSchema(schema, name);
-    return value !== undefined && !assumed.includes(name) && (value === null || !attribute || isAccepted(attribute, value));
+    return (
+      value !== undefined && !assumed.includes(name) && (value === null || !attribute || isAccepted(attribute, value))
+    );
   });
   return new Set(known.map(([name]) => name));
 }
@@ -43,7 +45,10 @@ export function snapshotOf(drafts: readonly Draft[]): Snapshot {
   const all = drafts.flatMap(withInner);
   const kinds = new Set<string>(all.flatMap(({ keyword, complete = [] }) => [keyword, ...complete]));
   const attributes = new Map(
-    all.map((draft) => [idOf(draft.keyword, draft.keyword === 'cluster' ? '' : (draft.label ?? '')), knownAttributes(draft)]),
+    all.map((draft) => [
+      idOf(draft.keyword, draft.keyword === 'cluster' ? '' : (draft.label ?? '')),
+      knownAttributes(draft),
+    ]),
   );
   const unnamedElements = all.filter(({ assumed }) => assumed?.includes('name'));
   const incomplete = new Set<string>([
@@ -66,7 +71,9 @@ export function snapshotOf(drafts: readonly Draft[]): Snapshot {
     },
     // File shares are not among the resources that the cmdlets return.
     describes: (kind, around) =>
-      around ? kind !== 'file_share' && !partial.has(idOf(around.kind, around.name)) : kinds.has(kind) && !incomplete.has(kind),
+      around
+        ? kind !== 'file_share' && !partial.has(idOf(around.kind, around.name))
+        : kinds.has(kind) && !incomplete.has(kind),
     hasFailed: ({ kind, name }) => failed.has(idOf(kind, name)),
     names: ({ kind, name }) => !madeUp.has(idOf(kind, name)),
   };

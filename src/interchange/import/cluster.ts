@@ -24,9 +24,10 @@ const ruleKinds = { 1: 'same_fault_domain', 2: 'same_node', 3: 'different_fault_
 /** Blocks for the affinity rules that are enabled. A rule can also have Cluster Shared Volumes, which the language leaves out. */
 function affinityRules(records: ClusterRecords, report: Report): readonly Draft[] {
   const known = new Set(records.groups.map((group) => textOf(group, 'Name')?.toLowerCase()));
+  const volumes = new Set(records.all('SharedVolumes').map((volume) => textOf(volume, 'Name')));
   return records.all('AffinityRules').flatMap((rule): readonly Draft[] => {
     const label = textOf(rule, 'Name') ?? '';
-    const named = namesOf(rule, 'Groups');
+    const named = namesOf(rule, 'Groups').filter((name) => known.has(name.toLowerCase()) || !volumes.has(name));
     const groups = named.filter((name) => known.has(name.toLowerCase()));
     if (groups.length < 2 || flagOf(rule, 'Enabled') === false) {
       report.collect(
@@ -73,7 +74,9 @@ export function clusterDrafts({ name, tables }: ChosenCluster, report: Report): 
   const groups = groupBlocks({ records, disks, version, report });
   const complete: readonly BlockName[] = [
     // Nodes are fault domains, too.
-    ...(records.all('FaultDomains').length > 0 ? (['site', 'rack'] as const) : []),
+    ...(records.all('FaultDomains').some((one) => textOf(one, 'Type') !== undefined)
+      ? (['site', 'rack'] as const)
+      : []),
     ...(records.lists('AffinityRules') && !hasFailed(records.all('Warnings'), 'Get-ClusterAffinityRule')
       ? (['affinity_rule'] as const)
       : []),
@@ -83,5 +86,11 @@ export function clusterDrafts({ name, tables }: ChosenCluster, report: Report): 
     ...(records.has('Nodes') ? [] : (['node'] as const)),
     ...(records.has('Groups') ? [] : (['group', 'affinity_rule'] as const)),
   ];
-  return [{ ...cluster, complete, incomplete }, ...nodes, ...disks.blocks, ...groups, ...affinityRules(records, report)];
+  return [
+    { ...cluster, complete, incomplete },
+    ...nodes,
+    ...disks.blocks,
+    ...groups,
+    ...affinityRules(records, report),
+  ];
 }

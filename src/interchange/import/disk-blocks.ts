@@ -200,7 +200,12 @@ function completedPaths(
 }
 
 /** `areSharedKnown`: whether the input says which disks are Cluster Shared Volumes. */
-function diskBlock(disk: ClusterDisk, storage: string, guidsInUse: ReadonlySet<string>, areSharedKnown: boolean): Draft {
+function diskBlock(
+  disk: ClusterDisk,
+  storage: string,
+  guidsInUse: ReadonlySet<string>,
+  areSharedKnown: boolean,
+): Draft {
   const guids = disk.guids.filter((guid) => guidsInUse.has(guid));
   const volumes = disk.paths.map((label): Draft => ({ keyword: 'volume', label }));
   const [first, ...others] = volumes;
@@ -215,7 +220,12 @@ function diskBlock(disk: ClusterDisk, storage: string, guidsInUse: ReadonlySet<s
     ...(disk.isUnnamed && { assumed: ['name'] }),
     isMadeUp: disk.isMadeUp === true,
     isPartial: disk.paths.length === 0 && (disk.isShared || !areSharedKnown || disk.size === undefined),
-    values: { storage, lun: disk.lun, size: wholeMegabytes(disk.size), shared_volume: disk.isShared || (areSharedKnown ? false : undefined) },
+    values: {
+      storage,
+      lun: disk.lun,
+      size: wholeMegabytes(disk.size),
+      shared_volume: disk.isShared || (areSharedKnown ? false : undefined),
+    },
     blocks: withGuid,
   };
 }

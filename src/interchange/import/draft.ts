@@ -87,7 +87,10 @@ export function isAccepted(schema: AttributeSchema, value: DraftValue): boolean 
 }
 
 /** The attributes that are written, each with its value in the language. */
-function attributesOf({ keyword, values = {}, assumed = [] }: Draft, version: Version): readonly (readonly [string, string])[] {
+function attributesOf(
+  { keyword, values = {}, assumed = [] }: Draft,
+  version: Version,
+): readonly (readonly [string, string])[] {
   const schema = blockSchema(keyword);
   const all = assumed.length > 0 ? { ...values, assumed } : values;
   return Object.entries(all).flatMap(([name, value]): readonly (readonly [string, string])[] => {

@@ -8,7 +8,15 @@ import type { MachineBlock } from './machine-block';
 import { entryOf, flagOf, idOf, isCutOff, namesOf, numberOf, settingOf, textOf, wordOf } from './record';
 import type { Fields } from './record';
 import type { Report } from './remark';
-import { machineValues, operandsOf, ownersIn, parametersOf, resourceBlock, typeOf, writeDependency } from './resource-block';
+import {
+  machineValues,
+  operandsOf,
+  ownersIn,
+  parametersOf,
+  resourceBlock,
+  typeOf,
+  writeDependency,
+} from './resource-block';
 
 type Values = Readonly<Record<string, DraftValue | undefined>>;
 
@@ -203,6 +211,19 @@ function clusteredBlocks(one: ClusteredMachine, nameOf: (name: string) => string
   return [block, { ...machine.block, values: { ...machine.block.values, ...explicit } }];
 }
 
+/** The configuration resource of a virtual machine among the resources of its group: by id, by dependency, or because there is one of each. */
+function configurationOf(machine: Fields, resources: readonly Fields[]): Fields | undefined {
+  const all = resources.filter((one) => typeOf(one) === configurationType);
+  const id = idOf(parametersOf(machine), 'VmId');
+  const providers = operandsOf(textOf(machine, 'DependencyExpression') ?? '');
+  const isOnlyMachine = resources.every((one) => one === machine || typeOf(one) !== machineType);
+  return (
+    all.find((one) => id !== undefined && idOf(parametersOf(one), 'VmId') === id) ??
+    all.find((one) => providers.includes(textOf(one, 'Name') ?? '')) ??
+    (all.length === 1 && isOnlyMachine ? all[0] : undefined)
+  );
+}
+
 /** Writes the groups of a cluster, and the virtual machines outside it. */
 export function groupBlocks(sources: Sources): readonly Draft[] {
   const { records, disks, report } = sources;
@@ -244,10 +265,7 @@ export function groupBlocks(sources: Sources): readonly Draft[] {
       const record = machines.take(id, plainName) ?? (id === undefined ? machines.take(id, label) : undefined);
       const machine = writeMachine(record, plainName, label, machineValues(resource, records));
       nameOf.set(resourceName.toLowerCase(), machine.block.label ?? '');
-      const configurations = resources.filter((one) => typeOf(one) === configurationType);
-      const configuration =
-        configurations.find((one) => id !== undefined && idOf(parametersOf(one), 'VmId') === id) ??
-        (configurations.length === 1 ? configurations[0] : undefined);
+      const configuration = configurationOf(resource, resources);
       const folder =
         (configuration && textOf(parametersOf(configuration), 'VmStoreRootPath')) ??
         (record && textOf(record, 'ConfigurationLocation', 'Path'));

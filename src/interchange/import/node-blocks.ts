@@ -55,7 +55,7 @@ const faultDomainTypes = { 1000: 'site', 2000: 'rack', 3000: 'chassis', 4000: 'n
 interface FaultDomains {
   readonly blocks: readonly Draft[];
   /** Null: the node is in none. */
-  readonly placeOf: (node: string) => Readonly<Record<string, string | null>>;
+  readonly placeOf: (node: string) => Readonly<Record<string, string | null | undefined>>;
 }
 
 function faultDomains(records: ClusterRecords): FaultDomains {
@@ -67,11 +67,19 @@ function faultDomains(records: ClusterRecords): FaultDomains {
     if (wordOf(domain, 'Type', faultDomainTypes) === type) return textOf(domain, 'Name');
     return above(textOf(domain, 'ParentName'), type, steps + 1);
   };
+  /** Whether the input says what is around a domain, up to the top. */
+  const isPlaceKnown = (name: string, steps = 0): boolean => {
+    const domain = byName.get(name.toLowerCase());
+    if (!domain?.has('parentname') || textOf(domain, 'Type') === undefined || steps > byName.size) return false;
+    const parent = textOf(domain, 'ParentName');
+    return parent === undefined || isPlaceKnown(parent, steps + 1);
+  };
+  const none = (name: string): null | undefined => (isPlaceKnown(name) ? null : undefined);
   const blocks = [...byName.values()].flatMap((domain): readonly Draft[] => {
     const type = wordOf(domain, 'Type', faultDomainTypes);
     const label = textOf(domain, 'Name') ?? '';
     if (type === 'site') return [{ keyword: 'site', label }];
-    return type === 'rack' ? [{ keyword: 'rack', label, values: { site: above(label, 'site') ?? null } }] : [];
+    return type === 'rack' ? [{ keyword: 'rack', label, values: { site: above(label, 'site') ?? none(label) } }] : [];
   });
   return {
     blocks: [...blocks].sort((a, b) => Number(a.keyword === 'rack') - Number(b.keyword === 'rack')),
@@ -79,7 +87,7 @@ function faultDomains(records: ClusterRecords): FaultDomains {
       const rack = above(node, 'rack');
       // The site of a node follows from its rack.
       const site = rack === undefined ? above(node, 'site') : undefined;
-      return byName.has(node.toLowerCase()) ? { rack: rack ?? null, site: site ?? null } : {};
+      return { rack: rack ?? none(node), site: site ?? none(node) };
     },
   };
 }
@@ -103,7 +111,10 @@ function sitesByNetwork(nodes: readonly string[], networks: ReadonlyMap<string, 
     const site = siteOf.get(node);
     return site === undefined ? {} : { site };
   };
-  return { blocks: names.map((label): Draft => ({ keyword: 'site', label, assumed: ['name'], isMadeUp: true })), placeOf };
+  return {
+    blocks: names.map((label): Draft => ({ keyword: 'site', label, assumed: ['name'], isMadeUp: true })),
+    placeOf,
+  };
 }
 
 const vendors: Readonly<Record<string, string>> = { genuineintel: 'intel', authenticamd: 'amd' };

@@ -126,9 +126,9 @@ function withPlans(one: BoundDeclaration, plans: readonly GroupPlan[]): BoundDec
     const plan = each.kind === 'group' ? byGroup.get(each.element) : undefined;
     return each.kind === 'group' && plan ? { kind: each.kind, element: completeGroup(each.element, plan) } : each;
   });
-  const { declaration, uses, findings } = one;
+  const { declaration, defaults, uses, findings } = one;
   const words = writtenWords([...one.words, 'virtual_machine_configuration', 'physical_disk']);
-  return { declaration, defaults: bound.defaults, declared, parts: partsIn(declared), words, uses, findings };
+  return { declaration, defaults, declared, parts: partsIn(declared), words, uses, findings };
 }
 
 /** Returns a value that is equal for equal plans. */

@@ -154,7 +154,7 @@ describe('networks', () => {
 $other = Get-ClusterNetwork | Where-Object Name -eq 'A'
 if ($one.Name -ne 'A') {
     $old = $one.Name
-    $one.Name = 'A (10.0.0.0)'
+    $one.Name = 'A (10.0.0.0/24)'
     if ($other) { $other.Name = $old }
     $one.Name = 'A'
 }`);

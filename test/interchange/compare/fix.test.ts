@@ -47,7 +47,7 @@ const machine =
 /** Kind of object, attribute with its value, and the property that the fix sets. */
 const propertyRows = `
 cluster | same_subnet_delay = 2s | SameSubnetDelay = 2000
-cluster | same_subnet_threshold = 20 | SameSubnetThreshold = 20
+cluster | same_subnet_threshold = 30 | SameSubnetThreshold = 30
 cluster | cross_subnet_delay = 2s | CrossSubnetDelay = 2000
 cluster | cross_subnet_threshold = 30 | CrossSubnetThreshold = 30
 cluster | cross_site_delay = 2s | CrossSiteDelay = 2000
@@ -62,7 +62,7 @@ cluster | auto_balancer_mode = on_join | AutoBalancerMode = 1
 cluster | auto_balancer_level = 2 | AutoBalancerLevel = 2
 cluster | maximum_parallel_migrations = 4 | MaximumParallelMigrations = 4
 node | node_weight = 0 | NodeWeight = 0
-network | role = client | Role = 2
+network | role = cluster | Role = 1
 group | priority = high | Priority = 3000
 group | failover_threshold = 3 | FailoverThreshold = 3
 group | failover_period = 2h | FailoverPeriod = 2
@@ -135,8 +135,9 @@ group "WEB" { virtual_machine "WEB" { memory = 1GB  vhd "C:\\ClusterStorage\\${v
       "if (-not $role) { $role = Add-ClusterVirtualMachineRole -VMId $id -Name 'ERP V2' }",
       "$node = [string] (Get-ClusterGroup -Name 'ERP').OwnerNode",
       'if ([string] $role.OwnerNode -ne $node) { throw "Group $role is on $($role.OwnerNode). Move it to $node first, then run this again." }',
-      'foreach ($name in @(Get-ClusterResource -VMId $id | ForEach-Object Name)) {',
-      "    Get-ClusterResource -VMId $id | Where-Object { $_.Name -eq $name -and [string] $_.OwnerGroup -ne 'ERP' } | Move-ClusterResource -Group 'ERP'",
+      expect.stringMatching(/^\$own = \$role \| Get-ClusterResource/),
+      expect.stringMatching(/^foreach \(\$name in @\(\$own /),
+      "    Get-ClusterResource | Where-Object { $_.Name -eq $name -and [string] $_.OwnerGroup -ne 'ERP' } | Move-ClusterResource -Group 'ERP'",
       '}',
       'if (-not ($role | Get-ClusterResource)) { $role | Remove-ClusterGroup -Force }',
     ]);
@@ -165,14 +166,28 @@ group "WEB" { virtual_machine "WEB" { memory = 1GB  vhd "C:\\ClusterStorage\\${v
   const onlyReal = (effect: string, command: string): string =>
     `# Only the cluster has this. Add it to the design, or remove it: ${effect}.\n# ${command}`;
 
+  const unstated = (command: string): string =>
+    `# The design does not state this, so no script changes it. Write the value into the design, or run:\n# ${command}`;
+
+  const moveTo = (node: string): string => `$group = Get-ClusterGroup -Name 'SQL'
+if ('Online', 'Offline' -notcontains [string] $group.State) { throw "Group $group is $($group.State). Move it yourself." }
+if ([string] $group.State -eq 'Online') { $group | Move-ClusterVirtualMachineRole -Node '${node}' -MigrationType Live }
+if ([string] $group.State -eq 'Offline') { $group | Move-ClusterGroup -Node '${node}' }`;
+
   it.each<readonly [what: string, design: Settings, real: Settings, fix: string | undefined]>([
     ['preferred owners', { group: 'preferred_owners = [B, A]' }, {}, "Get-ClusterGroup -Name 'SQL' | Set-ClusterOwnerNode -Owners @('B', 'A')"],
-    ['possible owners', {}, { machine: 'possible_owners = [A]' }, `${machine} | Set-ClusterOwnerNode -Owners (Get-ClusterNode).Name`],
+    ['possible owners', {}, { machine: 'possible_owners = [A]' }, unstated(`${machine} | Set-ClusterOwnerNode -Owners (Get-ClusterNode).Name`)],
+    ['a default that the design does not state', {}, { machine: 'check_heartbeat = true' }, unstated(`${machine} | Set-ClusterParameter -Multiple @{ CheckHeartbeat = 0 }`)],
+    ['the role client', { network: 'role = client' }, {}, '# Windows does not support the role client. Use cluster_and_client in the design.'],
+    ['a witness that the design does not mention', { quorum: '' }, {}, '# The design has no valid witness. Add it there, or write model = node_majority to have none.'],
+    ['a witness without its share', { quorum: 'model = node_and_file_share_majority  witness = "File Share Witness"' }, {}, '# The design has no valid witness. Add it there, or write model = node_majority to have none.'],
+    ['the kind of an affinity rule', { more: 'affinity_rule X { kind = same_node  groups = [SQL, FS] }' }, { more: 'affinity_rule X { kind = different_node  groups = [SQL, FS] }' }, "Get-ClusterAffinityRule -Name 'X' | Set-ClusterAffinityRule -RuleType SameNode"],
+    ['a name that an import has made up', { more: 'disk V { storage = SAN  assumed = ["name"]  volume "C:\\ClusterStorage\\V" }' }, { more: 'disk Gold { storage = SAN  volume "C:\\ClusterStorage\\V" }' }, '# An import has made up this name. Correct it in the design, and remove assumed.'],
     ['anti-affinity', { group: 'anti_affinity_class_names = ["Web"]' }, {}, "$classes = New-Object System.Collections.Specialized.StringCollection; $classes.AddRange([string[]] @('Web'))\n(Get-ClusterGroup -Name 'SQL').AntiAffinityClassNames = $classes"],
     ['the preferred site of a group', { group: 'preferred_site = S' }, {}, "(Get-ClusterGroup -Name 'SQL').PreferredSite = 'S'"],
     ['the preferred site of the cluster', { cluster: 'preferred_site = S' }, {}, "(Get-Cluster).PreferredSite = 'S'"],
     ['the node that loses its vote first', { cluster: 'lower_quorum_priority_node = B' }, {}, "(Get-Cluster).LowerQuorumPriorityNodeId = [int] (Get-ClusterNode | Where-Object Name -eq 'B').Id"],
-    ['the owner at the moment', { group: 'owner = A' }, { group: 'owner = B' }, "Get-ClusterGroup -Name 'SQL' | Move-ClusterVirtualMachineRole -Node 'A' -MigrationType Live"],
+    ['the owner at the moment', { group: 'owner = A' }, { group: 'owner = B' }, moveTo('A')],
     ['the rack of a node', { node: 'rack = R' }, {}, "Set-ClusterFaultDomain -Name 'A' -FaultDomain 'R'"],
     ['a shared volume', { disk: 'shared_volume = true' }, {}, "Get-ClusterResource -Name 'D' | Add-ClusterSharedVolume"],
     ['processors', { machine: 'processors = 2' }, {}, `${machine} | Get-VM | Set-VM -ProcessorCount 2  # The virtual machine must be off.`],
@@ -180,7 +195,7 @@ group "WEB" { virtual_machine "WEB" { memory = 1GB  vhd "C:\\ClusterStorage\\${v
     ['more dynamic memory', { machine: 'maximum_memory = 8GB' }, { machine: 'maximum_memory = 4GB' }, `${machine} | Get-VM | Set-VM -DynamicMemory -MemoryMaximumBytes 8GB`],
     ['less dynamic memory', { machine: 'maximum_memory = 4GB' }, { machine: 'maximum_memory = 8GB' }, `${machine} | Get-VM | Set-VM -DynamicMemory -MemoryMaximumBytes 4GB  # The virtual machine must be off.`],
     ['dependencies', { resource: 'depends_on = IP or IP2' }, { resource: 'depends_on = IP and IP2' }, "Get-ClusterResource -Name 'FS' | Set-ClusterResourceDependency -Dependency '([IP] or [IP2])'"],
-    ['an IP address', { address: 'address = "10.0.0.7"' }, { address: 'address = "10.0.0.8"' }, "Get-ClusterResource -Name 'IP2' | Set-ClusterParameter -Multiple @{ Address = '10.0.0.7'; Network = 'LAN'; SubnetMask = '255.255.255.0' }"],
+    ['an IP address', { address: 'address = "10.0.0.7"' }, { address: 'address = "10.0.0.8"' }, "Get-ClusterResource -Name 'IP2' | Set-ClusterParameter -Multiple @{ Address = '10.0.0.7'; Network = 'LAN' }\nWrite-Warning 'The new settings of IP2 take effect when it next comes online. Stop and start it when it may be interrupted.'"],
     ['a disk witness', {}, { quorum: 'witness = D' }, "Set-ClusterQuorum -NodeAndDiskMajority 'W'"],
     ['a cloud witness', { quorum: 'model = node_and_cloud_majority  witness = "account"' }, {}, "Set-ClusterQuorum -CloudWitness -AccountName 'account' -AccessKey ([Net.NetworkCredential]::new('', (Read-Host 'Access key' -AsSecureString)).Password)"],
     ['a virtual switch', { node: 'virtual_switches = ["LAN", "DMZ"]' }, { node: 'virtual_switches = ["LAN"]' }, "if (-not (Get-VMSwitch -ComputerName 'A' | Where-Object Name -eq 'DMZ')) { New-VMSwitch -ComputerName 'A' -Name 'DMZ' -NetAdapterName (Read-Host 'Network adapter of A for the virtual switch DMZ') }"],
@@ -192,14 +207,14 @@ group "WEB" { virtual_machine "WEB" { memory = 1GB  vhd "C:\\ClusterStorage\\${v
     ['a smaller virtual disk', { machine: 'vhd "C:\\d.vhdx" { size = 1GB }' }, { machine: 'vhd "C:\\d.vhdx" { size = 2GB }' }, '# Make the volume in the virtual machine smaller first, then its disk with Resize-VHD.'],
     ['a virtual machine outside the cluster', { more: 'virtual_machine "X" { host = B  memory = 2GB }' }, { more: 'virtual_machine "X" { host = B  memory = 1GB }' }, "Get-VM -ComputerName 'B' | Where-Object Name -eq 'X' | Set-VM -MemoryStartupBytes 2GB"],
     ['no witness', { quorum: 'model = node_majority' }, {}, 'Set-ClusterQuorum -NodeMajority'],
-    ['possible owners without the present one', { group: 'owner = A', machine: 'possible_owners = [B]' }, { group: 'owner = A' }, `Get-ClusterGroup -Name 'SQL' | Move-ClusterVirtualMachineRole -Node 'B' -MigrationType Live\n${machine} | Set-ClusterOwnerNode -Owners @('B')`],
-    ['a number that is not set', {}, { group: 'failback_window_start = 2' }, "(Get-ClusterGroup -Name 'SQL').FailbackWindowStart = 4294967295"],
+    ['possible owners without the present one', { group: 'owner = A', machine: 'possible_owners = [B]' }, { group: 'owner = A' }, `${moveTo('B')}\n${machine} | Set-ClusterOwnerNode -Owners @('B')`],
+    ['a number that is not set', {}, { group: 'failback_window_start = 2' }, unstated("(Get-ClusterGroup -Name 'SQL').FailbackWindowStart = 4294967295")],
     ['a disk with another name', { more: 'disk "DATA" { storage = SAN  volume "C:\\ClusterStorage\\V" }' }, { more: 'disk "Cluster Disk 3" { storage = SAN  volume "C:\\ClusterStorage\\V" }' }, "(Get-ClusterResource -Name 'Cluster Disk 3').Name = 'DATA'"],
     ['a virtual disk in another folder', { machine: 'vhd "D:\\d.vhdx"' }, { machine: 'vhd "C:\\d.vhdx"' }, `${machine} | Get-VM | Move-VMStorage -VHDs @(@{ SourceFilePath = 'C:\\d.vhdx'; DestinationFilePath = 'D:\\d.vhdx' })`],
-    ['a new virtual machine outside the cluster', { more: 'virtual_machine "X" { host = B  memory = 2GB  minimum_memory = 1GB  virtual_switches = ["LAN", "DMZ"] }' }, {}, "if (-not (Get-VM -ComputerName (Get-ClusterNode | ForEach-Object Name) | Where-Object Name -eq 'X')) {\n    if (-not $CreateMachines) { throw 'The virtual machine X does not exist. Restore it, or correct the design. With -CreateMachines (in a console: $CreateMachines = $true), this creates it with empty disks.' }\n    New-VM -ComputerName 'B' -Name 'X' -Generation 1 -MemoryStartupBytes 2GB -SwitchName 'LAN' -NoVHD | Set-VM -DynamicMemory -MemoryMinimumBytes 1GB\n    Add-VMNetworkAdapter -ComputerName 'B' -VMName 'X' -SwitchName 'DMZ'\n}"],
-    ['a preferred site that only the cluster has', {}, { group: 'preferred_site = S' }, "(Get-ClusterGroup -Name 'SQL').PreferredSite = ''"],
-    ['preferred owners that only the cluster has', {}, { group: 'preferred_owners = [A]' }, "Get-CimInstance -Namespace root/MSCluster -ClassName MSCluster_ResourceGroup | Where-Object Name -eq 'SQL' | Invoke-CimMethod -MethodName SetPreferredOwners -Arguments @{ NodeNames = [string[]] @() }"],
-    ['anti-affinity classes that only the cluster has', {}, { group: 'anti_affinity_class_names = ["Web"]' }, "(Get-ClusterGroup -Name 'SQL').AntiAffinityClassNames = New-Object System.Collections.Specialized.StringCollection"],
+    ['a new virtual machine outside the cluster', { more: 'virtual_machine "X" { host = B  memory = 2GB  minimum_memory = 1GB  virtual_switches = ["LAN", "DMZ"] }' }, {}, "if (-not (Get-VM -ComputerName (Get-ClusterNode | ForEach-Object Name) | Where-Object Name -eq 'X')) {\n    if (-not $CreateMachines) { throw 'The virtual machine X does not exist. Restore it, or correct the design. With -CreateMachines (in a console: $CreateMachines = $true), this creates it with empty disks.' }\n    $vm = New-VM -ComputerName 'B' -Name 'X' -Generation 1 -MemoryStartupBytes 2GB -SwitchName 'LAN' -NoVHD\n    $vm | Set-VM -DynamicMemory -MemoryMinimumBytes 1GB\n    $vm | Add-VMNetworkAdapter -SwitchName 'DMZ'\n    $vm = Get-VM -ComputerName 'B' -Id $vm.Id\n    if ($vm.MemoryStartup -ne 2GB -or $vm.ProcessorCount -ne 1 -or @($vm | Get-VMHardDiskDrive).Count -ne 0) { throw 'The new virtual machine is not as designed.' }\n}"],
+    ['a preferred site that only the cluster has', {}, { group: 'preferred_site = S' }, unstated("(Get-ClusterGroup -Name 'SQL').PreferredSite = ''")],
+    ['no preferred owners', { group: 'preferred_owners = []' }, { group: 'preferred_owners = [A]' }, "Get-CimInstance -Namespace root/MSCluster -ClassName MSCluster_ResourceGroup | Where-Object Name -eq 'SQL' | Invoke-CimMethod -MethodName SetPreferredOwners -Arguments @{ NodeNames = [string[]] @() }"],
+    ['no anti-affinity classes', { group: 'anti_affinity_class_names = []' }, { group: 'anti_affinity_class_names = ["Web"]' }, "(Get-ClusterGroup -Name 'SQL').AntiAffinityClassNames = New-Object System.Collections.Specialized.StringCollection"],
     ['a shared volume that only the cluster has', {}, { disk: 'shared_volume = true' }, onlyReal('the disk stays in the cluster, but virtual machines on it stop', "Get-ClusterSharedVolume -Name 'D' | Remove-ClusterSharedVolume")],
     ['a group that only the cluster has', {}, { more: 'group "WEB" { }' }, onlyReal('its applications stop, and their names and addresses are gone', "Get-ClusterGroup -Name 'WEB' | Remove-ClusterGroup -RemoveResources")],
     ['a node that the cluster lacks', { more: 'node "N" { memory = 64GB }' }, {}, "Add-ClusterNode -Name 'N' -NoStorage"],
@@ -210,6 +225,17 @@ group "WEB" { virtual_machine "WEB" { memory = 1GB  vhd "C:\\ClusterStorage\\${v
   ])('is for %s', (_, design, real, fix) => {
     expect(fixesOf(design, real)).toEqual([fix]);
   }); // prettier-ignore
+
+  it.each([
+    ['2008R2', { machine: 'processors = 2' }, 'Get-VM'],
+    ['2012R2', { node: 'rack = R' }, 'Set-ClusterFaultDomain'],
+    ['2019', { cluster: 'maximum_parallel_migrations = 2' }, 'MaximumParallelMigrations'],
+  ])('is a comment if release %s lacks its command', (version, settings, word) => {
+    const [design = '', real = ''] = [settings, {}].map((one) => designWith(one).replace('2022', version));
+    expect(compare(design, real).differences.map(({ fix }) => fix)).toEqual([
+      `# Windows Server ${version} does not have ${word}. Make this change by hand, or correct the design.`,
+    ]);
+  });
 
   it.each([
     ["it's", "(Get-ClusterGroup -Name 'it''s').Priority = 3000"],
@@ -239,7 +265,10 @@ describe('the script with all fixes', () => {
     expect(titles(role('possible_owners = [B]'), role(''))).toEqual([
       'possible_owners of generic service Spooler in group Print: from every node to B, after a move that interrupts the group',
     ]);
-    const [on, off] = [titles(others, onA), titles(onA, others)];
+    const [on, off] = [
+      titles(others, onA),
+      titles({ group: 'owner = A  failback_window_start = 3  auto_failback = false' }, others),
+    ];
     expect([on.at(-1), off[0]]).toEqual([
       'auto_failback of group SQL: from false to true',
       'auto_failback of group SQL: from true to false',
@@ -269,10 +298,14 @@ describe('the script with all fixes', () => {
     expect(script.slice(script.indexOf("Step '")).split('\r\n')).toEqual([
       "Step 'priority of group SQL: from medium to high' {",
       "    (Get-ClusterGroup -Name 'VM SQL').Priority = 3000",
+      '} {',
+      "    (Get-ClusterGroup -Name 'VM SQL').Priority -eq 3000",
       '}',
       '',
       "Step 'name of group SQL: from VM SQL to SQL' {",
       "    (Get-ClusterGroup -Name 'VM SQL').Name = 'SQL'",
+      '} {',
+      "    Get-ClusterGroup | Where-Object Name -eq 'SQL'",
       '}',
       '',
       '# processors of node A: from 8 to 16',
@@ -282,7 +315,7 @@ describe('the script with all fixes', () => {
       '# Only the cluster has this. Add it to the design, or remove it: its applications stop, and their names and addresses are gone.',
       "# Get-ClusterGroup -Name 'WEB' | Remove-ClusterGroup -RemoveResources",
       '',
-      'foreach ($one in $failed) { Write-Warning "Failed: $one" }',
+      'if ($failed) { throw "Steps that failed: $failed. See the warnings, correct the causes, and compare again." }',
       '',
     ]);
   });

@@ -35,6 +35,11 @@ const checkpoint = `${folder}\\os_0F3B7C1A-2B7E-4B58-9C39-0D8B7D7B6D11.avhdx`;
 const merge =
   '# The virtual machine has a checkpoint. Delete it in Hyper-V Manager, which merges the files, and compare again.';
 
+const unstated =
+  '# The design does not state this, so no script changes it. Write the value into the design, or run:\n# ';
+const resource =
+  "Get-ClusterGroup -Name 'SQL' | Get-ClusterResource | Where-Object ResourceType -like 'Virtual Machine";
+
 const networks = collected()['Networks'] as readonly Json[];
 const lan: Json = { Switches: [{ Name: 'LAN', SwitchType: 'External' }] };
 const later: Json = { ...lan, OsBuild: '26100' };
@@ -98,7 +103,11 @@ describe('a real cluster that somebody has changed', () => {
       { Nodes: [node('HV01', 1, lan)] },
       [' of node HV02: true → false'],
       [],
-      ["Add-ClusterNode -Name 'HV02' -NoStorage\nSet-ClusterFaultDomain -Name 'HV02' -FaultDomain 'Harbour'"],
+      [
+        expect.stringMatching(
+          /New-ClusterFaultDomain .*Set-ClusterFaultDomain .*'Harbour'.*Add-ClusterNode -Name 'HV02'/s,
+        ) as string,
+      ],
     ],
     [
       'a node without the virtual switch of the others',
@@ -115,7 +124,7 @@ describe('a real cluster that somebody has changed', () => {
       ['depends_on of virtual_machine SQL: SQL Configuration → null'],
       [],
       [
-        "Get-ClusterGroup -Name 'SQL' | Get-ClusterResource | Where-Object ResourceType -like 'Virtual Machine' | Set-ClusterResourceDependency -Dependency '([Virtual Machine Configuration SQL])'",
+        `${unstated}${resource}' | Set-ClusterResourceDependency -Dependency ('([' + (${resource} Configuration').Name + '])')`,
       ],
     ],
     [
@@ -207,7 +216,7 @@ describe('a real cluster that somebody has changed', () => {
       ["Set-ClusterFaultDomain -Name 'Airport' -NewName 'Harbour'"],
     ],
     [
-      'dynamic memory in a range without the designed value, which is set together with it',
+      'dynamic memory in a range without the designed value, which the design does not say to turn off',
       { VMs: [machine('SQL', { MemoryStartup: gigabyte, ...range(1, 2) })] },
       [
         'memory of virtual_machine SQL: 4GB → 1GB',
@@ -215,9 +224,12 @@ describe('a real cluster that somebody has changed', () => {
         'maximum_memory of virtual_machine SQL: null → 2GB',
       ],
       [],
-      Array<string>(3).fill(
-        "Get-ClusterGroup -Name 'SQL' | Get-ClusterResource | Where-Object ResourceType -like 'Virtual Machine' | Get-VM | Set-VM -StaticMemory -MemoryStartupBytes 4GB  # The virtual machine must be off.",
-      ),
+      [
+        `${resource}' | Get-VM | Set-VM -MemoryStartupBytes 4GB  # The virtual machine must be off.`,
+        ...Array<string>(2).fill(
+          `${unstated}${resource}' | Get-VM | Set-VM -StaticMemory -MemoryStartupBytes 4GB  # The virtual machine must be off.`,
+        ),
+      ],
     ],
   ])('has %s', (_, tables, found, atTheMoment, fixes) => {
     const before = { FaultDomains: domains('Harbour'), Nodes: [node('HV01', 1, lan), node('HV02', 2, lan)] };

@@ -74,9 +74,12 @@ describe('a build script', () => {
       ["Add-AffinityRule 'R' SameNode @('G', 'H')"],
     ],
     [
-      'an IP address with its mask',
+      'an IP address, with the mask of its network only if it is new',
       'network L { subnet = "10.0.0.0/22" }\ngroup G { ip_address I { address = "10.0.0.9"  network = L } }',
-      ["Set-Parameter 'I' @{ Address = '10.0.0.9'; Network = 'L'; SubnetMask = '255.255.252.0' }"],
+      [
+        "Add-Resource 'I' 'IP Address' 'G' @{ Address = '10.0.0.9'; Network = 'L'; SubnetMask = '255.255.252.0' }",
+        "Set-Parameter 'I' @{ Address = '10.0.0.9'; Network = 'L' }",
+      ],
     ],
   ])('has %s', (_, text, expected) => {
     expect(linesOf(start + text)).toEqual(expect.arrayContaining([...expected]));
@@ -88,7 +91,8 @@ describe('a build script', () => {
       'memory = 24GB  processors = 8  generation = 2  virtual_switches = [LAN]  vhd "C:\\ClusterStorage\\V1\\VM\\os.vhdx" { size = 60GB }',
       [
         "if (-not (Get-VHD -ComputerName 'A' -Path 'C:\\ClusterStorage\\V1\\VM\\os.vhdx' -ErrorAction SilentlyContinue)) { New-VHD -ComputerName 'A' -Path 'C:\\ClusterStorage\\V1\\VM\\os.vhdx' -SizeBytes 60GB -Fixed }",
-        "New-VM -ComputerName 'A' -Name 'VM' -Path 'C:\\ClusterStorage\\V1' -Generation 2 -MemoryStartupBytes 24GB -SwitchName 'LAN' -VHDPath 'C:\\ClusterStorage\\V1\\VM\\os.vhdx' | Set-VM -ProcessorCount 8",
+        "$vm = New-VM -ComputerName 'A' -Name 'VM' -Path 'C:\\ClusterStorage\\V1' -Generation 2 -MemoryStartupBytes 24GB -SwitchName 'LAN' -VHDPath 'C:\\ClusterStorage\\V1\\VM\\os.vhdx'",
+        '$vm | Set-VM -ProcessorCount 8',
       ],
     ],
     [
@@ -97,9 +101,10 @@ describe('a build script', () => {
       [
         "if (-not (Get-VHD -ComputerName 'A' -Path 'C:\\V1\\a.vhdx' -ErrorAction SilentlyContinue)) { New-VHD -ComputerName 'A' -Path 'C:\\V1\\a.vhdx' -SizeBytes 1GB -Fixed }",
         "if (-not (Get-VHD -ComputerName 'A' -Path 'C:\\V1\\b.vhdx' -ErrorAction SilentlyContinue)) { New-VHD -ComputerName 'A' -Path 'C:\\V1\\b.vhdx' -Differencing -ParentPath 'C:\\V1\\p.vhdx' }",
-        "New-VM -ComputerName 'A' -Name 'VM' -Path 'C:\\V1' -Generation 1 -MemoryStartupBytes 1GB -SwitchName 'LAN' -VHDPath 'C:\\V1\\a.vhdx' | Set-VM -DynamicMemory -MemoryMaximumBytes 4GB",
-        "Add-VMHardDiskDrive -ComputerName 'A' -VMName 'VM' -Path 'C:\\V1\\b.vhdx'",
-        "Add-VMNetworkAdapter -ComputerName 'A' -VMName 'VM' -SwitchName 'DM''Z'",
+        "$vm = New-VM -ComputerName 'A' -Name 'VM' -Path 'C:\\V1' -Generation 1 -MemoryStartupBytes 1GB -SwitchName 'LAN' -VHDPath 'C:\\V1\\a.vhdx'",
+        '$vm | Set-VM -DynamicMemory -MemoryMaximumBytes 4GB',
+        "$vm | Add-VMHardDiskDrive -Path 'C:\\V1\\b.vhdx'",
+        "$vm | Add-VMNetworkAdapter -SwitchName 'DM''Z'",
       ],
     ],
     [
@@ -107,21 +112,23 @@ describe('a build script', () => {
       'memory = 1GB  vhd "C:\\V1\\a.vhdx"',
       [
         "if (-not (Get-VHD -ComputerName 'A' -Path 'C:\\V1\\a.vhdx' -ErrorAction SilentlyContinue)) { throw 'The size of C:\\V1\\a.vhdx is missing in the design. Create the disk first.' }",
-        "New-VM -ComputerName 'A' -Name 'VM' -Path 'C:\\V1' -Generation 1 -MemoryStartupBytes 1GB -VHDPath 'C:\\V1\\a.vhdx'",
+        "$vm = New-VM -ComputerName 'A' -Name 'VM' -Path 'C:\\V1' -Generation 1 -MemoryStartupBytes 1GB -VHDPath 'C:\\V1\\a.vhdx'",
       ],
     ],
     [
       'no disks, on the first Cluster Shared Volume',
       'memory = 1GB',
       [
-        "New-VM -ComputerName 'A' -Name 'VM' -Path 'C:\\ClusterStorage\\V9' -Generation 1 -MemoryStartupBytes 1GB -NoVHD",
+        "$vm = New-VM -ComputerName 'A' -Name 'VM' -Path 'C:\\ClusterStorage\\V9' -Generation 1 -MemoryStartupBytes 1GB -NoVHD",
       ],
     ],
   ])('creates %s if asked to', (_, machine, expected) => {
     const volume = 'disk D { storage = S  shared_volume = true  volume "C:\\ClusterStorage\\V9" }';
     const lines = linesOf(`${start}${volume}\ngroup G { owner = A  virtual_machine VM { ${machine} } }`);
     const begin = lines.findIndex((line) => line.startsWith("New-Machine 'VM' 'G' @(")) + 1;
-    expect(lines.slice(begin, lines.indexOf('}', begin))).toEqual(expected.map((line) => `    ${line}`));
+    expect(lines.slice(begin, lines.indexOf("    $vm = Get-VM -ComputerName 'A' -Id $vm.Id", begin))).toEqual(
+      expected.map((line) => `    ${line}`),
+    );
   });
 
   const others = `group O { owner = A  virtual_machine O { memory = 1GB  vhd "C:\\V1\\o.vhdx"  vhd "C:\\v1\\both.vhdx"  vhd "C:\\V1\\base.vhdx"  vhd "C:\\V1\\oo.vhdx" { parent = "C:\\V1\\base.vhdx" } } }`;
@@ -163,7 +170,7 @@ describe('a build script', () => {
     );
     const created = lines.find((line) => line.includes("New-VM -ComputerName 'A' -Name 'VM'"));
     expect(/-VHDPath (\S+)/.exec(created ?? '')?.[1]).toBe(first);
-    const prefix = "    Add-VMHardDiskDrive -ComputerName 'A' -VMName 'VM' ";
+    const prefix = '    $vm | Add-VMHardDiskDrive ';
     expect(lines.filter((line) => line.startsWith(prefix)).map((line) => line.slice(prefix.length))).toEqual(added);
     // No other virtual machine may have its own disks.
     const own = [first, ...added.map((line) => /^-Path (\S+)$/.exec(line)?.[1])].filter((path) => path !== undefined);
@@ -176,10 +183,9 @@ describe('a build script', () => {
   it('creates virtual machines outside the cluster on their hosts', () => {
     const lines = linesOf(`${start}virtual_machine V { host = A  memory = 1GB }\nvirtual_machine W { memory = 1GB }`);
     const begin = lines.findIndex((line) => line.startsWith('New-Machine'));
-    expect(lines.slice(begin, begin + 3)).toEqual([
+    expect(lines.slice(begin, begin + 2)).toEqual([
       "New-Machine 'V' '' @() {",
-      "    New-VM -ComputerName 'A' -Name 'V' -Generation 1 -MemoryStartupBytes 1GB -NoVHD",
-      '}',
+      "    $vm = New-VM -ComputerName 'A' -Name 'V' -Generation 1 -MemoryStartupBytes 1GB -NoVHD",
     ]);
     expect(lines).toContain('# - Virtual machines whose host is missing in the design: W.');
   });
@@ -225,9 +231,11 @@ describe('a build script', () => {
 disk "V 1" { storage = P  size = 4TB  shared_volume = true }\ndisk "Cluster Virtual Disk (V2)" { storage = P  size = 1TB  resiliency = dual_parity }
 disk SAN { storage = S  size = 2TB }`,
     );
+    const pool =
+      '(Get-CimInstance -Namespace root/Microsoft/Windows/Storage -ClassName MSFT_StoragePool | Where-Object { $_.IsClustered -and -not $_.IsPrimordial }).FriendlyName';
     const wanted = [
-      "Add-FaultDomain 'B' '' 'R'",
-      "Confirm-Volume ([ordered] @{ 'V 1' = 'New-Volume -StoragePoolFriendlyName ''S2D*'' -FriendlyName ''V 1'' -FileSystem CSVFS_ReFS -ResiliencySettingName Mirror -PhysicalDiskRedundancy 1 -Size 4TB'; 'Cluster Virtual Disk (V2)' = 'New-Volume -StoragePoolFriendlyName ''S2D*'' -FriendlyName ''V2'' -FileSystem ReFS -ResiliencySettingName Parity -PhysicalDiskRedundancy 2 -Size 1TB' })",
+      "Set-FaultDomain 'B' 'R'",
+      `Confirm-Volume ([ordered] @{ 'V 1' = 'New-Volume -StoragePoolFriendlyName ${pool} -FriendlyName ''V 1'' -FileSystem CSVFS_ReFS -ResiliencySettingName Mirror -PhysicalDiskRedundancy 1 -Size 4TB'; 'Cluster Virtual Disk (V2)' = 'New-Volume -StoragePoolFriendlyName ${pool} -FriendlyName ''V2'' -FileSystem ReFS -ResiliencySettingName Parity -PhysicalDiskRedundancy 2 -Size 1TB' })`,
       "Confirm-Disk ([ordered] @{ 'SAN' = 2199023255552 })",
       "Set-VolumeName 'V 1' 'V 1'",
       "Set-VolumeName 'Cluster Virtual Disk (V2)' 'V2'",
@@ -270,9 +278,14 @@ group "Manual on" { priority = no_auto_start  state = online  generic_service C 
     ],
     ['storage X { kind = storage_spaces_direct }', /^Storage Spaces Direct: enable it/],
     ['network L { }', /^Network L: name it yourself/],
+    ['network L { subnet = "10.0.0.0/24"  role = client }', /^Network L: Windows does not support the role client/],
+    ['group G { file_share Users }', /^File share Users: create it with New-SmbShare/],
+    ['group G { network_name "SQL Network Name (A)" }', /: if it is new, set its computer_name yourself/],
+    ['group G { assumed = ["name"] }', /^Groups .* that an import has made up: G\./],
+    ['group G { preferred_owners = [A]  assumed = ["preferred_owners"] }', /only in part: preferred_owners of G\./],
     ['group G { resource R }', /^Resource R: its type is missing/],
     [
-      'group G { ip_address "I[1]"  network_name N { depends_on = "I[1]" } }',
+      'group G { generic_service "I[1]"  network_name N { depends_on = "I[1]" } }',
       /^Resource N: set its dependencies by hand/,
     ],
     ['node B { memory = 1GB  virtual_switches = [LAN] }', /^Virtual switches: .*New-VMSwitch first: LAN\.$/],
@@ -282,6 +295,29 @@ group "Manual on" { priority = no_auto_start  state = online  generic_service C 
     const { missing, text: script } = buildScript(designOf(start + text));
     expect(missing).toEqual([expect.stringMatching(message)]);
     expect(script).toContain(`# - ${missing[0] ?? ''}`);
+  });
+
+  it.each([
+    ['', false],
+    ['quorum { }', false],
+    ['quorum { model = node_and_file_share_majority  witness = "File Share Witness" }', false],
+    ['quorum { model = node_and_cloud_majority  witness = "Cloud Witness" }', false],
+    ['quorum { model = node_majority }', true],
+    ['quorum { witness = "\\\\FS\\W" }', true],
+  ])('sets the quorum only if the design states it: %s', (quorum, isSet) => {
+    expect(linesOf(`cluster C { ${quorum} }`).some((line) => line.includes('Set-ClusterQuorum'))).toBe(isSet);
+  });
+
+  it.each([
+    ['2008', /^throw 'Windows Server 2008 has no cmdlets/m, /Hyper-V\r|New-VM /],
+    ['2008R2', /^# - Virtual machines and their groups: Hyper-V has cmdlets from/m, /Hyper-V\r|-VM\b|^throw/m],
+    ['2012', /New-VM /, /-Generation/],
+  ])('uses only what %s has', (version, has, lacks) => {
+    const { text } = buildScript(
+      designOf(`${start.replace('2022', version)}group G { virtual_machine V { memory = 1GB } }`),
+    );
+    expect(text).toMatch(has);
+    expect(text).not.toMatch(lacks);
   });
 
   it('asks for the key of a cloud witness only in the step that needs it', () => {

@@ -349,4 +349,50 @@ describe('an import of what the collector script wrote', () => {
     expect(reportOf(result).includes('The command line of App contains what looks like log-in data')).toBe(!isRead);
     expect(JSON.stringify(result)).not.toContain('made-up');
   });
+
+  const role = (ResourceType: string, Parameters: Json): Json => ({
+    Groups: [group('AG', { GroupType: 'Unknown' })],
+    Resources: [{ Name: 'R', ResourceType, OwnerGroup: 'AG', Parameters }],
+  });
+
+  it.each<readonly [what: string, tables: Json, expected: string]>([
+    [
+      'an enumeration as its word',
+      { Cluster: { Name: 'C', ResiliencyLevel: 'IsolateOnSpecialHeartbeat' } },
+      'resiliency_level = isolate_on_special_heartbeat',
+    ],
+    [
+      'the name on the network',
+      role('Network Name', { Name: 'SQLLSN' }),
+      'network_name "R" { computer_name = "SQLLSN" }',
+    ],
+    [
+      'a mask',
+      role('IP Address', { Address: '10.0.0.9', SubnetMask: '255.255.255.255' }),
+      '{ address = "10.0.0.9"  prefix_length = 32 }',
+    ],
+    [
+      'an IPv6 address',
+      role('IPv6 Address', { Address: 'fd00::9', PrefixLength: 64 }),
+      '{ address = "fd00::9"  prefix_length = 64 }',
+    ],
+    [
+      'no address from DHCP',
+      role('IP Address', { Address: '10.0.0.9', EnableDhcp: 1, Network: 'LAN' }),
+      'ip_address "R" { network = LAN }',
+    ],
+    [
+      'an IPv6 network',
+      { Networks: [{ Name: 'Six', Address: '', Ipv6Addresses: ['fd00::'], Ipv6PrefixLengths: ['64'] }] },
+      '{ subnet = "fd00::/64" }',
+    ],
+    ['a mark on a group whose name it lacks', { Groups: undefined }, 'assumed = ["name"]'],
+    [
+      'no quorum if the witness is not in the input',
+      { Quorum: { QuorumType: 'Majority' } },
+      '# quorum: not in the input',
+    ],
+  ])('has %s', (_, tables, expected) => {
+    expect(importCollected(collected(tables)).text.replace(/ +=/g, ' =')).toContain(expected);
+  });
 });

@@ -74,7 +74,9 @@ function ifNew(group: Group, line: string): string {
 /** Whether the script can create a resource, or it comes with a disk or virtual machine. */
 function isBuilt(resource: Resource, { missing }: Script): boolean {
   if (resource.kind === 'file_share')
-    missing.push(`File share ${resource.name}: create it with New-SmbShare -ScopeName. It is not a resource of the cluster.`);
+    missing.push(
+      `File share ${resource.name}: create it with New-SmbShare -ScopeName. It is not a resource of the cluster.`,
+    );
   else if (isDiskResource(resource) || resourceTypeOf(resource) !== undefined) return true;
   else missing.push(`Resource ${resource.name}: its type is missing in the design.`);
   return false;
@@ -89,7 +91,9 @@ function creationLines(resource: Resource, group: Group, { cluster, missing }: S
   }
   const { parameters, lacking } = initialParameters(resource, cluster);
   if (lacking.length > 0)
-    missing.push(`Resource ${resource.name}: if it is new, set its ${listOf(lacking)} yourself, which the design lacks.`);
+    missing.push(
+      `Resource ${resource.name}: if it is new, set its ${listOf(lacking)} yourself, which the design lacks.`,
+    );
   return [`Add-Resource ${name} ${literal(resourceTypeOf(resource) ?? '')} ${of} ${hashtable(parameters) ?? '@{}'}`];
 }
 
@@ -100,7 +104,9 @@ function dependencyLines(resource: Resource, group: Group, { cluster, missing }:
   if (!dependency || (!isWritten && dependency.kind === 'resource' && isVirtualMachine(resource))) return [];
   const expression = dependenciesOf(resource, group);
   if (expression === undefined) {
-    missing.push(`Resource ${resource.name}: set its dependencies by hand, because they have a file share or a name with brackets.`);
+    missing.push(
+      `Resource ${resource.name}: set its dependencies by hand, because they have a file share or a name with brackets.`,
+    );
     return [];
   }
   const line = `Set-Dependency ${literal(clusterName(resource, group))} ${expression}`;
@@ -138,9 +144,13 @@ export function groupPart(group: Group, script: Script): Part {
     ...resources.flatMap((resource) => creationLines(resource, group, script)),
     ...resources.flatMap((resource) => settingLines(resource, group, script)),
     // Before failback is switched on: it would move the group to its old preferred owner.
-    ...(owners?.length && isStated(cluster, group, 'preferred_owners') ? [`Set-Owner Group ${name} ${literals(owners.map((owner) => owner.name))}`] : []),
+    ...(owners?.length && isStated(cluster, group, 'preferred_owners')
+      ? [`Set-Owner Group ${name} ${literals(owners.map((owner) => owner.name))}`]
+      : []),
     ...(settings === undefined ? [] : [`Set-Property Group ${name} ${settings}`]),
-    ...(site && isAtLeast(cluster.version, '2016') ? [`Set-Property Group ${name} @{ PreferredSite = ${literal(site.name)} }`] : []),
+    ...(site && isAtLeast(cluster.version, '2016')
+      ? [`Set-Property Group ${name} @{ PreferredSite = ${literal(site.name)} }`]
+      : []),
     ...(classes?.length ? [`Set-AntiAffinity ${name} ${literals(classes)}`] : []),
   ];
   const others = resources.filter((resource) => !isVirtualMachine(resource) && !isConfiguration(resource));

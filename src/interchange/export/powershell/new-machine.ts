@@ -116,7 +116,9 @@ export function creationOf(
       ? ''
       : ` -DynamicMemory${bytes('MemoryMinimumBytes', least)}${bytes('MemoryMaximumBytes', most)}`;
   const timeout =
-    critical === usualTimeout || !isAtLeast(version, '2016') ? '' : ` -AutomaticCriticalErrorActionTimeout ${Math.round(critical / 60_000)}`;
+    critical === usualTimeout || !isAtLeast(version, '2016')
+      ? ''
+      : ` -AutomaticCriticalErrorActionTimeout ${Math.round(critical / 60_000)}`;
   const settings = `${processors > 1 ? ` -ProcessorCount ${processors}` : ''}${dynamic}${timeout}`;
   const driveCount = attached.length + machine.passthroughDisks.length;
   const differences = [

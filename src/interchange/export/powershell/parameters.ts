@@ -82,7 +82,10 @@ function folderOf(commandLine = ''): string | undefined {
 }
 
 /** What Windows requires of a new resource, by what it is called in a message; undefined where the design does not determine it. */
-function requiredParameters(resource: Resource, cluster: Cluster): Readonly<Record<string, readonly (Property | undefined)[]>> {
+function requiredParameters(
+  resource: Resource,
+  cluster: Cluster,
+): Readonly<Record<string, readonly (Property | undefined)[]>> {
   switch (resource.kind) {
     case 'ip_address': {
       const { address, prefix_length: stated } = resource.values;

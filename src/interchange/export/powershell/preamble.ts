@@ -21,7 +21,8 @@ export function requirements(clusters: readonly Cluster[], version: Version): re
   ];
 }
 
-export const noCmdlets = 'Windows Server 2008 has no cmdlets for clusters. Use Failover Cluster Management or cluster.exe.';
+export const noCmdlets =
+  'Windows Server 2008 has no cmdlets for clusters. Use Failover Cluster Management or cluster.exe.';
 
 /**
  * The first commands of a script. PowerShell 7 loads FailoverClusters in a hidden session of Windows PowerShell, so that assignments to properties

@@ -57,7 +57,9 @@ function withKnownNames<T extends { readonly name: string }>(
 ): readonly T[] {
   const names = all.filter(isMadeUp).map(({ name }) => name);
   if (names.length > 0)
-    missing.push(`${what} with names that an import has made up: ${listOf(names)}. Check the names, and remove assumed.`);
+    missing.push(
+      `${what} with names that an import has made up: ${listOf(names)}. Check the names, and remove assumed.`,
+    );
   return all.filter((one) => !isMadeUp(one));
 }
 
@@ -156,7 +158,9 @@ function machineParts(script: Script): readonly Part[] {
 
 /** Start orders come after all groups, because they name several. */
 function orderParts(groups: readonly Group[], { cluster, missing }: Script): readonly Part[] {
-  const ordered = groups.filter((group) => group.values.starts_after?.length && isStated(cluster, group, 'starts_after'));
+  const ordered = groups.filter(
+    (group) => group.values.starts_after?.length && isStated(cluster, group, 'starts_after'),
+  );
   if (ordered.length > 0 && !isAtLeast(cluster.version, '2016')) {
     missing.push('The order in which groups start (starts_after): Windows Server has it from 2016 on.');
     return [];
@@ -203,6 +207,16 @@ function disksOf(script: Script): readonly Disk[] {
   return withKnownNames(disks, (disk) => isAssumed(disk), 'Disks', script);
 }
 
+/** Lists that an import has only in part. */
+function noteAssumed({ cluster, missing }: Script): void {
+  const lists = [...cluster.groups.all, ...cluster.resources.all, ...cluster.affinityRules.all].flatMap(
+    ({ name, values }) =>
+      (values.assumed ?? []).flatMap((attribute) => (attribute === 'name' ? [] : `${attribute} of ${name}`)),
+  );
+  if (lists.length > 0)
+    missing.push(`What an import has only in part: ${listOf(lists)}. Complete it, and remove assumed.`);
+}
+
 /** New disks have no volume yet. Disks that virtual machines use directly stay without one on the hosts. */
 function noteVolumes(disks: readonly Disk[], { cluster, missing }: Script): void {
   const direct = new Set(
@@ -226,7 +240,8 @@ function diskPart(disk: Disk, cluster: Cluster): Part {
 }
 
 function quorumLines({ cluster, missing }: Script): readonly string[] {
-  const key = "$(if ($WitnessKey) { $WitnessKey } else { Read-Host 'Access key of the storage account' -AsSecureString })";
+  const key =
+    "$(if ($WitnessKey) { $WitnessKey } else { Read-Host 'Access key of the storage account' -AsSecureString })";
   const change = quorumChange(cluster, key);
   const model = modelOf(cluster, cluster.quorum);
   if (!change) {
@@ -234,7 +249,8 @@ function quorumLines({ cluster, missing }: Script): readonly string[] {
     return [];
   }
   // A new cluster has no witness.
-  const [what, isUsual] = model === 'node_majority' ? [`${model}, which removes the witness`, '$isPlan -or '] : [model, ''];
+  const [what, isUsual] =
+    model === 'node_majority' ? [`${model}, which removes the witness`, '$isPlan -or '] : [model, ''];
   return [`Step ${literal(`Quorum: ${what}`)} { ${isUsual}${change.test} } { ${change.command} }`];
 }
 
@@ -249,7 +265,9 @@ function clusterParts(script: Script): readonly Part[] {
     ...quorumLines(script),
     ...(settings === undefined ? [] : [`Set-Property '' ${name} ${settings}`]),
     ...(lower && isAtLeast(version, '2012R2') ? [`Set-LowerPriority ${literal(lower.name)}`] : []),
-    ...(site && isAtLeast(version, '2016') ? [`Set-Property '' ${name} @{ PreferredSite = ${literal(site.name)} }`] : []),
+    ...(site && isAtLeast(version, '2016')
+      ? [`Set-Property '' ${name} @{ PreferredSite = ${literal(site.name)} }`]
+      : []),
   ];
   return lines.length > 0 ? [{ element, lines }] : [];
 }
@@ -310,6 +328,7 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
     ...orderParts(groups, script),
     ...startParts(groups),
   ];
+  noteAssumed(script);
   noteOthers(script);
   noteVolumes(disks, script);
   const spaces = disks.filter((disk) => isSpace(disk, cluster));

@@ -87,12 +87,7 @@ export function hashtable(entries: readonly Property[]): string | undefined {
 }
 
 /** The property of an attribute and its value; undefined if the release does not have them. */
-export function propertyOf(
-  kind: string,
-  name: string,
-  value: unknown,
-  version: Version,
-): Property | undefined {
+export function propertyOf(kind: string, name: string, value: unknown, version: Version): Property | undefined {
   const schema = blockSchema(kind);
   const attribute = schema && attributeSchema(schema, name);
   if (!attribute?.property || !isAtLeast(version, attribute.since ?? version)) return undefined;
@@ -108,7 +103,8 @@ export function statedProperties(
 ): readonly Property[] {
   const values = new Map<string, unknown>(Object.entries(element.values));
   return properties[of].flatMap((name) => {
-    const property = isStated(cluster, element, name) && propertyOf(element.kind, name, values.get(name), cluster.version);
+    const property =
+      isStated(cluster, element, name) && propertyOf(element.kind, name, values.get(name), cluster.version);
     return property ? [property] : [];
   });
 }

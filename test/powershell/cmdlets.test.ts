@@ -1,0 +1,78 @@
+/** Holds every kind of script against Microsoft's cmdlet reference for each release, with a tool that is not part of the project. */
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { planMaintenance } from '../../src/analysis/maintenance/plan';
+import { compareSettings, designSide, fixScript } from '../../src/interchange/compare';
+import { maintenanceChecklist } from '../../src/interchange/export/maintenance';
+import { buildScript } from '../../src/interchange/export/powershell/script';
+import { isAtLeast, versions } from '../../src/language/schema/version';
+import type { Version } from '../../src/language/schema/version';
+import { finished } from '../../src/model/slices';
+import { attributes, designWith } from '../interchange/compare/every-attribute';
+import { clusterOf, designOf } from '../support/design';
+import { collector, isInstalled, runScript, writeFiles } from './powershell';
+
+const tool = path.resolve(import.meta.dirname, '../../../shared/tools/cmdlets/Test-Cmdlets.ps1');
+const hasTool = existsSync(tool);
+if (!hasTool) process.stderr.write(`${tool} is missing, so the scripts are not held against the cmdlet reference.\n`);
+
+/** A design in which every attribute has its first or its second value. */
+function everything(version: Version, index: 0 | 1): string {
+  const settings: Record<string, Record<string, string>> = {};
+  for (const { kind, name, values } of attributes) (settings[kind] ??= {})[name] = values[index];
+  return designWith({ ...settings, cluster: { ...settings['cluster'], version: `"${version}"` } });
+}
+
+/** What the design with every attribute lacks. */
+function others(version: Version, witness: string): string {
+  const pool =
+    'storage Pool { kind = storage_spaces_direct }\ndisk Space { storage = Pool  size = 1TB  shared_volume = true }';
+  return String.raw`cluster C { version = "${version}"  quorum { ${witness} } }
+network LAN { subnet = "10.0.0.0/24" }
+node A { memory = 64GB }
+node B { memory = 64GB }
+${isAtLeast(version, '2016') ? pool : ''}
+group "SQL[1]" { owner = A  virtual_machine "SQL[1]" { memory = 1GB  virtual_switches = [X, Y]  vhd "\\FS\V\a.vhdx"  vhd "\\FS\V\b.vhds" } }
+virtual_machine Outside { host = B  memory = 1GB  processor_compatibility = true }`;
+}
+
+function scriptsFor(version: Version): Readonly<Record<string, string>> {
+  const witnesses = ['model = node_majority', String.raw`witness = "\\FS\W"`, 'witness = "account"'];
+  const empty = `cluster C { version = "${version}" }\nnode A { memory = 64GB }`;
+  const plain = designWith({ cluster: { version: `"${version}"` } });
+  const designs = [everything(version, 0), everything(version, 1), ...witnesses.map((one) => others(version, one))];
+  const [first = '', second = ''] = designs;
+  const pairs = [[first, second], [second, first], [first, plain], ...designs.map((design) => [design, empty])];
+  const fixes = pairs.map((texts) => {
+    const [design, real] = texts.map((text) => designSide(clusterOf(text)));
+    if (!design || !real) return '';
+    const comparison = compareSettings(design, real);
+    // The commands for what is only so at the moment are pasted into a console.
+    return fixScript(design, real, { ...comparison, differences: [...comparison.differences, ...comparison.state] });
+  });
+  const cluster = clusterOf(others(version, ''));
+  const scripts = [
+    ...designs.map((design) => buildScript(designOf(design)).text),
+    ...fixes,
+    maintenanceChecklist(cluster, finished(planMaintenance(cluster, { order: undefined, update_ms: 60_000 })), []),
+    readFileSync(collector, 'utf8'),
+  ];
+  return Object.fromEntries(scripts.map((script, index) => [`${index}.ps1`, script]));
+}
+
+const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-cmdlets-'));
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
+
+describe.runIf(isInstalled && hasTool)('the scripts', () => {
+  it('only use cmdlets, parameters and properties that their release has', () => {
+    // The reference begins with 2012.
+    for (const version of versions.filter((one) => isAtLeast(one, '2012')))
+      writeFiles(path.join(folder, version), scriptsFor(version));
+    const { stdout, stderr } = runScript(tool, folder);
+    expect(stdout + stderr).toMatch(/^\d{4,} passed, 0 failed\s*$/);
+  }, 900_000);
+});
