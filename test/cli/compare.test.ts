@@ -36,7 +36,7 @@ Settings: 25 the same, 1 different.
           a: 'every node',
           b: ['HostB'],
           verdict: 'different',
-          fix: "Get-ClusterGroup -Name 'VM2' | Get-ClusterResource | Where-Object ResourceType -like 'Virtual Machine' | Set-ClusterOwnerNode -Owners (Get-ClusterNode).Name",
+          fix: '# Windows Server 2008 does not have Get-ClusterGroup. Make this change by hand, or correct the design.',
         },
       ],
       state: [],
@@ -48,10 +48,13 @@ Settings: 25 the same, 1 different.
 
   it('writes a script that makes the cluster as designed', async () => {
     const script = path.join(folder, 'fixes.ps1');
-    const { status, stdout } = await run(['compare', design, changed, '--format', 'powershell', '-o', script]);
+    const [stated = '', real = ''] = [changed, design].map((file, index) =>
+      put(folder, `${index}.hacluster`, readFileSync(file, 'utf8').replace('2008', '2022')),
+    );
+    const { status, stdout } = await run(['compare', stated, real, '--format', 'powershell', '-o', script]);
     expect([status, stdout]).toEqual([1, '']);
     expect(readFileSync(script, 'utf8')).toMatch(
-      /^\uFEFF# Makes the failover cluster .*\r\nStep 'possible_owners of virtual machine VM2 in group VM2: from HostB to every node' {\r\n.*Get-ClusterGroup -Name 'VM2' \|/s,
+      /^\uFEFF# Makes the failover cluster .*\r\nStep 'possible_owners of virtual machine VM2 in group VM2: from every node to HostB.*' {\r\n.*Get-ClusterGroup -Name 'VM2' \|/s,
     );
     expect((await run(['compare', design, changed, '-o', changed])).stderr).toMatch(
       /cannot write .*: this command reads it/,

@@ -103,6 +103,11 @@ const cases: Readonly<Record<string, Case>> = {
     to: 'defaults { group { priority = medium } }\ngroup G { }',
     after: ['(Get-ClusterGroup -Name G).Priority', '2000'],
   },
+  'the kind of an affinity rule': {
+    from: 'group G { }\ngroup H { }\naffinity_rule R { kind = same_node  groups = [G, H] }',
+    to: 'group G { }\ngroup H { }\naffinity_rule R { kind = different_node  groups = [G, H] }',
+    after: ['Get-ClusterAffinityRule | ForEach-Object { $_.RuleType; $_.Groups }', 'DifferentNode G H'],
+  },
   'a node in a rack of Storage Spaces Direct': {
     from: pool,
     to: `${pool}node N { memory = 64GB  rack = R }`,

@@ -21,13 +21,14 @@ const expected: readonly (readonly [table: TableName, content: string, cmdlet: s
 
 const ruleKinds = { 1: 'same_fault_domain', 2: 'same_node', 3: 'different_fault_domain', 4: 'different_node' } as const;
 
-/** Blocks for the affinity rules that are enabled. A rule can also have Cluster Shared Volumes, which the language leaves out. */
+const guid = /^\{?[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\}?$/i;
+
+/** Blocks for the affinity rules that are enabled. A rule can also have the ids of Cluster Shared Volumes, which the language leaves out. */
 function affinityRules(records: ClusterRecords, report: Report): readonly Draft[] {
   const known = new Set(records.groups.map((group) => textOf(group, 'Name')?.toLowerCase()));
-  const volumes = new Set(records.all('SharedVolumes').map((volume) => textOf(volume, 'Name')));
   return records.all('AffinityRules').flatMap((rule): readonly Draft[] => {
     const label = textOf(rule, 'Name') ?? '';
-    const named = namesOf(rule, 'Groups').filter((name) => known.has(name.toLowerCase()) || !volumes.has(name));
+    const named = namesOf(rule, 'Groups').filter((name) => known.has(name.toLowerCase()) || !guid.test(name));
     const groups = named.filter((name) => known.has(name.toLowerCase()));
     if (groups.length < 2 || flagOf(rule, 'Enabled') === false) {
       report.collect(

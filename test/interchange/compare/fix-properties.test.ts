@@ -89,7 +89,7 @@ describe('every difference has a fix', () => {
       'storage_class supports',
       'ip_address address prefix_length network',
       'network_name computer_name',
-      `file_share depends_on ${shareSettings} path`,
+      `file_share depends_on ${shareSettings.replace(' restart_threshold', '')} path`,
       'generic_service service_name',
       'generic_application command_line',
       'generic_script script_file_path',

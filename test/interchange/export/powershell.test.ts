@@ -171,7 +171,8 @@ describe('a build script', () => {
     const created = lines.find((line) => line.includes("New-VM -ComputerName 'A' -Name 'VM'"));
     expect(/-VHDPath (\S+)/.exec(created ?? '')?.[1]).toBe(first);
     const prefix = '    $vm | Add-VMHardDiskDrive ';
-    expect(lines.filter((line) => line.startsWith(prefix)).map((line) => line.slice(prefix.length))).toEqual(added);
+    const later = lines.slice(lines.indexOf(created ?? ''));
+    expect(later.filter((line) => line.startsWith(prefix)).map((line) => line.slice(prefix.length))).toEqual(added);
     // No other virtual machine may have its own disks.
     const own = [first, ...added.map((line) => /^-Path (\S+)$/.exec(line)?.[1])].filter((path) => path !== undefined);
     const files = /^New-Machine 'VM' 'G' @\((.*)\) \{$/.exec(

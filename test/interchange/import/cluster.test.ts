@@ -118,7 +118,7 @@ describe('an import of what the collector script wrote', () => {
         Groups: [group('SQL'), group('WEB')],
         VMs: [machine('SQL'), machine('WEB')],
         AffinityRules: [
-          { Name: 'R', RuleType: 2, Enabled: true, Groups: ['SQL', 'WEB', 'id of CSV1'] },
+          { Name: 'R', RuleType: 2, Enabled: true, Groups: ['SQL', 'WEB', '0f3b7c1a-2b7e-4b58-9c39-0d8b7d7b6d11'] },
           { Name: 'S', RuleType: 'DifferentNode', Enabled: false, Groups: ['SQL', 'WEB'] },
         ],
       },

@@ -114,6 +114,9 @@ function Add-AffinityRule([string] $Name, [string] $Type, [string[]] $Groups) {
     if (-not (Test-Group $Groups)) { return }
     $find = { Get-ClusterAffinityRule | Where-Object { $_.Name -eq $Name } }
     Step "Add affinity rule $Name" $find { New-ClusterAffinityRule -Name $Name -RuleType $Type }
+    # The type is a word or its number.
+    $number = 1 + ('SameFaultDomain', 'SameNode', 'DifferentFaultDomain', 'DifferentNode').IndexOf($Type)
+    Step "Affinity rule $Name - RuleType = $Type" { $Type, "$number" -contains [string] (& $find).RuleType } { & $find | Set-ClusterAffinityRule -RuleType $Type }
     foreach ($group in $Groups) {
         Step "Add group $group to affinity rule $Name" { (& $find).Groups -contains $group } {
             & $find | Add-ClusterGroupToAffinityRule -Groups $group

@@ -274,7 +274,6 @@ function clusterParts(script: Script): readonly Part[] {
 
 /** What happens inside virtual machines, or before the cluster exists. */
 function noteOthers({ cluster, hosts, missing }: Script): void {
-  if (cluster.version === '2008') missing.push(`Everything: ${noCmdlets}`);
   const namesOf = (all: readonly { readonly name: string }[]): string => listOf(all.map(({ name }) => name));
   const inside = [...cluster.guestClusters.all, ...cluster.nlbClusters.all];
   if (inside.length > 0) missing.push(`Clusters inside virtual machines: ${namesOf(inside)}.`);
@@ -331,6 +330,7 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
   noteAssumed(script);
   noteOthers(script);
   noteVolumes(disks, script);
+  const missing = cluster.version === '2008' ? [noCmdlets] : script.missing;
   const spaces = disks.filter((disk) => isSpace(disk, cluster));
   const volumes = spaces.map((disk) => `${literal(disk.name)} = ${literal(newVolume(disk, cluster))}`);
   const sizes = disks
@@ -353,7 +353,7 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
     `# Test-Cluster -Node ${nodes.map(({ name }) => literal(name)).join(', ')}`,
     '#',
     '# Not in this script:',
-    ...script.missing.map((text) => `# - ${commentText(text)}`),
+    ...missing.map((text) => `# - ${commentText(text)}`),
     '',
     ...requirements([cluster], cluster.version),
     '',
@@ -401,5 +401,5 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
     'Write-Summary',
     '',
   ];
-  return { text: scriptText(lines), missing: script.missing };
+  return { text: scriptText(lines), missing };
 }
