@@ -7,7 +7,7 @@ import type { Dependency, Ref } from '../../../model/values';
 import { listOf } from '../../../model/words';
 import { creationOf, ownFiles } from './new-machine';
 import { initialParameters, resourceTypeOf, statedParameters } from './parameters';
-import type { Part, Script } from './script';
+import type { Part, Script } from './parts';
 import { hashtable, statedProperties } from './settings';
 import { literal, literals } from './text';
 

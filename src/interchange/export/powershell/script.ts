@@ -2,65 +2,31 @@
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import { isVirtualMachine } from '../../../model/elements';
-import type { ClusterNode, Disk, Group } from '../../../model/elements';
+import type { ClusterNode, Group } from '../../../model/elements';
 import { modelOf } from '../../../model/quorum';
 import { isAssumed, isStated } from '../../../model/stated';
 import { listOf } from '../../../model/words';
 import { isAtLeast } from '../../../language/schema/version';
-import type { Declaration } from '../../../language/declaration';
-import type { Block } from '../../../language/tree';
 import { locatorOf } from '../../diagnostics';
 import { diskFunctions } from './disk-functions';
+import { diskPart, disksOf, noteVolumes } from './disks';
 import { functions } from './functions';
 import { groupPart, hasAssumedName } from './groups';
 import { hostsOf } from './hosts';
 import { machineFunctions } from './machine-functions';
 import { creationOf, ownFiles, switchesOf } from './new-machine';
+import { withKnownNames } from './parts';
+import type { Part, Script } from './parts';
 import { firstCommands, hasHyperVCmdlets, noCmdlets, readBackFunctions, requirements } from './preamble';
 import { quorumChange } from './quorum';
 import { hashtable, statedProperties } from './settings';
-import { isSpace, newVolume, volumeName } from './spaces';
+import { isSpace, newVolume } from './spaces';
 import { commentText, literal, literals, scriptText } from './text';
-
-/** A script that is being written. */
-export interface Script {
-  readonly cluster: Cluster;
-  /** Hosts of virtual machines, by the key of their group. */
-  readonly hosts: ReadonlyMap<string, string>;
-  /** What it does not do, in sentences. */
-  readonly missing: string[];
-}
-
-/** The commands for one element of the design. */
-export interface Part {
-  readonly element: {
-    readonly kind: string;
-    readonly name: string;
-    readonly block: Block;
-    readonly declaration: Declaration;
-  };
-  readonly lines: readonly string[];
-}
 
 /** A build script and what it leaves to the administrator. */
 export interface BuildScript {
   readonly text: string;
   readonly missing: readonly string[];
-}
-
-/** Leaves out elements with a name that an import has made up: the cluster can have them under another one. */
-function withKnownNames<T extends { readonly name: string }>(
-  all: readonly T[],
-  isMadeUp: (one: T) => boolean,
-  what: string,
-  { missing }: Script,
-): readonly T[] {
-  const names = all.filter(isMadeUp).map(({ name }) => name);
-  if (names.length > 0)
-    missing.push(
-      `${what} with names that an import has made up: ${listOf(names)}. Check the names, and remove assumed.`,
-    );
-  return all.filter((one) => !isMadeUp(one));
 }
 
 function domainParts(script: Script): readonly Part[] {
@@ -188,25 +154,6 @@ function groupsOf(script: Script): readonly Group[] {
   return withKnownNames(possible, hasAssumedName, 'Groups or their virtual machines', script);
 }
 
-/** Disks that the script adds to the cluster. */
-function disksOf(script: Script): readonly Disk[] {
-  const { cluster, missing } = script;
-  const kindOf = ({ values }: Disk): string | undefined => cluster.storages.get(values.storage?.key)?.values.kind;
-  const others = { smb: 'File shares', third_party: 'Disks of third-party storage' } as const;
-  for (const [kind, what] of Object.entries(others)) {
-    const names = cluster.disks.all.filter((disk) => kindOf(disk) === kind).map(({ name }) => name);
-    if (names.length > 0) missing.push(`${what}: ${listOf(names)}.`);
-  }
-  if (cluster.storages.all.some(({ values }) => values.kind === 'storage_spaces_direct'))
-    missing.push(
-      'Storage Spaces Direct: enable it and create its volumes. The script stops for this after it has created the racks, and lists the commands.',
-    );
-  const disks = cluster.disks.all.filter((disk) => disk.values.clustered && !Object.hasOwn(others, kindOf(disk) ?? ''));
-  if (disks.length > 0 && !isAtLeast(cluster.version, '2012'))
-    missing.push('Disks: add them to the cluster with their names in the design. Get-Disk exists from 2012 on.');
-  return withKnownNames(disks, (disk) => isAssumed(disk), 'Disks', script);
-}
-
 /** Lists that an import has only in part. */
 function noteAssumed({ cluster, missing }: Script): void {
   const lists = [...cluster.groups.all, ...cluster.resources.all, ...cluster.affinityRules.all].flatMap(
@@ -215,28 +162,6 @@ function noteAssumed({ cluster, missing }: Script): void {
   );
   if (lists.length > 0)
     missing.push(`What an import has only in part: ${listOf(lists)}. Complete it, and remove assumed.`);
-}
-
-/** New disks have no volume yet. Disks that virtual machines use directly stay without one on the hosts. */
-function noteVolumes(disks: readonly Disk[], { cluster, missing }: Script): void {
-  const direct = new Set(
-    cluster.virtualMachines.all.flatMap(({ passthroughDisks }) => passthroughDisks.map(({ disk }) => disk.key)),
-  );
-  const formatted = disks.filter((disk) => !direct.has(disk.key) && !isSpace(disk, cluster));
-  if (formatted.length === 0) return;
-  const drives = formatted.flatMap(({ name, values, volumes }) =>
-    values.shared_volume ? [] : volumes.flatMap(({ path }) => (path ? [`${path.text} (${name})`] : [])),
-  );
-  const letters = drives.length > 0 ? ` Drive letters and mount points: ${listOf(drives)}.` : '';
-  missing.push(`Volumes: initialize and format new disks first.${letters}`);
-}
-
-function diskPart(disk: Disk, cluster: Cluster): Part {
-  const path = disk.volumes[0]?.path?.text;
-  const name = literal(disk.name);
-  const shared = disk.values.shared_volume ? [`Add-SharedVolume ${name} ${literal(path ?? '')}`] : [];
-  const add = isSpace(disk, cluster) ? `Set-VolumeName ${name} ${literal(volumeName(disk))}` : `Add-Disk ${name}`;
-  return { element: disk, lines: [add, ...shared] };
 }
 
 function quorumLines({ cluster, missing }: Script): readonly string[] {
