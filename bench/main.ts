@@ -1,16 +1,16 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
-import { measureAnalysis } from './analysis';
+import { measureCommands } from './commands';
 import { measureCore } from './core';
 import { damage } from './damage';
 import { measureDebug } from './debug';
+import { measureDiagrams } from './diagrams';
 import { measureFaults } from './faults';
 import { generateWith } from './generate';
 import { tableOf } from './measure';
 import type { Figure } from './measure';
 import { pageOf } from './page';
-import { measurePictures } from './pictures/pictures';
 import { measureRivals } from './rivals/measure';
 import type { Places } from './rivals/measure';
 import { measureScram } from './rivals/scram';
@@ -23,10 +23,10 @@ const parts: Readonly<Record<string, (nodes: number, machines: number, places: P
     core: measureCore,
     server: measureServing,
     simulation: measureFaults,
-    analysis: measureAnalysis,
+    commands: measureCommands,
     debug: measureDebug,
     timeline: measureTimeline,
-    pictures: measurePictures,
+    diagrams: measureDiagrams,
     scram: measureScram,
     rivals: measureRivals,
   };

@@ -1,4 +1,8 @@
+/** Sizes, kinds and types as diagrams write them. */
+
 import type { Resource, ResourceKind } from '../model/elements';
+import { formatNumber } from '../model/words';
+import type { ShapeKind } from './diagram';
 
 export { sayDuration, sayMoment } from '../model/duration';
 
@@ -59,4 +63,63 @@ const typeNames: Readonly<Record<ResourceKind, string>> = {
 /** Returns the name of a resource's type. */
 export function typeName(resource: Resource): string {
   return (resource.kind === 'resource' ? resource.values.type : undefined) ?? typeNames[resource.kind];
+}
+
+/** The kind of shape for each kind of resource. */
+export const resourceKinds: Readonly<Record<ResourceKind, ShapeKind>> = {
+  physical_disk: 'disk',
+  storage_class: 'disk',
+  virtual_machine: 'virtual_machine',
+  virtual_machine_configuration: 'configuration',
+  ip_address: 'ip_address',
+  network_name: 'network_name',
+  file_server: 'file_server',
+  file_share: 'file_share',
+  generic_service: 'service',
+  generic_application: 'application',
+  generic_script: 'script',
+  resource: 'resource',
+};
+
+/** What each kind of shape is called. */
+export const kindNames: Readonly<Record<ShapeKind, string>> = {
+  cluster: 'Cluster',
+  network: 'Network',
+  node: 'Node',
+  storage: 'Storage',
+  disk: 'Disk',
+  passthrough: 'Pass-through disk',
+  volume: 'Volume',
+  mount_point: 'Mount point',
+  shared_volume: 'Cluster Shared Volume',
+  vhd: 'Virtual hard disk',
+  differencing: 'Differencing disk',
+  configuration: 'Configuration',
+  virtual_machine: 'Virtual machine',
+  workload: 'Workload',
+  group: 'Role',
+  network_name: 'Network name',
+  ip_address: 'IP address',
+  file_server: 'File server',
+  file_share: 'File share',
+  service: 'Service',
+  application: 'Application',
+  script: 'Script',
+  resource: 'Resource',
+  witness: 'Witness',
+  gate: 'Condition',
+  lane: 'Container',
+  site: 'Site',
+  rack: 'Rack',
+  guest_cluster: 'Guest cluster',
+  nlb_cluster: 'NLB cluster',
+};
+
+/** Names a list briefly: `CSV1, CSV2`, `CSV1 to CSV8` if the numbers have no gaps, else `CSV1 and 7 more`. */
+export function formatRange(items: readonly { readonly name: string }[]): string {
+  if (items.length <= 2) return items.map(({ name }) => name).join(', ');
+  const [first = '', last = ''] = [items[0]?.name, items.at(-1)?.name];
+  const numberOf = (name: string): number => Number(/\d{1,9}$/.exec(name)?.[0]);
+  const isRange = numberOf(last) - numberOf(first) === items.length - 1;
+  return isRange ? `${first} to ${last}` : `${first} and ${formatNumber(items.length - 1)} more`;
 }

@@ -19,11 +19,12 @@ import type { LateService } from './late/late';
 import { withLateFindings } from './late/workspace';
 import type { LayoutService } from './layout/layout';
 import { answerRefused } from './life-cycle';
+import { createSingleFaults } from './overview/overview';
 import { registerOwnRequests } from './own-requests';
 import type { About } from './own-requests';
 import { clientSettings } from './personal/configuration';
 import { withPersonalRules } from './personal/workspace';
-import { createPictures } from './pictures/pictures';
+import { createDiagrams } from './diagram/diagrams';
 import { answerDiagnostics } from './diagnostics/pull';
 import { pushDiagnostics } from './diagnostics/push';
 import { refreshShown, sayWhichChanged } from './diagnostics/refresh';
@@ -102,7 +103,7 @@ export function serve(
     log,
     (uri, design) => traces.runOf(uri, design),
   );
-  const pictures = createPictures(
+  const diagrams = createDiagrams(
     workspace,
     simulations,
     layout,
@@ -111,9 +112,6 @@ export function serve(
     },
     log,
   );
-  workspace.onDidChange(({ uri, cause }) => {
-    if (cause === 'close') pictures.forget(uri);
-  });
   const warming = createWarming(
     workspace,
     () => options.knowsMethods === true,
@@ -163,12 +161,14 @@ export function serve(
   const verifying = { connection, workspace, service: verification, boundary };
   const moves = registerMoveVerification(verifying);
   const tolerance = registerToleranceVerification(verifying);
+  const singleFaults = createSingleFaults(workspace, verification);
   registerOwnRequests({
     connection,
     boundary,
     workspace,
     simulations,
-    pictures,
+    diagrams,
+    singleFaults,
     traces,
     warming,
     layout,
@@ -196,6 +196,7 @@ export function serve(
     warming.dispose();
     moves.dispose();
     tolerance.dispose();
+    singleFaults.dispose();
     simulations.dispose();
     layout.dispose();
   });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { ownDesign } from '../../../bench/generate';
 import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
 import { faultsOf } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
@@ -86,6 +87,17 @@ describe('what faults do to the services', () => {
   });
 });
 
+describe('the loss of the only storage of a large cluster', () => {
+  it('ends early, with the services down that a whole run leaves down', () => {
+    const simulator = new FailureSimulator(clusterOf(ownDesign(8, 600)));
+    const faults = faultsOf(simulator.cluster, ['storage']);
+    const early = simulator.failAt(faults, 0);
+    const whole = simulator.evaluate(simulator.run(early.run.input.actions), faults);
+    expect(early.down).toEqual(whole.down);
+    expect([early.run.bounded, early.down.length]).toEqual([true, 600]);
+  });
+});
+
 describe('faults that cannot be judged', () => {
   const iscsi = base.replace('SAN { }', 'SAN { kind = iscsi }') + vm('A', 'H1', 4, '', onCsv);
   const switched =
@@ -96,6 +108,12 @@ describe('faults that cannot be judged', () => {
     ['the last client network of virtual machines without a switch', base + other, ['LAN']],
     ['two client networks only together', `${base + other}network LAN2 { role = cluster_and_client }`, ['LAN LAN2']],
     ['none if they name a switch', switched, []],
+    [
+      'the only network with a switch',
+      `${base + other}network VMs { role = none  virtual_switches = [External] }`,
+      ['LAN', 'VMs'],
+    ],
+    ['an iSCSI network that the cluster uses too', `${iscsi}network iSCSI-A { role = cluster }`, ['iSCSI-A', 'LAN']],
     ['none without virtual machines', base + role, []],
     ['the only iSCSI network', `${iscsi}network ISCSI { role = none }`, ['ISCSI', 'LAN']],
     [

@@ -1,0 +1,164 @@
+/**
+ * What needs what, apart from any state. A unit is a role, a cluster of virtual machines, a disk, a storage or a network.
+ * The resources inside a role are left to `dependency-vertices.ts`, so that thousands of roles stay cheap.
+ */
+
+import type { Cluster } from '../../model/cluster';
+import { isDiskResource, isVirtualMachine } from '../../model/elements';
+import type { Disk, Group, Network, Resource, Storage, VirtualMachine } from '../../model/elements';
+import { findGroup, membersOf } from '../../model/guest-clusters';
+import { neededOf } from '../../model/quorum';
+import { networkOfAddress } from '../../model/subnets';
+import { networksBySwitch, ofClients } from '../../model/switches';
+import type { Dependency } from '../../model/values';
+import { frameOrCardId, isOneCard } from '../anchors';
+import { locationOf, locationsOfMachine, type FileLocation, type Root } from '../files';
+import { ids, machineId, serviceId, servicesOf, type Service } from '../ids';
+import { roleElementsOf } from './roles';
+
+/** What roles share. A root is a drive, share or volume that is on no declared disk. */
+type Shared = Disk | Storage | Network | (Root & { readonly kind: 'root' });
+
+export type UnitElement = Group | VirtualMachine | Service | Shared;
+
+export interface Unit {
+  readonly id: string;
+  readonly element: UnitElement;
+  /** Whether it is drawn as a frame around its resources. */
+  readonly isFrame: boolean;
+  /** Ids of the other units that it refers to. */
+  readonly needs: readonly string[];
+  /** How many of them are enough; undefined: all. */
+  readonly enough: number | undefined;
+  /** Whether an OR inside it may let it do without some of them. */
+  readonly hasAlternatives: boolean;
+}
+
+export interface DependencyGraph {
+  /** By id: the roles in the order of the file, then everything else. */
+  readonly units: ReadonlyMap<string, Unit>;
+  /** The units that refer to each unit, by its id. */
+  readonly users: ReadonlyMap<string, readonly Unit[]>;
+}
+
+export function unitId(element: UnitElement): string {
+  switch (element.kind) {
+    case 'group':
+      return frameOrCardId(element);
+    case 'virtual_machine':
+      return machineId(element);
+    case 'guest_cluster':
+    case 'nlb_cluster':
+      return serviceId(element);
+    case 'root':
+      return `root:${element.name}`;
+    default:
+      return ids[element.kind](element.name);
+  }
+}
+
+function present<T>(element: T | undefined): readonly T[] {
+  return element === undefined ? [] : [element];
+}
+
+function storageOf(cluster: Cluster, disk: Disk | undefined): readonly Storage[] {
+  return present(cluster.storages.get(disk?.values.storage?.key));
+}
+
+/** A disk in the own group is left out: it is a resource, and what depends on it is declared. */
+function sharedAt(cluster: Cluster, location: FileLocation, group: string): Shared | undefined {
+  if (typeof location !== 'string') return { ...location, kind: 'root' };
+  return cluster.diskResources.get(location)?.group === group ? undefined : cluster.disks.get(location);
+}
+
+/** Returns what a resource needs although it declares no dependency on it. */
+export function impliedBy(cluster: Cluster, resource: Resource): readonly Shared[] {
+  if (isDiskResource(resource)) return storageOf(cluster, cluster.disks.get(resource.disk.key));
+  if (resource.kind === 'ip_address') return present(networkOfAddress(cluster, resource));
+  if (resource.kind === 'file_share' && resource.values.path) {
+    const location = locationOf(cluster, resource.values.path.text, resource.group);
+    return typeof location === 'string' ? present(sharedAt(cluster, location, resource.group)) : [];
+  }
+  if (!isVirtualMachine(resource)) return [];
+  const files = locationsOfMachine(cluster, resource).map((location) => sharedAt(cluster, location, resource.group));
+  const networks = resource.values.virtual_switches
+    ? new Set(ofClients(networksBySwitch(cluster, resource)).map(([network]) => network))
+    : [];
+  return [...files, ...networks].filter((one) => one !== undefined);
+}
+
+/** Returns the groups that a group starts after, and its guest cluster. */
+export function neededByGroup(cluster: Cluster, { values, guestCluster }: Group): readonly UnitElement[] {
+  const earlier = values.starts_after?.flatMap(({ key }) => findGroup(cluster, key) ?? []) ?? [];
+  return guestCluster === undefined ? earlier : [...earlier, ...present(cluster.guestClusters.get(guestCluster))];
+}
+
+function neededBy(cluster: Cluster, element: UnitElement): readonly UnitElement[] {
+  switch (element.kind) {
+    case 'group': {
+      const found = [...neededByGroup(cluster, element)];
+      for (const resource of element.resources) for (const one of impliedBy(cluster, resource)) found.push(one);
+      return found;
+    }
+    case 'virtual_machine':
+      return impliedBy(cluster, element);
+    case 'guest_cluster':
+    case 'nlb_cluster':
+      return membersOf(cluster, element).map((machine) => cluster.groups.get(machine.group) ?? machine);
+    case 'disk':
+      return storageOf(cluster, element);
+    default:
+      return [];
+  }
+}
+
+/** Returns how many of its `members` keep a cluster of virtual machines available. Its witness counts as there. */
+function enoughOf(element: UnitElement, members: number): number | undefined {
+  if (element.kind === 'nlb_cluster') return Math.min(members, element.values.minimum);
+  if (element.kind !== 'guest_cluster') return undefined;
+  const witness = element.quorum?.values.witness ? 1 : 0;
+  return Math.min(members, neededOf(members + witness) - witness);
+}
+
+function hasOr(dependency: Dependency | undefined): boolean {
+  if (dependency === undefined || dependency.kind === 'resource') return false;
+  return dependency.kind === 'or' || dependency.operands.some(hasOr);
+}
+
+function buildGraph(cluster: Cluster): DependencyGraph {
+  const units = new Map<string, Unit>();
+  const users = new Map<string, Unit[]>();
+  const elements = new Map<UnitElement, string>();
+  const add = (element: UnitElement): string => {
+    const id = elements.get(element) ?? unitId(element);
+    elements.set(element, id);
+    return id;
+  };
+  const guestRoles = cluster.guestClusters.all.flatMap(({ groups }) => groups);
+  const sharedVolumes = cluster.disks.all.filter(({ values }) => values.shared_volume);
+  for (const some of [roleElementsOf(cluster), guestRoles, servicesOf(cluster), sharedVolumes]) some.forEach(add);
+  // The map grows while it is read, by what its elements need.
+  for (const [element, id] of elements) {
+    if (units.has(id)) continue;
+    const all = neededBy(cluster, element).map(add);
+    const needs = all.length > 1 ? [...new Set(all)] : all;
+    const isFrame = element.kind === 'group' && !isOneCard(element);
+    const hasAlternatives = isFrame && element.resources.some(({ values }) => hasOr(values.depends_on));
+    const unit = { id, element, isFrame, needs, enough: enoughOf(element, needs.length), hasAlternatives };
+    units.set(id, unit);
+    for (const need of needs) {
+      const known = users.get(need);
+      if (known) known.push(unit);
+      else users.set(need, [unit]);
+    }
+  }
+  return { units, users };
+}
+
+const graphs = new WeakMap<Cluster, DependencyGraph>();
+
+export function dependencyGraphOf(cluster: Cluster): DependencyGraph {
+  const graph = graphs.get(cluster) ?? buildGraph(cluster);
+  graphs.set(cluster, graph);
+  return graph;
+}

@@ -1,0 +1,271 @@
+/** The roles of a design with their nodes and states, and their cards. Virtual machines outside any group count too. */
+
+import type { Cluster } from '../../model/cluster';
+import { isDiskResource } from '../../model/elements';
+import type { Group, Resource, VirtualMachine } from '../../model/elements';
+import { machineMb } from '../../model/memory';
+import { machinesOf, shouldRun } from '../../model/owners';
+import { formatCount, formatNumber, listOf } from '../../model/words';
+import { observedState } from '../../run/observed';
+import type { ClusterState } from '../../run/state';
+import type { Entry } from '../filter/merge';
+import { ids, machineId, roleId, soleMachineOf } from '../ids';
+import type { Card } from '../layout/card';
+import { stateLook, worst } from '../paint/states';
+import type { Role as Color } from '../paint/theme';
+import type { ShapeKind } from '../diagram';
+import type { Standing } from '../standing';
+import { line, size } from '../words';
+import { steadyCache, type ViewInput } from './input';
+
+/** What does not change during a run. */
+export interface RoleInfo {
+  readonly id: string;
+  readonly kind: ShapeKind;
+  readonly name: string;
+  /** undefined for a virtual machine that is not clustered. */
+  readonly group: Group | undefined;
+  readonly machines: readonly VirtualMachine[];
+  /** Whether the design wants it to run. */
+  readonly isWanted: boolean;
+  /** Memory in MB that it takes while it runs, with the overhead of its virtual machines. */
+  readonly mb: number;
+}
+
+export interface Role {
+  readonly id: string;
+  readonly info: RoleInfo;
+  /** Name of its owner. */
+  readonly node: string | undefined;
+  /** undefined if errors leave it open whether the role can start. */
+  readonly state: string | undefined;
+  /** The node on which it was at the start of the run, if that is another one. */
+  readonly from: string | undefined;
+  /** Whether its node or state differs from the start of the run, now or at the end. */
+  readonly isAffected: boolean;
+  /** What is wrong that the state does not tell. */
+  readonly problem: string | undefined;
+}
+
+function kindOf({ resources }: Group): ShapeKind {
+  if (resources.some(({ kind }) => kind === 'file_server' || kind === 'file_share')) return 'file_server';
+  return resources.some(({ kind }) => kind === 'resource' || kind.startsWith('generic_')) ? 'service' : 'group';
+}
+
+const infos = new WeakMap<Group | VirtualMachine, RoleInfo>();
+
+/** Cached, because an edit changes few of thousands of groups. */
+function roleInfoOf(element: Group | VirtualMachine): RoleInfo {
+  const known = infos.get(element);
+  if (known) return known;
+  const group = element.kind === 'group' ? element : undefined;
+  const machine = element.kind === 'group' ? soleMachineOf(element) : element;
+  const machines = element.kind === 'group' ? machinesOf(element) : [element];
+  const running = machines.filter(({ values }) => machines.length === 1 || values.state === 'running');
+  const info: RoleInfo = {
+    id: element.kind === 'group' ? roleId(element) : machineId(element),
+    kind: group && !machine ? kindOf(group) : 'virtual_machine',
+    name: (machine ?? element).name,
+    group,
+    machines,
+    mb: running.reduce((sum, one) => sum + machineMb(one), 0),
+    isWanted: (!group || shouldRun(group)) && (!machine || machine.values.state === 'running'),
+  };
+  infos.set(element, info);
+  return info;
+}
+
+interface Placement {
+  readonly node: string | undefined;
+  readonly state: string;
+}
+
+function placementOf(cluster: Cluster, state: ClusterState | undefined, standing: Standing, info: RoleInfo): Placement {
+  const {
+    group,
+    machines: [machine],
+    kind,
+    name,
+  } = info;
+  const node = group ? standing.ownerOf(group) : machine && standing.hostOf(machine);
+  if (!state) return { node, state: info.isWanted && node !== undefined ? 'online' : 'offline' };
+  const subject = { kind: kind === 'virtual_machine' ? kind : 'group', name } as const;
+  return { node, state: observedState(cluster, state, subject) ?? 'offline' };
+}
+
+function mayChange({ group, machines }: RoleInfo, node: string | undefined, changing: ReadonlySet<string>): boolean {
+  if (group && (changing.has(group.key) || group.guestCluster !== undefined)) return true;
+  return (
+    machines.some(({ key, workloads }) => changing.has(key) || workloads.some((one) => changing.has(one.key))) ||
+    changing.has(node?.toLowerCase() ?? '')
+  );
+}
+
+function problemOf({ isWanted, machines }: RoleInfo, state: string, input: ViewInput): string | undefined {
+  if (!input.source.run) return isWanted && state === 'offline' ? 'cannot start' : undefined;
+  for (const { workloads } of state === 'online' ? machines : []) {
+    const failed = workloads.find(({ name }) => input.observed('workload', name) === 'failed');
+    if (failed) return `${failed.name} failed`;
+  }
+  return undefined;
+}
+
+/** Returns one role, also of a guest cluster: its nodes are virtual machines. */
+export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role {
+  const { cluster, source, standing, former, eventual, invalid } = input;
+  const { run } = source;
+  const info = roleInfoOf(element);
+  const now = placementOf(cluster, source.state, standing, info);
+  const state = now.state === 'online' && invalid.has(info.id) ? undefined : now.state;
+  const role = {
+    id: info.id,
+    info,
+    node: now.node,
+    state,
+    from: undefined,
+    isAffected: false,
+    problem: problemOf(info, now.state, input),
+  };
+  if (!run || !former || !eventual || !mayChange(info, now.node, run.changing)) return role;
+  const first = placementOf(cluster, run.initial, former, info);
+  const last = placementOf(cluster, run.final, eventual, info);
+  const isAffected =
+    role.problem !== undefined || [now, last].some((other) => other.node !== first.node || other.state !== first.state);
+  return { ...role, from: now.node === undefined || first.node === now.node ? undefined : first.node, isAffected };
+}
+
+/** Returns the groups of the host cluster and the virtual machines outside any group. */
+export function roleElementsOf({ groups, virtualMachines }: Cluster): readonly (Group | VirtualMachine)[] {
+  return [...groups.all, ...virtualMachines.all.filter(({ group }) => group === '')];
+}
+
+const mapRoles = steadyCache<Role>();
+
+/** Returns the roles of the host cluster in the order of the file. */
+export function rolesOf(input: ViewInput): readonly Role[] {
+  return mapRoles(
+    input,
+    roleElementsOf(input.cluster),
+    (element) => roleOf(element, input),
+    ({ info, node }, changing) => !mayChange(info, node, changing),
+  );
+}
+
+export function resourceState(resource: Resource, role: Role, input: ViewInput): string | undefined {
+  const state = input.observed('resource', resource.name) ?? input.standing.resourceState(resource);
+  return role.state === undefined && state === 'online' ? undefined : state;
+}
+
+/** States in which a role holds no memory on its node. */
+const withoutMemory: ReadonlySet<string | undefined> = new Set([
+  'offline',
+  'failed',
+  'down',
+  'queued',
+  'anti_affinity_conflict',
+]);
+
+/** Returns the memory in MB that the role uses on its node. */
+export function memoryOf({ info, state }: Role): number {
+  return withoutMemory.has(state) ? 0 : info.mb;
+}
+
+/** Whether the role is off because the design says so. */
+export function isOff({ info, state }: Role): boolean {
+  return state === 'offline' && !info.isWanted;
+}
+
+/** Roles with the same key can share a card. Those that are off join those that are online. */
+export function roleKey(role: Role): string {
+  const own = isOff(role) ? 'online' : (role.state ?? 'invalid');
+  const state = role.problem === undefined ? own : `${own}/${role.problem}`;
+  const key = role.info.kind === 'virtual_machine' ? state : `role/${state}`;
+  return role.from === undefined ? key : `${key}/moved`;
+}
+
+export function roleNoun(roles: readonly Role[]): string {
+  return roles.every(({ info }) => info.kind === 'virtual_machine') ? 'VM' : 'role';
+}
+
+/** Returns the word and color for a state that is not the normal one. */
+export function stateDetail(
+  state: string | undefined,
+): { readonly detail: string; readonly detailColor: Color } | undefined {
+  const look = stateLook(state);
+  return look && look.glyph !== 'online' ? { detail: look.word, detailColor: look.role } : undefined;
+}
+
+function describe({ group, machines, kind }: RoleInfo, cluster: Cluster): string {
+  const bytes = machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0);
+  if (kind === 'virtual_machine') return line(size(bytes), group ? machines[0]?.workloads[0]?.name : 'not clustered');
+  if (machines.length > 0) return line(formatCount(machines.length, 'VM'), size(bytes));
+  const resources = group?.resources ?? [];
+  const [address] = resources.flatMap((one) => (one.kind === 'ip_address' ? (one.values.address ?? []) : []));
+  const disks = resources.filter(isDiskResource).map(({ disk }) => cluster.disks.get(disk.key)?.volumes[0]?.path?.text);
+  const letters = disks.filter((path): path is string => path?.length === 2);
+  if (disks.length === 0) return address ?? '';
+  const areNamed = letters.length === disks.length && disks.length <= 3;
+  return line(
+    address,
+    areNamed ? `${disks.length === 1 ? 'disk' : 'disks'} ${listOf(letters)}` : formatCount(disks.length, 'disk'),
+  );
+}
+
+/** Returns the card of one role or of several that are merged. Its detail says what has happened, or else what it is. */
+export function roleCard({ id, members, toggle }: Entry<Role>, cluster: Cluster): Card {
+  const [first] = members;
+  const on = members.filter((role) => !isOff(role));
+  const shown = on.length > 0 ? on : members;
+  const state = worst([...new Set(shown.map((role) => role.state))]);
+  const hasMoved = first.from !== undefined;
+  const origin = members.every(({ from }) => from === first.from) ? `from ${first.from ?? ''}` : 'moved here';
+  const moved =
+    hasMoved && stateLook(state)?.glyph !== 'failed'
+      ? ({ detail: origin, detailColor: 'accent-text' } as const)
+      : undefined;
+  const problem = first.problem === undefined ? undefined : ({ detail: first.problem, detailColor: 'failed' } as const);
+  const news = problem ?? moved ?? stateDetail(state);
+  const common = { id, state, style: hasMoved ? 'moved' : 'card' } as const;
+  if (!toggle) {
+    const { kind, name } = first.info;
+    const description = first.node === undefined ? undefined : `on ${first.node}`;
+    return {
+      ...common,
+      element: first.id,
+      kind,
+      name,
+      description,
+      ...(news ?? { detail: describe(first.info, cluster) }),
+    };
+  }
+  const noun = roleNoun(members);
+  const off = members.length - shown.length;
+  return {
+    ...common,
+    members,
+    toggle,
+    kind: noun === 'VM' ? 'virtual_machine' : 'group',
+    name: formatCount(shown.length, noun),
+    ...(news ?? { detail: off > 0 ? `+ ${formatNumber(off)} off` : undefined }),
+  };
+}
+
+/** Returns the role as it stands on the node that it has left. */
+export function ghostOf(role: Role): Role {
+  return { ...role, id: ids.left(role.id) };
+}
+
+export function isGhost({ id, info }: Role): boolean {
+  return id !== info.id;
+}
+
+export function ghostCard({ id, members, toggle }: Entry<Role>): Card {
+  const [{ info, node, state }] = members;
+  if (toggle) {
+    const noun = roleNoun(members);
+    const kind = noun === 'VM' ? 'virtual_machine' : 'group';
+    return { id, toggle, kind, name: formatCount(members.length, noun), detail: 'were here', style: 'ghost' };
+  }
+  const detail = state === 'online' ? `now on ${node ?? ''}` : 'was here';
+  return { id, element: info.id, kind: info.kind, name: info.name, detail, style: 'ghost' };
+}
