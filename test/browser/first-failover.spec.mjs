@@ -332,7 +332,7 @@ describe('the first failover of somebody new', function () {
     await page.keyboard.type('# typed at once\n');
     await line(page, '# typed at once').waitFor();
     await page.locator('.tab', { hasText: 'Diagram: large' }).waitFor();
-    await shape(diagram(), 'node:HV-03').waitFor();
+    await shape(diagram(), 'node:HV-02', 'down').waitFor();
     await screenshot(page, 'first failover large');
   });
 });

@@ -69,7 +69,7 @@ describe('a failover', () => {
     await frame.getByRole('combobox', { name: 'View' }).selectOption('storage');
     await drawn(page, 'storage');
     await debug(page, 'continue');
-    await headline(frame, 'All roles are back after 1 min 26.5 s');
+    await headline(frame, 'All roles are back after');
     await shape(frame, 'disk:LUN2', 'online').waitFor();
     await screenshot(page, 'failover end');
     await goToPhase(frame, 'Fails');

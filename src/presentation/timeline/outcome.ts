@@ -5,14 +5,13 @@ import { faultsOf } from '../../analysis/failures/faults';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { untestedAmong } from '../../analysis/failures/untested';
 import type { Cluster } from '../../model/cluster';
-import { sayDuration } from '../../model/duration';
 import { capitalised, countOf, listOf, someOf } from '../../model/words';
 import type { PhaseView } from '../../protocol/run';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outcome';
 import type { ClusterState } from '../../run/state';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
-import { describeWhyUntested, formatServiceNames } from '../verdict';
+import { describeWhyUntested, formatOutage, formatServiceNames } from '../verdict';
 import { isClusterStop } from './phases';
 
 export type PhaseWords = Pick<PhaseView, 'label' | 'state' | 'headline' | 'sentence'>;
@@ -104,10 +103,10 @@ function describeRecovery(cluster: Cluster, events: readonly TraceEvent[], outag
   return {
     label: 'Available',
     state: 'online',
-    headline: `${names.length === 1 ? `${listOf(names)} is` : 'All roles are'} back after ${sayDuration(longest)}${isOnce ? '' : ' in total'}`,
+    headline: `${names.length === 1 ? `${listOf(names)} is` : 'All roles are'} back after ${formatOutage(longest)}${isOnce ? '' : ' in total'}`,
     sentence:
       period && waited_ms <= longest
-        ? `For ${sayDuration(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`
+        ? `For ${formatOutage(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`
         : `${someOf(names)} ${names.length === 1 ? 'was' : 'were'} interrupted.`,
   };
 }

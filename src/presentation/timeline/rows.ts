@@ -4,7 +4,6 @@
  */
 
 import type { Cluster } from '../../model/cluster';
-import { sayDuration } from '../../model/duration';
 import { isVirtualMachine } from '../../model/elements';
 import type { Group } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
@@ -16,6 +15,7 @@ import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { Run, Subject } from '../../run/trace';
+import { formatOutage } from '../verdict';
 import { outageTotals } from './outcome';
 
 /** More rows of a kind than this are merged. */
@@ -112,7 +112,7 @@ function merged(rows: readonly Row[], max: number, noun: string): readonly Row[]
 function withOutage({ outage_ms, ...row }: Row): TimelineRow {
   if (outage_ms === undefined) return { ...row, outage: '' };
   if (outage_ms === Infinity) return { ...row, outage: 'stays down' };
-  return { ...row, outage: outage_ms === 0 ? 'none' : sayDuration(outage_ms) };
+  return { ...row, outage: outage_ms === 0 ? 'none' : formatOutage(outage_ms) };
 }
 
 /** Computes the rows in slices. Takes time proportional to the size of the design and the number of changes. */

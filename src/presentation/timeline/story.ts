@@ -1,10 +1,10 @@
 /** Puts the phases of a run into words: a label for the stepper, a headline and one sentence. */
 
 import type { Cluster } from '../../model/cluster';
-import { sayDuration } from '../../model/duration';
 import { capitalised, countOf, listOf, someOf } from '../../model/words';
 import type { PhaseView } from '../../protocol/run';
 import type { Run, Subject, TraceEvent } from '../../run/trace';
+import { formatOutage } from '../verdict';
 import { describeOutcome, serviceNames, withVerb } from './outcome';
 import type { PhaseWords } from './outcome';
 import { isOwnerChange, phasesOf } from './phases';
@@ -78,8 +78,13 @@ function timeOf(run: Run, id: number): number {
   return run.events[id - 1]?.time_ms ?? 0;
 }
 
+/** Times are rounded like outages. Single events keep their exact times. */
+function formatTime(ms: number): string {
+  return ms === 0 ? '0 s' : formatOutage(ms);
+}
+
 function waitBefore(run: Run, phase: Phase): string {
-  return sayDuration(timeOf(run, phase.first) - timeOf(run, phase.first - 1));
+  return formatTime(timeOf(run, phase.first) - timeOf(run, phase.first - 1));
 }
 
 /** Says which services lose their clients at the time of the phase; undefined if none does. */
@@ -222,7 +227,7 @@ export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseV
     const result = index === phases.length - 1 ? describeOutcome(cluster, run, 1, last) : undefined;
     // A last phase that is not an outcome keeps its label, such as that of its action.
     const own = result && kind === 'outcome' ? result : describers[kind](context);
-    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : sayDuration(timeOf(run, stop));
+    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatTime(timeOf(run, stop));
     return { ...(result ?? own), label: own.label, when, first, last, stop };
   });
 }

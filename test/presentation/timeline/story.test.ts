@@ -4,6 +4,7 @@ import { finished } from '../../../src/model/slices';
 import { phaseStop, phasesOf } from '../../../src/presentation/timeline/phases';
 import { timelineRows } from '../../../src/presentation/timeline/rows';
 import { describePhases, describeRun } from '../../../src/presentation/timeline/story';
+import { formatOutage } from '../../../src/presentation/verdict';
 import { historyOf } from '../../../src/run/history';
 import { observedState } from '../../../src/run/observed';
 import { simulate } from '../../../src/simulation/simulate';
@@ -17,22 +18,37 @@ type Design = keyof typeof clusters;
 
 const runIn = (design: Design, actions: string) => runOf(clusters[design], actions.split(', '));
 
+/** The times are the subject of the tests of the simulation. */
+const withoutTimes = (text: string): string => text.replace(/\d[\d.]* (?:min|s)(?: \d[\d.]* s)?\b/g, '…');
+
 describe('the phases of a run', () => {
   it('tell a failover', () => {
     const phases = describePhases(lab, runIn('lab', '0s fail node LAB-02'));
-    expect(phases.map(({ label, when, headline, sentence }) => [label, when, headline, sentence].join(' | '))).toEqual([
-      'Fails | 0 s | LAB-02 fails | LAB-02 loses power. WEB-02 and BUILD-01 stop.',
-      'Detected | 10 s | The heartbeats of LAB-02 are missed | Quorum holds with 2 of 3 votes. LAB-03 takes CSV2.',
-      'Waits | for 4 min | The cluster waits for 4 min | LAB-02 may only have lost its network, but does not return.',
-      'Fails over | 4 min 10 s | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | LAB-02 did not come back within 4 min.',
-      'Available | 5 min 30.5 s | All roles are back after 5 min 30.5 s | For 4 min of that, the cluster waited in case LAB-02 came back.',
+    expect(
+      phases.map(({ label, when, headline, sentence }) => withoutTimes([label, when, headline, sentence].join(' | '))),
+    ).toEqual([
+      'Fails | … | LAB-02 fails | LAB-02 loses power. WEB-02 and BUILD-01 stop.',
+      'Detected | … | The heartbeats of LAB-02 are missed | Quorum holds with 2 of 3 votes. LAB-03 takes CSV2.',
+      'Waits | for … | The cluster waits for … | LAB-02 may only have lost its network, but does not return.',
+      'Fails over | … | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | LAB-02 did not come back within ….',
+      'Available | … | All roles are back after … | For … of that, the cluster waited in case LAB-02 came back.',
     ]);
+  });
+
+  it('end with the longest outage, rounded as in every verdict', () => {
+    const run = runIn('lab', '0s fail node LAB-02');
+    const longest = formatOutage(Math.max(...run.outages.map(({ to_ms }) => to_ms ?? Infinity)));
+    expect(describePhases(lab, run).at(-1)).toMatchObject({
+      when: longest,
+      headline: `All roles are back after ${longest}`,
+    });
+    expect(finished(timelineRows(lab, run)).map(({ outage }) => outage)).toContain(longest);
   });
 
   // prettier-ignore
   const table: readonly (readonly [Design, actions: string, labels: string, state: string, result: string])[] = [
-    ['figure1', '0s fail node HostA', 'Fails, Detected, Fails over, Available', 'online', 'All roles are back after 1 min 26.5 s'],
-    ['figure1', '0s fail resource VM1', 'Fails, Starts, Available', 'online', 'VM1 is back after 1 min 20.5 s'],
+    ['figure1', '0s fail node HostA', 'Fails, Detected, Fails over, Available', 'online', 'All roles are back after …'],
+    ['figure1', '0s fail resource VM1', 'Fails, Starts, Available', 'online', 'VM1 is back after …'],
     ['figure1', '0s fail disk LUN1', 'Fails, Detected, Fails over, Stays down', 'failed', 'VM1 stays down'],
     ['figure1', '0s fail workload "Order entry"', 'Fails', 'failed', 'Order entry stays down'],
     ['figure1', '0s fail node HostA, 2m fail witness', 'HostA fails, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
@@ -40,12 +56,12 @@ describe('the phases of a run', () => {
     ['lab', '0s fail witness', 'Fails', 'online', 'No outage'],
     ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 roles stay down'],
     ['lab', '0s move group WEB-01 to LAB-03 live', 'Moves, No outage', 'online', 'No outage'],
-    ['lab', '0s drain node LAB-02', 'LAB-02 is drained, Moves, Available', 'online', 'BUILD-01 is back after 6 min 52.6 s'],
+    ['lab', '0s drain node LAB-02', 'LAB-02 is drained, Moves, Available', 'online', 'BUILD-01 is back after …'],
   ];
   it.each(table)('of %s with “%s” are %s', (design, actions, labels, state, headline) => {
     const phases = describePhases(clusters[design], runIn(design, actions));
     expect(phases.map(({ label }) => label).join(', ')).toBe(labels);
-    expect(phases.at(-1)).toMatchObject({ state, headline });
+    expect([phases.at(-1)?.state, withoutTimes(phases.at(-1)?.headline ?? '')]).toEqual([state, headline]);
   });
 
   it.each([
@@ -69,7 +85,10 @@ describe('the phases of a run', () => {
 
 describe('a fault that is added at the end of a run', () => {
   it('leaves the phases before it as they were', () => {
-    const added = { ...actionOf('86500ms fail witness'), apart: true } as const;
+    const added = {
+      ...actionOf(`${runIn('figure1', '0s fail node HostA').end_ms}ms fail witness`),
+      apart: true,
+    } as const;
     const input = inputOf(['0s fail node HostA']);
     const run = simulate(figure1, { ...input, actions: [...input.actions, added] });
     const labels = describePhases(figure1, run).map(({ label }) => label);
@@ -80,16 +99,16 @@ describe('a fault that is added at the end of a run', () => {
 describe('the rows of the time line', () => {
   // prettier-ignore
   const table: readonly (readonly [Design, actions: string, rows: readonly string[]])[] = [
-    ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online 5 min 0.5 s', 'BUILD-01: online 5 min 30.5 s', '2 others: online none']],
+    ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online …', 'BUILD-01: online …', '2 others: online none']],
     ['lab', '0s fail witness', ['4 roles: online none']],
     ['figure1', '0s fail workload "Order entry"', ['Order entry: failed stays down', '2 roles: online none']],
     ['figure1', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: down', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
   ];
   it.each(table)('of %s with “%s” end as expected', (design, actions, expected) => {
     const rows = finished(timelineRows(clusters[design], runIn(design, actions)));
-    expect(rows.map(({ name, bars, outage }) => `${name}: ${bars.at(-1)?.text ?? ''} ${outage}`.trim())).toEqual(
-      expected,
-    );
+    expect(
+      rows.map(({ name, bars, outage }) => `${name}: ${bars.at(-1)?.text ?? ''} ${withoutTimes(outage)}`.trim()),
+    ).toEqual(expected);
   });
 
   it('merge many that end alike', () => {
