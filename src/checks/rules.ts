@@ -20,6 +20,7 @@ import { unresolvedReference } from './rules/language/unresolved-reference';
 import { unused } from './rules/language/unused';
 import { noClusterNetwork } from './rules/network/no-cluster-network';
 import { addressOutsideSubnet } from './rules/network/address-outside-subnet';
+import { sameSubnet } from './rules/network/same-subnet';
 import { singlePath } from './rules/network/single-path';
 import { networkSwitchMissing } from './rules/network/switch-missing';
 import { featureMissing } from './rules/node/feature-missing';
@@ -67,6 +68,7 @@ import { processorGenerations } from './rules/vm/processor-generations';
 import { runningWhileClustered } from './rules/vm/running-while-clustered';
 import { vmStorageDependencyMissing } from './rules/vm/storage-dependency-missing';
 import { switchMissing } from './rules/vm/switch-missing';
+import { tooManyProcessors } from './rules/vm/too-many-processors';
 import { workloadUnmonitored } from './rules/vm/workload-unmonitored';
 import { nodeOvercommitted } from './rules/capacity/node-overcommitted';
 import { idleReserve } from './rules/capacity/idle-reserve';
@@ -104,6 +106,7 @@ export const rules: readonly Rule[] = [
   singleNode,
   processorsDiffer,
   singlePath,
+  sameSubnet,
   noClusterNetwork,
   addressOutsideSubnet,
   networkSwitchMissing,
@@ -139,6 +142,7 @@ export const rules: readonly Rule[] = [
   runningWhileClustered,
   generation,
   processorGenerations,
+  tooManyProcessors,
   switchMissing,
   configurationMissing,
   configurationShared,

@@ -46,7 +46,18 @@ const figures: Readonly<Record<Section, readonly Figure[]>> = {
       source: sources.computeResiliency,
     },
   ],
-  Quorum: [],
+  Quorum: [
+    {
+      what: 'wait for the witness after the loss of its owner, from 2012',
+      value: sayDuration(latest.witnessArbitrationDelay),
+      source: sources.clusterProperties,
+    },
+    {
+      what: 'interval of restarts of a failed witness',
+      value: `${sayDuration(profileFor('2008').witnessRestartInterval)}; from 2012: ${sayDuration(latest.witnessRestartInterval)}`,
+      source: sources.clusterProperties,
+    },
+  ],
   Placement: [
     setting('node', 'memory_reserve', 'memory reserved for the host'),
     { what: 'memory overhead of each virtual machine', value: `${machineOverheadMb} MB` },

@@ -1,4 +1,5 @@
-import type { ClusterNode } from './elements';
+/** Which processors a virtual machine needs on a node. */
+import type { ClusterNode, VirtualMachine } from './elements';
 
 /**
  * Returns how the processors of two nodes differ. Running and saved virtual machines never continue on those of another manufacturer, and on
@@ -10,4 +11,9 @@ export function processorDifference(one: ClusterNode, other: ClusterNode): 'manu
   if (vendor !== undefined && otherVendor !== undefined && vendor !== otherVendor) return 'manufacturer';
   if (generation === undefined || otherGeneration === undefined) return undefined;
   return generation.toLowerCase() === otherGeneration.toLowerCase() ? undefined : 'generation';
+}
+
+/** Checks whether a node has fewer logical processors than a virtual machine has virtual ones. What is not declared counts as enough. */
+export function lacksProcessors(node: ClusterNode, machine: VirtualMachine): boolean {
+  return machine.values.processors > (node.values.processors ?? Infinity);
 }

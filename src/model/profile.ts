@@ -40,6 +40,10 @@ export interface VersionProfile {
   readonly quorumModels: readonly QuorumModel[];
   readonly dynamicQuorum: boolean;
   readonly dynamicWitness: boolean;
+  /** How long nodes wait before they take the witness from an owner that they have lost, in ms. */
+  readonly witnessArbitrationDelay: number;
+  /** Interval in ms at which the resource of a failed witness is restarted. */
+  readonly witnessRestartInterval: number;
   readonly sharedVolumes: boolean;
   readonly liveMigration: boolean;
   /**
@@ -132,6 +136,8 @@ const figures: { readonly [K in keyof Figures]: Figure<Figures[K]> } = {
   },
   dynamicQuorum: { source: sources.quorum, values: { '2008': false, '2012': true } },
   dynamicWitness: { source: sources.quorum, values: { '2008': false, '2012R2': true } },
+  witnessArbitrationDelay: { source: sources.clusterProperties, values: { '2008': 0, '2012': 6000 } },
+  witnessRestartInterval: { source: sources.clusterProperties, values: { '2008': 3_600_000, '2012': 900_000 } },
   sharedVolumes: { source: sources.clusterSharedVolumes, values: { '2008': false, '2008R2': true } },
   liveMigration: { source: sources.liveMigration, values: { '2008': false, '2008R2': true } },
   liveMigrationsAtOnce: {
@@ -181,6 +187,8 @@ function profileOf(version: Version): VersionProfile {
     quorumModels: atVersion(figures.quorumModels.values, version),
     dynamicQuorum: atVersion(figures.dynamicQuorum.values, version),
     dynamicWitness: atVersion(figures.dynamicWitness.values, version),
+    witnessArbitrationDelay: atVersion(figures.witnessArbitrationDelay.values, version),
+    witnessRestartInterval: atVersion(figures.witnessRestartInterval.values, version),
     sharedVolumes: atVersion(figures.sharedVolumes.values, version),
     liveMigration: atVersion(figures.liveMigration.values, version),
     liveMigrationsAtOnce: atVersion(figures.liveMigrationsAtOnce.values, version),

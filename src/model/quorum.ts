@@ -132,15 +132,21 @@ export function countVotes(
   gone: readonly string[] = cluster.nodes.all.map(({ key }) => key).filter((key) => !members.includes(key)),
 ): Votes {
   const fixed = weights(cluster, setup);
-  if (!setup.dynamic) return { nodes: fixed, witness: setup.witness === undefined ? 0 : 1 };
-  const voters = members.filter((key) => (fixed.get(key) ?? 0) > 0);
-  const usable = witnessWell && setup.witness !== undefined;
+  const hasWeight = (key: string): boolean => (fixed.get(key) ?? 0) > 0;
+  const hasWitness = setup.witness !== undefined;
+  const voters = members.filter(hasWeight);
+  const absent = gone.find(hasWeight);
+  // A witness alone is no majority, unless it is the disk that has the only vote.
+  if (voters.length === 0 && absent === undefined && setup.model !== 'disk_only') return { nodes: fixed, witness: 0 };
+  if (!setup.dynamic) return { nodes: fixed, witness: hasWitness ? 1 : 0 };
+  const usable = witnessWell && hasWitness;
   const nodes = new Map(cluster.nodes.all.map(({ key }) => [key, 0]));
-  const absent = gone.find((key) => (fixed.get(key) ?? 0) > 0);
-  if (usable && cluster.profile.dynamicWitness && voters.length === 1 && absent !== undefined) {
-    // There are never fewer than three votes while the witness is available: the last node needs its vote (*Behavior
-    // of Dynamic Witness on Windows Server 2012 R2 Failover Clustering*).
-    for (const key of [...voters, absent]) nodes.set(key, 1);
+  // Votes are not counted down below three, not even while the witness has failed (*Behavior of Dynamic Witness on
+  // Windows Server 2012 R2 Failover Clustering*). On 2012, the last node and its witness have two.
+  const kept = voters.length < 2 && absent !== undefined ? [...voters, absent] : voters;
+  const keepsVotes = kept.length === 2 && (!usable || cluster.profile.dynamicWitness);
+  if (hasWitness && (keepsVotes || voters.length === 0)) {
+    for (const key of kept) nodes.set(key, 1);
     return { nodes, witness: 1 };
   }
   const even = voters.length % 2 === 0;

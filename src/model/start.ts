@@ -2,6 +2,7 @@ import type { Cluster } from './cluster';
 import { isDiskResource, isVirtualMachine } from './elements';
 import type { ClusterNode, Group, Resource, VirtualMachine } from './elements';
 import { nodesWithPath, possibleOwners, shouldRun } from './owners';
+import { lacksProcessors } from './processors';
 import type { PlacementPolicy } from './profile';
 
 /**
@@ -29,14 +30,22 @@ export function startingNode(cluster: Cluster, group: Group): ClusterNode | unde
   return list.find((node) => node?.values.state === 'up' && able.has(node.key));
 }
 
-/** Returns the possible owners of a group that have a path to its disks, in node order. */
+/** Returns the possible owners of a group that have enough processors and a path to its disks, in node order. */
 export function nodesThatCanTake(cluster: Cluster, group: Group): readonly ClusterNode[] {
-  const owners = possibleOwners(cluster, group);
+  const possible = possibleOwners(cluster, group);
+  const tooSmall = nodesLackingProcessors(possible, group);
+  const owners = tooSmall.length === 0 ? possible : possible.filter((node) => !tooSmall.includes(node));
   const disks = group.resources.filter(isDiskResource).map(({ disk }) => cluster.disks.get(disk.key));
   const reached = disks
     .map((disk) => (disk ? nodesWithPath(cluster, disk) : cluster.nodes.all))
     .filter((nodes) => nodes !== cluster.nodes.all);
   return reached.length === 0 ? owners : owners.filter((node) => reached.every((nodes) => nodes.includes(node)));
+}
+
+/** Returns those of some nodes that have too few processors for a virtual machine of the group that should run. */
+export function nodesLackingProcessors(nodes: readonly ClusterNode[], group: Group): readonly ClusterNode[] {
+  const [largest] = startingMachines(group).toSorted((one, other) => other.values.processors - one.values.processors);
+  return largest ? nodes.filter((node) => lacksProcessors(node, largest)) : [];
 }
 
 /** Returns the virtual machines of a group that are running at the start. */

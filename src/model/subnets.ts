@@ -48,3 +48,9 @@ export function networkOfAddress({ networks }: Cluster, resource: Resource): Net
   if (address === undefined) return undefined;
   return networks.all.find(({ values }) => values.subnet !== undefined && isInSubnet(address, values.subnet) === true);
 }
+
+/** Checks whether two subnets are valid and the same, however they are written. */
+export function isSameSubnet(one: string, other: string): boolean {
+  const [start = '', length] = one.trim().split('/');
+  return Number(length) === Number(other.split('/')[1]) && isInSubnet(start, other) === true;
+}

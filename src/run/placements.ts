@@ -72,8 +72,8 @@ export interface Decision {
   readonly trigger: Trigger;
   /** Position of the selected node; -1 if there is none. */
   readonly chosen: number;
-  /** Keys of the possible owners, and of nodes without a network or virtual switch of its virtual machines. */
-  readonly owners: { readonly keys: ReadonlySet<string>; readonly unplugged: ReadonlySet<string> };
+  /** Keys of the possible owners, and of nodes without a network, a virtual switch or enough processors for it. */
+  readonly owners: Readonly<Record<'keys' | 'unplugged' | 'lackingProcessors', ReadonlySet<string>>>;
   /** Nodes rejected for this group in particular: no path, no network, or tried already. */
   readonly rejected: readonly ForNode<Rejection>[];
   /** Positions of the nodes with a group of the same anti-affinity class, if that counts. */
@@ -103,6 +103,7 @@ interface Verdict {
 export function verdictOn(decision: Decision, key: string, position: number, free_mb: number): Verdict {
   if (!decision.owners.keys.has(key)) return { rejection: 'not_possible_owner' };
   if (decision.owners.unplugged.has(key)) return { rejection: 'no_network' };
+  if (decision.owners.lackingProcessors.has(key)) return { rejection: 'too_few_processors' };
   const rejected = decision.rejected.find(({ node }) => node === position);
   if (rejected) return { rejection: rejected.value };
   const affinity = decision.withRival.includes(position) ? 'affinity' : undefined;

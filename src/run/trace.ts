@@ -80,6 +80,7 @@ export type Rejection =
   | 'not_possible_owner'
   | 'no_path'
   | 'no_network'
+  | 'too_few_processors'
   | 'memory'
   | 'affinity'
   | 'already_tried'

@@ -139,7 +139,7 @@ export const consequences: Consequences = {
     engine.retryWaitingAfter = cause;
   },
 
-  /** A group without a node has waited long enough: for its node to return, for a preferred owner, or for its failover period. */
+  /** A group without a node has waited long enough: for its node to return, or for a preferred owner. */
   waitEnded(engine) {
     if (engine.running) placeStrandedGroups(engine);
   },
@@ -174,8 +174,8 @@ export const consequences: Consequences = {
    */
   nodeAvailable: failBackTo,
 
-  /** A node would rejoin, and is quarantined instead. For every quarantine, see `nodeStateChanged`. */
-  quarantinedAtRejoin(engine, node, cause) {
+  /** A node could rejoin, but is quarantined. For every quarantine, see `nodeStateChanged`. */
+  quarantinedInContact(engine, node, cause) {
     monitorGroupsAgain(engine, node, cause);
     evacuate(engine, node, cause);
   },

@@ -133,7 +133,7 @@ export const rules = {
   },
   'quarantine-after-isolation': {
     section: 'Node failure',
-    text: 'Crashes and lost connections both count towards quarantine; a clean stop does not. The node is quarantined when it would rejoin.',
+    text: 'Crashes and lost connections both count towards quarantine; a clean stop does not. The quarantine begins as soon as the node is removed. Its virtual machines move when it can communicate again, or fail over after the resiliency period.',
     source: sources.systemEvents,
   },
   'restarts-at-once': {
@@ -149,6 +149,21 @@ export const rules = {
   'witness-race': {
     section: 'Quorum',
     text: 'If both sides of a partition reach the witness, the side that owned it keeps it if that side has at least half of the node votes; otherwise the other side gets it.',
+    source: sources.clusterProperties,
+  },
+  'witness-arbitration': {
+    section: 'Quorum',
+    text: 'Nodes that need the vote of the witness and have lost its owner wait 6 s for it before anything fails over. The first node owns the witness at the start. Assumed from 2012 on, for every kind of witness.',
+    source: sources.clusterProperties,
+  },
+  'failed-witness-keeps-vote': {
+    section: 'Quorum',
+    text: 'With two voting nodes left, a failed witness keeps its vote: the loss or restart of either node stops the cluster. This was observed on 2012; for later releases the sources disagree, and the simulation takes the worse outcome.',
+    source: sources.quorum,
+  },
+  'witness-restart': {
+    section: 'Quorum',
+    text: 'A repaired witness only votes again when its resource is restarted. The intervals count from its failure, however short that was.',
     source: sources.clusterProperties,
   },
   'vote-highest-number': {
@@ -196,9 +211,9 @@ export const rules = {
     text: 'A group that waits for others to be online first (starts_after) starts without them after 10 minutes.',
     source: sources.clusterProperties,
   },
-  'crash-counts': {
+  'node-loss-not-counted': {
     section: 'Failover and failback',
-    text: 'A failover after a node failure counts towards the failover threshold of the group.',
+    text: 'A failover after the loss of a node does not count towards the failover threshold, and only a threshold of 0 prevents it.',
     source: sources.groupProperties,
   },
   'resume-by-policy': {
@@ -235,6 +250,11 @@ export const rules = {
     section: 'Virtual machines',
     text: 'The limit of 32 virtual machines that start at the same time is published for Windows Server 2008 R2, and assumed for later releases.',
     source: sources.virtualMachineFailover,
+  },
+  'enough-processors': {
+    section: 'Virtual machines',
+    text: 'A virtual machine does not start on a node with fewer logical processors than it has virtual ones, and the cluster does not select such a node.',
+    source: sources.hyperVLimits,
   },
   'drain-order': {
     section: 'Virtual machines',

@@ -10,6 +10,7 @@ function sometimes(rarity: number, ...attributes: readonly string[]): fc.Arbitra
 function parameters(rarity: number, nodes: readonly [least: number, most: number]) {
   const node = fc.record({
     memory: fc.constantFrom(32, 32, 32, 48, 64),
+    processors: sometimes(3, 'processors = 4', 'processors = 16'),
     extra: sometimes(rarity * 2, 'state = paused', 'state = down', 'node_weight = 0', 'virtual_switches = []'),
   });
   const machine = fc.record({
@@ -37,6 +38,8 @@ function parameters(rarity: number, nodes: readonly [least: number, most: number
       'maximum_memory = 32GB',
       'virtual_switches = [External]',
       'workload',
+      'processors = 8',
+      'processors = 8',
     ),
   });
   return fc.record({
@@ -80,6 +83,7 @@ const since: Readonly<Record<string, string>> = {
   racks: '2016',
   cloud: '2016',
   _node: '2022',
+  'processors = 8': '2012',
 };
 
 const rates = 'mtbf = 200d  mttr = 8h';
@@ -109,7 +113,7 @@ function textOf(design: Parameters): string {
     const memory = `memory = ${machine.memory}GB`;
     if (!machine.isClustered) return `virtual_machine ${name} { host = ${owner}  ${memory} }`;
     const extra =
-      { pinned: `possible_owners = [${owner}]`, workload: `workload App${at} { }` }[machine.extra] ?? machine.extra;
+      { pinned: `possible_owners = [${owner}]`, workload: `workload App${at} { }` }[machine.extra] ?? supported(machine.extra);
     const isFirstClustered = at > 0 && machines[0]?.isClustered === true;
     const group = machine.group.includes('starts_after') && !isFirstClustered ? '' : supported(machine.group);
     return [
@@ -132,8 +136,8 @@ function textOf(design: Parameters): string {
       'network ISCSI { role = none }',
     ].slice(0, networks),
     ...nodes.map(
-      ({ memory, extra }, at) =>
-        `node H${at + 1} { memory = ${memory}GB  ${supported(extra)}  ${location(at)}  ${rates} }`,
+      ({ memory, processors, extra }, at) =>
+        `node H${at + 1} { memory = ${memory}GB  ${processors}  ${supported(extra)}  ${location(at)}  ${rates} }`,
     ),
     `storage SAN { ${site}  ${rates} }`,
     `storage Shared { ${storage}  ${storage.includes('direct') ? '' : site} }`,

@@ -66,7 +66,7 @@ function hasIndependentNodes(cluster: Cluster): boolean {
   return looseDisks(cluster).length + foreignDisks(cluster).length === 0;
 }
 
-/** A group that has reached its failover threshold is placed again when its failover period ends. */
+/** Whether a group starts again after it has lost its node, and after its resources have used up its failover threshold. */
 function isPlacedAgain({ values }: Group): boolean {
   return values.failover_threshold !== 0 && !isNever(values.failover_period) && values.priority !== 'no_auto_start';
 }

@@ -3,7 +3,8 @@ import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource } from '../../model/elements';
 import type { Group } from '../../model/elements';
 import { disksOfMachine, possibleOwners } from '../../model/owners';
-import { nodesThatCanTake } from '../../model/start';
+import { lacksProcessors } from '../../model/processors';
+import { nodesLackingProcessors, nodesThatCanTake } from '../../model/start';
 import { candidatesOf } from '../../run/placements';
 import { endState } from '../../run/state';
 import type { ClusterState } from '../../run/state';
@@ -23,6 +24,7 @@ export const reasons: Readonly<Record<Why, string>> = {
   affinity: 'every node that could host it has a group of the same anti-affinity class',
   no_path: 'no remaining node has a path to the disk',
   no_network: 'no remaining node has the network',
+  too_few_processors: 'no remaining node has enough logical processors',
   not_possible_owner: 'no remaining node is a possible owner',
   threshold: 'its group has reached its failover threshold',
   already_tried: 'it failed on every node that could host it',
@@ -48,6 +50,7 @@ const rejections: readonly Rejection[] = [
   'affinity',
   'no_path',
   'no_network',
+  'too_few_processors',
   'not_possible_owner',
   'isolated',
   'quarantined',
@@ -67,6 +70,7 @@ const obstacles: Readonly<Record<string, WhyOffline>> = {
   no_path: 'no_path',
   network: 'no_network',
   not_possible_owner: 'not_possible_owner',
+  too_few_processors: 'too_few_processors',
   health: 'dependency',
   processor: 'already_tried',
 };
@@ -143,7 +147,9 @@ export function whyOffline(state: ClusterState, group: Group, history: GroupHist
 function whyNeverPlaced(cluster: Cluster, state: ClusterState, group: Group): WhyOffline | undefined {
   if (state.get('group', group.name, 'status') !== 'queued') return undefined;
   const states = nodesThatCanTake(cluster, group).map(({ name }) => state.get('node', name, 'state'));
-  if (states.length === 0) return possibleOwners(cluster, group).length === 0 ? 'not_possible_owner' : 'no_path';
+  const owners = possibleOwners(cluster, group);
+  if (owners.length === 0) return 'not_possible_owner';
+  if (states.length === 0) return nodesLackingProcessors(owners, group).length > 0 ? 'too_few_processors' : 'no_path';
   return states.includes('up') ? 'memory' : states.includes('paused') ? 'paused' : 'down';
 }
 
@@ -174,6 +180,8 @@ export function createExplainer(cluster: Cluster, run: Run, disks: ReadonlySet<s
       return (history ? undefined : whyNeverPlaced(cluster, state, group)) ?? whyOffline(state, group, history);
     }
     if (!machine) return state.get(kind, name, 'state') === 'stopped' ? 'guest_quorum' : 'dependency';
+    const host = cluster.nodes.get(machine.values.host?.key);
+    if (host && lacksProcessors(host, machine)) return 'too_few_processors';
     if (state.get('node', machine.values.host?.name ?? '', 'state') === 'down') return 'not_clustered';
     return disksOfMachine(cluster, machine).length > 0 && disks.size > 0 ? 'disk' : 'memory';
   };

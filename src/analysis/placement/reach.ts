@@ -9,7 +9,7 @@ import { structureOf } from '../../simulation/structure/structure';
 
 /** Where a group can run. Lists of the same nodes are the same object, so that results can be kept for each list. */
 export interface Reach {
-  /** Possible owners with a path to its disks and with its virtual switches: the cluster may select these. */
+  /** Possible owners with enough processors, a path to its disks and its virtual switches: the cluster may select these. */
   readonly nodes: readonly ClusterNode[];
   /** Those of them on which it also finds its files. */
   readonly withFiles: readonly ClusterNode[];

@@ -21,6 +21,8 @@ export interface NodeFacts {
   readonly running: true;
   /** By `anyKey`: one entry for each node whose processor generation is declared. */
   readonly generation: true;
+  /** By `anyKey`: the number of logical processors of each node that declares it. */
+  readonly logicalProcessors: number;
 }
 
 export const nodeFacts: FactTable<NodeFacts> = {
@@ -48,6 +50,13 @@ export const nodeFacts: FactTable<NodeFacts> = {
         ofEach(looseMachinesIn(bound), ({ values }) =>
           values.host && values.state === 'running' ? [[values.host.key, true] as const] : [],
         ),
+      ),
+  },
+  logicalProcessors: {
+    about: ['node'],
+    say: (bound) =>
+      ofEach(elementsIn(bound, 'node'), ({ values }) =>
+        values.processors === undefined ? [] : [[anyKey, values.processors] as const],
       ),
   },
   generation: {

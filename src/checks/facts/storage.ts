@@ -1,6 +1,7 @@
 import { ofEach } from '../../model/each';
 import { isDiskResource } from '../../model/elements';
 import type { Disk, DiskResource, Vhd, VirtualMachine, Volume } from '../../model/elements';
+import { resolvePath } from '../../model/paths';
 import type { PathValue } from '../../model/values';
 import { isInRing } from '../storage/chain';
 import { disksIn, elementsIn, groupsIn, machinesIn, ofResources } from '../names/elements';
@@ -19,6 +20,8 @@ export interface StorageFacts {
   readonly filesOnDisk: ClusteredFile;
   /** By disk key: the files of all virtual machines. Parent disks and configurations are included as paths. */
   readonly storedOnDisk: Vhd | PathValue;
+  /** By disk key: differencing disks whose parent is on it. */
+  readonly childrenOfDisk: Vhd;
   /** By disk key: its resources in groups of the host cluster. */
   readonly resourcesOfDisk: DiskResource;
   /** By disk key: virtual machines that use it as a pass-through disk. */
@@ -50,6 +53,16 @@ export const storageFacts: FactTable<StorageFacts> = {
     say: (bound, design) =>
       ofEach(storedPathsIn(bound, design), ({ path, vhd, resolution }) =>
         resolution.kind === 'volume' ? [[resolution.disk.key, vhd ?? path] as const] : [],
+      ),
+  },
+  childrenOfDisk: {
+    about: ['parent='],
+    say: (bound, { cluster }) =>
+      ofEach(machinesIn(bound), ({ vhds }) =>
+        ofEach(vhds, (vhd) => {
+          const found = vhd.values.parent && resolvePath(cluster, vhd.values.parent.text);
+          return found?.kind === 'volume' ? [[found.disk.key, vhd] as const] : [];
+        }),
       ),
   },
   resourcesOfDisk: {

@@ -72,6 +72,7 @@ const rejection = word<Rejection>({
   not_possible_owner: true,
   no_path: true,
   no_network: true,
+  too_few_processors: true,
   memory: true,
   affinity: true,
   already_tried: true,

@@ -46,7 +46,7 @@ export const clusterBlocks = {
         type: 'integer',
         min: 3,
         max: 120,
-        default: { '2008': 5, '2012R2': 10 },
+        default: { '2008': 5, '2012R2': 10, '2019': 20 },
         property: 'SameSubnetThreshold',
         doc: 'Number of heartbeats that a node on the same subnet can miss before it is declared down.',
         source: sources.heartbeats,

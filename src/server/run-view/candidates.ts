@@ -14,6 +14,7 @@ const rejections: Readonly<Record<Rejection, string>> = {
   not_possible_owner: 'rejected: not a possible owner',
   no_path: 'rejected: no path to its disks',
   no_network: 'rejected: lacks a network that it needs',
+  too_few_processors: 'rejected: too few logical processors',
   memory: 'rejected: not enough memory',
   affinity: 'rejected: anti-affinity with a role that runs there',
   already_tried: 'rejected: already tried',

@@ -15,6 +15,7 @@ const reasons: Readonly<Record<Rejection, readonly [one: string, several: string
   not_possible_owner: ['is not a possible owner', 'are not possible owners'],
   no_path: ['has no path to its disks', 'have no path to its disks'],
   no_network: ['lacks a network that it needs', 'lack a network that it needs'],
+  too_few_processors: ['has too few logical processors', 'have too few logical processors'],
   memory: ['does not have enough memory', 'do not have enough memory'],
   affinity: ['has a group of the same anti-affinity class', 'have a group of the same anti-affinity class'],
   already_tried: ['was already tried', 'were already tried'],

@@ -22,6 +22,7 @@ const table: Readonly<Record<CellKind, MoveVerdict>> = {
   affinity: fails('anti-affinity', 'the node has a group of the same anti-affinity class'),
   no_path: fails('no path', 'the node has no path to a disk it needs'),
   no_network: fails('no network', 'the node does not have its network or virtual switch'),
+  too_few_processors: fails('processors', 'the node has too few logical processors'),
   not_possible_owner: fails('not allowed', 'the node is not a possible owner'),
   down: fails('node down', 'the node is down'),
   paused: fails('paused', 'the node is paused'),

@@ -5,17 +5,19 @@ import type { Heartbeat } from '../../model/heartbeats';
 import { quorumSetup } from '../../model/quorum';
 import { listOf } from '../../model/words';
 import type { DetailValue } from '../../run/trace';
+import { retryAfterLostContact } from '../groups/restart-policy';
 import { hasNetworkFaults, inContact } from '../questions/networks';
 import {
   areAllMembersFrozen,
   haveLostContact,
+  isBooting,
   isFailedMember,
   isUp,
   membersUp,
   pairKey,
   waitsToJoin,
 } from '../questions/nodes';
-import { arbitrate, divideIntoSides, mayBeMember, voters, withAllConnected } from '../questions/quorum';
+import { arbitrate, divideIntoSides, mayBeMember, voters, withAllConnected, witnessOwner } from '../questions/quorum';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
@@ -29,7 +31,7 @@ import {
   removeMember,
   terminateRunningGroups,
 } from './node-changes';
-import { formCluster, reportWaiting, stopCluster } from './quorum';
+import { arbitrateWitness, formCluster, reportWaiting, stopCluster } from './quorum';
 import { isDueForQuarantine, keepInQuarantine, keepUnmonitored, loseMembership, quarantine } from './resiliency';
 
 /**
@@ -51,12 +53,22 @@ function reachesCluster(engine: Engine, node: NodeRun): boolean {
   return members.length > 0 && members.every((member) => inContact(engine, node, member));
 }
 
+/** Moves the unmonitored groups off a quarantined node as soon as it can communicate with the cluster again. */
+function releaseUnmonitored(engine: Engine, node: NodeRun, cause: number): void {
+  if (node.excludedAs !== 'quarantined' || node.service !== 'waiting' || !reachesCluster(engine, node)) return;
+  if ([...node.groups].some(({ unmonitored }) => unmonitored))
+    engine.consequences.quarantinedInContact(engine, node, cause);
+}
+
 /**
  * Starts the cluster service of the node: it joins the running cluster, forms the cluster with other nodes, or waits.
  */
 export function joinCluster(engine: Engine, node: NodeRun, cause: number): void {
   engine.outsideChanges += 1;
-  if (keepInQuarantine(engine, node, cause)) return;
+  if (keepInQuarantine(engine, node, cause)) {
+    releaseUnmonitored(engine, node, cause);
+    return;
+  }
   node.service = 'waiting';
   if (!engine.running) {
     formCluster(engine, cause);
@@ -88,7 +100,7 @@ export function joinCluster(engine: Engine, node: NodeRun, cause: number): void 
     noteMembershipChange(engine, left);
   }
   if (isDueForQuarantine(engine, node)) {
-    engine.consequences.quarantinedAtRejoin(engine, node, quarantine(engine, node, cause));
+    engine.consequences.quarantinedInContact(engine, node, quarantine(engine, node, cause));
     return;
   }
   const event = addToMembership(engine, node, cause);
@@ -211,13 +223,32 @@ function regroup(engine: Engine, since: number, heartbeat: Heartbeat, cause: num
   if (!engine.running || areAllMembersFrozen(engine)) return cause;
   const isWitnessDue = engine.witnessLostAt === since;
   if (isWitnessDue) engine.witnessLostAt = undefined;
+  const members = voters(engine);
+  const owner = witnessOwner(engine);
   const dead = removeFailedMembers(engine, since, heartbeat);
   const cut = detectContacts(engine, since) ? resolvePartition(engine, heartbeat, cause) : undefined;
   const last = cut ?? dead;
   if (last === 'stopped') return cause;
   if (last !== undefined || isWitnessDue) noteVoteChange(engine, last ?? cause);
-  if (last !== undefined) noteMembershipChange(engine, last);
-  return last ?? cause;
+  if (last === undefined) return cause;
+  const removed = members.filter(({ member }) => !member);
+  if (owner && removed.includes(owner)) arbitrateWitness(engine, owner, last);
+  planQuarantines(engine, removed, last);
+  noteMembershipChange(engine, last);
+  return last;
+}
+
+/** Quarantines the removed nodes that have left too often, once the others are known to have quorum without them. */
+function planQuarantines(engine: Engine, removed: readonly NodeRun[], cause: number): void {
+  const { formedAt } = engine;
+  schedule(engine, 0, { class: 'quorum' }, () => {
+    if (!engine.running || engine.formedAt !== formedAt) return;
+    for (const node of removed) {
+      const wasStopped = node.powered && node.service === 'stopped' && !isBooting(node);
+      if (!node.member && !wasStopped && isDueForQuarantine(engine, node))
+        quarantine(engine, node, node.lastEvent ?? cause);
+    }
+  });
 }
 
 /** Updates which members cannot communicate. Returns the pairs separated at this instant. */
@@ -262,6 +293,7 @@ function firstMissed(
 function joinWaitingNodes(engine: Engine, cause: number): void {
   for (const node of engine.nodeList) {
     if (waitsToJoin(node) && reachesCluster(engine, node)) joinCluster(engine, node, cause);
+    else releaseUnmonitored(engine, node, cause);
   }
 }
 
@@ -293,6 +325,7 @@ export function reviewContact(engine: Engine, cause: number): void {
   if (before > 0 && engine.lostContacts.size === 0) {
     noteVoteChange(engine, cause);
     noteMembershipChange(engine, cause);
+    retryAfterLostContact(engine, cause);
   }
   joinWaitingNodes(engine, cause);
 }

@@ -2,6 +2,7 @@
  * Quorum: the votes of nodes and witness are counted, again whenever one of them is lost or returns. The cluster stops
  * without a majority and forms again with one.
  */
+import { sayDuration } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
 import { quorumSetup, serverOfShare } from '../../model/quorum';
 import { listOf } from '../../model/words';
@@ -12,6 +13,7 @@ import { inContact } from '../questions/networks';
 import { areAllMembersFrozen, isUp, membersUp, nodesAfter, waitsToJoin } from '../questions/nodes';
 import {
   arbitrate,
+  canAccessWitness,
   countAmong,
   divideIntoSides,
   hasMajority,
@@ -24,10 +26,11 @@ import {
   votesSettings,
 } from '../questions/quorum';
 import type { Arbitration, Side, Tally, VoteCount } from '../questions/quorum';
+import { ruleDetails } from '../rules';
 import type { RuleId } from '../rules';
 import { record, recordState } from '../state/engine';
 import type { Engine } from '../state/engine';
-import { noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
+import { cancel, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import { setUngroupedDisksOnline } from '../storage/disks';
 import { reviewPool } from '../storage/pools';
@@ -68,20 +71,25 @@ function recountText({ forcedQuorum }: Engine, before: Tally, { votes, present, 
   return `The cluster keeps quorum: ${sayVotes(before)}${adjusted}`;
 }
 
+/** Returns the assumption that has decided a count of votes, if one has. */
+function ruleOfCount(engine: Engine, { victim, witness }: VoteCount['counted']): RuleId | undefined {
+  if (victim !== undefined) return 'vote-highest-number';
+  const hasFailed = witness > 0 && engine.witnessFailedAt !== undefined;
+  return hasFailed && quorumSetup(engine.cluster).dynamic ? 'failed-witness-keeps-vote' : undefined;
+}
+
 /** Counts the votes of the remaining nodes, and records the count if it has changed. */
 export function recount(engine: Engine, cause: number, before: Tally): void {
   const { counted, tally } = countAgain(engine, voters(engine));
   const sets = [...votesSettings(engine, counted), ...tallySettings(engine, tally)];
   if (!changesAnything(engine, sets)) return;
-  const rule: RuleId = 'vote-highest-number';
-  // `victim`: a node that loses its vote to make their number odd. Windows picks it at random.
-  const assumption = counted.victim === undefined ? {} : { rule };
+  const rule = ruleOfCount(engine, counted);
   record(engine, {
     kind: 'quorum',
     subject: subjectOf('cluster', engine.cluster.name),
     cause,
     text: recountText(engine, before, tally),
-    details: { votes: before.votes, present: before.present, needed: before.needed, ...assumption },
+    details: { votes: before.votes, present: before.present, needed: before.needed, ...(rule && { rule }) },
     sets,
   });
 }
@@ -113,6 +121,10 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
   engine.running = false;
   engine.forcedQuorum = false;
   engine.witnessLostAt = undefined;
+  // Nodes that form the cluster bring the witness online themselves.
+  cancel(engine.witnessRestart);
+  cancel(engine.witnessArbitration);
+  engine.witnessFailedAt = engine.witnessRestart = engine.witnessArbitration = undefined;
   const subject = subjectOf('cluster', engine.cluster.name);
   const event = record(engine, {
     kind: 'quorum',
@@ -255,11 +267,54 @@ function hasJustLost({ nodeList, lostContacts, now }: Engine): boolean {
   );
 }
 
+/**
+ * Lets the members wait for the witness if they need its vote and have just lost its owner, who would otherwise defend
+ * it (rule `witness-arbitration`).
+ */
+export function arbitrateWitness(engine: Engine, owner: NodeRun, cause: number): void {
+  const { witness } = quorumSetup(engine.cluster);
+  const delay = engine.cluster.profile.witnessArbitrationDelay;
+  const { present, needed } = tallyOf(engine, voters(engine), false);
+  if (witness === undefined || delay === 0 || present >= needed || engine.forcedQuorum) return;
+  cancel(engine.witnessArbitration);
+  engine.witnessArbitration = schedule(engine, delay, { class: 'quorum' }, () => {
+    engine.witnessArbitration = undefined;
+    const event = record(engine, {
+      kind: 'quorum',
+      subject: subjectOf('witness', witness),
+      cause,
+      text: `The cluster has waited ${sayDuration(delay)} to take over the witness ${witness} from ${owner.subject.name}`,
+      details: ruleDetails['witness-arbitration'],
+    });
+    noteMembershipChange(engine, event);
+  });
+}
+
+/** Plans the next restart of a failed witness that members can access again (rule `witness-restart`). */
+function planWitnessRestart(engine: Engine, witness: string, cause: number): void {
+  const { witnessFailedAt, now } = engine;
+  if (witnessFailedAt === undefined || engine.witnessRestart || !canAccessWitness(engine, membersUp(engine))) return;
+  const interval = engine.cluster.profile.witnessRestartInterval;
+  const delay = Math.ceil((now - witnessFailedAt) / interval) * interval + witnessFailedAt - now;
+  const text = `The witness ${witness} can be accessed again, but only votes after its resource is restarted in ${sayDuration(delay)}`;
+  const details = ruleDetails['witness-restart'];
+  const subject = subjectOf('witness', witness);
+  const event = delay === 0 ? cause : record(engine, { kind: 'quorum', subject, cause, text, details });
+  engine.witnessRestart = schedule(engine, delay, { class: 'quorum' }, () => {
+    engine.witnessRestart = undefined;
+    if (!canAccessWitness(engine, membersUp(engine))) return;
+    engine.witnessFailedAt = undefined;
+    reviewWitness(engine, event);
+  });
+}
+
 /** Records whether the members can access the witness, if that has changed and one runs. Returns the event. */
 export function recordWitness(engine: Engine, cause: number): number | undefined {
   const { witness } = quorumSetup(engine.cluster);
   if (witness === undefined || !engine.running || areAllMembersFrozen(engine)) return undefined;
+  planWitnessRestart(engine, witness, cause);
   const to = reachesWitness(engine, membersUp(engine)) ? 'online' : 'failed';
+  if (to === 'failed') engine.witnessFailedAt ??= engine.now;
   if (engine.recorder.state.get('witness', witness, 'state') === to) return undefined;
   if (to === 'online') engine.witnessLostAt = undefined;
   const text = `The witness ${witness} is ${to === 'online' ? 'available again' : 'unavailable'}`;

@@ -33,12 +33,12 @@ const { resiliency_default_period, resiliency_level } = clusterBlocks.cluster.at
  * at once. The cluster cannot tell a power loss from a network failure, and `isolate_on_special_heartbeat` only waits
  * for nodes that announce their isolation (*Virtual Machine Compute Resiliency in Windows Server 2016*).
  */
-function resiliencyPeriod({ cluster }: Engine, group?: GroupRun): number {
+function resiliencyPeriod({ cluster }: Engine, group: GroupRun): number {
   if (!cluster.profile.computeResiliency) return 0;
   const values = cluster.settings?.values;
   if ((values?.resiliency_level ?? resiliency_level.default) !== 'always_isolate') return 0;
   const byCluster = values?.resiliency_default_period ?? resiliency_default_period.default;
-  return group?.part.group.values.resiliency_period ?? byCluster;
+  return group.part.group.values.resiliency_period ?? byCluster;
 }
 
 /**
@@ -136,20 +136,8 @@ function resumeMachines(engine: Engine, group: GroupRun, cause: number): void {
   }
 }
 
-/** Returns how long the node stays isolated, in ms: as long as any of its groups is kept. */
-function isolationTime(engine: Engine, kept: readonly GroupRun[]): number {
-  if (kept.length === 0) return resiliencyPeriod(engine);
-  return Math.max(...kept.map((group) => resiliencyPeriod(engine, group)));
-}
-
-function endOfIsolation(engine: Engine, node: NodeRun, cause: number): void {
-  if (isDueForQuarantine(engine, node)) quarantine(engine, node, cause);
-  else goDown(engine, node, cause, `${node.subject.name} was isolated for too long and stops its cluster service`);
-}
-
 /** Isolates a node: its resilient groups keep running, the others end. Returns the event. */
-function isolate(engine: Engine, node: NodeRun, tally: Tally, cause: number): number {
-  const kept = resilientGroups(engine, node);
+function isolate(engine: Engine, node: NodeRun, kept: readonly GroupRun[], tally: Tally, cause: number): number {
   const others = [...node.groups].filter((group) => !kept.includes(group));
   node.excludedAs = 'isolated';
   setStopping(engine, node, false);
@@ -164,15 +152,16 @@ function isolate(engine: Engine, node: NodeRun, tally: Tally, cause: number): nu
   keepUnmonitored(engine, node, kept, id);
   for (const group of kept) pauseOnBlockStorage(engine, group, group.cause ?? id);
   for (const group of others.toSorted(inFileOrder)) terminateGroup(engine, group, id);
-  node.isolationEnd = schedule(engine, isolationTime(engine, kept), afterGroups(engine), () => {
-    endOfIsolation(engine, node, id);
+  const longest = Math.max(...kept.map((group) => resiliencyPeriod(engine, group)));
+  node.isolationEnd = schedule(engine, longest, afterGroups(engine), () => {
+    goDown(engine, node, id, `${node.subject.name} was isolated for too long and stops its cluster service`);
   });
   return id;
 }
 
 /**
  * Handles a running node that has lost its membership because it cannot communicate with the remaining side. From
- * 2016 on it is isolated and its virtual machines keep running for a while; before, it stops its cluster service.
+ * 2016 on a node with virtual machines is isolated and keeps them for a while; any other stops its cluster service.
  * Returns the last event.
  */
 export function loseMembership(engine: Engine, node: NodeRun, tally: Tally, cause: number): number {
@@ -182,8 +171,8 @@ export function loseMembership(engine: Engine, node: NodeRun, tally: Tally, caus
     return goDown(engine, node, cause, `${node.subject.name} stops its cluster service`);
   }
   node.service = 'waiting';
-  if (resiliencyPeriod(engine) > 0 || resilientGroups(engine, node).length > 0)
-    return isolate(engine, node, tally, cause);
+  const kept = resilientGroups(engine, node);
+  if (kept.length > 0) return isolate(engine, node, kept, tally, cause);
   const text = `${node.subject.name} stops its cluster service: its partition has ${tally.present} of ${tally.votes} votes, ${tally.needed} are needed`;
   return goDown(engine, node, cause, text, { details: { ...tally } });
 }
@@ -283,7 +272,7 @@ export function endQuarantine(engine: Engine, node: NodeRun, cause: number): voi
 /** Keeps a node from joining while its quarantine lasts, also if it was down meanwhile. Returns whether it does. */
 export function keepInQuarantine(engine: Engine, node: NodeRun, cause: number): boolean {
   if (!node.quarantineEnd) return false;
-  if (node.excludedAs === 'quarantined') return true;
+  if (node.excludedAs === 'quarantined' && node.service === 'waiting') return true;
   node.excludedAs = 'quarantined';
   node.service = 'waiting';
   setNodeState(engine, node, 'quarantined', cause, `${node.subject.name} is available again but still quarantined`);

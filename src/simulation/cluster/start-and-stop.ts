@@ -15,7 +15,7 @@ import { beginDrain, continueDrains } from './drain';
 import { joinCluster } from './membership';
 import { dropMember, goDown, refuseOnNode, setNodeState, setStopping, stopHeartbeats } from './node-changes';
 import { formCluster, recount } from './quorum';
-import { clearQuarantine, endQuarantine, isDueForQuarantine, quarantine, resilientGroups } from './resiliency';
+import { clearQuarantine, endQuarantine, resilientGroups } from './resiliency';
 
 /** Switches the node off: what runs there ends now; the others notice by missed heartbeats. */
 export function failNode(engine: Engine, node: NodeRun, cause: number, how = 'loses power'): void {
@@ -30,11 +30,8 @@ export function failNode(engine: Engine, node: NodeRun, cause: number, how = 'lo
   node.powered = false;
   node.service = 'stopped';
   engine.outsideChanges += 1;
-  // A power loss ends the isolation, too.
-  const isDue = node.excludedAs === 'isolated' && isDueForQuarantine(engine, node);
-  const last = isDue ? quarantine(engine, node, cause) : cause;
   if (wasUp) node.groupsAtPowerLoss = resilientGroups(engine, node);
-  const event = goDown(engine, node, last, `${node.subject.name} ${how}`);
+  const event = goDown(engine, node, cause, `${node.subject.name} ${how}`);
   if (!wasUp) {
     noteMembershipChange(engine, event);
     return;

@@ -1,6 +1,6 @@
 /**
- * Failover: after the failure of a resource or a node, a group moves to another node, unless it has reached its failover
- * threshold or no node can take it.
+ * Failover: after the failure of a resource or a node, a group moves to another node that can take it. The failover
+ * threshold limits failovers after the failure of a resource; only a threshold of 0 forbids the others, too.
  */
 import { sayDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
@@ -11,10 +11,13 @@ import { placeOrPreempt, sayPreempted } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
 import { hasReachedFailoverThreshold, startsByItself } from '../questions/groups';
 import { withNode } from '../questions/nodes';
+import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
 import { beginMove } from './ownership';
 import { preemptGroups } from './waiting';
+
+const nodeLossRule: RuleId = 'node-loss-not-counted';
 
 function staysText(group: GroupRun, why: string): string {
   const owner = group.owner ? ` on ${group.owner.subject.name}` : '';
@@ -55,7 +58,7 @@ function stayAtThreshold(engine: Engine, group: GroupRun, trigger: Trigger, caus
   const count = group.part.failoverThreshold;
   const period = sayDuration(group.part.failoverPeriod);
   const text = staysText(group, thresholdText(count, period));
-  const rule = trigger === 'node failure' ? ('crash-counts' as const) : undefined;
+  const rule = trigger === 'node failure' ? nodeLossRule : undefined;
   const placement = { ...beyondThreshold(engine, group, trigger), rule };
   return { moves: false, thresholdReached: true, placement, event: recordStay(engine, group, placement, cause, text) };
 }
@@ -89,22 +92,23 @@ function failoverText(
  */
 export function failOver(engine: Engine, group: GroupRun, trigger: Trigger, cause: number): Failover {
   if (group.owner && trigger === 'resource failure') markTried(group, group.owner);
-  const startsWithCluster = trigger === 'node failure' && group.startsWithCluster;
-  if (!startsWithCluster && hasReachedFailoverThreshold(engine, group))
+  const hasLostNode = trigger === 'node failure';
+  const isAtThreshold = !(hasLostNode && group.startsWithCluster) && hasReachedFailoverThreshold(engine, group);
+  if (isAtThreshold && (!hasLostNode || group.part.failoverThreshold === 0))
     return stayAtThreshold(engine, group, trigger, cause);
   const placement = placeOrPreempt(engine, group, { trigger });
   const { target, preempted } = placement;
   if (!target) {
     const text = staysText(group, 'no other node can host it');
     const all = engine.nodeList.map((node) => rejectionOf(group, placement, node));
-    const rule = all.includes('not_possible_owner') ? ('possible-owners-only' as const) : undefined;
+    const rule = all.includes('not_possible_owner') ? ('possible-owners-only' as const) : placement.rule;
     const event = recordStay(engine, group, { ...placement, rule }, cause, text);
     return { moves: false, thresholdReached: false, placement, event };
   }
   group.lastStay = undefined;
   // After a node failure this is decided already, and an administrator may have ordered the group online since.
-  if (trigger !== 'node failure') applyNoAutoStart(engine, group);
-  const event = recordPlacement(engine, group, placement, {
+  if (!hasLostNode) applyNoAutoStart(engine, group);
+  const event = recordPlacement(engine, group, isAtThreshold ? { ...placement, rule: nodeLossRule } : placement, {
     cause,
     text: failoverText(engine, group, target, preempted),
   });
@@ -112,7 +116,7 @@ export function failOver(engine: Engine, group: GroupRun, trigger: Trigger, caus
   // Back on a node where it has failed, the group goes in a circle: further retries are futile (restart-policy.ts).
   if (group.failedOnAsOf === engine.outsideChanges && group.failedOn.includes(target)) group.returnsToFailed = true;
   markTried(group, target);
-  beginMove(engine, group, target, event, startsWithCluster ? 'placement' : 'failure');
+  beginMove(engine, group, target, event, hasLostNode ? 'placement' : 'failure');
   return { moves: true, thresholdReached: false, placement, event };
 }
 

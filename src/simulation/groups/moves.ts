@@ -41,6 +41,7 @@ const reasons: Readonly<Record<Rejection, string>> = {
   not_possible_owner: 'it is not a possible owner of every resource in the group',
   no_path: 'it has no path to a disk in the group',
   no_network: 'it does not have a network that the group needs',
+  too_few_processors: 'it has fewer logical processors than a virtual machine of the group has virtual ones',
   memory: 'it does not have enough free memory',
   affinity: 'it hosts a group of the same anti-affinity class',
   already_tried: 'it is already the owner',

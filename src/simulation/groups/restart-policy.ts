@@ -10,7 +10,7 @@ import { sayDuration } from '../../model/duration';
 import { couldEverHost, place, recordPlacement } from '../placement/placement';
 import { groupsToPreempt, mayFit, mayPreempt, sayPreempted } from '../placement/preemption';
 import { claimedMb, hasReachedFailoverThreshold, isActive } from '../questions/groups';
-import { availableMb, isOnExcludedNode, withNode } from '../questions/nodes';
+import { availableMb, isOnExcludedNode, isUp, withNode } from '../questions/nodes';
 import { canOwnAndAccess } from '../questions/obstacles';
 import { giveUp, reserveMemoryAgain, terminate, tryAgain } from '../resources/resource';
 import { isNever } from '../rules';
@@ -70,15 +70,30 @@ export function resumeRetry(engine: Engine, resource: ResourceRun, { time_ms, ru
   resource.retry = engine.queue.add(Math.max(time_ms, engine.now), retryRank(resource), run, repetition);
 }
 
+/** Tries a failed resource again, with all its restarts and on all nodes. */
+function beginSeries(engine: Engine, resource: ResourceRun, cause: number): void {
+  resource.restarts.length = 0;
+  resource.group.tried = noNodes;
+  tryAgain(engine, resource, cause);
+}
+
+/** Retries the resources whose groups could not fail over while nodes were out of contact. */
+export function retryAfterLostContact(engine: Engine, cause: number): void {
+  for (const resource of engine.failedWithoutContact) {
+    const { state, halted, group } = resource;
+    if (state === 'failed' && halted === 'given_up' && !group.move && group.owner && isUp(group.owner))
+      beginSeries(engine, resource, cause);
+  }
+  engine.failedWithoutContact.clear();
+}
+
 /** Plans the next series of attempts after the retry period of the resource. */
 function planRetry(engine: Engine, resource: ResourceRun, cause: number): void {
   const period = resource.part.retryPeriod;
   if (isNever(period)) return;
   const retry = (): void => {
-    resource.restarts.length = 0;
     resource.retries += 1;
-    resource.group.tried = noNodes;
-    tryAgain(engine, resource, cause);
+    beginSeries(engine, resource, cause);
   };
   resource.retry = engine.queue.add(
     engine.now + period,
@@ -141,6 +156,8 @@ function failOverOrRetry(engine: Engine, resource: ResourceRun, cause: number): 
   const { target } = failover.placement;
   if (failover.moves && target) noteIgnoredNodes(engine, group, target);
   if (failover.moves) return;
+  if (failover.placement.decision.rejected.some(({ value }) => value === 'isolated'))
+    engine.failedWithoutContact.add(resource);
   if (mustWaitForNode(engine, group, failover))
     queueGroup(engine, group, failover.event, failover.placement.affinityConflict);
   else retryLater(engine, resource, failover.event);

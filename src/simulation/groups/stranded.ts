@@ -14,7 +14,6 @@ import { availableMb, exclusionOf, isUp, takesGroups } from '../questions/nodes'
 import { canOwnAndAccess, suitsProcessors } from '../questions/obstacles';
 import { lacksPool } from '../questions/storage';
 import { giveUp, keepFailed, terminate } from '../resources/resource';
-import { isNever, timings } from '../rules';
 import { record } from '../state/engine';
 import type { Engine } from '../state/engine';
 import { cancel, noteMembershipChange, schedule } from '../state/planning';
@@ -138,26 +137,6 @@ function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
   return true;
 }
 
-/**
- * Plans to place a group again that has reached its failover threshold: at its first retry at which an earlier
- * failover no longer counts.
- */
-function placeAgainLater(engine: Engine, group: GroupRun, cause: number): void {
-  const { failoverPeriod, failoverThreshold } = group.part;
-  const counted = group.failovers.at(-failoverThreshold);
-  const root = group.resources.find(({ wanted, part }) => wanted && part.providers.length === 0);
-  const period = root?.part.retryPeriod ?? timings.never;
-  const isPlanned = group.nextPlacement !== undefined && !group.nextPlacement.cancelled;
-  if (isPlanned || failoverThreshold === 0 || counted === undefined || isNever(period)) return;
-  group.cause = cause;
-  const left = Math.max(0, counted + failoverPeriod - engine.now);
-  const delay = (Math.floor(left / period) + 1) * period;
-  group.nextPlacement = schedule(engine, delay, { class: 'timer', group: group.part.position }, () => {
-    group.nextPlacement = undefined;
-    if (group.stranded) engine.consequences.waitEnded(engine);
-  });
-}
-
 /** Starts the group on a preferred owner after the cluster has formed again. This is not a failover. */
 function startOnPreferred(engine: Engine, group: GroupRun, home: NodeRun, cause: number): void {
   const text = `Group ${group.subject.name} starts on ${home.subject.name}, a more preferred owner`;
@@ -188,11 +167,10 @@ export function placeStrandedGroups(engine: Engine, event?: number): void {
       restartOnOwner(engine, group, cause);
       continue;
     }
-    if (group.owner?.member) continue;
+    if (group.owner?.member || engine.witnessArbitration) continue;
     const failover = failOver(engine, group, 'node failure', cause);
     if (failover.moves) cancel(group.nextPlacement);
     else queueOrFail(engine, group, failover);
-    if (failover.thresholdReached) placeAgainLater(engine, group, failover.event);
   }
 }
 

@@ -3,7 +3,7 @@ import { machineMb } from '../../model/memory';
 import { networksBySwitch, ofClients } from '../../model/switches';
 import { firstLostNetwork, hasNetworkFaults } from '../questions/networks';
 import { freeMb, isUp, uncommittedMb } from '../questions/nodes';
-import { memoryObstacle } from '../questions/obstacles';
+import { memoryObstacle, processorsObstacle } from '../questions/obstacles';
 import { lostLocalDisk } from '../questions/storage';
 import { timings } from '../rules';
 import { record, recordRefusal } from '../state/engine';
@@ -147,9 +147,9 @@ export function stopLocalMachine(engine: Engine, local: LocalMachine, cause: num
  * Reports if the host lacks memory for the virtual machine beside those that run there or will. Returns whether it has
  * enough.
  */
-function checkMemory(engine: Engine, { run, host }: LocalMachine, cause: number | null): boolean {
+function checkCapacity(engine: Engine, { run, host }: LocalMachine, cause: number | null): boolean {
   const free = isUp(host) ? Math.min(freeMb(host), uncommittedMb(host)) : freeMb(host);
-  const obstacle = memoryObstacle(host, machineMb(run.machine), Math.max(free, 0));
+  const obstacle = processorsObstacle(run.machine, host) ?? memoryObstacle(host, machineMb(run.machine), Math.max(free, 0));
   if (!obstacle) return true;
   const { reason, text, details } = obstacle;
   record(engine, {
@@ -163,17 +163,17 @@ function checkMemory(engine: Engine, { run, host }: LocalMachine, cause: number 
   return false;
 }
 
-/** Reports the virtual machines that should run at the start and are off for lack of memory. */
-export function reportMissingMemory(engine: Engine): void {
+/** Reports the virtual machines that should run at the start and are off for lack of memory or processors. */
+export function reportMissingCapacity(engine: Engine): void {
   for (const local of engine.localMachines)
-    if (local.wanted && !local.active && local.host.powered) checkMemory(engine, local, null);
+    if (local.wanted && !local.active && local.host.powered) checkCapacity(engine, local, null);
 }
 
-/** Starts or restores a virtual machine outside any group on its host, if that has enough memory. */
+/** Starts or restores a virtual machine outside any group on its host, if that has enough memory and processors. */
 export function startLocalMachine(engine: Engine, local: LocalMachine, cause: number | null): void {
   if (local.active || !local.wanted || local.host.shuttingDown) return;
   local.lacksDisk = lostLocalDisk(engine, local) !== undefined;
-  if (local.lacksDisk || !checkMemory(engine, local, cause)) return;
+  if (local.lacksDisk || !checkCapacity(engine, local, cause)) return;
   local.active = true;
   const { run, saved } = local;
   local.saved = false;

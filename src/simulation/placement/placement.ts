@@ -120,7 +120,9 @@ export function place(engine: Engine, group: GroupRun, request: PlacementRequest
     neededMb: engine.cluster.profile.placement === 'ranked' ? neededMb(group) : undefined,
     others: 'ranked_lower',
   };
-  return { decision, target, rule, lackingMemory, affinityConflict: isEnforced && withRival.length > 0 };
+  const affinityConflict = isEnforced && withRival.length > 0;
+  const assumed = group.part.owners.lackingProcessors.size > 0 ? 'enough-processors' : rule;
+  return { decision, target, rule: assumed, lackingMemory, affinityConflict };
 }
 
 /** Returns why a node cannot take the group in a placement that was just made; undefined if it can. */

@@ -2,7 +2,9 @@
  * Questions about starts and moves: what prevents a node from taking a group, a resource from coming online there, or
  * a virtual machine from moving there live.
  */
-import { processorDifference } from '../../model/processors';
+import type { VirtualMachine } from '../../model/elements';
+import { lacksProcessors, processorDifference } from '../../model/processors';
+import { countOf } from '../../model/words';
 import type { ForNode } from '../../run/placements';
 import type { DetailValue, Rejection } from '../../run/trace';
 import { ruleDetails } from '../rules';
@@ -109,12 +111,26 @@ export function reachingShares(engine: Engine, group: GroupRun, candidates: Cand
 export interface Obstacle {
   readonly text: string;
   /** The reason as a placement would give it, or the kind of obstacle. */
-  readonly reason: 'health' | 'network' | 'not_possible_owner' | 'no_path' | 'disk' | 'file' | 'processor' | 'memory';
+  readonly reason: 'health' | 'network' | 'not_possible_owner' | 'no_path' | 'disk' | 'file' | 'processor' | 'too_few_processors' | 'memory';
   readonly details?: Readonly<Record<string, DetailValue>>;
+}
+
+/** Returns an obstacle if the node has fewer logical processors than the virtual machine has virtual ones. */
+export function processorsObstacle(machine: VirtualMachine | undefined, { node }: NodeRun): Obstacle | undefined {
+  if (!machine || !lacksProcessors(node, machine)) return undefined;
+  return {
+    reason: 'too_few_processors',
+    text: `${node.name} has ${countOf(node.values.processors ?? 0, 'logical processor')}, but ${machine.name} needs ${machine.values.processors}`,
+    details: ruleDetails['enough-processors'],
+  };
 }
 
 function ownerObstacle({ group }: ResourceRun, node: NodeRun): Obstacle | undefined {
   if (group.part.mayOwn[node.position] === 1) return undefined;
+  for (const { machine, startsOnline } of group.part.machines) {
+    const obstacle = startsOnline ? processorsObstacle(machine, node) : undefined;
+    if (obstacle) return obstacle;
+  }
   const { name } = node.subject;
   const isPossible = group.part.owners.keys.has(node.node.key);
   return {
@@ -215,6 +231,7 @@ export function obstacleOf(engine: Engine, resource: ResourceRun, node: NodeRun)
     fileObstacle(engine, resource, node) ??
     addressObstacle(engine, resource, node) ??
     savedStateObstacle(resource, node) ??
+    processorsObstacle(resource.part.machine, node) ??
     (resource.part.machine && memoryObstacle(node, resource.part.memoryMb, freeMb(node)))
   );
 }
@@ -242,6 +259,8 @@ export function obstacleBesidesMemory(
   }
   for (const { state, part } of group.resources) {
     if (state !== 'online') continue;
+    const tooFew = processorsObstacle(part.machine, to);
+    if (tooFew) return { text: tooFew.text };
     if (part.disk && !hasPath(engine, to, part.disk))
       return { text: `${to.subject.name} has no path to disk ${part.subject.name}` };
     const file = missingFile(engine, part, to);

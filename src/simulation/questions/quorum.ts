@@ -124,12 +124,17 @@ function hostOfShare({ cluster, resources, localMachines }: Engine, witness: str
   );
 }
 
+/** Checks whether the witness works for any of the nodes: one can access it, and its resource is not failed. */
+export function reachesWitness(engine: Engine, nodes: readonly NodeRun[]): boolean {
+  return engine.witnessFailedAt === undefined && canAccessWitness(engine, nodes);
+}
+
 /**
  * Checks whether any of the nodes can access the witness; false if there is none. Only a disk witness has a copy of the
  * configuration: with another one, a node that has missed a change of the votes cannot form the cluster (*Event ID
  * 1561, Cluster Service Startup*).
  */
-export function reachesWitness(engine: Engine, nodes: readonly NodeRun[]): boolean {
+export function canAccessWitness(engine: Engine, nodes: readonly NodeRun[]): boolean {
   const { witness, disk, dynamic } = quorumSetup(engine.cluster);
   if (witness === undefined || engine.faults.witness || engine.faults.witnessServer) return false;
   if (disk !== undefined) return nodes.some((node) => node.powered && canUse(engine, node, diskOf(engine, disk)));
@@ -223,7 +228,8 @@ export function wouldBreakQuorum(engine: Engine, node: NodeRun): boolean {
   return others.length === 0 || !wouldHaveQuorum(engine, others);
 }
 
-function witnessOwner(engine: Engine): NodeRun | undefined {
+/** Returns the node that owns the witness: that of its disk, or of the core group. */
+export function witnessOwner(engine: Engine): NodeRun | undefined {
   const { disk } = quorumSetup(engine.cluster);
   return disk === undefined ? engine.coreOwner : engine.ungroupedDisks.find(({ key }) => key === disk)?.owner;
 }

@@ -6,6 +6,7 @@ import { fitted } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
+import { lacksProcessors } from '../../model/processors';
 import { createRecorder } from '../../run/recorder';
 import type { OnEvent, Recorder } from '../../run/recorder';
 import type { Present } from '../../run/state';
@@ -250,7 +251,7 @@ function localMachines(
         run,
         host,
         wanted,
-        active: wanted && host.powered && hasMemory(host, machine),
+        active: wanted && host.powered && !lacksProcessors(host.node, machine) && hasMemory(host, machine),
         saved,
         lacksDisk: false,
         starting: undefined,

@@ -137,6 +137,7 @@ const obstaclesOfOneNode: ReadonlySet<Obstacle['reason']> = new Set<Obstacle['re
   'memory',
   'no_path',
   'not_possible_owner',
+  'too_few_processors',
 ]);
 
 /** Starts the group on its owner. Returns the problem if not all of it can run; without `failed` resources, it waits. */

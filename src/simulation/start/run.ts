@@ -16,7 +16,7 @@ import { retryLater } from '../groups/restart-policy';
 import { placeStrandedGroups } from '../groups/stranded';
 import { placeWaitingGroups, waitingSettings } from '../groups/waiting';
 import { nlbRun, nlbSettings } from '../guests/nlb-cluster';
-import { reportMissingMemory } from '../machines/unclustered';
+import { reportMissingCapacity } from '../machines/unclustered';
 import { updateReservation } from '../placement/reservations';
 import { derivedState } from '../questions/groups';
 import { lostLocalDisk } from '../questions/storage';
@@ -105,7 +105,7 @@ function startCluster(
   const engine = buildEngine(cluster, shared, { ...start, serves });
   applyStart(engine, start);
   for (const event of start.initialEvents) engine.recorder.record(0, { ...event, cause: null });
-  reportMissingMemory(engine);
+  reportMissingCapacity(engine);
   for (const problem of start.problems) reportProblem(engine, problem);
   if (start.problems.length > 0) placeAtOnce(engine);
   return engine;

@@ -82,6 +82,11 @@ export class Engine {
   readonly lostContacts = new Map<string, LostContact>();
   /** When the witness was lost together with members, ms. Its vote counts until these are removed. */
   witnessLostAt: number | undefined = undefined;
+  /** Since when the resource of the witness has been failed, ms, and its planned restart if that can succeed. */
+  witnessFailedAt: number | undefined = undefined;
+  witnessRestart: Task | undefined = undefined;
+  /** Planned end of the wait for a witness whose owner was lost. Nothing fails over before it. */
+  witnessArbitration: Task | undefined = undefined;
   /** The last event given to `noteContactChange`, while its task is planned. */
   contactChanged: number | undefined = undefined;
   /** The task of `noteVoteChange` is planned. Groups take no steps before it. */
@@ -114,6 +119,8 @@ export class Engine {
   // Groups that wait, without such a field.
   /** They wait until the groups in their `starts_after` are online. */
   readonly groupsAwaitingOthers = new Set<GroupRun>();
+  /** Failed resources whose group could not fail over because its node had lost contact with another. */
+  readonly failedWithoutContact = new Set<ResourceRun>();
   /** They could not fail back to these preferred owners, and try again with `retryWaitingGroups`. */
   readonly blockedFailbacks = new Map<GroupRun, readonly NodeRun[]>();
   /** They return to a node that was drained and resumed with failback. */

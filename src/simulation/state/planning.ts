@@ -191,7 +191,7 @@ export interface Consequences {
   readonly nodeJoined: NodeReaction;
   /** A member takes groups again. */
   readonly nodeAvailable: NodeReaction;
-  readonly quarantinedAtRejoin: NodeReaction;
+  readonly quarantinedInContact: NodeReaction;
   readonly quarantineEnded: NodeReaction;
 }
 

@@ -163,7 +163,7 @@ export interface GroupRun {
   startsWithCluster: boolean;
   /** The `formedAt` of the engine for which it has waited for its preferred owner. */
   ownerWaitStart: number | undefined;
-  /** Planned search for a node: after that wait, or once the failover threshold allows it. */
+  /** Planned search for a node after that wait. */
   nextPlacement: Task | undefined;
   /** The last report that it stays on its node, so that this is not repeated. */
   lastStay: Stay | undefined;
@@ -229,7 +229,7 @@ export interface Reservation {
 }
 
 /**
- * Why a group moves: after a failure, to a node that was named in an order, or because the cluster selected the node
+ * Why a group moves: after a resource failure, to a node that was named in an order, or because the cluster selected the node
  * for another reason.
  */
 export type MoveReason = 'failure' | 'order' | 'placement';
@@ -240,7 +240,7 @@ export interface Move {
   readonly cause: number;
   /** Groups that are preempted for it first. */
   readonly preempts: readonly GroupRun[];
-  /** A move after a failure counts for the failover threshold once it is finished. */
+  /** A move after a resource failure counts for the failover threshold once it is finished. */
   readonly reason: MoveReason;
 }
 

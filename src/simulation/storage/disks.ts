@@ -103,9 +103,9 @@ export function moveUngroupedDisks(engine: Engine, cause: number): void {
   const counts = countVolumes(engine);
   for (const disk of engine.ungroupedDisks) {
     const { owner } = disk;
-    // A failed owner keeps the disk until it is removed from the membership.
-    const keepsOwner =
-      owner && (isUp(owner) ? canUse(engine, owner, disk.part) : engine.running && isFailedMember(owner));
+    // A failed owner keeps the disk until it is removed from the membership, and the others have the witness.
+    const isUndecided = owner && engine.running && (isFailedMember(owner) || engine.witnessArbitration !== undefined);
+    const keepsOwner = owner && (isUp(owner) ? canUse(engine, owner, disk.part) : isUndecided);
     if (keepsOwner) continue;
     const next = nextOwner(engine, disk, counts);
     if (next && next !== disk.owner) moveUngroupedDisk(engine, disk, next, counts, cause);

@@ -10,6 +10,7 @@ import { machineMb } from '../../model/memory';
 import { isConnected } from '../../model/networks';
 import { possibleOwners, shouldRun } from '../../model/owners';
 import { sharedDisksOf } from '../../model/shares';
+import { nodesLackingProcessors } from '../../model/start';
 import { networkOfAddress } from '../../model/subnets';
 import { networksBySwitch, unpluggedFinder } from '../../model/switches';
 import type { SubjectNumbers } from '../../run/state';
@@ -82,7 +83,7 @@ export class GroupPart {
     const owners =
       unplugged.size === 0
         ? possible
-        : ownersAmong(lookups.nodes, possible.keys, new Set([...possible.unplugged, ...unplugged]));
+        : ownersAmong(lookups.nodes, { ...possible, unplugged: new Set([...possible.unplugged, ...unplugged]) });
     this.machines = fitted(this.parts.filter(({ machine }) => machine !== undefined));
     this.priority = priorities[priority];
     this.failoverPeriod = failover_period;
@@ -254,32 +255,39 @@ interface Owners {
   readonly keys: ReadonlySet<string>;
   /** Keys of the nodes without a virtual switch or network that it needs. */
   readonly unplugged: ReadonlySet<string>;
+  /** Keys of the nodes with too few processors for a virtual machine that should run. */
+  readonly lackingProcessors: ReadonlySet<string>;
   /** By the position of the node: 1 if it may own the group and has what its virtual machines need. */
   readonly byPosition: Uint8Array;
 }
 
-function ownersAmong(nodes: readonly ClusterNode[], keys: ReadonlySet<string>, unplugged = noNodeKeys): Owners {
-  return {
-    keys,
-    unplugged,
-    byPosition: Uint8Array.from(nodes, ({ key }) => (keys.has(key) && !unplugged.has(key) ? 1 : 0)),
-  };
+function ownersAmong(
+  nodes: readonly ClusterNode[],
+  { keys, unplugged, lackingProcessors }: Omit<Owners, 'byPosition'>,
+): Owners {
+  const mayOwn = ({ key }: ClusterNode): boolean => keys.has(key) && !unplugged.has(key) && !lackingProcessors.has(key);
+  return { keys, unplugged, lackingProcessors, byPosition: Uint8Array.from(nodes, (node) => (mayOwn(node) ? 1 : 0)) };
+}
+
+function keysOf(nodes: readonly ClusterNode[]): ReadonlySet<string> {
+  return nodes.length === 0 ? noNodeKeys : new Set(nodes.map(({ key }) => key));
 }
 
 /** Returns a function that finds the nodes that may own a group. Groups with the same nodes share them. */
 export function ownersFinder(cluster: Cluster, nodes: readonly ClusterNode[]): (group: Group) => Owners {
-  const all = new Set(nodes.map(({ key }) => key));
-  const anyOwner = ownersAmong(nodes, all);
+  const all = keysOf(nodes);
+  const anyOwner = ownersAmong(nodes, { keys: all, unplugged: noNodeKeys, lackingProcessors: noNodeKeys });
   const known = new Map<string, Owners>();
   const unpluggedFrom = unpluggedFinder(cluster, nodes);
   return (group) => {
     const isRestricted = group.resources.some(({ values }) => values.possible_owners !== undefined);
     const unplugged = unpluggedFrom(group);
+    const lackingProcessors = keysOf(nodesLackingProcessors(nodes, group));
     if (isRestricted)
-      return ownersAmong(nodes, new Set(possibleOwners(cluster, group).map(({ key }) => key)), unplugged);
-    if (unplugged.size === 0) return anyOwner;
-    const name = [...unplugged].join('\n');
-    const owners = known.get(name) ?? ownersAmong(nodes, all, unplugged);
+      return ownersAmong(nodes, { keys: keysOf(possibleOwners(cluster, group)), unplugged, lackingProcessors });
+    if (unplugged.size + lackingProcessors.size === 0) return anyOwner;
+    const name = JSON.stringify([[...unplugged], [...lackingProcessors]]);
+    const owners = known.get(name) ?? ownersAmong(nodes, { keys: all, unplugged, lackingProcessors });
     known.set(name, owners);
     return owners;
   };

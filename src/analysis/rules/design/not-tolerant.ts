@@ -20,6 +20,7 @@ const areasOf: Partial<Record<Why, readonly string[]>> = {
   disk: ['storage', 'configuration'],
   no_path: ['storage'],
   no_network: ['network'],
+  too_few_processors: ['vm'],
   cut_off: ['network'],
   affinity: ['affinity'],
   memory: ['capacity'],

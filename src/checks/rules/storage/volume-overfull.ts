@@ -1,6 +1,7 @@
 import { writeSize } from '../../../language/schema/units';
 import { ofEach } from '../../../model/each';
-import type { Disk, Vhd } from '../../../model/elements';
+import type { Disk } from '../../../model/elements';
+import type { PathValue } from '../../../model/values';
 import { disksIn } from '../../names/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { valueOf } from '../../names/written';
@@ -20,14 +21,30 @@ export const volumeOverfull: DeclarationRule = {
     ),
 };
 
-function overfull({ facts }: Checked, disk: Disk): readonly Found[] {
+/** A file on a disk, with its maximum size in bytes. */
+interface StoredFile {
+  readonly path: PathValue;
+  readonly size: number | undefined;
+  readonly isFixed: boolean;
+}
+
+/** Returns the files on a disk. A parent that is not declared itself can be as large as its differencing disk. */
+function filesOn({ facts }: Checked, { key }: Disk): readonly StoredFile[] {
+  const parents = ofEach(facts.childrenOfDisk(key), ({ values: { parent, size } }) =>
+    parent ? [{ path: parent, size, isFixed: false }] : [],
+  );
+  const declared = facts.storedOnDisk(key).filter((one) => 'values' in one);
+  return [...parents, ...declared.map(({ path, values }) => ({ path, size: values.size, isFixed: values.kind === 'fixed' }))];
+}
+
+function overfull(design: Checked, disk: Disk): readonly Found[] {
   const { size } = disk.values;
   if (size === undefined) return [];
-  const stored = facts.storedOnDisk(disk.key).filter((one) => 'values' in one);
+  const stored = filesOn(design, disk);
   // Files that two virtual machines share are counted twice here. Usually there is enough space anyway.
   if (sizeOf(stored) <= size) return [];
   const vhds = [...new Map(stored.map((vhd) => [vhd.path.text.toLowerCase(), vhd])).values()];
-  const fixed = vhds.filter(({ values }) => values.kind === 'fixed');
+  const fixed = vhds.filter(({ isFixed }) => isFixed);
   const taken = sizeOf(fixed);
   const most = sizeOf(vhds);
   const place = valueOf(disk, 'size');
@@ -40,19 +57,19 @@ function overfull({ facts }: Checked, disk: Disk): readonly Found[] {
   return [{ message, place, related: largest(vhds), severity: 'info' }];
 }
 
-function sizeOf(vhds: readonly Vhd[]): number {
-  return vhds.reduce((sum, { values }) => sum + (values.size ?? 0), 0);
+function sizeOf(vhds: readonly StoredFile[]): number {
+  return vhds.reduce((sum, { size }) => sum + (size ?? 0), 0);
 }
 
 /** Maximum number of files to list with a finding. */
 const mostShown = 10;
 
-function largest(vhds: readonly Vhd[]): NonNullable<Found['related']> {
+function largest(vhds: readonly StoredFile[]): NonNullable<Found['related']> {
   return vhds
-    .toSorted((one, other) => (other.values.size ?? 0) - (one.values.size ?? 0))
+    .toSorted((one, other) => (other.size ?? 0) - (one.size ?? 0))
     .slice(0, mostShown)
-    .map(({ path, values }) => ({
+    .map(({ path, size }) => ({
       place: path.place,
-      message: `${path.text} has ${values.size === undefined ? 'no declared size' : writeSize(values.size)}.`,
+      message: `${path.text} has ${size === undefined ? 'no declared size' : writeSize(size)}.`,
     }));
 }

@@ -1,0 +1,29 @@
+import type { Network } from '../../../model/elements';
+import { carriesHeartbeats } from '../../../model/networks';
+import { isSameSubnet } from '../../../model/subnets';
+import { valueOf } from '../../names/written';
+import type { DesignRule } from '../../rule';
+
+/** Finds networks with the subnet of an earlier one: the cluster makes one network of them. */
+export const sameSubnet: DesignRule = {
+  code: 'network/same-subnet',
+  severity: 'warning',
+  checkAll: ({ cluster: { networks } }) =>
+    networks.all.flatMap((network, index) => {
+      const first = networks.all.slice(0, index).find((other) => areOnePath(other, network));
+      if (!first) return [];
+      return [
+        {
+          message: `${network.name} has the same subnet as ${first.name}: the cluster treats them as one network and uses only one adapter of each node, so they are a single path. Use another subnet, or declare one network.`,
+          place: valueOf(network, 'subnet'),
+          related: [{ place: valueOf(first, 'subnet'), message: `The subnet of ${first.name} is declared here.` }],
+        },
+      ];
+    }),
+};
+
+/** Several iSCSI adapters can share a subnet: the cluster does not use them. */
+function areOnePath(one: Network, other: Network): boolean {
+  const isUsed = carriesHeartbeats(one) || carriesHeartbeats(other);
+  return isUsed && isSameSubnet(one.values.subnet ?? '', other.values.subnet ?? '');
+}

@@ -1,0 +1,50 @@
+import { ofEach, together } from '../../../model/each';
+import { isVirtualMachine } from '../../../model/elements';
+import type { ClusterNode, VirtualMachine } from '../../../model/elements';
+import { possibleOwners } from '../../../model/owners';
+import { lacksProcessors } from '../../../model/processors';
+import { shortListOf } from '../../../model/words';
+import { anyKey } from '../../facts/said';
+import { looseMachinesIn, ofResources } from '../../names/elements';
+import { valueOf } from '../../names/written';
+import type { DeclarationRule, Found } from '../../rule';
+
+/** Finds virtual machines with more virtual processors than a node that may run them has logical ones. */
+export const tooManyProcessors: DeclarationRule = {
+  code: 'vm/too-many-processors',
+  severity: 'warning',
+  about: ['processors='],
+  check: (bound, { cluster, facts }) => {
+    // Most virtual machines fit on every node, and need not be checked again when a node changes.
+    const fewest = Math.min(...facts.logicalProcessors(anyKey));
+    return together(
+      ofResources(bound, isVirtualMachine, (machine, group) =>
+        machine.values.processors > fewest ? onNodes(machine, possibleOwners(cluster, group)) : [],
+      ),
+      ofEach(looseMachinesIn(bound), (machine) => {
+        const host = machine.values.processors > fewest ? cluster.nodes.get(machine.values.host?.key) : undefined;
+        return host ? onNodes(machine, [host]) : [];
+      }),
+    );
+  },
+};
+
+/** Maximum number of nodes to name in a finding. */
+const mostShown = 4;
+
+function onNodes(machine: VirtualMachine, nodes: readonly ClusterNode[]): readonly Found[] {
+  const tooSmall = nodes.filter((node) => lacksProcessors(node, machine));
+  if (tooSmall.length === 0) return [];
+  const names = tooSmall.map(({ name }) => name);
+  const fewest = Math.min(...tooSmall.map(({ values }) => values.processors ?? 0));
+  return [
+    {
+      message: `${machine.name} has ${machine.values.processors} virtual processors, more than the logical processors of ${shortListOf(names, mostShown)}: it cannot start there. Give it at most ${fewest}.`,
+      place: valueOf(machine, 'processors'),
+      related: tooSmall.slice(0, mostShown).map((node) => ({
+        place: valueOf(node, 'processors'),
+        message: `The processors of ${node.name} are declared here.`,
+      })),
+    },
+  ];
+}
