@@ -19,7 +19,15 @@ const subnets =
   'network LAN { subnet = "10.0.0.0/24" }\nnetwork Six { subnet = "fd00:a::/64" }\nnetwork DMZ { subnet = "10.0.9.0/24" }\n';
 const addressOf = (text: string): string => `${fabric}${subnets}group G { ip_address I { ${text} } }\n`;
 
+const twoSubnets = (one: string, other: string, role = 'cluster'): string =>
+  `${fabric}network A { role = ${role}  subnet = ${one} }\nnetwork B { role = ${role}  subnet = ${other} }\n`;
+const sameSubnet = 'network/same-subnet';
+
 const rows: readonly Row[] = [
+  { code: sameSubnet, what: 'one subnet, written differently', text: twoSubnets('"fd00::/64"', '«"FD00:0::/64"»'), says: ['B has the same subnet as A'] },
+  { code: sameSubnet, what: 'not for another subnet', text: twoSubnets('"10.0.0.0/24"', '"10.0.1.0/24"') },
+  { code: sameSubnet, what: 'not for another prefix length', text: twoSubnets('"10.0.0.0/24"', '"10.0.0.0/16"') },
+  { code: sameSubnet, what: 'not if the cluster uses neither', text: twoSubnets('"10.0.0.0/24"', '"10.0.0.0/24"', 'none') },
   {
     code: outside,
     what: 'in the subnet of another network',

@@ -152,6 +152,17 @@ const rows: readonly Row[] = [
   },
   {
     code: 'storage/volume-overfull',
+    what: 'the parent of a checkpoint takes space, too',
+    text: `${sized('', '«120GB»')}virtual_machine X { memory = 1GB  vhd "F:\\x.avhd" { kind = differencing  parent = "F:\\x.vhd"  size = 10GB } }\n`,
+    says: ['can grow to 130GB'],
+  },
+  {
+    code: 'storage/volume-overfull',
+    what: 'a parent that is declared itself counts once',
+    text: `${sized('', '120GB')}virtual_machine X { memory = 1GB  vhd "F:\\x.avhd" { kind = differencing  parent = "F:\\vm1\\os.vhd"  size = 10GB } }\n`,
+  },
+  {
+    code: 'storage/volume-overfull',
     what: 'a file that two virtual machines use counts once',
     text: `${sized('', '110GB')}virtual_machine X { memory = 1GB  vhd "F:\\vm1\\OS.vhd" { size = 60GB } }\n`,
   },

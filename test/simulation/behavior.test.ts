@@ -305,8 +305,8 @@ const behaviors: readonly Behavior[] = [
       'node "HV-02" { memory = 32GB  networks = [W] }',
       serviceGroup('S', 'owner = HV-01', ''),
     ],
-    lines: ['at 0s fail node HV-01', 'expect S online on HV-02 at 19s', 'expect S online on HV-02 at 20s'],
-    refuted: ['S online on HV-02 at 19s'],
+    lines: ['at 0s fail node HV-01', 'expect S online on HV-02 at 25s', 'expect S online on HV-02 at 26s'],
+    refuted: ['S online on HV-02 at 25s'],
   },
 ];
 

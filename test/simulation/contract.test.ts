@@ -205,6 +205,10 @@ describe('rules of our own', () => {
     ['beats-from-the-fault', two, ['0s fail node HV-02']],
     ['regroup-keeps-who-hears-most', four, ['0s partition [HV-01] from [HV-04]']],
     ['witness-race', twoOnShare, ['0s partition [HV-01] from [HV-02]']],
+    ['witness-arbitration', twoOnShare, ['0s fail node HV-01']],
+    ['failed-witness-keeps-vote', twoOnShare, ['0s fail witness']],
+    ['witness-restart', twoOnShare, ['0s fail witness', '1m repair witness']],
+    ['enough-processors', [headOf({ nodes: 2, version: '2022', each: ['', 'processors = 2'] }), machineGroup({ name: 'V', group: 'owner = HV-01', machine: 'processors = 4' })].join('\n'), ['0s fail node HV-01']],
     ['vote-highest-number', four, ['0s fail node HV-01', '1m fail node HV-02']],
     [
       'pool-spares',
@@ -249,7 +253,7 @@ describe('rules of our own', () => {
     ['volumes-spread', [headOf({ nodes: 3, version: '2022' }), ...volumes].join('\n'), ['0s fail node HV-01']],
     ['preempt-lowest-first', crowded, ['0s fail node HV-01']],
     [
-      'crash-counts',
+      'node-loss-not-counted',
       [two, serviceGroup('S', 'owner = HV-01  failover_threshold = 0', '')].join('\n'),
       ['0s fail node HV-01'],
     ],

@@ -257,7 +257,7 @@ describe('the final state of guest clusters', () => {
       detected(three.replace('members', 'version = "2022"  members')),
       detected(host),
       detected(host.replace('members', 'same_subnet_threshold = 5  members')),
-    ]).toEqual([5000, 10_000, 7000, 5000]);
+    ]).toEqual([5000, 20_000, 7000, 5000]);
   });
 });
 

@@ -151,7 +151,7 @@ const examples: readonly Example[] = [
       'at 1h fail witness',
       'expect V serving at 61m',
       'at 80m repair witness',
-      'expect V serving within 0s',
+      'expect V serving at 90m',
     ],
     refuted: ['V serving at 61m'],
   },

@@ -73,7 +73,7 @@ describe('dynamic quorum', () => {
 
   it('two nodes with a witness keep quorum when one is down, with two of three votes', () => {
     const cluster = clusterOf(headOf({ version: '2012R2', nodes: 2, quorum: share }));
-    const run = runOf(cluster, ['0s fail node HV-01']);
+    const run = runOf(cluster, ['0s fail node HV-02']);
     expect(finalOf(cluster, run).cluster).toBe('running');
     const counted = run.events.filter(({ kind }) => kind === 'quorum').map(({ text }) => text);
     expect(counted).toEqual([expect.stringContaining('2 of 3 votes are present')]);

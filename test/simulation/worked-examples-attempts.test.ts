@@ -52,7 +52,7 @@ const examples: readonly Example[] = [
     lines: [
       'at 0s crash virtual_machine K',
       'at 1m crash virtual_machine K',
-      'expect L online on HV-01 at 30m',
+      'expect L online on HV-01 at 10m',
       'expect K online on HV-01 at 2h',
     ],
   },
@@ -99,14 +99,14 @@ describe('worked examples of new series of attempts', () => {
     },
   );
 
-  it('a group that never fails over is tried every hour, and the run ends', () => {
+  it('a group that never fails over is tried every 10 minutes, and the run ends', () => {
     const design = designOf({
       version: '2022',
       nodes: 2,
       groups: [service('S', 'owner = HV-01  failover_threshold = 0')],
     });
     const { bounded, end_ms, waiting } = runOf(clusterOf(design), ['0s fail resource S permanently']);
-    expect([bounded, end_ms < 3 * 3_600_000, waiting]).toEqual([false, true, ['S is restarted every 1 h']]);
+    expect([bounded, end_ms < 3_600_000, waiting]).toEqual([false, true, ['S is restarted every 10 min']]);
   });
 
   it.each(['2008', '2008R2'])(

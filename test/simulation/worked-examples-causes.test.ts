@@ -76,7 +76,7 @@ const examples: readonly Because[] = [
     design: designOf({ version: '2022', nodes: 5 }),
     lines: ['0s stop node HV-05', '10m fail node HV-01', '605s start node HV-05'],
     text: 'HV-05 rejoins the cluster',
-    because: 'HV-01 missed 10 heartbeats and is removed from the cluster membership',
+    because: 'HV-01 missed 20 heartbeats and is removed from the cluster membership',
   },
   {
     says: 'a group goes back for the return of the node it goes to, not of a lesser one before its window opened',

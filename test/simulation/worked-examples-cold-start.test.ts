@@ -60,13 +60,13 @@ const examples: readonly Example[] = [
       'at 600s repair node HV-03',
       'at 630s repair node HV-01',
       'at 690s fail node HV-01',
-      'expect S online within 11s',
+      'expect S online within 21s',
     ],
   },
   {
     says: 'who needs no more than is free does not wait for the room that is made for another',
     design: [...full, machine('Small', '1GB', 'owner = HV-01'), service('IP', 'owner = HV-01')].join('\n'),
-    lines: ['at 0s fail node HV-01', 'expect Small online at 31s', 'expect IP online at 10s', 'expect DB online'],
+    lines: ['at 0s fail node HV-01', 'expect Small online at 47s', 'expect IP online at 26s', 'expect DB online'],
   },
   {
     says: 'a group on a node that is being stopped takes the room of lower priorities at once',

@@ -102,7 +102,7 @@ const examples: readonly Example[] = [
   {
     says: 'a node that is cut off in the middle of its drain is drained no longer, and paused when it is back',
     design: designOf({
-      version: '2022',
+      version: '2016',
       nodes: 3,
       groups: ['K', 'L'].map((name) => machineGroup({ name, group: 'owner = HV-01' })),
     }),

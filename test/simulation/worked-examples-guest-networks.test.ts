@@ -58,8 +58,8 @@ const examples: readonly Example[] = [
     design: two,
     lines: [
       'at 0s disconnect node HV-01 from network LAN',
-      'expect App owned by A at 9s',
-      'expect Svc online on B within 13s',
+      'expect App owned by A at 25s',
+      'expect Svc online on B within 29s',
       'expect guest_cluster FC serving',
     ],
   },

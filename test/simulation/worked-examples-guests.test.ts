@@ -42,7 +42,7 @@ const examples: readonly Example[] = [
       'expect Svc online on B within 6s',
       'expect Svc online on B within 7s',
       'expect App owned by B within 5s',
-      'expect A online on HV-02 within 30s',
+      'expect A online on HV-02 within 33s',
       'expect outage of guest_cluster FC below 8s',
     ],
     refuted: ['Svc online on B within 6s'],

@@ -174,7 +174,7 @@ const examples: readonly Example[] = [
   },
   {
     says: 'an isolated node that was to be stopped and is not any more is isolated still',
-    design: designOf({ version: '2019', nodes: 3 }),
+    design: designOf({ version: '2016', nodes: 3, groups: [machineGroup({ name: 'V', group: 'owner = HV-02' })] }),
     lines: [
       'at 0s isolate node HV-02',
       'at 1s stop node HV-02',
@@ -207,13 +207,12 @@ describe('worked examples of what is interrupted', () => {
     checkExample(example);
   });
 
-  it('9.1: a guest that is isolated with its host is gone with its machine', () => {
+  it('9.1: a guest that is cut off with its host stops its cluster service', () => {
     const onShares = guestDesign({ version: '2022', hosts: [1, 2, 3] }).replace('"SAN" { }', '"SAN" { kind = smb }');
     const run = runOf(clusterOf(onShares), ['0s isolate node HV-01', '1m fail node HV-01'], 120_000);
     const told = run.events.filter(({ kind, subject }) => kind === 'node' && subject.name === 'A');
     expect(told.map(({ time_ms, to }) => [time_ms, to])).toEqual([
-      [10_000, 'isolated'],
-      [60_000, 'down'],
+      [20_000, 'down'],
     ]);
   });
 });

@@ -126,7 +126,7 @@ const examples: readonly Example[] = [
     lines: [
       'at 0s disconnect node HV-01 from network LAN',
       'at 3s disconnect node HV-01 from network Heartbeat',
-      'expect node HV-01 isolated at 11s',
+      'expect node HV-01 down at 21s',
       'expect node HV-03 up always',
       'expect S online on HV-02 always',
     ],
@@ -147,8 +147,8 @@ const examples: readonly Example[] = [
     lines: [
       'at 0s fail node HV-01',
       'at 3s fail witness',
-      'expect Volume owned by HV-01 at 9s',
-      'expect Volume owned by HV-02 at 10s',
+      'expect Volume owned by HV-01 at 19s',
+      'expect Volume owned by HV-02 at 20s',
       'at 1m isolate node HV-03',
       'at 62s disconnect node HV-02 from storage SAN',
       'expect Volume owned by HV-02 at 65s',

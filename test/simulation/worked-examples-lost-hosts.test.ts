@@ -29,20 +29,20 @@ const flapping = (verb: 'fail' | 'isolate' | 'stop', times: number): readonly st
 
 const examples: readonly Example[] = [
   {
-    says: '2012 R2 fails a host without power over when it is missed',
+    says: '2012 R2 fails a host without power over when it is missed and the witness is taken over',
     design: two('2012R2'),
-    ...startsAfter(10),
+    ...startsAfter(16),
   },
   ...['2016', '2019', '2022', '2025'].map((version) => ({
     says: `${version} leaves its machines unmonitored for four minutes first`,
     design: two(version),
-    ...startsAfter(250),
+    ...startsAfter(version === '2016' ? 250 : 260),
   })),
   ...[
-    ['resiliency_default_period = 10s', 20],
-    ['resiliency_default_period = 0s', 10],
-    ['resiliency_level = isolate_on_special_heartbeat', 10],
-    ['resiliency_level = always_isolate', 250],
+    ['resiliency_default_period = 10s', 30],
+    ['resiliency_default_period = 0s', 26],
+    ['resiliency_level = isolate_on_special_heartbeat', 26],
+    ['resiliency_level = always_isolate', 260],
   ].map(([cluster, seconds]) => ({
     says: `with ${String(cluster)} it takes ${String(seconds)} s`,
     design: two('2022', String(cluster)),
@@ -51,7 +51,7 @@ const examples: readonly Example[] = [
   {
     says: 'a group may have a period of its own',
     design: two('2022', '', machine('V', 'owner = HV-01  resiliency_period = 30s')),
-    ...startsAfter(40),
+    ...startsAfter(50),
   },
   {
     says: 'a host that loses its power and one that loses its networks keep their machines equally long',
@@ -63,7 +63,7 @@ const examples: readonly Example[] = [
     design: two('2022', '', service('S', 'owner = HV-01'), machine()),
     lines: [
       plug,
-      'expect S online on HV-02 within 11s',
+      'expect S online on HV-02 within 27s',
       'at 20m repair node HV-01',
       'at 30m stop node HV-02',
       'expect V online on HV-01 within 3m',
@@ -201,7 +201,8 @@ const quorums: readonly (readonly [
   ['2022', 2, share, ['stop node HV-02', 'fail witness'], false],
   ['2022', 4, share, ['fail node HV-04', 'fail node HV-03', 'fail node HV-02'], true],
   ['2022', 4, share, ['fail node HV-04', 'fail node HV-03', 'fail node HV-02', 'fail witness'], false],
-  ['2022', 4, share, ['fail witness', 'fail node HV-04', 'fail node HV-03', 'fail node HV-02'], true],
+  ['2022', 4, share, ['fail witness', 'fail node HV-04', 'fail node HV-03'], true],
+  ['2022', 4, share, ['fail witness', 'fail node HV-04', 'fail node HV-03', 'fail node HV-02'], false],
   [
     '2022',
     4,
@@ -233,7 +234,8 @@ const served: readonly (readonly [server: string, losses: readonly string[], run
   ['V', ['crash virtual_machine V', 'fail node HV-02'], true],
   // The side that runs the machine has the witness.
   ['V', ['partition [HV-01] from [HV-02]'], true],
-  ['V', ['stop node HV-01'], true],
+  // The witness is saved with its virtual machine, and the other node has one of three votes.
+  ['V', ['stop node HV-01'], false],
   ['V', ['stop virtual_machine V', 'fail node HV-01'], false],
 ];
 

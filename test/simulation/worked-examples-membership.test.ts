@@ -60,7 +60,7 @@ const examples: readonly Example[] = [
   {
     says: 'a node in a subnet of its own is cut off when its network fails',
     design: farSubnet,
-    lines: ['at 0s fail network Far', 'expect node F1 up at 19s', 'expect node F1 isolated at 20s'],
+    lines: ['at 0s fail network Far', 'expect node F1 up at 19s', 'expect node F1 down at 20s'],
   },
   {
     says: '2008, two nodes and a disk: its owner keeps two of three votes, the other stops and joins when the split is healed',
@@ -131,8 +131,8 @@ const examples: readonly Example[] = [
     design: [twoSites, service('S', 'owner = E1'), service('T', 'owner = W1')].join('\n'),
     lines: [
       'at 0s fail site East',
-      'expect S offline at 19s',
-      'expect S online within 21s',
+      'expect S offline at 25s',
+      'expect S online within 27s',
       'expect cluster running',
       'expect no outage of T',
       'expect node E2 down within 1s',

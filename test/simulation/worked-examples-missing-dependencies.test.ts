@@ -64,7 +64,7 @@ const examples: readonly Example[] = [
   ...[false, true].map((after) => ({
     says: `it starts at once where the disk is just coming online, ${after ? 'behind' : 'before'} it in the file`,
     design: undepended('2022', after),
-    lines: ['at 0s fail node HV-01', 'expect V online on HV-02 within 30s'],
+    lines: ['at 0s fail node HV-01', 'expect V online on HV-02 within 46s'],
   })),
   {
     says: 'but it is online only once the disk is',

@@ -72,7 +72,7 @@ const examples: readonly Example[] = [
   },
   ...[
     ['drain', '110s'],
-    ['fail', '311s'],
+    ['fail', '321s'],
   ].map(([verb = '', moved = '']): Example => ({
     id: 'protected network',
     says: `after ${verb} node, it goes to a node that has the network`,

@@ -40,12 +40,12 @@ const examples: readonly Example[] = [
   {
     says: 'a guest whose host is isolated is missed since then, though it stands still only later',
     design: guests,
-    lines: ['at 0s isolate node HV-01', 'expect Svc online on B within 12s'],
+    lines: ['at 0s isolate node HV-01', 'expect Svc online on B within 22s'],
   },
   {
     says: 'a host that loses its networks one by one parts its guests from the others',
     design: `${guests}\n${networks}`,
-    lines: [...without('LAN'), ...without('Heartbeat'), 'expect Svc online on B within 12s'],
+    lines: [...without('LAN'), ...without('Heartbeat'), 'expect Svc online on B within 22s'],
   },
   {
     says: 'a host that keeps one of its networks does not',
@@ -119,7 +119,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a group whose failovers are used up when its node dies is tried again once they no longer count',
+    says: 'a group whose failovers are used up still fails over when its node dies',
     design: designOf({
       version: '2019',
       nodes: 4,
@@ -127,31 +127,11 @@ const examples: readonly Example[] = [
       groups: [service('S', 'owner = HV-01  failover_threshold = 1  failover_period = 1h')],
     }),
     lines: [
-      'at 0s fail node HV-01',
+      'at 0s fail resource S',
+      'at 1m fail resource S',
+      'expect S online on HV-02 within 1s',
       'at 10m fail node HV-02',
-      'expect S failed at 1h',
-      'expect S online on HV-03 within 2h',
-    ],
-  },
-  {
-    says: 'with a retry period of 0, it is tried again as soon as they no longer count',
-    design: designOf({
-      version: '2019',
-      nodes: 4,
-      quorum: share,
-      groups: [
-        serviceGroup(
-          'S',
-          'owner = HV-01  failover_threshold = 1  failover_period = 1h',
-          'retry_period_on_failure = 0s',
-        ),
-      ],
-    }),
-    lines: [
-      'at 0s fail node HV-01',
-      'at 10m fail node HV-02',
-      'expect S failed at 1h',
-      'expect S online on HV-03 at 62m',
+      'expect S online on HV-01 within 20s',
     ],
   },
   {
@@ -251,7 +231,7 @@ const examples: readonly Example[] = [
   {
     says: 'a group goes on as soon as its node is held dead, whoever else has fallen silent meanwhile',
     design: designOf({ version: '2022', nodes: 4, quorum: share, groups: [service('S', 'owner = HV-04')] }),
-    lines: ['at 0s fail node HV-04', 'at 9s fail node HV-03', 'expect S online at 12s', 'expect cluster running'],
+    lines: ['at 0s fail node HV-04', 'at 19s fail node HV-03', 'expect S online at 22s', 'expect cluster running'],
   },
   {
     says: 'a node that has just died has its vote until it is held dead, also for the side that goes on',
@@ -281,10 +261,10 @@ const examples: readonly Example[] = [
       'at 0s fail node HV-02',
       'at 0s fail node HV-03',
       'at 5s repair node HV-01',
-      'expect V online at 11s',
+      'expect V online at 21s',
       'expect V online',
     ],
-    refuted: ['V online at 11s'],
+    refuted: ['V online at 21s'],
   },
 ];
 

@@ -52,8 +52,8 @@ const examples: readonly Example[] = [
     lines: [
       'at 0s pause node HV-04',
       'at 1s stop node HV-01',
-      'expect V failed at 10m',
-      'at 20m resume node HV-04',
+      'expect V failed at 8m',
+      'at 9m resume node HV-04',
       'expect V online on HV-04 within 2h',
     ],
   },

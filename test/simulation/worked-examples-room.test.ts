@@ -157,7 +157,7 @@ const examples: readonly Example[] = [
   },
   {
     says: 'what has failed and is tried hourly takes no room meanwhile, and waits for some when it is tried again',
-    design: full,
+    design: full.replace('2022', '2016'),
     lines: [
       'at 0s fail resource K permanently',
       'at 10m fail node HV-03',

@@ -46,10 +46,10 @@ const examples: readonly Example[] = [
       'at 1m fail disk CSV',
       'at 65s repair disk CSV',
       'at 2m repair resource Svc',
-      'expect Svc online at 59m',
-      'expect Svc online at 61m',
+      'expect Svc online at 9m',
+      'expect Svc online at 11m',
     ],
-    refuted: ['Svc online at 59m'],
+    refuted: ['Svc online at 9m'],
   },
   {
     says: 'so it is in a member that stood still alone',
@@ -90,15 +90,17 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'one that fails meanwhile is missed then, and votes are counted without it',
+    says: 'one that fails meanwhile is missed then, so that the loss of a member stops the cluster',
     design: guests,
     lines: [
       'at 0s fail disk CSV',
       'at 5s fail disk GW',
       'at 10s repair disk CSV',
       'at 1m save virtual_machine B',
+      'expect guest_cluster FC serving at 59s',
       'expect guest_cluster FC serving at 2m',
     ],
+    refuted: ['guest_cluster FC serving at 2m'],
   },
   {
     says: 'one that failed at the instant at which all came to stand still lends nobody its vote',

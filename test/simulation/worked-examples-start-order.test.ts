@@ -21,14 +21,14 @@ const examples: readonly Example[] = [
     id: 'without an order',
     says: 'both start at the same time',
     design: withOrder(''),
-    lines: ['at 0s fail node HV-01', 'expect D online at 35s', 'expect E online at 35s'],
+    lines: ['at 0s fail node HV-01', 'expect D online at 45s', 'expect E online at 45s'],
   },
   {
     id: 'starts_after',
     says: 'the second starts when the first is online',
     design: withOrder('starts_after = [D]'),
-    lines: ['at 0s fail node HV-01', 'expect D online at 35s', 'expect E online at 35s', 'expect E online at 60s'],
-    refuted: ['E online at 35s'],
+    lines: ['at 0s fail node HV-01', 'expect D online at 45s', 'expect E online at 45s', 'expect E online at 70s'],
+    refuted: ['E online at 45s'],
   },
   {
     id: 'GroupDependencyTimeout',

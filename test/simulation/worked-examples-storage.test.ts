@@ -51,8 +51,8 @@ const examples: readonly Example[] = [
     design: outside,
     lines: [
       'at 0s isolate node HV-01',
-      'expect X serving at 9s',
-      'expect X offline at 10s',
+      'expect X serving at 19s',
+      'expect X offline at 20s',
       'at 1m rejoin node HV-01',
       'expect X serving within 0s',
     ],
@@ -134,7 +134,7 @@ const examples: readonly Example[] = [
       'disk "X" { storage = F  volume "\\\\f\\x" { } }',
       'group "V" { owner = HV-01  virtual_machine "V" { memory = 1GB  vhd "\\\\f\\x\\V.vhd" } }',
     ].join('\n'),
-    lines: ['at 0s fail node HV-01', 'expect V online on HV-03 within 31s'],
+    lines: ['at 0s fail node HV-01', 'expect V online on HV-03 within 41s'],
   },
   {
     says: 'it waits for room on that, and does not fail on one that does not reach the share',

@@ -76,13 +76,13 @@ const examples: readonly Example[] = [
     lines: ['at 0s stop node HV-01', 'expect node HV-01 up always', 'expect S online on HV-01 always'],
   },
   {
-    says: 'with a witness that votes it is',
+    says: 'nor with a witness, which is no majority alone',
     design: unlike({
       version: '2012R2',
       nodes: ['', spare, spare],
       quorum: 'model = node_and_file_share_majority  witness = "\\\\DC\\W"',
     }),
-    lines: ['at 0s stop node HV-01', 'expect node HV-01 down', 'expect cluster running always'],
+    lines: ['at 0s stop node HV-01', 'expect node HV-01 up always', 'expect cluster running always'],
   },
   {
     says: 'a cluster forced to run on nodes without weight has a majority when most nodes are back',

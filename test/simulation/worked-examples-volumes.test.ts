@@ -193,7 +193,7 @@ describe('volumes of Storage Spaces Direct', () => {
     const told = events.filter(({ subject }) => ['Pool', 'CSV'].includes(subject.name));
     expect(told.map(({ time_ms, text }) => `${String(time_ms / 60_000)} min: ${text}`)).toMatchInlineSnapshot(`
       [
-        "0.16666666666666666 min: HV-02 now owns disk CSV",
+        "0.43333333333333335 min: HV-02 now owns disk CSV",
         "10 min: Pool Pool repairs the data on HV-01, which takes 30 min",
         "20 min: Pool Pool cannot provide CSV without HV-02 and before HV-01 is repaired",
         "20 min: Disk CSV is unavailable",

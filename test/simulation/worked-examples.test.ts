@@ -229,15 +229,15 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'from 2016 on a node is removed after ten seconds without contact, and its groups move',
+    says: 'from 2019 on a node is removed after 20 seconds, and its groups move when the witness is taken over',
     design: [headOf({ nodes: 2, version: '2022' }), serviceGroup('S', 'owner = HV-01', '')].join('\n'),
     lines: [
       'at 0s fail node HV-01',
-      'expect S offline at 9s',
-      'expect S online on HV-02 at 10s',
-      'expect S online on HV-02 at 9s',
+      'expect S offline at 25s',
+      'expect S online on HV-02 at 26s',
+      'expect S online on HV-02 at 25s',
     ],
-    refuted: ['S online on HV-02 at 9s'],
+    refuted: ['S online on HV-02 at 25s'],
   },
   {
     says: 'two machines on two volumes of one disk move together',

@@ -65,6 +65,7 @@ function earliestKind(event: TraceEvent, previous: TraceEvent | undefined, actio
   const { kind, to, time_ms } = event;
   if (kind === 'placement' || to === 'online_pending' || isOwnerChange(event)) return 'moves';
   if (time_ms <= action_ms) return 'action';
+  if (event.details?.['rule'] === 'witness-arbitration') return 'detected';
   const isLate = time_ms - (previous?.time_ms ?? 0) >= minWait_ms;
   return isLate && kind !== 'membership' && to !== 'failed' ? 'waits' : 'detected';
 }

@@ -79,7 +79,9 @@ function timeOf(run: Run, id: number): number {
 }
 
 function waitBefore(run: Run, phase: Phase): string {
-  return sayDuration(timeOf(run, phase.first) - timeOf(run, phase.first - 1));
+  // A resiliency period counts from its cause, whatever has happened since.
+  const cause = awaitedNode(run, phase.first) === undefined ? undefined : run.events[phase.first - 1]?.cause;
+  return sayDuration(timeOf(run, phase.first) - timeOf(run, cause ?? phase.first - 1));
 }
 
 /** Says which services lose their clients at the time of the phase; undefined if none does. */

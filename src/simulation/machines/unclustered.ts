@@ -144,8 +144,8 @@ export function stopLocalMachine(engine: Engine, local: LocalMachine, cause: num
 }
 
 /**
- * Reports if the host lacks memory for the virtual machine beside those that run there or will. Returns whether it has
- * enough.
+ * Reports if the host lacks processors for the virtual machine, or memory beside those that run there or will. Returns
+ * whether it has enough.
  */
 function checkCapacity(engine: Engine, { run, host }: LocalMachine, cause: number | null): boolean {
   const free = isUp(host) ? Math.min(freeMb(host), uncommittedMb(host)) : freeMb(host);
