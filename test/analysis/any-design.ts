@@ -113,7 +113,8 @@ function textOf(design: Parameters): string {
     const memory = `memory = ${machine.memory}GB`;
     if (!machine.isClustered) return `virtual_machine ${name} { host = ${owner}  ${memory} }`;
     const extra =
-      { pinned: `possible_owners = [${owner}]`, workload: `workload App${at} { }` }[machine.extra] ?? supported(machine.extra);
+      { pinned: `possible_owners = [${owner}]`, workload: `workload App${at} { }` }[machine.extra] ??
+      supported(machine.extra);
     const isFirstClustered = at > 0 && machines[0]?.isClustered === true;
     const group = machine.group.includes('starts_after') && !isFirstClustered ? '' : supported(machine.group);
     return [

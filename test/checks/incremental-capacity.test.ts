@@ -22,12 +22,11 @@ const first = `${sharedVolume({ HostA: node, HostB: node, HostC: 'memory = 40GB'
   {
     owner: 'HostB',
     memory: '2GB',
-    processors: 30,
     group: apart,
     machine: ['guest_os = "Ubuntu"'],
   },
 )}${group('WEB-2', { group: ['preferred_owners = [HostB, HostA]', ...apart] })}
-virtual_machine OLD { memory = 4GB  host = HostA  vhd "C:\\VMs\\old.vhd" }
+virtual_machine OLD { memory = 4GB  processors = 30  host = HostA  vhd "C:\\VMs\\old.vhd" }
 guest_cluster FC { members = [DNS-1, DNS-2]  quorum { model = node_and_file_share_majority  witness = "\\\\OLD\\W" } }
 nlb_cluster Web { members = [WEB-1] }
 affinity_rule R { kind = different_node  groups = [WEB-1, DNS-1] }

@@ -39,10 +39,31 @@ const generations = (one: string, other: string, text = good, mark = true): stri
 const withProcessors = (text: string): string => `${fabric}node Small { memory = 32GB  processors = 2 }\n${text}\n`;
 
 const rows: readonly Row[] = [
-  { code: 'vm/too-many-processors', what: 'more than a possible owner has', text: withProcessors('group V { virtual_machine V { memory = 1GB  processors = «3» } }'), says: ['V has 3 virtual processors, more than the logical processors of Small', 'at most 2'] },
-  { code: 'vm/too-many-processors', what: 'more than its host has', text: withProcessors('virtual_machine V { host = Small  memory = 1GB  processors = «3» }') },
-  { code: 'vm/too-many-processors', what: 'not as many as it has', text: withProcessors('group V { virtual_machine V { memory = 1GB  processors = 2 } }') },
-  { code: 'vm/too-many-processors', what: 'not if that node cannot own it', text: withProcessors('group V { virtual_machine V { memory = 1GB  processors = 3  possible_owners = [HV-01, HV-02] } }') },
+  {
+    code: 'vm/too-many-processors',
+    what: 'more than a possible owner has',
+    text: withProcessors('group V { virtual_machine V { memory = 1GB  processors = «3» } }'),
+    says: [
+      'V has 3 virtual processors, more than the logical processors of Small: it cannot start there. Give it at most 2.',
+    ],
+  },
+  {
+    code: 'vm/too-many-processors',
+    what: 'more than its host has',
+    text: withProcessors('virtual_machine V { host = Small  memory = 1GB  processors = «3» }'),
+  },
+  {
+    code: 'vm/too-many-processors',
+    what: 'not as many as it has',
+    text: withProcessors('group V { virtual_machine V { memory = 1GB  processors = 2 } }'),
+  },
+  {
+    code: 'vm/too-many-processors',
+    what: 'not if that node cannot own it',
+    text: withProcessors(
+      'group V { virtual_machine V { memory = 1GB  processors = 3  possible_owners = [HV-01, HV-02] } }',
+    ),
+  },
   {
     code: 'vm/processor-generations',
     what: 'on nodes of different generations',

@@ -24,10 +24,19 @@ const twoSubnets = (one: string, other: string, role = 'cluster'): string =>
 const sameSubnet = 'network/same-subnet';
 
 const rows: readonly Row[] = [
-  { code: sameSubnet, what: 'one subnet, written differently', text: twoSubnets('"fd00::/64"', '«"FD00:0::/64"»'), says: ['B has the same subnet as A'] },
+  {
+    code: sameSubnet,
+    what: 'one subnet, written differently',
+    text: twoSubnets('"fd00::/64"', '«"FD00:0::/64"»'),
+    says: ['B has the same subnet as A'],
+  },
   { code: sameSubnet, what: 'not for another subnet', text: twoSubnets('"10.0.0.0/24"', '"10.0.1.0/24"') },
   { code: sameSubnet, what: 'not for another prefix length', text: twoSubnets('"10.0.0.0/24"', '"10.0.0.0/16"') },
-  { code: sameSubnet, what: 'not if the cluster uses neither', text: twoSubnets('"10.0.0.0/24"', '"10.0.0.0/24"', 'none') },
+  {
+    code: sameSubnet,
+    what: 'not if the cluster uses neither',
+    text: twoSubnets('"10.0.0.0/24"', '"10.0.0.0/24"', 'none') + 'network LAN { }\n',
+  },
   {
     code: outside,
     what: 'in the subnet of another network',

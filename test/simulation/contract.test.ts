@@ -208,7 +208,14 @@ describe('rules of our own', () => {
     ['witness-arbitration', twoOnShare, ['0s fail node HV-01']],
     ['failed-witness-keeps-vote', twoOnShare, ['0s fail witness']],
     ['witness-restart', twoOnShare, ['0s fail witness', '1m repair witness']],
-    ['enough-processors', [headOf({ nodes: 2, version: '2022', each: ['', 'processors = 2'] }), machineGroup({ name: 'V', group: 'owner = HV-01', machine: 'processors = 4' })].join('\n'), ['0s fail node HV-01']],
+    [
+      'enough-processors',
+      [
+        headOf({ nodes: 2, version: '2022', each: ['', 'processors = 2'] }),
+        machineGroup({ name: 'V', group: 'owner = HV-01', machine: 'processors = 4' }),
+      ].join('\n'),
+      ['0s fail node HV-01'],
+    ],
     ['vote-highest-number', four, ['0s fail node HV-01', '1m fail node HV-02']],
     [
       'pool-spares',

@@ -211,8 +211,6 @@ describe('worked examples of what is interrupted', () => {
     const onShares = guestDesign({ version: '2022', hosts: [1, 2, 3] }).replace('"SAN" { }', '"SAN" { kind = smb }');
     const run = runOf(clusterOf(onShares), ['0s isolate node HV-01', '1m fail node HV-01'], 120_000);
     const told = run.events.filter(({ kind, subject }) => kind === 'node' && subject.name === 'A');
-    expect(told.map(({ time_ms, to }) => [time_ms, to])).toEqual([
-      [20_000, 'down'],
-    ]);
+    expect(told.map(({ time_ms, to }) => [time_ms, to])).toEqual([[20_000, 'down']]);
   });
 });

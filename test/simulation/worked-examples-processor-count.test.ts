@@ -20,7 +20,12 @@ describe('too few logical processors', () => {
     ['a failover passes over the node', exact + group('Large'), ['0s fail node Large'], 'Exact'],
     ['a move to it is refused', exact + group('Large'), ['0s move group VM to Small'], 'Large'],
     ['a group that is declared there starts elsewhere', group('Small'), [], 'Large'],
-    ['a virtual machine that is started there fails over', group('Small', 'state = off'), ['0s start virtual_machine VM'], 'Large'],
+    [
+      'a virtual machine that is started there fails over',
+      group('Small', 'state = off'),
+      ['0s start virtual_machine VM'],
+      'Large',
+    ],
   ])('%s', (_, text, actions, node) => {
     const state = endState(runOf(clusterOf(head + text), actions));
     expect([state.get('group', 'VM', 'owner'), state.get('resource', 'VM', 'state')]).toEqual([node, 'online']);

@@ -71,7 +71,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs test/workbench)', 
       expect(await places()).toEqual(first);
     } while (await next(page));
     expect(labels).toEqual(['Fails', 'Detected', 'Waits', 'Fails over', 'Available']);
-    expect(await textsOf(page, '.outage')).toEqual(['5 min 0.5 s', '5 min 30.5 s', 'none']);
+    expect(await textsOf(page, '.outage')).toEqual(['5 min 10.5 s', '5 min 40.5 s', 'none']);
     await button(page, 'Show Change').first().click();
     expect(await lastOf(page, 'showSaving')).toMatchObject({ saving: 0 });
   });
@@ -100,7 +100,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs test/workbench)', 
     await page.keyboard.type('BUILD-01 fails over');
     await expect.poll(() => textsOf(page, '.events .text')).toEqual(['Group BUILD-01 fails over to LAB-01']);
     await page.locator('.events button').click();
-    await page.getByText('Event 15 of 31, at 4 min 10 s').waitFor();
+    await page.getByText('Event 15 of 31, at 4 min 20 s').waitFor();
     await button(page, /^Causes and changes/).click();
     await button(page, 'LAB-02 loses power').click();
     await expect.poll(() => stepOf(page)).toBe('2');

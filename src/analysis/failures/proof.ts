@@ -185,7 +185,8 @@ export class SurvivalProof {
     const { witness, disk } = quorumSetup(cluster);
     const lacksWitness =
       state.get('witness', witness ?? '', 'state') === 'failed' ||
-      damages.some(({ hasWitness }) => hasWitness) || (disk === undefined && areLost(networks.witness));
+      damages.some(({ hasWitness }) => hasWitness) ||
+      (disk === undefined && areLost(networks.witness));
     const ofWitness = witness === undefined || lacksWitness ? 0 : Number(state.get('witness', witness, 'votes'));
     return sum(left, ({ votes }) => votes) + ofWitness >= Number(state.get('cluster', cluster.name, 'needed'));
   }

@@ -149,7 +149,8 @@ export function stopLocalMachine(engine: Engine, local: LocalMachine, cause: num
  */
 function checkCapacity(engine: Engine, { run, host }: LocalMachine, cause: number | null): boolean {
   const free = isUp(host) ? Math.min(freeMb(host), uncommittedMb(host)) : freeMb(host);
-  const obstacle = processorsObstacle(run.machine, host) ?? memoryObstacle(host, machineMb(run.machine), Math.max(free, 0));
+  const obstacle =
+    processorsObstacle(run.machine, host) ?? memoryObstacle(host, machineMb(run.machine), Math.max(free, 0));
   if (!obstacle) return true;
   const { reason, text, details } = obstacle;
   record(engine, {

@@ -111,7 +111,16 @@ export function reachingShares(engine: Engine, group: GroupRun, candidates: Cand
 export interface Obstacle {
   readonly text: string;
   /** The reason as a placement would give it, or the kind of obstacle. */
-  readonly reason: 'health' | 'network' | 'not_possible_owner' | 'no_path' | 'disk' | 'file' | 'processor' | 'too_few_processors' | 'memory';
+  readonly reason:
+    | 'health'
+    | 'network'
+    | 'not_possible_owner'
+    | 'no_path'
+    | 'disk'
+    | 'file'
+    | 'processor'
+    | 'too_few_processors'
+    | 'memory';
   readonly details?: Readonly<Record<string, DetailValue>>;
 }
 

@@ -67,7 +67,7 @@ describe('expected availability', () => {
     const machine = 'group VM1 { owner = HV1  virtual_machine VM1 { memory = 4GB } }';
     const text = ['cluster C { version = "2022"  quorum { witness = "\\\\FS\\W" } }', ...nodes, machine].join('\n');
     // Both at the same time take the quorum, one after the other do not.
-    expect(causes(estimate(text, ['node']))).toEqual([['HV1', 5.5]]);
+    expect(causes(estimate(text, ['node']))).toEqual([['HV1', 5.7]]);
   });
 
   it('counts a server as failed until its data in a storage pool is repaired', () => {
@@ -99,7 +99,7 @@ describe('expected availability', () => {
   });
 
   it.each<readonly [string, string, string, readonly (readonly [string, number])[]]>([
-    ['a role', 'group VM1 { owner = A  generic_service Share { } }', '', [['A', 0.2]]],
+    ['a role', 'group VM1 { owner = A  generic_service Share { } }', '', [['A', 0.4]]],
     [
       'an assumed hour after the repair for what only an administrator starts',
       'group VM1 { owner = A  priority = no_auto_start  state = online  virtual_machine VM1 { memory = 4GB } }',
@@ -110,7 +110,7 @@ describe('expected availability', () => {
       'the worse of the placement as written and the balanced one',
       'group VM1 { owner = C  virtual_machine VM1 { memory = 24GB } }',
       'group VM2 { owner = C  virtual_machine VM2 { memory = 32GB } }',
-      [['A', 5.5]],
+      [['A', 5.7]],
     ],
   ])('counts %s', (_, group, other, contributions) => {
     const text = `cluster X { version = "2022"  quorum { witness = "\\\\FS\\W" } }

@@ -55,11 +55,11 @@ const lost = 'at 0s fail node HV-01';
 
 describe('a shorter resiliency period', () => {
   it.each<readonly [string, Plan, Tried['rows']]>([
-    ['as installed', { scenario: lost }, [[`${instead} 4 min`, byDefault, 'down for 1 min 41.5 s']]],
+    ['as installed', { scenario: lost }, [[`${instead} 4 min`, byDefault, 'down for 1 min 51.5 s']]],
     [
       'a group has a longer one of its own',
       { group: 'resiliency_period = 6m', scenario: lost },
-      [[`${instead} 6 min, also for V`, byDefault, 'down for 1 min 41.5 s']],
+      [[`${instead} 6 min, also for V`, byDefault, 'down for 1 min 51.5 s']],
     ],
     ...[
       // Nodes in different sites can miss 20 heartbeats, others 10.
@@ -77,7 +77,7 @@ describe('a shorter resiliency period', () => {
     [
       'only a group has a long one',
       { cluster: 'resiliency_default_period = 5s', group: 'resiliency_period = 6m', scenario: lost },
-      [[`${instead} 6 min for V`, 'resiliency_period = 10s', 'down for 1 min 41.5 s']],
+      [[`${instead} 6 min for V`, 'resiliency_period = 10s', 'down for 1 min 51.5 s']],
     ],
     ['it is short already', { cluster: byDefault, scenario: lost }, []],
     ['releases without one', { version: '2012R2', scenario: lost }, []],
@@ -85,7 +85,7 @@ describe('a shorter resiliency period', () => {
     [
       'an expectation comes true with it',
       { scenario: `${lost}\n  expect V online on HV-02 within 2m` },
-      [[`${instead} 4 min`, byDefault, 'down for 1 min 41.5 s, 1 of 1 pass']],
+      [[`${instead} 4 min`, byDefault, 'down for 1 min 51.5 s, 1 of 1 pass']],
     ],
   ])('%s', (_, plan, rows) => {
     expect(triedIn(sites(plan)).rows).toEqual(rows);
@@ -111,7 +111,7 @@ describe('a witness for a guest cluster', () => {
     [
       'it has none',
       '',
-      [['Use a file share witness on another server for SQL', 'witness = "\\\\fileserver\\witness"', 'down for 7 s']],
+      [['Use a file share witness on another server for SQL', 'witness = "\\\\fileserver\\witness"', 'down for 13 s']],
     ],
     ['it has one', 'quorum { witness = "\\\\DC\\SQL" }', []],
   ])('%s', (_, quorum, rows) => {

@@ -47,7 +47,7 @@ const machine =
 /** Kind of object, attribute with its value, and the property that the fix sets. */
 const propertyRows = `
 cluster | same_subnet_delay = 2s | SameSubnetDelay = 2000
-cluster | same_subnet_threshold = 20 | SameSubnetThreshold = 20
+cluster | same_subnet_threshold = 30 | SameSubnetThreshold = 30
 cluster | cross_subnet_delay = 2s | CrossSubnetDelay = 2000
 cluster | cross_subnet_threshold = 30 | CrossSubnetThreshold = 30
 cluster | cross_site_delay = 2s | CrossSiteDelay = 2000

@@ -59,7 +59,7 @@ export function collected(more: Json = {}): Json {
   return {
     Schema: 'hacluster-collected/1',
     Warnings: [],
-    Cluster: { Name: 'HVCL', SameSubnetThreshold: 10 },
+    Cluster: { Name: 'HVCL', SameSubnetThreshold: 20 },
     Quorum: { QuorumType: 'Majority', QuorumResource: 'Cluster Disk 1', ResourceType: 'Physical Disk' },
     Nodes: [node('HV01', 1), node('HV02', 2)],
     Networks: [

@@ -8,7 +8,8 @@ import { historyOf } from '../../../src/run/history';
 import { observedState } from '../../../src/run/observed';
 import { simulate } from '../../../src/simulation/simulate';
 import { example } from '../../server/run-view/support';
-import { actionOf, inputOf, runOf } from '../../simulation/support';
+import { actionOf, headOf, inputOf, machineGroup, runOf } from '../../simulation/support';
+import { clusterOf } from '../../support/design';
 
 const [lab, figure1, campus] = [example('three-node-lab'), example('figure1'), example('sixteen-hosts')];
 const clusters = { lab, figure1, campus };
@@ -22,10 +23,22 @@ describe('the phases of a run', () => {
     const phases = describePhases(lab, runIn('lab', '0s fail node LAB-02'));
     expect(phases.map(({ label, when, headline, sentence }) => [label, when, headline, sentence].join(' | '))).toEqual([
       'Fails | 0 s | LAB-02 fails | LAB-02 loses power. WEB-02 and BUILD-01 stop.',
-      'Detected | 10 s | The heartbeats of LAB-02 are missed | Quorum holds with 2 of 3 votes. LAB-03 takes CSV2.',
+      'Detected | 20 s | The heartbeats of LAB-02 are missed | Quorum holds with 2 of 3 votes. LAB-03 takes CSV2.',
       'Waits | for 4 min | The cluster waits for 4 min | LAB-02 may only have lost its network, but does not return.',
-      'Fails over | 4 min 10 s | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | LAB-02 did not come back within 4 min.',
-      'Available | 5 min 30.5 s | All roles are back after 5 min 30.5 s | For 4 min of that, the cluster waited in case LAB-02 came back.',
+      'Fails over | 4 min 20 s | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | LAB-02 did not come back within 4 min.',
+      'Available | 5 min 40.5 s | All roles are back after 5 min 40.5 s | For 4 min of that, the cluster waited in case LAB-02 came back.',
+    ]);
+  });
+
+  it('count the wait for the witness as part of the detection', () => {
+    const pair = clusterOf(
+      `${headOf({ version: '2022', nodes: 2 })}\n${machineGroup({ name: 'V', group: 'owner = HV-01' })}`,
+    );
+    const phases = describePhases(pair, runOf(pair, ['0s fail node HV-01']));
+    expect(phases.slice(1, 4).map(({ label, when }) => `${label} ${when}`)).toEqual([
+      'Detected 26 s',
+      'Waits for 4 min',
+      'Fails over 4 min 20 s',
     ]);
   });
 
@@ -80,7 +93,7 @@ describe('a fault that is added at the end of a run', () => {
 describe('the rows of the time line', () => {
   // prettier-ignore
   const table: readonly (readonly [Design, actions: string, rows: readonly string[]])[] = [
-    ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online 5 min 0.5 s', 'BUILD-01: online 5 min 30.5 s', '2 others: online none']],
+    ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online 5 min 10.5 s', 'BUILD-01: online 5 min 40.5 s', '2 others: online none']],
     ['lab', '0s fail witness', ['4 roles: online none']],
     ['figure1', '0s fail workload "Order entry"', ['Order entry: failed stays down', '2 roles: online none']],
     ['figure1', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: down', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],

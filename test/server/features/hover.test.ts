@@ -38,7 +38,7 @@ describe('hover says', () => {
       'the default of the release',
       'cluster C { version = "2008" same_subnet¦_threshold = 5 }',
       'same_subnet_threshold',
-      ['Default: 5 for 2008 (5; from 2012R2: 10)', '3 to 120'],
+      ['Default: 5 for 2008 (5; from 2012R2: 10; from 2019: 20)', '3 to 120'],
     ],
     ['that an attribute is required', 'node N { mem¦ory = 1GB }', 'memory', ['Required: yes']],
     ['since when there is one', 'group G { prior¦ity = high }', 'priority', ['from 2012 on']],

@@ -88,14 +88,14 @@ describe('the result of a run', () => {
       pair(database(''), 'at 0s fail node HV-01'),
       false,
       'SQL was unavailable',
-      'SQL was down for 1 min 33.5 s (lost quorum) and A for 1 min 31.5 s. Everything is available again at the end.',
+      'SQL was down for 1 min 39.5 s (lost quorum) and A for 1 min 37.5 s. Everything is available again at the end.',
     ],
     [
       'a guest cluster with a witness fails over',
       pair(database(witness), 'at 0s fail node HV-01'),
       true,
       'SQL failed over',
-      'SQL was down for 7 s and A for 1 min 31.5 s. Everything is available again at the end.',
+      'SQL was down for 13 s and A for 1 min 37.5 s. Everything is available again at the end.',
     ],
     [
       'a guest cluster does not come back',
@@ -109,7 +109,7 @@ describe('the result of a run', () => {
       pair('nlb_cluster Web { members = [A, B]  minimum = 2 }', 'at 0s fail node HV-01'),
       false,
       'Web was unavailable',
-      'Web was down for 1 min 36.5 s (too few hosts) and A for 1 min 31.5 s. Everything is available again at the end.',
+      'Web was down for 1 min 42.5 s (too few hosts) and A for 1 min 37.5 s. Everything is available again at the end.',
     ],
     [
       'a virtual machine is left on its silent host for the resiliency period',

@@ -34,7 +34,10 @@ function filesOn({ facts }: Checked, { key }: Disk): readonly StoredFile[] {
     parent ? [{ path: parent, size, isFixed: false }] : [],
   );
   const declared = facts.storedOnDisk(key).filter((one) => 'values' in one);
-  return [...parents, ...declared.map(({ path, values }) => ({ path, size: values.size, isFixed: values.kind === 'fixed' }))];
+  return [
+    ...parents,
+    ...declared.map(({ path, values }) => ({ path, size: values.size, isFixed: values.kind === 'fixed' })),
+  ];
 }
 
 function overfull(design: Checked, disk: Disk): readonly Found[] {
