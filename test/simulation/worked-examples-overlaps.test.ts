@@ -2,7 +2,7 @@ import { describe, it } from 'vitest';
 import { farmDesign, guestDesign } from './guests-support';
 import { checkExample, designOf, networks, none, onShare, service, share } from './membership-support';
 import type { Example } from './membership-support';
-import { headOf, machineGroup, serviceGroup } from './support';
+import { headOf, machineGroup } from './support';
 
 const onVolume = [
   'disk "CSV" { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\V1" { } }',
