@@ -50,6 +50,12 @@ const rows: readonly Row[] = [
     after: `${fabric}network L { role = cluster_and_client }\n`,
   },
   {
+    code: 'network/role-unsupported',
+    what: 'keeps the network available to clients',
+    before: `${fabric}network H { role = cluster }\nnetwork L { role = client }\n`,
+    after: `${fabric}network H { role = cluster }\nnetwork L { role = cluster_and_client }\n`,
+  },
+  {
     code: 'network/address-outside-subnet',
     what: 'selects the network that contains the address',
     before: `${fabric}network A { subnet = "10.0.0.0/24" }\nnetwork "B 2" { subnet = "10.1.0.0/16" }\ngroup G { ip_address I { address = "10.1.2.3"  network = A } }\n`,

@@ -84,7 +84,9 @@ function formatTime(ms: number): string {
 }
 
 function waitBefore(run: Run, phase: Phase): string {
-  return formatTime(timeOf(run, phase.first) - timeOf(run, phase.first - 1));
+  // A resiliency period counts from its cause, whatever has happened since.
+  const cause = awaitedNode(run, phase.first) === undefined ? undefined : run.events[phase.first - 1]?.cause;
+  return formatTime(timeOf(run, phase.first) - timeOf(run, cause ?? phase.first - 1));
 }
 
 /** Says which services lose their clients at the time of the phase; undefined if none does. */

@@ -9,7 +9,8 @@ import { historyOf } from '../../../src/run/history';
 import { observedState } from '../../../src/run/observed';
 import { simulate } from '../../../src/simulation/simulate';
 import { example } from '../../server/run-view/support';
-import { actionOf, inputOf, runOf } from '../../simulation/support';
+import { actionOf, headOf, inputOf, machineGroup, runOf } from '../../simulation/support';
+import { clusterOf } from '../../support/design';
 
 const [lab, figure1, campus] = [example('three-node-lab'), example('figure1'), example('sixteen-hosts')];
 const clusters = { lab, figure1, campus };
@@ -32,6 +33,18 @@ describe('the phases of a run', () => {
       'Waits | for … | The cluster waits for … | LAB-02 may only have lost its network, but does not return.',
       'Fails over | … | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | LAB-02 did not come back within ….',
       'Available | … | All roles are back after … | For … of that, the cluster waited in case LAB-02 came back.',
+    ]);
+  });
+
+  it('count the wait for the witness as part of the detection', () => {
+    const pair = clusterOf(
+      `${headOf({ version: '2022', nodes: 2 })}\n${machineGroup({ name: 'V', group: 'owner = HV-01' })}`,
+    );
+    const phases = describePhases(pair, runOf(pair, ['0s fail node HV-01']));
+    expect(phases.slice(1, 4).map(({ label, when }) => `${label} ${when}`)).toEqual([
+      'Detected 26 s',
+      'Waits for 4 min',
+      'Fails over 4 min 20 s',
     ]);
   });
 

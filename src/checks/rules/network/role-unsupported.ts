@@ -1,0 +1,23 @@
+import { setAttribute } from '../../edits/attribute';
+import { valueOf } from '../../names/written';
+import type { DesignRule } from '../../rule';
+
+/** Finds networks for clients only, a role that Windows defines but does not support. */
+export const roleUnsupported: DesignRule = {
+  code: 'network/role-unsupported',
+  severity: 'warning',
+  checkAll: ({ cluster }) =>
+    cluster.networks.all
+      .filter(({ values }) => values.role === 'client')
+      .map((network) => ({
+        message: `Windows does not support the role client: a network for clients also carries cluster communication. Give ${network.name} the role cluster_and_client.`,
+        place: valueOf(network, 'role'),
+        fixes: [
+          {
+            title: `Change the role of ${network.name} to cluster_and_client`,
+            preferred: true,
+            edits: [setAttribute(network, 'role', 'cluster_and_client')],
+          },
+        ],
+      })),
+};
