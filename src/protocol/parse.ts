@@ -38,6 +38,7 @@ export function isPosition(value: unknown): value is number {
 
 /** A page of the manual, optionally with a heading. */
 const manualPage = /^[a-z-]+\.md(?:#[a-z-]+)?$/;
+const ruleCode = /^[a-z0-9-]+\/[a-z0-9-]+$/;
 
 function isOptionalText(value: unknown): value is string | undefined {
   return value === undefined || typeof value === 'string';
@@ -84,8 +85,10 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
       const isValid = typeof uri === 'string' && isRange(range) && typeof title === 'string';
       return isValid ? { type, uri, range, title } : undefined;
     }
-    case 'rule':
-      return typeof value['code'] === 'string' ? { type, code: value['code'] } : undefined;
+    case 'rule': {
+      const { code } = value;
+      return typeof code === 'string' && ruleCode.test(code) ? { type, code } : undefined;
+    }
     case 'manual': {
       const { page } = value;
       return typeof page === 'string' && manualPage.test(page) ? { type, page } : undefined;

@@ -73,6 +73,11 @@ const cases: Readonly<Record<string, Case>> = {
     to: group(`${address}  network_name AG1_SQLLSN { computer_name = "SQLLSN"  depends_on = IP }`),
     after: [parameters('AG1_SQLLSN'), 'DnsName=SQLLSN Name=SQLLSN'],
   },
+  'another name of a listener': {
+    from: group(`${address}  network_name N { computer_name = "OLD"  depends_on = IP }`),
+    to: group(`${address}  network_name N { computer_name = "NEW"  depends_on = IP }`),
+    after: [parameters('N'), 'DnsName=NEW Name=NEW'],
+  },
   'an application': {
     from: '',
     to: group('generic_application App { command_line = "C:\\My Apps\\app.exe /in D:\\data" }'),
@@ -174,13 +179,52 @@ const collected: Readonly<Record<string, Case>> = {
   },
 };
 
+const lun = 'storage SAN { kind = fibre_channel }\ndisk D { storage = SAN  size = 1TB  volume "G:" }\n';
+const onLun = (name: string): string => machine(name, `vhd "G:\\${name}\\os.vhdx" { size = 1GB }`);
+const resourceX = "(Get-ClusterResource -Name 'Virtual Machine X')";
+
+/** What the design only implies: the build script leaves it as it is, and says so. */
+const implied: Readonly<Record<string, Case>> = {
+  'the dependencies of a virtual machine when another one joins its group': {
+    from: lun + group(`${onLun('X')}  generic_service S`),
+    to: lun + group(`${onLun('X')}  ${onLun('Y')}  generic_service S`),
+    before: `${resourceX}.Dependency = '([S])'`,
+    after: [`${resourceX}.Dependency`, '([S])'],
+    message: /the dependencies of Virtual Machine X are not/,
+  },
+  'a disk in Available Storage': {
+    from: lun + group(machine('X')),
+    to: lun + group(onLun('X')),
+    after: ['(Get-ClusterResource -Name D).OwnerGroup', 'Available Storage'],
+    message: /disk D is not in group G/,
+  },
+};
+
+const agent = pool + group('generic_service "Agent (SQL)"');
+const newVolume: Case = {
+  from: agent,
+  to: `${agent}\ndisk SQL { storage = P  size = 1TB }`,
+  before:
+    "$new = $Lab.Volumes[0].PSObject.Copy(); $new.Volume = 'SQL'; $new.UniqueId = 'SQL'; $new.Number = 99; $Lab.Volumes += $new",
+  after: ['Get-ClusterGroup -Name G | Get-ClusterResource', 'Agent (SQL)'],
+};
+
+const fixesOf = ({ from, to }: Case): string =>
+  fixScriptOf(designSide(clusterOf(head + to)), designSide(clusterOf(head + from)));
+
 const runs = [
+  ...Object.entries(implied).map(([name, one]) => ({
+    name: `the build script leaves ${name}`,
+    ...one,
+    script: buildScript(designOf(head + one.to)).text,
+  })),
+  { name: 'a new volume is not mistaken for a resource with a similar name', ...newVolume, script: fixesOf(newVolume) },
   ...Object.entries(cases).flatMap(([name, one]) => [
     { name: `the build script sets ${name}`, ...one, script: buildScript(designOf(head + one.to)).text },
     {
       name: `the script of a comparison sets ${name}`,
       ...one,
-      script: fixScriptOf(designSide(clusterOf(head + one.to)), designSide(clusterOf(head + one.from))),
+      script: fixesOf(one),
     },
   ]),
   ...Object.entries(collected).map(([name, one]) => ({

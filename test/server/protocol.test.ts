@@ -56,6 +56,7 @@ describe('messages of a panel', () => {
     { type: 'simulate' },
     { type: 'manual', page: '../secret.md' },
     { type: 'rule', code: 7 },
+    { type: 'rule', code: '../../secret' },
     { type: 'png', bytes: 'abc' },
   ])('%j is none', (message) => {
     expect(parseFromPanel(message)).toBeUndefined();

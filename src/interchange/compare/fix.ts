@@ -133,7 +133,9 @@ function resourceFix(deviation: Deviation, setting: string, object: string): Fix
   const note = literal(
     `The new settings of ${resource.name} take effect when it next comes online. Stop and start it when it may be interrupted.`,
   );
-  return setParameters(object, hashtable([...stated.values()]) ?? '', `\nWrite-Warning ${note}`);
+  const name = stated.get('computer_name');
+  const parameters = [...stated.values(), ...(name ? [['DnsName', name[1]] as const] : [])];
+  return setParameters(object, hashtable(parameters) ?? '', `\nWrite-Warning ${note}`);
 }
 
 /** The fix that gives a setting of the cluster the value in the design. */

@@ -33,8 +33,9 @@ export function newDisk(disk: Disk, design: Cluster): string {
   const folder = disk.volumes[0]?.path?.text;
   const create = isSpace(disk, design)
     ? [
+        '$before = @(Get-ClusterResource; Get-ClusterSharedVolume).Name',
         newVolume(disk, design),
-        `$disk = @(Get-ClusterResource; Get-ClusterSharedVolume) | Where-Object { $_.Name.EndsWith(${literal(` (${volumeName(disk)})`)}) } | Select-Object -First 1`,
+        `$disk = @(Get-ClusterResource; Get-ClusterSharedVolume) | Where-Object { $before -notcontains $_.Name -and $_.Name.EndsWith(${literal(` (${volumeName(disk)})`)}) } | Select-Object -First 1`,
       ]
     : [
         'Get-ClusterAvailableDisk | Format-Table Name, Number, Size | Out-Host',

@@ -1,3 +1,4 @@
+import { assumed } from './assumed';
 import { sources } from '../sources';
 import type { BlockSchema } from './types';
 import { versions } from './version';
@@ -220,6 +221,7 @@ export const clusterBlocks = {
         doc: 'The witness: a declared disk, a file share ("\\\\server\\share") or a cloud account, as the model requires. Without a model, any other text in quotes is a cloud account.',
         source: sources.quorum,
       },
+      assumed,
     },
   },
   rules: {

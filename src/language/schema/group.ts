@@ -55,7 +55,7 @@ export const groupBlocks = {
         max: 4_294_967_295,
         defaultText: 'number of nodes minus one',
         property: 'FailoverThreshold',
-        doc: 'Number of automatic failovers allowed within failover_period. At the next failure in that period, the group stays failed.',
+        doc: 'Number of failovers after failures of resources allowed within failover_period. At the next one in that period, the group stays failed. The loss of a node does not count, but 0 prevents that failover, too.',
         source: sources.groupProperties,
       },
       failover_period: {

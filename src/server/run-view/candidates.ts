@@ -46,12 +46,14 @@ function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): Candi
   const { node, chosen, free_mb, needed_mb } = candidate;
   const rank = preference(cluster, event, node);
   const taken = rank > 0 ? `chosen, ${ordinal(rank)} preferred` : 'chosen';
+  const memory = (mb: number | undefined): string | null =>
+    mb === undefined || needed_mb === 0 ? null : sayMemory(mb);
   return {
     node,
     chosen,
     rule: chosen ? taken : whyNot(candidate),
-    free: free_mb === undefined ? null : sayMemory(free_mb),
-    needs: needed_mb === undefined ? null : sayMemory(needed_mb),
+    free: memory(free_mb),
+    needs: memory(needed_mb),
   };
 }
 

@@ -53,8 +53,10 @@ function Confirm-Disk($Sizes) {
 
 # New-Volume adds a volume to the cluster as 'Cluster Virtual Disk (NAME)', in the language of the server.
 function Find-Volume([string] $Name) {
-    @(Get-ClusterResource | Where-Object { [string] $_.ResourceType -eq 'Physical Disk' }) + @(Get-ClusterSharedVolume) |
-        Where-Object { $_.Name.EndsWith(" ($Name)", 'OrdinalIgnoreCase') } | Select-Object -First 1
+    $found = @(Get-ClusterResource | Where-Object { [string] $_.ResourceType -eq 'Physical Disk' }) + @(Get-ClusterSharedVolume) |
+        Where-Object { $_.Name.EndsWith(" ($Name)", 'OrdinalIgnoreCase') } | Sort-Object Name -Unique
+    if (@($found).Count -gt 1) { throw "$($found.Name -join ' and ') could each be the volume $Name. Rename the right one to its name in the design" }
+    $found
 }
 
 # Stops unless the volumes of Storage Spaces Direct exist.

@@ -14,6 +14,7 @@ $planned = @{}
 # What this run adds to the cluster.
 $newGroups = @{}
 $newResources = @{}
+$newMachines = @{}
 
 # Runs a step, unless it is done already. The same test has to pass afterwards.
 function Step([string] $What, [scriptblock] $Test, [scriptblock] $Do) {
@@ -129,6 +130,8 @@ function Set-Parameter([string] $Resource, $Values) {
     # A new resource has them from the start.
     if ($newResources[$Resource]) { return }
     $test = { Test-Parameter (Find Resource $Resource) $Values }
+    # The name in DNS follows when a network name is changed.
+    if ($Values.Contains('Name') -and -not $(try { & $test } catch { })) { $Values['DnsName'] = $Values['Name'] }
     $isDelayed = try {
         $found = Find Resource $Resource
         [string] $found.State -eq 'Online' -and [string] $found.ResourceType -ne 'Virtual Machine' -and -not (& $test)
@@ -138,10 +141,14 @@ function Set-Parameter([string] $Resource, $Values) {
     if ($isDelayed) { Write-Note "the new settings of $Resource take effect when it next comes online. Stop and start it when it may be interrupted" }
 }
 
-function Set-Dependency([string] $Resource, [string] $Expression) {
+# Keep: the design only implies the dependencies, and the resource is not new.
+function Set-Dependency([string] $Resource, [string] $Expression, [switch] $Keep) {
     foreach ($usual in $realNames.Keys) { $Expression = $Expression.Replace("[$usual]", "[$($realNames[$usual])]") }
-    Step "Resource $Resource - depends on $Expression" { Test-Dependency (Find Resource $Resource) $Expression } {
-        Find Resource $Resource | Set-ClusterResourceDependency -Dependency $Expression
+    $test = { Test-Dependency (Find Resource $Resource) $Expression }
+    if (-not $Keep) {
+        Step "Resource $Resource - depends on $Expression" $test { Find Resource $Resource | Set-ClusterResourceDependency -Dependency $Expression }
+    } elseif (-not $(try { & $test } catch { })) {
+        Write-Note "the dependencies of $Resource are not $Expression, as the design implies. Write depends_on in the design to set them"
     }
 }
 
@@ -230,9 +237,14 @@ function Add-Resource([string] $Name, [string] $Type, [string] $Group, $Values) 
     }
 }
 
-# Puts a disk into a group.
-function Move-Disk([string] $Name, [string] $Group) {
-    Step "Put disk $Name into group $Group" { [string] (Find Resource $Name).OwnerGroup -eq $Group } { Move-Resource $Name $Group }
+# Puts a disk into a group. Keep: the design only implies this, and the group has no new virtual machine.
+function Move-Disk([string] $Name, [string] $Group, [switch] $Keep) {
+    $test = { [string] (Find Resource $Name).OwnerGroup -eq $Group }
+    if (-not $Keep) {
+        Step "Put disk $Name into group $Group" $test { Move-Resource $Name $Group }
+    } elseif (-not $(try { & $test } catch { })) {
+        Write-Note "disk $Name is not in group $Group, which cannot fail over without it. Write physical_disk in the design to move it"
+    }
 }
 
 # Windows only moves resources between groups on the same node.

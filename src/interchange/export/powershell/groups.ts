@@ -39,16 +39,22 @@ function piecesOf(dependency: Dependency): readonly (string | Ref)[] {
   ]);
 }
 
+function hasAndWithinOr(dependency: Dependency, isWithinOr = false): boolean {
+  if (dependency.kind === 'resource') return false;
+  if (dependency.kind === 'and' && isWithinOr) return true;
+  return dependency.operands.some((one) => hasAndWithinOr(one, dependency.kind === 'or'));
+}
+
 /**
- * The dependencies of a resource as a PowerShell expression. Undefined if they have a file share, which is no resource, or a name with brackets,
- * which have a meaning there. `lookUp`: the command that returns a resource whose name only the cluster knows.
+ * The dependencies of a resource as a PowerShell expression. Undefined if they have a file share, which is no resource, a name with brackets,
+ * which have a meaning there, or `and` within `or`, which cannot be read back reliably. `lookUp`: the command that returns a resource whose name only the cluster knows.
  */
 export function dependenciesOf(
   { values: { depends_on: dependency } }: Resource,
   group: Group,
   lookUp: (resource: Resource) => string | undefined = () => undefined,
 ): string | undefined {
-  if (!dependency) return undefined;
+  if (!dependency || hasAndWithinOr(dependency)) return undefined;
   const terms: string[] = [];
   let text = '';
   for (const piece of dependency.kind === 'and' ? piecesOf(dependency) : ['(', ...piecesOf(dependency), ')']) {
@@ -66,9 +72,9 @@ export function dependenciesOf(
   return terms.length === 0 ? literal(text) : `(${[...terms, literal(text)].join(' + ')})`;
 }
 
-/** What only follows from the rest of the design is left as it is in a group that exists. */
-function ifNew(group: Group, line: string): string {
-  return `if ($newGroups[${literal(group.name)}]) { ${line} }`;
+/** The argument with which a step leaves what the design only implies as it is, unless this run has added the element. */
+function keepUnlessNew(table: 'newGroups' | 'newMachines', name: string): string {
+  return `-Keep:(-not $${table}[${literal(name)}])`;
 }
 
 /** Whether the script can create a resource, or it comes with a disk or virtual machine. */
@@ -87,7 +93,7 @@ function creationLines(resource: Resource, group: Group, { cluster, missing }: S
   const [name, of] = [literal(clusterName(resource, group)), literal(group.name)];
   if (isDiskResource(resource)) {
     const move = `Move-Disk ${name} ${of}`;
-    return [resource.isImplied ? ifNew(group, move) : move];
+    return [resource.isImplied ? `${move} ${keepUnlessNew('newGroups', group.name)}` : move];
   }
   const { parameters, lacking } = initialParameters(resource, cluster);
   if (lacking.length > 0)
@@ -105,12 +111,13 @@ function dependencyLines(resource: Resource, group: Group, { cluster, missing }:
   const expression = dependenciesOf(resource, group);
   if (expression === undefined) {
     missing.push(
-      `Resource ${resource.name}: set its dependencies by hand, because they have a file share or a name with brackets.`,
+      `Resource ${resource.name}: set its dependencies by hand, because they have a file share, a name with brackets, or “and” within “or”.`,
     );
     return [];
   }
   const line = `Set-Dependency ${literal(clusterName(resource, group))} ${expression}`;
-  return [isWritten ? line : ifNew(group, line)];
+  const { name } = machineOfResource(resource, group) ?? resource;
+  return [isWritten ? line : `${line} ${keepUnlessNew('newMachines', name)}`];
 }
 
 function settingLines(resource: Resource, group: Group, script: Script): readonly string[] {

@@ -92,7 +92,7 @@ function Add-Machine([string] $Name, [string] $Group) {
     }
     $planned[$Group] = $true
     $what = if ($own -and -not $target) { "Rename group $own to $Group" } else { "Add virtual machine $Name to the cluster, group $Group" }
-    if (-not $own) { $newGroups[$Group] = $true }
+    if (-not $own) { $newGroups[$Group] = $newMachines[$Name] = $true }
     Step $what { (Get-ClusterGroup -VMId $id).Name -eq $Group } {
         if (-not $own) { $own = Add-ClusterVirtualMachineRole -VMId $id -Name $(if ($target) { $temporary } else { $Group }) }
         if (-not $target) { $own.Name = $Group; return }

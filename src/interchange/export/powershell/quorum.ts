@@ -2,6 +2,7 @@
 import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import { isShare, modelOf, witnessKinds } from '../../../model/quorum';
+import { isAssumed } from '../../../model/stated';
 import { literal } from './text';
 
 export interface QuorumChange {
@@ -14,11 +15,12 @@ const account = /^[a-z\d]{3,24}$/;
 
 /**
  * Whether the design says enough to set the quorum. A witness is only removed for `model = node_majority`. An import without the share or account
- * writes the name of the resource in its place.
+ * writes the name of the resource in its place, and marks it as assumed.
  */
 function isComplete(cluster: Cluster): boolean {
   const { model, witness } = cluster.quorum?.values ?? {};
   if (model === 'node_majority' || !witness) return model === 'node_majority';
+  if (cluster.quorum && isAssumed(cluster.quorum, 'witness')) return false;
   const kind = witnessKinds[modelOf(cluster, cluster.quorum)];
   if (kind === 'account') return account.test(witness.text) && isAtLeast(cluster.version, '2016');
   return kind === 'share' ? isShare(witness.text) : cluster.disks.get(witness.key) !== undefined;
