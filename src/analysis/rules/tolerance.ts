@@ -56,7 +56,7 @@ function shortfallOf(
   const able = new Set(unplaced.flatMap((item) => item.places));
   const free = places.filter((_, position) => able.has(position)).map(({ freeMb }) => Math.max(freeMb, 0));
   // Groups of high priority preempt others, so the run knows better which are left.
-  const simulated = counterexample.lost.flatMap(({ service, why }) => (why === 'memory' && service.group) || []);
+  const simulated = counterexample.lost.flatMap(({ service, why }) => (why === 'memory' ? (service.group ?? []) : []));
   return {
     counterexample,
     left: simulated.length > 0 ? [...new Set(simulated)] : left,
