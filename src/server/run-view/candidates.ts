@@ -50,7 +50,7 @@ function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): Candi
     chosen,
     rule: chosen ? taken : whyNot(candidate),
     free: free_mb === undefined ? null : sayMemory(free_mb),
-    needs: needed_mb === undefined ? null : sayMemory(needed_mb),
+    needs: needed_mb === undefined || needed_mb === 0 ? null : sayMemory(needed_mb),
   };
 }
 
