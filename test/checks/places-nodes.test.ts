@@ -24,7 +24,11 @@ const twoSubnets = (one: string, other: string, role = 'cluster'): string =>
 const sameSubnet = 'network/same-subnet';
 
 const rows: readonly Row[] = [
-  { code: 'network/role-unsupported', what: 'for clients only', text: `${fabric}network L { role = «client» }\n` },
+  {
+    code: 'network/role-unsupported',
+    what: 'for clients only',
+    text: `${fabric}network H { role = cluster }\nnetwork L { role = «client» }\n`,
+  },
   {
     code: 'network/role-unsupported',
     what: 'not for both',
@@ -183,7 +187,7 @@ const rows: readonly Row[] = [
   {
     code: none,
     what: 'changes the role of the common network',
-    text: `${fabric}network L { role = «client» }\n`,
+    text: `${fabric}network H { role = cluster }\nnetwork L { role = «client» }\n`,
     says: ['HV-01 and HV-02 have no common network for cluster communication (L does not allow it)'],
   },
   {

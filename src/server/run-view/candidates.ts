@@ -46,14 +46,12 @@ function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): Candi
   const { node, chosen, free_mb, needed_mb } = candidate;
   const rank = preference(cluster, event, node);
   const taken = rank > 0 ? `chosen, ${ordinal(rank)} preferred` : 'chosen';
-  const memory = (mb: number | undefined): string | null =>
-    mb === undefined || needed_mb === 0 ? null : sayMemory(mb);
   return {
     node,
     chosen,
     rule: chosen ? taken : whyNot(candidate),
-    free: memory(free_mb),
-    needs: memory(needed_mb),
+    free: free_mb === undefined ? null : sayMemory(free_mb),
+    needs: needed_mb === undefined || needed_mb === 0 ? null : sayMemory(needed_mb),
   };
 }
 
