@@ -49,7 +49,7 @@ describe('saving a report', () => {
     const file = path.join(folder, 'three-node-lab-report.html');
     await until(
       'the report',
-      () => existsSync(file) && readFileSync(file, 'utf8').includes('Without any one host, the remaining 2'),
+      () => existsSync(file) && readFileSync(file, 'utf8').includes('Without any one node, the remaining 2'),
     );
   });
 });

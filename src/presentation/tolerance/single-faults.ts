@@ -69,7 +69,7 @@ function outcomeOf({ lost, unprotected, untested, interrupted }: SingleFault): S
 /** Returns `SQL stays`, `3 VMs stay` or `All 4 roles stay`. */
 function subjectWith(services: readonly Service[], total: number, [one, many]: readonly [string, string]): string {
   if (services.length === 1) return `${formatServiceNames(services)} ${one}`;
-  return `${services.length === total && one === 'stays' ? 'All ' : ''}${formatServiceCount(services, 'VM')} ${many}`;
+  return `${services.length === total && total > 2 && one === 'stays' ? 'All ' : ''}${formatServiceCount(services, 'VM')} ${many}`;
 }
 
 function describeResult(result: SingleFault, total: number): string {

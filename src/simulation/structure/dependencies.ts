@@ -102,20 +102,10 @@ export interface Needs {
   readonly dependents: readonly (readonly number[])[];
 }
 
-/** Replaces names by positions, without names that are not in the group; undefined if nothing is left. */
-function resolveNames(
-  dependency: Dependency | undefined,
-  byKey: ReadonlyMap<string, readonly number[]>,
-): Need | undefined {
-  if (dependency === undefined) return undefined;
-  if (dependency.kind === 'resource') {
-    const positions = byKey.get(dependency.ref.key);
-    return positions && { kind: 'resource', positions };
-  }
-  const operands = dependency.operands
-    .map((operand) => resolveNames(operand, byKey))
-    .filter((operand) => operand !== undefined);
-  return operands.length === 0 ? undefined : { kind: dependency.kind, operands };
+/** Replaces names by positions. A name that is not in the group has none, so it is never online. */
+function resolveNames(dependency: Dependency, byKey: ReadonlyMap<string, readonly number[]>): Need {
+  if (dependency.kind === 'resource') return { kind: 'resource', positions: byKey.get(dependency.ref.key) ?? none };
+  return { kind: dependency.kind, operands: dependency.operands.map((operand) => resolveNames(operand, byKey)) };
 }
 
 function addPositions(need: Need, positions: Set<number>): void {
@@ -177,7 +167,7 @@ function addMountDependencies(needs: (Need | undefined)[], parents: readonly (re
 
 function computeNeeds(resources: readonly Resource[], parents: ReturnType<ParentDisksOf>): Needs {
   const byKey = positionsOf(resources);
-  const needs = resources.map(({ values }) => resolveNames(values.depends_on, byKey));
+  const needs = resources.map(({ values }) => values.depends_on && resolveNames(values.depends_on, byKey));
   if (parents) addMountDependencies(needs, parents);
   const providers = needs.map((need) => (need ? positionsIn(need) : noPositions));
   return { needs, providers, dependents: dependentsOf(providers) };
