@@ -187,7 +187,7 @@ const rows: readonly Row[] = [
   {
     code: none,
     what: 'changes the role of the common network',
-    text: `${fabric}network H { role = cluster }\nnetwork L { role = «client» }\n`,
+    text: `${fabric}network L { role = «client» }\n`,
     says: ['HV-01 and HV-02 have no common network for cluster communication (L does not allow it)'],
   },
   {

@@ -139,7 +139,7 @@ describe('hacluster maintenance', () => {
   it('names file servers, which every move interrupts', async () => {
     const files = `storage S { }
 disk D { storage = S  volume "D:" }
-group FS { owner = B  physical_disk D  network_name FILES { }  file_server Server { depends_on = FILES and D } }
+group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depends_on = IP }  file_server Server { depends_on = FILES and D } }
 `;
     const { stdout, status } = await run(['maintenance', put(folder, 'files.hacluster', design + files)]);
     expect(stdout).toMatch(/^Interrupted: FS \(\d+ s\)\.\n {2}Roles without virtual machines cannot move live/m);

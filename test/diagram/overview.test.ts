@@ -58,7 +58,7 @@ describe('the Overview', () => {
       sql.replace('{ depends_on = "FS IP Address" }', '{ depends_on = "File Data" }'),
       ['0s fail witness'],
       'group:Files',
-      undefined,
+      'partial_online',
     ],
   ])('shows nothing as online that does not work, case %#', async (text, actions, id, state) => {
     expect(shapeOf(await diagramAfter(text, actions, { view }), id).state).toBe(state);

@@ -45,6 +45,19 @@ const lasting: Pick<Example, 'lines' | 'refuted'> = {
 };
 
 const examples: readonly Example[] = [
+  ...[
+    ['depends on a name that does not exist', 'generic_service X { depends_on = Missing }'],
+    ['lacks a dependency that its type requires', 'ip_address IP  network_name X'],
+    [
+      'can do without a dependency that its type requires',
+      'ip_address IP  generic_service S  network_name X { depends_on = IP or S }',
+    ],
+  ].map(([what, resources]) => ({
+    says: `a resource that ${what} is never online`,
+    design: `${headOf({ version: '2022', nodes: 2 })}\ngroup G { owner = HV-01  ${resources} }`,
+    lines: ['at 1m fail node HV-01', 'expect X online at 0s', 'expect X online within 1h'],
+    refuted: ['X online at 0s', 'X online within 1h'],
+  })),
   {
     says: 'a machine stands still while the disk with its files is offline, though it does not depend on it',
     design: undepended('2022'),

@@ -54,7 +54,7 @@ export interface ViewInput {
   readonly former: Standing | undefined;
   readonly eventual: Standing | undefined;
   readonly findings: ReadonlyMap<string, FindingCount>;
-  /** Ids of the roles and disks that are not shown as online, because an error may keep them from starting. */
+  /** Ids of the elements with errors. Outside a run such roles and disks are not shown as online: they may not start. */
   readonly invalid: ReadonlySet<string>;
   /** The id under which this view shows the selected element. */
   readonly selected: string | undefined;
@@ -76,9 +76,6 @@ export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, '
 
 /** Space around every view in px. Badges and the ring of the selection reach into it. */
 export const margins = { side: 16, top: 8, bottom: 4 } as const;
-
-/** A run shows the effect of every other error itself. */
-const unsimulatedError = 'dependency/required-missing';
 
 /** Further matches of a search stay in their merged cards, which are marked. */
 const maxPinned = 40;
@@ -154,7 +151,7 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     const group = groupOfElement(cluster, id);
     if (group) pinned.add(frameOrCardId(group));
   }
-  const errors = findings.filter(({ severity, code }) => severity === 'error' && (!run || code === unsimulatedError));
+  const errors = run ? [] : findings.filter(({ severity }) => severity === 'error');
   const cut = disconnections(run?.actions ?? []);
   return {
     source,

@@ -10,6 +10,7 @@ import { hasProvidersOnline, staysOffline } from '../questions/groups';
 import { isUp, uncommittedMb } from '../questions/nodes';
 import { obstacleOf } from '../questions/obstacles';
 import type { Obstacle } from '../questions/obstacles';
+import { isSatisfied } from '../structure/dependencies';
 import { canUse, missingFile } from '../questions/storage';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
@@ -87,13 +88,18 @@ function canStartDirectly(engine: Engine, part: ResourcePart, owner: NodeRun): b
   return missingFile(engine, part, owner) === undefined;
 }
 
+const isDeclared = (): boolean => true;
+
 /**
  * Checks whether everything of the group can be online on its owner without simulating its start: all groups of the
  * node have enough memory, and there is no other obstacle.
  */
 function isUnobstructed(engine: Engine, group: GroupPart, owner: NodeRun): boolean {
   if (!isUp(owner) || uncommittedMb(owner) < 0 || group.mayOwn[owner.position] !== 1) return false;
-  for (const part of group.parts) if (!canStartDirectly(engine, part, owner)) return false;
+  for (const part of group.parts) {
+    if (!canStartDirectly(engine, part, owner)) return false;
+    if (part.needs && !isSatisfied(part.needs, group.parts, isDeclared)) return false;
+  }
   return true;
 }
 

@@ -9,6 +9,7 @@ import { isConfiguration, isDiskResource, isVirtualMachine } from '../../model/e
 import type { Resource } from '../../model/elements';
 import { filesOf } from '../../model/owners';
 import { hiddenFrom, hostVolumeOf, resolveInGroup, sharedVolumePath } from '../../model/paths';
+import { needsOf, provides } from '../../model/required-providers';
 import { shareOfPath } from '../../model/shares';
 import type { Dependency } from '../../model/values';
 import type { ResourcePart } from './groups';
@@ -165,9 +166,21 @@ function addMountDependencies(needs: (Need | undefined)[], parents: readonly (re
   }
 }
 
+const unsatisfiable: Need = { kind: 'resource', positions: none };
+
+/** Checks whether the expression can only be true with the providers that the type of the resource requires. */
+function hasRequiredProviders(resource: Resource, need: Need | undefined, resources: readonly Resource[]): boolean {
+  return needsOf(resource).every((type) => need && !isSatisfied(need, resources, (one) => !provides(one, type)));
+}
+
 function computeNeeds(resources: readonly Resource[], parents: ReturnType<ParentDisksOf>): Needs {
   const byKey = positionsOf(resources);
-  const needs = resources.map(({ values }) => values.depends_on && resolveNames(values.depends_on, byKey));
+  const needs = resources.map((resource) => {
+    const { depends_on: dependency } = resource.values;
+    const need = dependency && resolveNames(dependency, byKey);
+    if (hasRequiredProviders(resource, need, resources)) return need;
+    return need ? ({ kind: 'and', operands: [need, unsatisfiable] } as const) : unsatisfiable;
+  });
   if (parents) addMountDependencies(needs, parents);
   const providers = needs.map((need) => (need ? positionsIn(need) : noPositions));
   return { needs, providers, dependents: dependentsOf(providers) };
@@ -199,7 +212,7 @@ export function needsFinder(parentsOf: ParentDisksOf): (resources: readonly Reso
   let last = noNeeds;
   return (resources) => {
     const parents = parentsOf(resources);
-    if (parents) return computeNeeds(resources, parents);
+    if (parents || resources.some((resource) => needsOf(resource).length > 0)) return computeNeeds(resources, parents);
     if (resources.every(({ values }) => values.depends_on === undefined)) return noNeeds;
     const isAlike =
       last.needs.length === resources.length &&

@@ -6,7 +6,7 @@ import type { Resource } from '../../../model/elements';
 import { resolvePath } from '../../../model/paths';
 import type { Dependency, Ref } from '../../../model/values';
 import { impliedBy, neededBy, waitsFor } from '../../owners/dependencies';
-import { needsOf, provides } from '../../owners/dependency-needs';
+import { needsOf, provides } from '../../../model/required-providers';
 import { removeTerm } from '../../edits/dependency';
 import { allGroupsIn } from '../../names/elements';
 import { filesOf } from '../../storage/files';

@@ -1,4 +1,5 @@
-import type { Resource, ResourceKind } from '../../model/elements';
+/** The types of resources that a resource must depend on, or the cluster does not bring it online. */
+import type { Resource, ResourceKind } from './elements';
 
 /** Types of resources that others must depend on. */
 export type Provider = 'ip_address' | 'network_name' | 'disk';
