@@ -136,7 +136,7 @@ export function countVotes(
   const hasWitness = setup.witness !== undefined;
   const voters = members.filter(hasWeight);
   const absent = gone.find(hasWeight);
-  // A witness alone is no majority, unless it is the disk that has the only vote.
+  // A witness alone is not a majority, unless it is the disk that has the only vote.
   if (voters.length === 0 && absent === undefined && setup.model !== 'disk_only') return { nodes: fixed, witness: 0 };
   if (!setup.dynamic) return { nodes: fixed, witness: hasWitness ? 1 : 0 };
   const usable = witnessWell && hasWitness;

@@ -107,10 +107,6 @@ export class Oracle {
     const at = run.events.findLastIndex(({ time_ms, changes }) => time_ms === from_ms && changes.some(isLost));
     const before = endState({ initial: run.initial, events: run.events.slice(0, Math.max(at, 0)) });
     const node = String(group ? before.get('group', group.name, 'owner') : machine?.values.host?.name);
-    const isFailed = (kind: Subject['kind'], name: string | undefined): boolean =>
-      run.events.some(
-        ({ subject: one, to }) => one.kind === kind && one.name === name && (to === 'failed' || to === 'down'),
-      );
     const { site, rack } = cluster.nodes.get(node.toLowerCase())?.values ?? {};
     const failures = [`fail node ${node}`, `fail site ${site?.name ?? ''}`, `fail rack ${rack?.name ?? ''}`];
     if (at < 0 || !run.input.actions.some(({ text }) => failures.includes(text))) return false;
@@ -121,7 +117,7 @@ export class Oracle {
         machine?.vhds.some(({ path }) => volumes.some(({ name }) => path.text.startsWith(name))),
     );
     const isDiskLost = ({ name, values }: (typeof disks)[number]): boolean =>
-      isFailed('storage', values.storage?.name) ||
+      end.get('storage', values.storage?.name ?? '', 'state') === 'failed' ||
       run.input.actions.some(({ text }) => text === `fail disk ${name}`) ||
       (values.shared_volume && end.get('disk', name, 'state') !== 'online');
     return end.get('cluster', cluster.name, 'state') === 'running' && !disks.some(isDiskLost);

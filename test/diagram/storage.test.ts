@@ -10,7 +10,7 @@ const lab = exampleText('three-node-lab');
 const figure1 = exampleText('figure1');
 const seed = exampleText('seed-storage');
 
-/** Returns the node in whose column a shape stands. */
+/** Returns the node in whose column a shape is. */
 function columnOf(diagram: Diagram, id: string): string | undefined {
   const { x } = shapeOf(diagram, id);
   return diagram.shapes.find((one) => one.kind === 'node' && one.x <= x && x < one.x + one.width)?.name;

@@ -40,7 +40,7 @@ export function send(page: Page, message: ToPanel): Promise<void> {
   }, message);
 }
 
-/** Stands in for the extension: returns a function that answers a message of the page. */
+/** Replaces the extension: returns a function that answers a message of the page. */
 function answering(
   client: TestClient,
   { view = 'overview', faults }: PanelSettings,

@@ -102,7 +102,7 @@ export function* hostsNeeded(
     findBoundary({ known, last: 0, guess: 0 }, (index) => findLimit(build(counts[index] ?? 0)));
 
   let found = counts.length === 0 ? { value: 0, failure: undefined } : yield* search(counts.length);
-  // More nodes do not always place the groups better, so the search can miss that the present number is enough.
+  // More nodes do not always place the groups better, so the search can miss that the current number is enough.
   const present = counts.indexOf(cluster.nodes.all.length);
   if (present >= 0 && present < found.value - 1 && !(yield* findLimit(build(cluster.nodes.all.length))))
     found = present === 0 ? { value: 0, failure: undefined } : yield* search(present);

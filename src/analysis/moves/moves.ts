@@ -89,7 +89,7 @@ function refusalIn(run: Run, { group, to }: Pick<Move, 'group' | 'to'>): WhyOffl
     ?.rejected_by;
 }
 
-/** The question is whether the group starts on its target. The load balancer might move it away again, which is no fault. */
+/** The question is whether the group starts on its target. The load balancer might move it away again, which is not a fault. */
 function runWithoutBalancing(cluster: Cluster, actions: readonly TimedAction[]): Run {
   return simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined, periodic: false });
 }

@@ -48,7 +48,7 @@ export interface Verification extends VerifyRequest {
   readonly unprotected: readonly Service[];
 }
 
-/** What became of one set of faults. A `skipped` one needs a run, and the limit of runs is reached. */
+/** The result of one set of faults. A `skipped` one needs a run, and the limit of runs is reached. */
 export interface CheckedSet {
   readonly faults: readonly Fault[];
   readonly result: Counterexample | 'survived' | 'contains a counterexample' | 'skipped';

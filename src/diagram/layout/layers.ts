@@ -1,6 +1,6 @@
 /**
  * Lays out a graph downwards within a width. The engine chooses layers and order; a layer that is too wide wraps into
- * several rows. A box can hold a graph of its own, whose arrows go on in the graph around it. Sizes are in px.
+ * several rows. A box can hold a graph of its own, whose arrows continue in the graph around it. Sizes are in px.
  */
 
 import { groupBy } from '../filter/group-by';
@@ -23,7 +23,7 @@ export interface GraphNode {
   blockOf(width: number): GraphBlock;
 }
 
-/** Without a `column`, the boxes of a layer stand side by side in the middle. */
+/** Without a `column`, the boxes of a layer are side by side in the middle. */
 export type Layer = readonly { readonly node: GraphNode; readonly column?: number }[];
 
 const gap = 16;
@@ -83,7 +83,7 @@ function totalWidth(widths: readonly number[]): number {
   return widths.reduce((sum, width) => sum + width + gap, -gap);
 }
 
-/** Returns the boxes of a layer. Cards get even widths if there is room, and narrower ones if that saves a row. */
+/** Returns the boxes of a layer. Cards get even widths if there is space, and narrower ones if that saves a row. */
 function blocksOf(layer: Layer, even: number, width: number): readonly GraphBlock[] {
   const others = layer.map(({ node }) => (node.widths ? undefined : node.blockOf(width)));
   const widthsWith = (least: number, most: number): number[] =>

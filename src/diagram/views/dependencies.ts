@@ -98,7 +98,7 @@ function drawnOf(
     for (const { unit } of members) if (unit.enough === undefined) for (const need of unit.needs) targets.add(need);
     const needs = [...targets].flatMap((target) => graph.units.get(target)?.element ?? []).map(needOfUnit);
     const vertex = { id, card: mergedCard(entry, input), needs: redirect(needs, id) };
-    // A gate would be wrong for members that need different things.
+    // A gate would be wrong for members that need different elements.
     const isAnd = isUniform(entry) && members.every(({ unit }) => !unit.hasAlternatives);
     return { ...vertex, gate: isAnd ? gateOf(vertex) : undefined };
   };

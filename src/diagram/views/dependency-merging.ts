@@ -17,7 +17,7 @@ export interface Item {
   readonly role: Role | undefined;
 }
 
-/** Room that a card takes in a row, in px. Cards merge when they do not fit into one row. */
+/** Space that a card takes in a row, in px. Cards merge when they do not fit into one row. */
 const cardPitch = 150;
 const maxFrames = 4;
 /** With more different needs than this, roles merge by their storage, or else whatever they need. */
@@ -71,7 +71,7 @@ export function mergeItems(
   };
   const storageKey = ({ unit: { needs } }: Item): string =>
     needs.length === 1 ? storageOf(needs[0] ?? '') : [...new Set(needs.map(storageOf))].sort().join(' ');
-  /** Keeps apart roles that different things need. */
+  /** Keeps apart roles that different elements need. */
   const exactKey = (item: Item): string => {
     const hasWorkloads = item.role?.info.machines.some(({ workloads }) => workloads.length > 0) === true;
     return [needsKey(item), hasWorkloads ? item.id : '', ...(users.get(item.id) ?? []).map(({ id }) => id)].join('/');

@@ -136,7 +136,7 @@ function componentsOf(nodes: readonly GraphNode[]): readonly (readonly GraphNode
 
 /**
  * Lays out each connected part of `nodes` alone, so that it stays together when rows wrap. Of `bottom`, what one part needs
- * joins that part, and what several need lies below them all.
+ * joins that part, and what several need is below them all.
  */
 export async function graphBlock(
   nodes: readonly GraphNode[],

@@ -86,7 +86,7 @@ function resourceVertices(
   };
   const others = [...missing, ...impliedBy(cluster, resource).map(needOfUnit)];
   const { depends_on: expression } = resource.values;
-  // The outermost gate belongs to the card, unless it is an OR and the resource needs other things as well.
+  // The outermost gate belongs to the card, unless it is an OR and the resource needs other elements as well.
   const outermost =
     expression && expression.kind !== 'resource' && (expression.kind === 'and' || others.length === 0)
       ? expression
@@ -164,7 +164,7 @@ function cardOf(element: Exclude<UnitElement, Group | VirtualMachine>, input: Vi
   }
 }
 
-/** The first vertex has the id of the unit; for a frame it is the frame, and the others lie inside it. */
+/** The first vertex has the id of the unit; for a frame it is the frame, and the others are inside it. */
 export function verticesOf({ id, element, isFrame, needs, enough }: Unit, input: ViewInput): readonly Vertex[] {
   if (element.kind !== 'group' && element.kind !== 'virtual_machine') {
     return [{ id, card: cardOf(element, input), needs: needs.map((to) => ({ to, style: 'implied' })), enough }];

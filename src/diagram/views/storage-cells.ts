@@ -21,7 +21,7 @@ import { countDisks, hasPath, type OwnedDisk } from './elements';
 import type { ViewInput } from './input';
 import { ghostCard, ghostOf, isOff, roleCard, roleKey, roleNoun, type Role } from './roles';
 
-/** One disk, several that are merged, or a place that is no disk. */
+/** One disk, several that are merged, or a place that is not a disk. */
 export interface Row {
   readonly id: string;
   readonly disks: readonly OwnedDisk[];

@@ -57,7 +57,7 @@ function columnsOf({ cluster, width, source }: ViewInput, roles: readonly Role[]
   return { edges, hasNames: each >= Math.min(needed, maxNamedColumn) };
 }
 
-/** A node above a narrow column: its name is below its state, and stands upright if it is too long. */
+/** A node above a narrow column: its name is below its state, and is upright if it is too long. */
 function narrowHead(card: Card, width: number, uprightHeight: number): Block {
   const look = stateLook(card.state);
   const hasIcon = width >= 38;
@@ -345,7 +345,7 @@ function legendOf({ columns, users }: Matrix, hasMoves: boolean): readonly Legen
   const moves: readonly LegendItem[] = hasMoves && columns ? [{ text: 'moved in this run', sign: 'move' }] : [];
   if (columns?.hasNames !== false) {
     const isShown = columns !== undefined && users.size > 0 && !hasMoves;
-    return isShown ? [{ text: 'A role stands under the node that it runs on, in every disk that it uses.' }] : moves;
+    return isShown ? [{ text: 'A role appears under the node that it runs on, in every disk that it uses.' }] : moves;
   }
   return [
     { text: 'owner', sign: (x, y) => filledBox(x - 10, y - 6, 20, 12, 'muted') },

@@ -1,4 +1,4 @@
-/** Describes how a run ends, or how things stand before the next action: what is down, and why. */
+/** Describes how a run ends, or the state before the next action: what is down, and why. */
 
 import { reasons } from '../../analysis/failures/reasons';
 import { faultsOf } from '../../analysis/failures/faults';

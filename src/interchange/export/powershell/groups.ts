@@ -46,7 +46,7 @@ function hasAndWithinOr(dependency: Dependency, isWithinOr = false): boolean {
 }
 
 /**
- * The dependencies of a resource as a PowerShell expression. Undefined if they have a file share, which is no resource, a name with brackets,
+ * The dependencies of a resource as a PowerShell expression. Undefined if they have a file share, which is not a resource, a name with brackets,
  * which have a meaning there, or `and` within `or`, which cannot be read back reliably. `lookUp`: the command that returns a resource whose name only the cluster knows.
  */
 export function dependenciesOf(
