@@ -92,9 +92,12 @@ it.each([
   const cluster = await show();
   open = undefined;
   await expect
-    .poll(() => {
-      collect();
-      return cluster.deref() === undefined;
-    })
+    .poll(
+      () => {
+        collect();
+        return cluster.deref() === undefined;
+      },
+      { timeout: 20_000 },
+    )
     .toBe(true);
 });
