@@ -12,9 +12,10 @@ import { useWindow } from './driver/workbench.mjs';
 
 const inventory = 'RVTools_tabvInfo.csv';
 const machines = Array.from({ length: 20 }, (_, index) => `VM${String(index + 10)},poweredOn,4,16384,PROD`);
-const designed = 'figure1.hacluster';
+const designed = 'designed.hacluster';
 const built = 'as-built.hacluster';
-const text = readFileSync(path.join(examplesFolder, designed), 'utf8');
+// Windows Server 2008 has no cmdlets.
+const text = readFileSync(path.join(examplesFolder, 'figure1.hacluster'), 'utf8').replace('"2008"', '"2012R2"');
 /** Another cluster: without a virtual machine, with an old role, and with other settings. */
 const rebuilt = 'rebuilt.hacluster';
 const other = text
@@ -27,6 +28,7 @@ describe('import and compare', () => {
   const window = useWindow({
     designs: {
       [inventory]: ['VM,Powerstate,CPUs,Memory,Cluster', ...machines, ''].join('\n'),
+      [designed]: text,
       [built]: changed,
       [rebuilt]: other,
     },
@@ -43,7 +45,7 @@ describe('import and compare', () => {
     await frame.getByLabel('Hosts', { exact: true }).fill('4');
     await frame.getByLabel('Memory of each').fill('128');
     await frame.getByRole('heading', { name: '3 of 4 hosts are enough' }).waitFor();
-    await frame.getByText('20 running virtual machines need 320 GB of memory.').waitFor();
+    await frame.getByText('20 running virtual machines need 321.3 GB').waitFor();
     await screenshot(page, 'import');
     await frame.getByRole('button', { name: 'Create Design' }).click();
     // Its votes may be between the name and the block already.
@@ -64,7 +66,7 @@ describe('import and compare', () => {
     await fix.getByRole('button', { name: 'Copy PowerShell' }).click();
     await screenshot(page, 'compare');
     // The dialog opens twice: first to paste what was copied, then to save the script.
-    const script = path.join(folder, 'figure1-fixes.ps1');
+    const script = path.join(folder, 'designed-fixes.ps1');
     const field = page.locator('.quick-input-widget input.input');
     const openDialog = async () => {
       await frame.getByRole('button', { name: 'Save fixes as a PowerShell script' }).click();
@@ -116,6 +118,7 @@ describe('import and compare', () => {
     await pick(page, rebuilt);
     const frame = panel(page);
     const step = (title) => frame.getByRole('row', { name: title }).locator('xpath=following-sibling::tr[1]');
+    await frame.getByText('Old does not exist').waitFor();
     const removal = step(/^Group/).filter({ hasText: 'Remove-ClusterGroup' });
     await removal.getByText(/^Only the cluster has this\. .* its applications stop/).waitFor();
     await removal

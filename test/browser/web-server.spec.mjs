@@ -88,10 +88,10 @@ describe('the language server of the web build', () => {
     );
   });
 
-  it('lays out pictures', async () => {
-    const { kind, picture } = await request('hacluster/picture', { uri, view: 'storage' });
-    assert.equal(kind, 'picture');
-    assert.ok(picture.shapes.some(({ id }) => id === 'resource:VM2'));
+  it('draws diagrams', async () => {
+    const { kind, diagram } = await request('hacluster/diagram', { uri, view: 'dependencies', width: 540 });
+    assert.equal(kind, 'diagram');
+    assert.ok(diagram.shapes.some(({ name }) => name === 'VM2'));
   });
 
   it('knows what may fail', async () => {

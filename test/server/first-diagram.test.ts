@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
@@ -89,15 +90,14 @@ it.each([
       await diagrams.draw({ uri, view, width: 540, anyway: true });
     return new WeakRef(open.design.cluster);
   };
-  const cluster = await show();
-  open = undefined;
+  // The JavaScript engine can keep a single design, for example in optimized code. A leak keeps every one.
   await expect
-    .poll(
-      () => {
-        collect();
-        return cluster.deref() === undefined;
-      },
-      { timeout: 20_000 },
-    )
+    .poll(async () => {
+      const cluster = await show();
+      open = undefined;
+      await setImmediate();
+      collect();
+      return cluster.deref() === undefined;
+    })
     .toBe(true);
 });

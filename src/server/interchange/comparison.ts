@@ -97,6 +97,7 @@ function groupsOf(
 function outcomeOf({ service }: ServiceOutage, failure: NodeFailure | undefined): Outcome {
   const { name } = service;
   if (!failure) return { state: 'online', text: 'The node does not exist' };
+  if (!failure.services.has(serviceKey(service))) return { state: 'online', text: `${name} does not exist` };
   const outage = failure.outages.get(serviceKey(service));
   if (!outage) return { state: 'online', text: `${name} keeps running` };
   if (outage.duration_ms === undefined) return { state: 'failed', text: `${name} stays down` };
