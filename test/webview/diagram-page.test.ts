@@ -53,8 +53,8 @@ describe.skipIf(!hasBrowser)('the page of a design (needs test/workbench)', () =
   const open = usePanels();
 
   it.each(allThemes)('is accessible in every view in the %s theme', async (theme) => {
-    const page = await open(lab, { theme });
-    await page.locator('.finding').waitFor();
+    const page = await open(`${lab}network Clients { role = client }\n`, { theme });
+    await page.locator('.finding').first().waitFor();
     await page.locator('.single-faults li').first().waitFor();
     for (const view of ['Overview', 'Dependencies', 'Storage']) {
       await button(page, view).click();
