@@ -50,9 +50,10 @@ Update-TypeData -Force -TypeName ClusterResource -MemberType ScriptProperty -Mem
     $this.Retry = $args[0]
 }
 
-# The resource types with their private properties.
+# The resource types with their private properties, after the setup of SQL Server has added its own.
 $resourceTypes = @{
     'Physical Disk' = @(); 'File Server' = @(); 'File Share Witness' = @(); 'Cloud Witness' = @(); 'SQL Server Availability Group' = @()
+    'SQL Server' = @(); 'SQL Server Agent' = @()
     'IP Address' = 'Address', 'Network', 'SubnetMask', 'EnableDhcp'; 'IPv6 Address' = 'Address', 'Network', 'PrefixLength'
     'Network Name' = 'Name', 'DnsName'; 'Generic Service' = , 'ServiceName'; 'Generic Script' = , 'ScriptFilepath'
     'Generic Application' = 'CommandLine', 'CurrentDirectory'
