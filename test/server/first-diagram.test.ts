@@ -1,7 +1,6 @@
-import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { checkDesign } from '../../src/checks/check';
 import type { DiagramResult } from '../../src/protocol/diagram';
 import { createDiagrams } from '../../src/server/diagram/diagrams';
@@ -90,12 +89,12 @@ it.each([
       await diagrams.draw({ uri, view, width: 540, anyway: true });
     return new WeakRef(open.design.cluster);
   };
-  // The JavaScript engine can keep a single design, for example in optimized code. A leak keeps every one.
+  const cluster = await show();
+  open = undefined;
+  // Test files share their modules, and the spy of warm.test.ts records the clusters that are simulated.
+  vi.clearAllMocks();
   await expect
-    .poll(async () => {
-      const cluster = await show();
-      open = undefined;
-      await setImmediate();
+    .poll(() => {
       collect();
       return cluster.deref() === undefined;
     })
