@@ -1,4 +1,4 @@
-import type { Moment } from './panel';
+import type { Moment } from './diagram';
 
 /**
  * `hacluster/difference`: compares two sessions at the same simulated time, which is the current time of the leading

@@ -3,43 +3,13 @@
  * showed when it sent a message, so that a late click never acts on newer content.
  */
 
-import type { Diagram, DiagramOptions, FindingCount, ViewName } from '../diagram/diagram';
-import type { ShapeDetailsResult } from './diagram';
+import type { Diagram, DiagramOptions, ViewName } from '../diagram/diagram';
+import type { Moment, ShapeDetailsResult } from './diagram';
 import type { FindingsView, SingleFaultsView } from './overview';
 import type { RunFromPanel, RunToPanel } from './run';
 import type { WireRange } from './wire';
 
 export type { ViewName } from '../diagram/diagram';
-
-/** A finding on an element. `fix` is the title of the preferred fix. */
-export interface FindingDetails {
-  readonly severity: FindingCount['severity'];
-  readonly code: string;
-  readonly message: string;
-  readonly fix: string | null;
-}
-
-/** What the panel says about the selected element. */
-export interface ShapeDetails {
-  /** State, owner and similar, in display order. */
-  readonly facts: readonly { readonly label: string; readonly value: string }[];
-  /** Short remarks. */
-  readonly notes: readonly string[];
-  readonly findings: readonly FindingDetails[];
-}
-
-/** One step of a simulation, as the panel shows it. */
-export interface Moment {
-  /** Id of the run. It changes when the session is restarted or the user adds an action. */
-  readonly run: string;
-  readonly scenario: string;
-  readonly step: number;
-  readonly steps: number;
-  readonly time_ms: number;
-  readonly text: string;
-  /** Whether the file has changed since the run started. */
-  readonly outdated?: true | undefined;
-}
 
 export type ToPanel =
   | RunToPanel

@@ -1,4 +1,4 @@
-import type { Moment } from './panel';
+import type { Moment } from './diagram';
 
 /** Debug sessions of simulations: launch settings, custom requests and notifications. */
 

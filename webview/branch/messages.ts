@@ -5,7 +5,7 @@ import type {
   DifferenceRow,
   ToBranchPage,
 } from '../../src/protocol/difference';
-import type { Moment } from '../../src/protocol/panel';
+import type { Moment } from '../../src/protocol/diagram';
 import {
   isEither,
   isList,

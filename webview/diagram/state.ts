@@ -2,7 +2,8 @@
 
 import type { Diagram, ShapeDetailsResult } from '../../src/protocol/diagram';
 import type { FindingsView, SingleFaultsView } from '../../src/protocol/overview';
-import type { Moment, ToPanel, ViewName } from '../../src/protocol/panel';
+import type { Moment } from '../../src/protocol/diagram';
+import type { ToPanel, ViewName } from '../../src/protocol/panel';
 import type { ResultView, SavingRow } from '../../src/protocol/result';
 import type { EventDetails, EventPage, RunView } from '../../src/protocol/run';
 import type { Saved } from './host';

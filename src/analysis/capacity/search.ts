@@ -1,7 +1,7 @@
 /** Finds the point at which a design stops surviving, with few verifications. */
 
 /** Verifies the design for a value. Returns why it fails; undefined if it survives. */
-export type Trial<S, F> = (value: number) => Generator<S, F | undefined, undefined>;
+export type Verifier<S, F> = (value: number) => Generator<S, F | undefined, undefined>;
 
 /** A value that survives, and why the next one does not. */
 export interface Boundary<F> {
@@ -25,7 +25,7 @@ interface Range {
  */
 export function* findBoundary<S, F>(
   { known, last, guess }: Range,
-  trial: Trial<S, F>,
+  verifier: Verifier<S, F>,
 ): Generator<S, Boundary<F>, undefined> {
   const direction = last < known ? -1 : 1;
   // Distances from `known`.
@@ -35,7 +35,7 @@ export function* findBoundary<S, F>(
   let next = guess === undefined ? end >> 1 : (guess - known) * direction;
   for (let step = guess === undefined ? end : 1; survived + 1 < failed; step *= 3) {
     const distance = Math.min(Math.max(next, survived + 1), failed - 1);
-    const found = yield* trial(known + distance * direction);
+    const found = yield* verifier(known + distance * direction);
     if (found === undefined) survived = distance;
     else [failed, failure] = [distance, found];
     const middle = (survived + failed) >> 1;

@@ -1,4 +1,4 @@
-import type { Moment } from '../../protocol/panel';
+import type { Moment } from '../../protocol/diagram';
 import type { RunningSimulation } from './simulations';
 
 /**

@@ -1,5 +1,6 @@
 import type * as vscode from 'vscode';
-import type { Moment, ToPanel } from '../../../protocol/panel';
+import type { Moment } from '../../../protocol/diagram';
+import type { ToPanel } from '../../../protocol/panel';
 import type { RunFromPanel, RunView } from '../../../protocol/run';
 import { methods } from '../../../protocol/server';
 import type { Services } from '../../infrastructure/services';
