@@ -8,7 +8,7 @@ import type { Fault } from '../../src/analysis/failures/faults';
 import { createDocument } from '../../src/language/document';
 import type { Cluster } from '../../src/model/cluster';
 import { readDesign } from '../../src/model/design';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import { ownDesign } from '../generate';
 import { figureOf, processorTime } from '../measure';
 import type { Figure } from '../measure';
@@ -108,7 +108,7 @@ function calculate({ text, order, faults, tree }: Task): Round | string {
   const whole = processorTimeOf('scram', scram);
   if (!reported || whole === undefined) return `it failed with ${tree}`;
   const cluster = read(text);
-  const { ms, result } = processorTime(() => finished(cutSets(new FailureSimulator(cluster), { of, order, kinds })));
+  const { ms, result } = processorTime(() => runToEnd(cutSets(new FailureSimulator(cluster), { of, order, kinds })));
   const numberOf = (fault: Fault): number =>
     faults.findIndex(({ kind, key }) => kind === fault.kind && key === fault.key);
   const sets = result.sets.map((set) => setOf(set.map(numberOf))).toSorted();

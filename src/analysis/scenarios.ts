@@ -4,7 +4,7 @@ import type { Place } from '../language/finding';
 import type { Block } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import type { Scenario } from '../model/elements';
-import { finished } from '../model/slices';
+import { runToEnd } from '../model/slices';
 import { inputOfScenario, problemsOfInput } from '../run/input';
 import type { RunInput } from '../run/input';
 import type { Verdict } from '../run/outcome';
@@ -38,7 +38,7 @@ export function* tryInSlices(cluster: Cluster, scenario: Scenario): Generator<Ru
 
 /** The same, at once. */
 export function tryScenario(cluster: Cluster, scenario: Scenario): ScenarioRun {
-  return finished(tryInSlices(cluster, scenario));
+  return runToEnd(tryInSlices(cluster, scenario));
 }
 
 /** An element that a run can be about, and where it is declared. */

@@ -16,12 +16,12 @@ export interface NamedFact {
 }
 
 /** The facts and rules that apply to a declaration. Facts are grouped by the step in which they are computed. */
-export interface Asked {
+export interface ApplicableChecks {
   readonly facts: readonly (readonly NamedFact[])[];
   readonly rules: readonly DeclarationRule[];
 }
 
-const allFacts: Asked['facts'] = factTables.map((table, step) =>
+const allFacts: ApplicableChecks['facts'] = factTables.map((table, step) =>
   Object.entries(table).map(([name, fact]) => ({ name, place: factNames.indexOf(name), step, fact })),
 );
 
@@ -30,17 +30,17 @@ export const namedFacts: readonly NamedFact[] = allFacts.flat();
 
 const declarationRules: readonly DeclarationRule[] = rules.filter((rule) => 'check' in rule);
 
-const byWords = new WeakMap<WrittenWords, Asked>();
+const byWords = new WeakMap<WrittenWords, ApplicableChecks>();
 
 /** Returns the facts and rules that apply to a declaration. They depend only on the blocks and attributes that it uses. */
-export function askedOf({ words }: Pick<BoundDeclaration, 'words'>): Asked {
+export function checksFor({ words }: Pick<BoundDeclaration, 'words'>): ApplicableChecks {
   const known = byWords.get(words);
   if (known) return known;
-  const isAsked = ({ about }: Pick<DeclarationRule, 'about'>): boolean =>
+  const isApplicable = ({ about }: Pick<DeclarationRule, 'about'>): boolean =>
     about?.some((word) => words.has(word)) ?? true;
-  const asked: Asked = {
-    facts: allFacts.map((step) => step.filter(({ fact }) => isAsked(fact))),
-    rules: declarationRules.filter(isAsked),
+  const asked: ApplicableChecks = {
+    facts: allFacts.map((step) => step.filter(({ fact }) => isApplicable(fact))),
+    rules: declarationRules.filter(isApplicable),
   };
   byWords.set(words, asked);
   return asked;

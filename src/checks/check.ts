@@ -1,9 +1,9 @@
 import type { Finding } from '../language/finding';
 import type { Design } from '../model/design';
 import { ofEach } from '../model/each';
-import { finished } from '../model/slices';
-import { askedOf } from './asked';
-import { leavesUnclear } from './codes';
+import { runToEnd } from '../model/slices';
+import { checksFor } from './asked';
+import { blocksSimulation } from './codes';
 import { checkedInSlices, checkedOf, declarationsInSlice } from './incremental/checked';
 import { checkDeclaration, checkWhole, isPart, listFindings } from './incremental/findings';
 import type { FindingsOfRules } from './incremental/findings';
@@ -22,7 +22,7 @@ export type Slices = Generator<undefined, readonly Finding[], undefined>;
  * which finds the same.
  */
 export function checkDesign(design: Design): readonly Finding[] {
-  return finished(checkInSlices(design));
+  return runToEnd(checkInSlices(design));
 }
 
 /** The same in slices. */
@@ -32,7 +32,7 @@ export function* checkInSlices(design: Design): Slices {
   const inDeclarations: FindingsOfRules[] = [];
   for (const [index, bound] of design.bound.entries()) {
     if (index % declarationsInSlice === 0) yield;
-    const found = checkDeclaration(askedOf(bound).rules, bound, checked);
+    const found = checkDeclaration(checksFor(bound).rules, bound, checked);
     if (found) inDeclarations.push(found);
   }
   const unread = ofEach(design.bound, ({ findings }) => findings);
@@ -42,12 +42,12 @@ export function* checkInSlices(design: Design): Slices {
 
 const declarationRules: readonly DeclarationRule[] = rules.filter((rule) => 'check' in rule);
 
-const rulesOfMeaning = declarationRules.filter(({ code }) => leavesUnclear(code));
+const rulesOfMeaning = declarationRules.filter(({ code }) => blocksSimulation(code));
 
 /** Finds only what leaves the meaning of a design unclear. Before a simulation, that is enough, and takes a fraction of the time. */
 export function checkMeaning(design: Design): readonly Finding[] {
-  const isUnclear = ({ code }: Finding): boolean => leavesUnclear(code);
-  if (isPart(design)) return finished(checkPart(design)).filter(isUnclear);
+  const isUnclear = ({ code }: Finding): boolean => blocksSimulation(code);
+  if (isPart(design)) return runToEnd(checkPart(design)).filter(isUnclear);
   const checked = checkedOf(design);
   const found = ofEach(design.bound, (bound) => {
     const own = checkDeclaration(rulesOfMeaning, bound, checked);

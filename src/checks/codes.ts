@@ -59,7 +59,7 @@ export function isCode(text: string): boolean {
 export function nearestCode(text: string): string | undefined {
   return nearest(
     text,
-    [...severities.keys()].filter((code) => !leavesUnclear(code)),
+    [...severities.keys()].filter((code) => !blocksSimulation(code)),
   );
 }
 
@@ -67,7 +67,7 @@ export function nearestCode(text: string): string | undefined {
  * Checks whether findings of the code leave the meaning of a design unclear. Such findings cannot be hidden or changed, and a design that has
  * one is not simulated.
  */
-export function leavesUnclear(code: string): boolean {
+export function blocksSimulation(code: string): boolean {
   return code.startsWith('language/') && severities.get(code) === 'error';
 }
 

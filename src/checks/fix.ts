@@ -18,7 +18,7 @@ export interface Fixed {
 }
 
 /** Maximum number of rounds. Fixes that make others possible come in chains of a few. */
-const mostChanges = 100;
+const maxChanges = 100;
 
 /**
  * Returns the text of a document after the edits. Edits of other documents are ignored, and so are edits that overlap an earlier one. Insertions
@@ -49,14 +49,14 @@ function spansOf(document: Document, edits: readonly Edit[]): PlacedEdit[] {
  */
 export function fixAll(documents: readonly Document[], only?: string | ((code: string) => boolean)): Fixed {
   const isWanted = typeof only === 'string' ? (code: string): boolean => code === only : (only ?? (() => true));
-  const judge = createJudge();
+  const validate = createFixValidator();
   const refused = new Set<string>();
-  let state = judge(documents);
+  let state = validate(documents);
   const applied: AppliedFix[] = [];
-  for (let changes = 0; changes < mostChanges;) {
+  for (let changes = 0; changes < maxChanges;) {
     const candidates = apart(state.documents, candidatesOf(state.findings, isWanted, refused));
     if (candidates.length === 0) break;
-    const next = applyAll(judge, state, candidates, refused);
+    const next = applyAll(validate, state, candidates, refused);
     if (next.taken.length === 0) continue;
     // A fix that was refused before can succeed on the new text. Trying it again ensures that another run would change
     // nothing.
@@ -78,10 +78,10 @@ interface Candidate {
   readonly fix: Fix;
 }
 
-type Judge = (documents: readonly Document[]) => State;
+type FixValidator = (documents: readonly Document[]) => State;
 
 /** Creates a function that checks documents. Parts that have not changed since the last call are not checked again. */
-function createJudge(): Judge {
+function createFixValidator(): FixValidator {
   const reader = createDesignReader();
   const checker = createChecker();
   return (documents) => ({ documents, findings: checker.check(reader.read(documents)) });
@@ -143,9 +143,14 @@ interface Outcome {
 }
 
 /** Applies all candidates at once. If this causes errors, applies one half, and then tries the other half on the result. */
-function applyAll(judge: Judge, state: State, candidates: readonly Candidate[], refused: Set<string>): Outcome {
+function applyAll(
+  validate: FixValidator,
+  state: State,
+  candidates: readonly Candidate[],
+  refused: Set<string>,
+): Outcome {
   const edits = candidates.flatMap(({ fix }) => fix.edits);
-  const next = judge(state.documents.map((document) => edited(document, edits)));
+  const next = validate(state.documents.map((document) => edited(document, edits)));
   if (isImprovement(state.findings, next.findings, candidates)) return { state: next, taken: candidates };
   const [single] = candidates;
   if (single && candidates.length === 1) {
@@ -153,7 +158,7 @@ function applyAll(judge: Judge, state: State, candidates: readonly Candidate[], 
     return { state, taken: [] };
   }
   const half = candidates.slice(0, Math.ceil(candidates.length / 2));
-  return applyAll(judge, state, half, refused);
+  return applyAll(validate, state, half, refused);
 }
 
 /**

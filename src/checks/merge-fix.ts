@@ -6,14 +6,14 @@ import { isDiskResource } from '../model/elements';
 import type { Disk, DiskResource, Group, Resource } from '../model/elements';
 import { possibleOwners } from '../model/owners';
 import { hostVolumeOf } from '../model/paths';
-import { listOf } from '../model/words';
+import { formatList } from '../model/words';
 import { requires, waitsFor } from './owners/dependencies';
-import { homeOf, isBuiltIn } from './storage/disks';
+import { diskHomeOf, isBuiltIn } from './storage/disks';
 import { requireAll } from './edits/dependency';
 import { mergeGroups } from './edits/merge-groups';
 import { addDiskResources } from './edits/resource';
 import { filesOf } from './storage/files';
-import { namesOf } from './names/names';
+import { nameIndexOf } from './names/names';
 import { meaningOf } from './names/references';
 import type { Checked } from './rule';
 import { isBroken, isUnreadable, labelOf } from './names/written';
@@ -34,7 +34,7 @@ export function mergeFix(
   if (groups.some(({ declaration }) => isBroken(declaration))) return [];
   const [owners = [], ...others] = groups.map((group) => possibleOwners(cluster, group));
   const hasOwner = owners.some((node) => others.every((list) => list.includes(node)));
-  const title = `Merge ${listOf(sources.map((group) => `group ${group.name}`))} into group ${target.name}`;
+  const title = `Merge ${formatList(sources.map((group) => `group ${group.name}`))} into group ${target.name}`;
   const second = secondResources(groups);
   const changes = [
     ...(available.length > 0 ? [addDiskResources(cluster, target, available)] : []),
@@ -72,7 +72,7 @@ function newDependencies(
   const { cluster } = design;
   const providers = new Set<string>();
   for (const disk of disksNeeded(design, resource)) {
-    const home = homeOf(cluster, disk);
+    const home = diskHomeOf(cluster, disk);
     const fromOther = home.kind === 'group' && home.group !== group && groups.includes(home.group);
     const provider = home.kind === 'group' ? home.resource.name : disk.name;
     const isNew = fromOther || (home.kind === 'available' && available.includes(disk));
@@ -101,7 +101,7 @@ function hostDisks(cluster: Cluster, { disk: ref }: DiskResource): readonly Disk
 
 /** Updates scenarios: references to removed groups now refer to the merged one. */
 function renamed(design: Checked, target: Group, sources: readonly Group[]): readonly Edit[] {
-  const names = namesOf(design);
+  const names = nameIndexOf(design);
   return sources.flatMap((source) => {
     const label = labelOf(source);
     return design.facts

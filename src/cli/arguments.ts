@@ -14,18 +14,28 @@ import type {
   GraphCall,
   ImportCall,
   MaintenanceCall,
-  Outcome,
+  CommandOutcome,
   SchemaCall,
   SimulateCall,
   TestCall,
   VerifyCall,
 } from './call';
 import { formatOfFile, graphFormatOption, viewOption, widthOption } from './graph-options';
-import { duration, hostAndMemory, hostCount, kindsOf, list, memory, namesOf, size, wholeNumber } from './option-values';
+import {
+  duration,
+  hostAndMemory,
+  hostCount,
+  kindsOf,
+  parseList,
+  memory,
+  parseNames,
+  parseSize,
+  wholeNumber,
+} from './option-values';
 import { version } from './version';
 
 /** Result of reading arguments: a call to run, a finished answer (help, version or an error), or a request to start the language server. */
-export type Parsed = { readonly call: Call } | { readonly outcome: Outcome } | { readonly serve: true };
+export type ParsedArguments = { readonly call: Call } | { readonly outcome: CommandOutcome } | { readonly serve: true };
 
 function collect(text: string, before: readonly string[] | undefined): readonly string[] {
   return [...(before ?? []), text];
@@ -208,7 +218,7 @@ function addMaintenance(program: Command, take: Take): void {
     .description('plan updates of all hosts, one after the other: order, moves, interruptions')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json', 'scenario', 'powershell']))
-    .option('--order <hosts>', 'hosts in their order, separated by commas (default: a suggested order)', namesOf)
+    .option('--order <hosts>', 'hosts in their order, separated by commas (default: a suggested order)', parseNames)
     .addOption(
       new Option('--update-time <time>', 'time to install updates and restart one host')
         .argParser(duration)
@@ -265,9 +275,9 @@ function addImport(program: Command, take: Take): void {
     .description('create a design from a real cluster or an inventory: PowerShell output, RVTools, Azure Migrate')
     .argument('<paths...>', 'files or folders; - reads standard input')
     .addOption(formatOption(['text', 'json']))
-    .option('--cluster <name>', 'cluster to import if the input has several; repeat it to combine them', list)
+    .option('--cluster <name>', 'cluster to import if the input has several; repeat it to combine them', parseList)
     .option('--hosts <count>', 'replace the hosts by this number of equal new ones', hostCount)
-    .option('--host-memory <size>', 'memory of each new host, for example 768GB', size)
+    .option('--host-memory <size>', 'memory of each new host, for example 768GB', parseSize)
     .option('--host-processors <count>', 'logical processors of each new host', wholeNumber)
     .option('-o, --output <file>', 'write the design to a file instead of standard output')
     .action(
@@ -365,7 +375,7 @@ function createProgram(take: Take, serve: () => void, write: (text: string) => v
 
 const shown: ReadonlySet<string> = new Set(['commander.helpDisplayed', 'commander.help', 'commander.version']);
 
-function sayWrong({ message }: CommanderError, program: Command, args: readonly string[]): Outcome {
+function reportUsageError({ message }: CommanderError, program: Command, args: readonly string[]): CommandOutcome {
   const command = program.commands.find((one) => one.name() === args[0]);
   const help = command ? `hacluster ${command.name()} --help` : 'hacluster --help';
   const plain = message.replace(/^error: /, '').replace(/[.\s]+$/, '');
@@ -373,8 +383,8 @@ function sayWrong({ message }: CommanderError, program: Command, args: readonly 
 }
 
 /** Reads the arguments after the name of the program. */
-export function parseArguments(args: readonly string[]): Parsed {
-  const asked: Parsed[] = [];
+export function parseArguments(args: readonly string[]): ParsedArguments {
+  const asked: ParsedArguments[] = [];
   let help = '';
   const program = createProgram(
     (call) => asked.push({ call }),
@@ -388,7 +398,7 @@ export function parseArguments(args: readonly string[]): Parsed {
     program.parse(args, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
-    if (!shown.has(error.code)) return { outcome: sayWrong(error, program, args) };
+    if (!shown.has(error.code)) return { outcome: reportUsageError(error, program, args) };
   }
   return asked[0] ?? { outcome: { status: 0, stdout: help, stderr: '' } };
 }

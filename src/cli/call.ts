@@ -177,7 +177,7 @@ export interface NewContent {
 }
 
 /** What a command prints, the files it writes, and its exit status. */
-export interface Outcome {
+export interface CommandOutcome {
   readonly status: number;
   readonly stdout: string;
   /** Whether standard output is the text of a file, which is changed for a terminal only. */
@@ -188,10 +188,10 @@ export interface Outcome {
 }
 
 /** Takes the progress of a long command, for example `120 of 2080 sets checked`. */
-export type Tell = (progress: string) => void;
+export type OnProgress = (progress: string) => void;
 
 /** An answer on standard output. */
-export function answer(stdout: string, isFine: boolean): Outcome {
+export function answer(stdout: string, isFine: boolean): CommandOutcome {
   return { status: isFine ? statuses.fine : statuses.fallsShort, stdout, stderr: '' };
 }
 
@@ -204,29 +204,29 @@ export function json(value: unknown): string {
 export class Unusable extends Error {}
 
 /** Returns the outcome of a call that cannot be used: one line on standard error. */
-export function refusal(message: string): Outcome {
+export function refusal(message: string): CommandOutcome {
   const line = visible(message.replace(/\s*[\r\n]+\s*/g, ' ').trim());
   return { status: statuses.unusable, stdout: '', stderr: `hacluster: ${line}\n` };
 }
 
 /** Returns the outcome of an unexpected error, in one line. */
-export function defect(error: unknown, what: string): Outcome {
+export function defect(error: unknown, what: string): CommandOutcome {
   const message = error instanceof Error ? error.message : String(error);
   return refusal(`internal error in '${what}': ${message}. Please report it and attach the design.`);
 }
 
 /** The files of a call, as they were written. */
-export function filesOf(call: Call): readonly string[] {
+export function calledFiles(call: Call): readonly string[] {
   if ('files' in call) return call.files;
   return 'file' in call ? [call.file] : [];
 }
 
 /** Command and files, as a person would name the call. */
 export function describeCall(call: Call): string {
-  return visible([call.command, ...filesOf(call)].join(' '));
+  return visible([call.command, ...calledFiles(call)].join(' '));
 }
 
 /** Whether the call reads standard input. */
 export function readsStandardInput(call: Call): boolean {
-  return filesOf(call).includes('-');
+  return calledFiles(call).includes('-');
 }

@@ -1,11 +1,11 @@
 import { Unusable, defect, describeCall, refusal } from './call';
-import type { Call, Outcome, Tell } from './call';
+import type { Call, CommandOutcome, OnProgress } from './call';
 import { matchingFiles } from './files';
 import { withNotes } from './notes';
 import { visible } from './terminal';
 
 /** Loads the command of a call and runs it. What is not needed is not loaded. */
-async function dispatch(call: Call, stdin: Uint8Array, tell: Tell): Promise<Outcome> {
+async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): Promise<CommandOutcome> {
   switch (call.command) {
     case 'schema':
       return (await import('./commands/schema')).schema(call);
@@ -20,32 +20,36 @@ async function dispatch(call: Call, stdin: Uint8Array, tell: Tell): Promise<Outc
     case 'test':
       return (await import('./commands/test')).test(call, stdin);
     case 'verify':
-      return (await import('./commands/verify')).verify(call, stdin, tell);
+      return (await import('./commands/verify')).verify(call, stdin, onProgress);
     case 'cutsets':
-      return (await import('./commands/cut-sets')).cutSets(call, stdin, tell);
+      return (await import('./commands/cut-sets')).cutSets(call, stdin, onProgress);
     case 'availability':
-      return (await import('./commands/availability')).availability(call, stdin, tell);
+      return (await import('./commands/availability')).availability(call, stdin, onProgress);
     case 'capacity':
-      return (await import('./commands/capacity')).capacityCommand(call, stdin, tell);
+      return (await import('./commands/capacity')).capacityCommand(call, stdin, onProgress);
     case 'maintenance':
-      return (await import('./commands/maintenance')).maintenanceCommand(call, stdin, tell);
+      return (await import('./commands/maintenance')).maintenanceCommand(call, stdin, onProgress);
     case 'graph':
       return (await import('./commands/graph')).graph(call, stdin);
     case 'import':
       return (await import('./commands/import')).importCommand(call, stdin);
     case 'export':
-      return (await import('./commands/export')).exportCommand(call, stdin, tell);
+      return (await import('./commands/export')).exportCommand(call, stdin, onProgress);
     case 'compare':
-      return (await import('./commands/compare')).compare(call, stdin, tell);
+      return (await import('./commands/compare')).compare(call, stdin, onProgress);
   }
 }
 
 /** Runs a command. The one boundary of the command line: whatever goes wrong becomes one line and a status. */
-export async function runCall(call: Call, stdin: Uint8Array, tell: Tell = () => undefined): Promise<Outcome> {
-  const run = async (): Promise<Outcome> => {
+export async function runCall(
+  call: Call,
+  stdin: Uint8Array,
+  onProgress: OnProgress = () => undefined,
+): Promise<CommandOutcome> {
+  const run = async (): Promise<CommandOutcome> => {
     try {
       const expanded = 'files' in call ? { ...call, files: call.files.flatMap(matchingFiles) } : call;
-      return await dispatch(expanded, stdin, tell);
+      return await dispatch(expanded, stdin, onProgress);
     } catch (error) {
       return error instanceof Unusable ? refusal(error.message) : defect(error, describeCall(call));
     }

@@ -1,5 +1,5 @@
 import { checkDesign, checkMeaning } from '../checks/check';
-import { leavesUnclear } from '../checks/codes';
+import { blocksSimulation } from '../checks/codes';
 import { diagnosticsOf } from '../interchange/diagnostics';
 import type { Diagnostic, FileDiagnostics } from '../interchange/diagnostics';
 import { createDocument } from '../language/document';
@@ -15,7 +15,7 @@ import { includedFile, isLegacy, readPart } from './files';
 import type { SourceFile } from './files';
 
 /** A design read from a file, with everything found in it. */
-export interface CheckedDesign {
+export interface LoadedDesign {
   readonly design: Design;
   readonly findings: readonly Finding[];
   readonly files: readonly FileDiagnostics[];
@@ -49,7 +49,7 @@ export function gatherSources(source: SourceFile): GatheredSources {
   return { ...gathered, sources: gathered.documents.flatMap(({ file }) => read.get(file)?.source ?? []) };
 }
 
-type FoundDesign = Pick<CheckedDesign, 'design' | 'findings'>;
+type FoundDesign = Pick<LoadedDesign, 'design' | 'findings'>;
 
 function readAndCheck(
   source: SourceFile,
@@ -68,7 +68,7 @@ function readAndCheck(
 }
 
 /** Reads and checks the design in a file, with the files it includes. */
-export function checkSource(source: SourceFile): CheckedDesign {
+export function checkSource(source: SourceFile): LoadedDesign {
   const found = readAndCheck(source, checkDesign);
   return { ...found, files: diagnosticsOf(found.design.documents, found.findings) };
 }
@@ -116,7 +116,7 @@ export function errorsBeforeRun({ design, findings }: FoundDesign): readonly Dia
   const isPart = cluster.settings === undefined && first?.declarations.some(({ blocks }) => blocks.length > 0);
   const errors = [
     ...(first && isPart ? [missingCluster(first, 'This file is only a part of a design')] : []),
-    ...findings.filter(({ code }) => leavesUnclear(code)),
+    ...findings.filter(({ code }) => blocksSimulation(code)),
   ];
   return diagnosticsOf(documents, errors).flatMap(({ file, diagnostics }) =>
     diagnostics.map((diagnostic) => ({ file, ...diagnostic })),

@@ -13,7 +13,7 @@ const megabyte = 1024 ** 2;
 const limits = { fileBytes: 64 * megabyte, totalBytes: 256 * megabyte, files: 10_000, folders: 8 } as const;
 
 /** The files that a path stands for: itself, or those in a folder and its subfolders. */
-export function filesIn(name: string, depth = 0): readonly string[] {
+export function designFilesIn(name: string, depth = 0): readonly string[] {
   if (!statSync(name).isDirectory()) return [name];
   if (depth > limits.folders) return [];
   return readdirSync(name, { withFileTypes: true })
@@ -23,7 +23,7 @@ export function filesIn(name: string, depth = 0): readonly string[] {
     )
     .map((entry) => path.join(name, entry.name))
     .sort()
-    .flatMap((inner) => filesIn(inner, depth + 1));
+    .flatMap((inner) => designFilesIn(inner, depth + 1));
 }
 
 /** Reads the files that an import is made from. Throws `Unusable`. */
@@ -44,7 +44,7 @@ export function readInputs(names: readonly string[], stdin: Uint8Array): readonl
   };
   return names.flatMap((name) => {
     try {
-      const files = name === standardInput ? [name] : filesIn(name);
+      const files = name === standardInput ? [name] : designFilesIn(name);
       if (files.length > limits.files)
         throw new Unusable(`cannot import ${name}: it has more than ${limits.files} files.`);
       if (files.length === 0)

@@ -4,11 +4,11 @@ import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { fileLimits } from '../protocol/files';
 import { parseArguments } from './arguments';
-import { defect, describeCall, filesOf, readsStandardInput, refusal } from './call';
-import type { Call, Outcome, Tell } from './call';
+import { defect, describeCall, calledFiles, readsStandardInput, refusal } from './call';
+import type { Call, CommandOutcome, OnProgress } from './call';
 import { visible } from './terminal';
 import { isOutcome, isReport } from './work';
-import type { Work } from './work';
+import type { CommandWork } from './work';
 import { writeFiles } from './write';
 
 /** The bundle that holds the commands. */
@@ -25,7 +25,7 @@ const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Shells report a program that a signal ended as 128 plus the number of the signal. */
 const firstSignalStatus = 128;
 
-function end({ status, stdout, isFileText, stderr }: Outcome): void {
+function end({ status, stdout, isFileText, stderr }: CommandOutcome): void {
   process.exitCode = status;
   process.stdout.write(isFileText && process.stdout.isTTY ? visible(stdout) : stdout);
   process.stderr.write(stderr);
@@ -58,14 +58,14 @@ function watchOutput(): void {
  * Runs a call in its own thread, because a thread that computes without a pause does not react to Ctrl-C.
  * The main thread does, and ends the program at once.
  */
-function runBeside(work: Work, tell: Tell): Promise<Outcome> {
+function runBeside(work: CommandWork, onProgress: OnProgress): Promise<CommandOutcome> {
   return new Promise((resolve) => {
     const broken = (error: unknown): void => {
       resolve(defect(error, describeCall(work.call)));
     };
     const worker = new Worker(workerFile, { workerData: work });
     worker.on('message', (message: unknown) => {
-      if (isReport(message)) tell(message.progress);
+      if (isReport(message)) onProgress(message.progress);
       if (isOutcome(message)) resolve(message);
     });
     worker.once('error', broken);
@@ -78,7 +78,7 @@ function runBeside(work: Work, tell: Tell): Promise<Outcome> {
 /** Commands that are done at once for files of up to so many bytes: starting a thread would take a fifth of their time. */
 const quick = { commands: new Set<Call['command']>(['check', 'fix', 'format', 'schema']), bytes: 100_000 } as const;
 
-function isQuick({ call, stdin }: Work): boolean {
+function isQuick({ call, stdin }: CommandWork): boolean {
   const sizeOf = (file: string): number => {
     if (file === '-') return stdin.length;
     try {
@@ -89,18 +89,20 @@ function isQuick({ call, stdin }: Work): boolean {
       return Infinity;
     }
   };
-  return quick.commands.has(call.command) && filesOf(call).reduce((sum, file) => sum + sizeOf(file), 0) <= quick.bytes;
+  return (
+    quick.commands.has(call.command) && calledFiles(call).reduce((sum, file) => sum + sizeOf(file), 0) <= quick.bytes
+  );
 }
 
-async function run(work: Work, tell: Tell): Promise<Outcome> {
-  if (!isQuick(work)) return runBeside(work, tell);
+async function run(work: CommandWork, onProgress: OnProgress): Promise<CommandOutcome> {
+  if (!isQuick(work)) return runBeside(work, onProgress);
   const { runCall } = await import('./worker');
-  return runCall(work.call, work.stdin, tell);
+  return runCall(work.call, work.stdin, onProgress);
 }
 
 /** Shows how far a command has come on one line of a terminal, and keeps the last word of it. */
 interface ProgressLine {
-  readonly tell: Tell;
+  readonly tell: OnProgress;
   readonly last: () => string;
   readonly clear: () => void;
 }

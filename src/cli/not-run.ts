@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../interchange/diagnostics';
 import { answer, json } from './call';
-import type { Outcome } from './call';
+import type { CommandOutcome } from './call';
 import { diagnosticLines } from './text/diagnostics';
 
 /** Returns the answer of a command that cannot use a design because of errors in it. `what` says what was not done. */
@@ -9,7 +9,7 @@ export function notRun(
   file: string,
   errors: readonly Diagnostic[],
   what = 'Not simulated',
-): Outcome {
+): CommandOutcome {
   if (format === 'json') return answer(json({ version: 1, errors }), false);
   const lines = [...diagnosticLines({ file, diagnostics: errors }), `${what}: fix these errors first.`, ''];
   return answer(lines.join('\n'), false);

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { statuses } from './call';
-import type { Outcome } from './call';
+import type { CommandOutcome } from './call';
 
 /** What is noted during a call, wherever in it. */
 const storage = new AsyncLocalStorage<Set<string>>();
@@ -11,7 +11,7 @@ export function addNote(text: string): void {
 }
 
 /** Runs a command and adds what it has noted to its outcome: a line each, but one line altogether where the call cannot be used. */
-export async function withNotes(run: () => Promise<Outcome>): Promise<Outcome> {
+export async function withNotes(run: () => Promise<CommandOutcome>): Promise<CommandOutcome> {
   const notes = new Set<string>();
   const outcome = await storage.run(notes, run);
   if (notes.size === 0) return outcome;

@@ -19,7 +19,7 @@ export function duration(text: string): number {
 }
 
 /** Bytes. Inventories and hardware offers also write `768 GiB`. */
-export function size(text: string): number {
+export function parseSize(text: string): number {
   const parts = /^(\d{1,9}(?:\.\d+)?) ?([A-Za-z]+)$/.exec(text);
   const factor = bytesOf(knownUnit(parts?.[2] ?? '') ?? '');
   if (factor === undefined) throw new InvalidArgumentError('Expected a size with its unit, for example 768GB.');
@@ -28,7 +28,7 @@ export function size(text: string): number {
 
 /** Bytes of a size that is not nothing. */
 export function memory(text: string): number {
-  const bytes = size(text);
+  const bytes = parseSize(text);
   if (bytes === 0) throw new InvalidArgumentError('Expected more than nothing, for example 16GB.');
   return bytes;
 }
@@ -42,12 +42,12 @@ export function kindsOf(text: string): readonly FaultKind[] {
 }
 
 /** Collects the values of an option that can be repeated. */
-export function list(text: string, before: readonly string[] = []): readonly string[] {
+export function parseList(text: string, before: readonly string[] = []): readonly string[] {
   return [...before, text];
 }
 
 /** Names separated by commas. */
-export function namesOf(text: string): readonly string[] {
+export function parseNames(text: string): readonly string[] {
   return text.split(',').map((name) => name.trim());
 }
 
@@ -59,10 +59,10 @@ export function hostAndMemory(text: string): CapacityCall['replace'] {
 }
 
 /** Most nodes that a failover cluster can have. */
-const mostHosts = 64;
+const maxHosts = 64;
 
 export function hostCount(text: string): number {
   const count = wholeNumber(text);
-  if (count < 1 || count > mostHosts) throw new InvalidArgumentError(`A cluster has 1 to ${mostHosts} hosts.`);
+  if (count < 1 || count > maxHosts) throw new InvalidArgumentError(`A cluster has 1 to ${maxHosts} hosts.`);
   return count;
 }

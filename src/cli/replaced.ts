@@ -6,7 +6,7 @@ import { Unusable } from './call';
 import type { NewContent } from './call';
 
 /** The design that an import replaces. */
-export interface Replaced {
+export interface ReplacedFile {
   /** A copy of it, if it would be lost. */
   readonly copies: readonly NewContent[];
   readonly note: string;
@@ -45,7 +45,7 @@ function readOld(file: string): Buffer {
 }
 
 /** Keeps a copy of the design that `text` replaces, unless the same files give it again. `importAgain`: imports them without new hosts. */
-export function keepReplaced(file: string, text: string, importAgain: () => string): Replaced | undefined {
+export function keepReplaced(file: string, text: string, importAgain: () => string): ReplacedFile | undefined {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return undefined;
   const bytes = readOld(file);
   const old = bytes.toString();

@@ -3,7 +3,7 @@ import { isSubjectKind } from '../language/schema/actions';
 import type { Word } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { durationOf } from '../model/duration';
-import { listOf, nearest } from '../model/words';
+import { formatList, nearest } from '../model/words';
 import { inputOfScenario, problemsOfInput } from '../run/input';
 import type { RunInput, TimedAction } from '../run/input';
 import { findSubject, machineSubject } from '../run/subjects';
@@ -38,7 +38,7 @@ export function inputOfName(cluster: Cluster, name: string, file: string): RunIn
     names.length === 0
       ? 'It has no scenarios.'
       : meant === undefined
-        ? `Available: ${listOf(names.map((one) => `'${one}'`))}.`
+        ? `Available: ${formatList(names.map((one) => `'${one}'`))}.`
         : `Did you mean '${meant}'?`;
   throw new Unusable(`${file} has no scenario '${name}'. ${hint}`);
 }

@@ -23,7 +23,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { codeOf, reasonOf } from '../server/files/text';
 import { refusal } from './call';
-import type { NewContent, Outcome } from './call';
+import type { NewContent, CommandOutcome } from './call';
 
 /** New content that is ready to take effect: everything that is likely to fail, for example because the disk is full, is done. */
 interface Prepared {
@@ -38,7 +38,7 @@ interface Prepared {
  *
  * Call it on the main thread: signals are handled between two tasks, so Ctrl-C cannot interrupt it.
  */
-export function writeFiles(outcome: Outcome, warn: (text: string) => void): Outcome {
+export function writeFiles(outcome: CommandOutcome, warn: (text: string) => void): CommandOutcome {
   const { writes = [] } = outcome;
   const prepared: Prepared[] = [];
   let current = '';

@@ -1,15 +1,15 @@
-import { sayMoment } from '../model/duration';
+import { formatTime } from '../model/duration';
 import type { TimedAction } from '../run/input';
 import type { TraceEvent, Run } from '../run/trace';
 
 /** Maximum number of consequences in the answer to an action. The debug console and the time line show all. */
-const mostLines = 8;
+const maxConsequenceLines = 8;
 
 /**
  * Returns all direct and indirect consequences of an event, in order. Takes time proportional to the number of later
  * events.
  */
-export function consequencesOf({ events }: Run, id: number): readonly TraceEvent[] {
+export function eventConsequences({ events }: Run, id: number): readonly TraceEvent[] {
   const reached = new Set([id]);
   const found: TraceEvent[] = [];
   for (let index = id; index < events.length; index += 1) {
@@ -36,13 +36,13 @@ export function firstConsequence({ events }: Run, action: TraceEvent): number {
 }
 
 /** Describes the consequences of an action in a few lines. */
-export function sayConsequences(run: Run, action: TraceEvent): string {
-  const events = consequencesOf(run, action.id);
+export function describeConsequences(run: Run, action: TraceEvent): string {
+  const events = eventConsequences(run, action.id);
   const last = events.at(-1);
-  const head = `${sayMoment(action.time_ms)}  ${action.text}`;
+  const head = `${formatTime(action.time_ms)}  ${action.text}`;
   if (!last) return `${head}\nNo effect.`;
-  const lines = events.slice(0, mostLines).map(({ time_ms, text }) => `  ${sayMoment(time_ms)}  ${text}`);
+  const lines = events.slice(0, maxConsequenceLines).map(({ time_ms, text }) => `  ${formatTime(time_ms)}  ${text}`);
   const more = events.length - lines.length;
-  const rest = more > 0 ? [`  … and ${more} more, until ${sayMoment(last.time_ms)}`] : [];
+  const rest = more > 0 ? [`  … and ${more} more, until ${formatTime(last.time_ms)}`] : [];
   return [head, ...lines, ...rest].join('\n');
 }

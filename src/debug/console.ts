@@ -1,5 +1,5 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import { sayMoment } from '../model/duration';
+import { formatTime } from '../model/duration';
 import type { Logged } from './breakpoints/breakpoints';
 import { outputEvent } from './events';
 import type { Playback } from './playback';
@@ -30,7 +30,7 @@ export function createConsole(send: (event: DebugProtocol.Event) => void): RunCo
   };
   const writeLogged = (logged: Logged | undefined, playback: Playback): void => {
     const event = logged && playback.recording.run.events[logged.step - 1];
-    if (event) write({ text: `${sayMoment(event.time_ms)}  ${logged.text}`, category: 'console', event }, playback);
+    if (event) write({ text: `${formatTime(event.time_ms)}  ${logged.text}`, category: 'console', event }, playback);
   };
   const writeFrom = (playback: Playback, after: number, logged: readonly Logged[]): void => {
     const { run } = playback.recording;

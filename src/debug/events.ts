@@ -8,17 +8,17 @@ import {
   StoppedEvent,
 } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import { sayDuration } from '../model/duration';
+import { formatDuration } from '../model/duration';
 import { clusterThread, textChangedEvent } from '../protocol/sessions';
 import type { RunProgress } from '../simulation/simulate';
 import type { Bound } from './breakpoints/bound';
-import type { Location } from './host';
+import type { SourceLocation } from './host';
 import type { ConsoleLine } from './report';
 import { sourceOf } from './sources';
 import { breakpointFor } from './wire';
 
 /** Where and why a session has stopped, for the debug client. */
-export interface Standstill {
+export interface StopInfo {
   readonly reason: DebugProtocol.StoppedEvent['body']['reason'];
   readonly description: string;
   /** Text of the current event. */
@@ -27,7 +27,7 @@ export interface Standstill {
 }
 
 /** Reports that the session has stopped. */
-export function stoppedEvent({ reason, description, text, breakpoints }: Standstill): DebugProtocol.StoppedEvent {
+export function stoppedEvent({ reason, description, text, breakpoints }: StopInfo): DebugProtocol.StoppedEvent {
   const event: DebugProtocol.StoppedEvent = new StoppedEvent(reason, clusterThread);
   event.body = {
     reason,
@@ -41,7 +41,10 @@ export function stoppedEvent({ reason, description, text, breakpoints }: Standst
 }
 
 /** Writes a line to the debug console, with a link to the declaration of the event's subject. */
-export function outputEvent({ text, category }: ConsoleLine, at: Location | undefined): DebugProtocol.OutputEvent {
+export function outputEvent(
+  { text, category }: ConsoleLine,
+  at: SourceLocation | undefined,
+): DebugProtocol.OutputEvent {
   const event: DebugProtocol.OutputEvent = new OutputEvent(`${text}\n`, category);
   if (at) {
     event.body.source = sourceOf(at.uri);
@@ -71,7 +74,7 @@ export function progressEvents(id: string): {
   return {
     start,
     update: ({ time_ms, events }) =>
-      new ProgressUpdateEvent(id, `${events} events, ${sayDuration(time_ms)} of the run`),
+      new ProgressUpdateEvent(id, `${events} events, ${formatDuration(time_ms)} of the run`),
     end: new ProgressEndEvent(id),
   };
 }

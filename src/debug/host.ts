@@ -9,7 +9,7 @@ import type { History } from '../run/history';
 import type { Playback } from './playback';
 
 /** A file and a range in it. */
-export interface Location {
+export interface SourceLocation {
   readonly uri: string;
   readonly range: Range;
 }
@@ -26,7 +26,7 @@ export interface SimulatedDesign {
   /** Messages about errors that prevent a simulation. */
   readonly unclear: readonly string[];
   /** Returns the current position of a place; undefined if it was edited since the run started. */
-  locate(place: Place): Location | undefined;
+  locate(place: Place): SourceLocation | undefined;
   /**
    * Returns the declaration at the end of a line, and the offset in it. `source` is a URI or a path; lines count from
    * 0.
@@ -48,7 +48,7 @@ export interface Presentation {
   readonly event: TraceEvent | undefined;
   readonly state: ClusterState;
   /** Returns the declaration of an event's subject, or the line of an action. */
-  locate(event: TraceEvent): Location | undefined;
+  locate(event: TraceEvent): SourceLocation | undefined;
 }
 
 /** What a session needs from its environment. */

@@ -6,9 +6,9 @@ import { sharedSteps } from './alike';
 import { createBreakpoints } from './breakpoints/breakpoints';
 import type { Breakpoints, Hit } from './breakpoints/breakpoints';
 import { createConsole } from './console';
-import { firstConsequence, injectedEvent, sayConsequences } from './consequences';
+import { firstConsequence, injectedEvent, describeConsequences } from './consequences';
 import { breakpointEvent, stoppedEvent, textChanged } from './events';
-import type { Standstill } from './events';
+import type { StopInfo } from './events';
 import type { SessionHost } from './host';
 import { UserProblem, parseLaunch } from './launch';
 import { playbackAt } from './playback';
@@ -18,9 +18,9 @@ import { launchedBy } from './recordings';
 import type { Launched } from './recordings';
 import { runWith } from './runs';
 import { createRunMaker } from './run-maker';
-import type { Taker } from './run-maker';
-import { standstillAt } from './standstill';
-import { isBackwards, stepsBeforeActions, targetOf } from './stepping';
+import type { RunCallback } from './run-maker';
+import { stopInfoAt } from './standstill';
+import { isBackwards, stepsBeforeActions, stepTarget } from './stepping';
 import type { Movement } from './stepping';
 
 /** Plays a run for one debug session. Debugger buttons, console and panel all control the run through it. */
@@ -30,9 +30,9 @@ export interface Player {
   /** Like `current`, but throws a UserProblem before the launch. */
   playing(): Playback;
   breakpoints(): Breakpoints;
-  launch(given: unknown, done: Taker<void>): void;
+  launch(given: unknown, done: RunCallback<void>): void;
   /** Starts again with the current design. `given`: new launch settings, if any. */
-  restart(given: unknown, done: Taker<void>): void;
+  restart(given: unknown, done: RunCallback<void>): void;
   /** Goes to the first stop. */
   begin(): void;
   move(movement: Movement): void;
@@ -41,9 +41,9 @@ export interface Player {
   /** Presents the current position again, after the user looked at another session. */
   show(): void;
   /** Adds an action at the current time and goes to its first consequence. The answer describes the consequences. */
-  inject(action: string, done: Taker<string>): void;
+  inject(action: string, done: RunCallback<string>): void;
   /** Where the session is paused, and why. */
-  readonly standstill: Standstill | undefined;
+  readonly standstill: StopInfo | undefined;
   /** Reports, only once, that the design has changed since the run started. */
   noteTextChange(): void;
   /** Cancels the run that is being computed. */
@@ -51,7 +51,7 @@ export interface Player {
 }
 
 /** How a player communicates with its session. */
-export interface PlayerOutlet {
+export interface PlayerListener {
   readonly send: (event: Event | DebugProtocol.Event) => void;
   /** Whether the debug client shows progress. */
   readonly showsProgress: () => boolean;
@@ -72,11 +72,11 @@ const otherRun =
 const savedRunEnds = 'The saved run ends here. From here on the simulation uses the current design.';
 
 /** Creates a player without a run. */
-export function createPlayer(host: SessionHost, { send, showsProgress, end }: PlayerOutlet): Player {
-  const { make, giveUp } = createRunMaker(host, send, showsProgress);
+export function createPlayer(host: SessionHost, { send, showsProgress, end }: PlayerListener): Player {
+  const { make, giveUp: cancel } = createRunMaker(host, send, showsProgress);
   const console = createConsole(send);
   let loaded: Loaded | undefined;
-  let standstill: Standstill | undefined;
+  let stopInfo: StopInfo | undefined;
   let isOutdated = false;
 
   const here = (): Loaded => {
@@ -97,9 +97,9 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     const { design, run, history, locate } = recording;
     host.present({ design, run, history, scenario: run.input.scenario, step, steps, event, state, locate });
   };
-  const stand = (playback: Playback, next: Standstill): void => {
+  const stand = (playback: Playback, next: StopInfo): void => {
     here().playback = playback;
-    standstill = next;
+    stopInfo = next;
     show();
     send(stoppedEvent(next));
   };
@@ -111,7 +111,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     playing: () => here().playback,
     breakpoints: () => here().breakpoints,
     get standstill() {
-      return standstill;
+      return stopInfo;
     },
     launch: (given, done) => {
       launchedBy(host, make, parseLaunch(given), (launched) => {
@@ -142,7 +142,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
         end();
       } else if (settings.startAt !== undefined || settings.stopOnEntry || steps === 0) {
         const first = at(settings.startAt ?? 0);
-        stand(first, { ...standstillAt(first, undefined), reason: 'entry' });
+        stand(first, { ...stopInfoAt(first, undefined), reason: 'entry' });
       } else {
         here().playback = at(0);
         moveFrom('next', stepsBeforeActions(recording.run.events));
@@ -152,7 +152,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     goTo: (step, reason) => {
       const { playback } = here();
       const next = playbackAt(playback.recording, playback.settings, step);
-      stand(next, { ...standstillAt(next, undefined), reason });
+      stand(next, { ...stopInfoAt(next, undefined), reason });
     },
     show,
     inject: (written, done) => {
@@ -172,8 +172,8 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
         console.forgetAfter(step);
         if (settings.trace !== undefined) console.write({ text: savedRunEnds, category: 'important' });
         console.writeFrom(playback, step, []);
-        stand(playback, standstillAt(playback, undefined));
-        const said = own ? sayConsequences(next, own) : 'The run ends before that.';
+        stand(playback, stopInfoAt(playback, undefined));
+        const said = own ? describeConsequences(next, own) : 'The run ends before that.';
         return settings.trace === undefined ? said : `${said}\n${savedRunEnds}`;
       });
     },
@@ -183,7 +183,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       console.write({ text: changedText, category: 'important' });
       send(textChanged(loaded.playback.recording.design.uri));
     },
-    giveUp,
+    giveUp: cancel,
   };
 
   /**
@@ -198,12 +198,12 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       end();
       return;
     }
-    const target = targetOf(recording, Math.max(step, past), movement, settings.stopAt);
+    const target = stepTarget(recording, Math.max(step, past), movement, settings.stopAt);
     const hit = breakpoints.nearest(step, direction);
     const isHit = hit !== undefined && (hit.step - target) * direction <= 0;
     const reached: Hit | undefined = isHit ? hit : undefined;
     const next = playbackAt(recording, settings, reached?.step ?? target);
     if (direction > 0) console.writeFrom(next, step, breakpoints.logged(step, next.step));
-    stand(next, standstillAt(next, reached));
+    stand(next, stopInfoAt(next, reached));
   }
 }

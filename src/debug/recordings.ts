@@ -3,7 +3,7 @@ import type { SessionHost, SimulatedDesign } from './host';
 import { UserProblem } from './launch';
 import { recordingOf } from './recording';
 import type { Recording } from './recording';
-import type { RunMaker, Taker } from './run-maker';
+import type { RunMaker, RunCallback } from './run-maker';
 import { runOf } from './runs';
 
 /** The run to play, and its settings. */
@@ -38,7 +38,7 @@ export function launchedBy(
   host: SessionHost,
   make: RunMaker['make'],
   settings: LaunchSettings,
-  done: Taker<Launched>,
+  done: RunCallback<Launched>,
 ): void {
   if (settings.branchOf !== undefined) {
     const launched = ofBranch(host, settings, settings.branchOf);

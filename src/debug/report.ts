@@ -1,5 +1,5 @@
-import { sayDuration, sayMoment } from '../model/duration';
-import { capitalised, sayState } from '../model/words';
+import { formatDuration, formatTime } from '../model/duration';
+import { capitalised, formatState } from '../model/words';
 import type { Outage, TraceEvent, Run } from '../run/trace';
 import { assumptionsIn } from '../simulation/rules';
 
@@ -12,17 +12,17 @@ export interface ConsoleLine {
 }
 
 /** Maximum number of events to write at once. If there are more, only the first and the last ones are written. */
-const mostLines = 500;
+const maxLines = 500;
 
 function eventLine(event: TraceEvent): ConsoleLine {
-  return { text: `${sayMoment(event.time_ms)}  ${event.text}`, category: 'stdout', event };
+  return { text: `${formatTime(event.time_ms)}  ${event.text}`, category: 'stdout', event };
 }
 
 /** Formats events for the debug console, with their time. */
 export function eventLines(events: readonly TraceEvent[]): readonly ConsoleLine[] {
-  if (events.length <= mostLines) return events.map(eventLine);
-  const half = mostLines / 2;
-  const left = events.length - mostLines;
+  if (events.length <= maxLines) return events.map(eventLine);
+  const half = maxLines / 2;
+  const left = events.length - maxLines;
   return [
     ...events.slice(0, half).map(eventLine),
     { text: `… ${left} events are not listed here.`, category: 'stdout' },
@@ -32,17 +32,17 @@ export function eventLines(events: readonly TraceEvent[]): readonly ConsoleLine[
 
 function outageLine({ subject, from_ms, to_ms, reason }: Outage): ConsoleLine {
   const is = reason ? 'cut off from clients' : 'down';
-  const who = `${capitalised(sayState(subject.kind))} ${subject.name}`;
+  const who = `${capitalised(formatState(subject.kind))} ${subject.name}`;
   if (to_ms === null)
-    return { text: `${who} is ${is} from ${sayMoment(from_ms)} until the end of the run.`, category: 'stderr' };
-  return { text: `${who} was ${is} for ${sayDuration(to_ms - from_ms)}.`, category: 'console' };
+    return { text: `${who} is ${is} from ${formatTime(from_ms)} until the end of the run.`, category: 'stderr' };
+  return { text: `${who} was ${is} for ${formatDuration(to_ms - from_ms)}.`, category: 'console' };
 }
 
 function outageLines(outages: readonly Outage[]): readonly ConsoleLine[] {
-  const more = outages.length - mostLines;
+  const more = outages.length - maxLines;
   if (more <= 0) return outages.map(outageLine);
   return [
-    ...outages.slice(0, mostLines).map(outageLine),
+    ...outages.slice(0, maxLines).map(outageLine),
     { text: `… ${more} more outages are not listed here.`, category: 'console' },
   ];
 }
@@ -51,7 +51,7 @@ function outageLines(outages: readonly Outage[]): readonly ConsoleLine[] {
 export function closingLines(run: Run): readonly ConsoleLine[] {
   const passed = run.verdicts.filter((verdict) => verdict.passed).length;
   return [
-    { text: `End of the run at ${sayMoment(run.end_ms)}.`, category: 'stdout' },
+    { text: `End of the run at ${formatTime(run.end_ms)}.`, category: 'stdout' },
     ...outageLines(run.outages),
     ...run.verdicts.map(({ text, passed: held, detail }): ConsoleLine => ({
       text: `${held ? 'passed' : 'failed'}: ${text} (${detail})`,

@@ -8,12 +8,12 @@ import type { RunSlices } from './runs';
 import { createWork } from './work';
 
 /** Receives a function that returns the result, or throws if an error occurred. */
-export type Taker<T> = (answer: () => T) => void;
+export type RunCallback<T> = (answer: () => T) => void;
 
 /** Computes the runs of a session, one at a time. */
 export interface RunMaker {
   /** Computes a run, converts it with `use` and passes the result to `done`. */
-  readonly make: <T>(slices: RunSlices, done: Taker<T>, use: (run: Run) => T) => void;
+  readonly make: <T>(slices: RunSlices, done: RunCallback<T>, use: (run: Run) => T) => void;
   /** Cancels the current computation. */
   readonly giveUp: () => void;
 }

@@ -1,9 +1,9 @@
 import { parseAction } from '../language/parser/parse';
 import type { AtStatement, NumberValue } from '../language/tree';
 import type { Cluster } from '../model/cluster';
-import { durationOf, sayDuration } from '../model/duration';
+import { durationOf, formatDuration } from '../model/duration';
 import type { Scenario } from '../model/elements';
-import { listOf } from '../model/words';
+import { formatList } from '../model/words';
 import type { LaunchSettings } from '../protocol/sessions';
 import { inputOfScenario, problemsOfInput } from '../run/input';
 import type { RunInput, TimedAction } from '../run/input';
@@ -63,7 +63,7 @@ function scenarioNamed({ scenarios }: Cluster, name: string): Scenario {
   const known = scenarios.all.map((scenario) => `“${scenario.name}”`);
   throw new UserProblem(
     known.length > 0
-      ? `The design has no scenario “${name}”. It has ${listOf(known)}.`
+      ? `The design has no scenario “${name}”. It has ${formatList(known)}.`
       : 'The design has no scenarios.',
   );
 }
@@ -89,12 +89,12 @@ function refuseProblems(cluster: Cluster, input: RunInput): void {
 }
 
 /** Maximum number of errors in the message that refuses a design. */
-const mostErrors = 10;
+const maxErrors = 10;
 
-function refuseUnclear(unclear: readonly string[]): void {
+function refuseInvalid(unclear: readonly string[]): void {
   if (unclear.length === 0) return;
-  const more = unclear.length - mostErrors;
-  const listed = [...unclear.slice(0, mostErrors), ...(more > 0 ? [`… and ${more} more.`] : [])];
+  const more = unclear.length - maxErrors;
+  const listed = [...unclear.slice(0, maxErrors), ...(more > 0 ? [`… and ${more} more.`] : [])];
   throw new DesignProblem(`Fix these errors before you simulate the design:\n${listed.join('\n')}`);
 }
 
@@ -103,7 +103,7 @@ function refuseUnclear(unclear: readonly string[]): void {
  * incomplete.
  */
 export function runOf({ cluster, unclear }: SimulatedDesign, settings: LaunchSettings): RunSlices {
-  refuseUnclear(unclear);
+  refuseInvalid(unclear);
   const input = inputFor(cluster, settings);
   refuseProblems(cluster, input);
   const until_ms = settings.until === undefined ? undefined : endOf(settings.until);
@@ -124,11 +124,11 @@ export function runWith(cluster: Cluster, { input }: Run, written: string, now_m
   const typed = typedAction(written.trim());
   const time_ms = typed.time_ms ?? now_ms;
   if (time_ms < now_ms) {
-    const [then, now] = [sayDuration(time_ms), sayDuration(now_ms)];
+    const [then, now] = [formatDuration(time_ms), formatDuration(now_ms)];
     throw new UserProblem(`${then} has passed: the simulation is at ${now}. Step back first, or omit the time.`);
   }
   if (input.until_ms !== undefined && time_ms > input.until_ms)
-    throw new UserProblem(`The run ends before that, at ${sayDuration(input.until_ms)}.`);
+    throw new UserProblem(`The run ends before that, at ${formatDuration(input.until_ms)}.`);
   const action: TimedAction = { ...typed.action, time_ms, apart: true };
   refuseProblems(cluster, { ...input, actions: [action], expectations: [] });
   // A run without a scenario is named after its actions.

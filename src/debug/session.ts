@@ -5,7 +5,7 @@ import type { SessionHost } from './host';
 import { DesignProblem, UserProblem } from './launch';
 import { createPlayer } from './player';
 import type { Playback } from './playback';
-import type { Answer } from './requests/answer';
+import type { DebugAnswer } from './requests/answer';
 import { createAnswers } from './requests/requests';
 import type { Offered } from './wire';
 
@@ -71,7 +71,7 @@ export class SimulationSession extends DebugSession {
       this.replyAfterEnd(response);
       return;
     }
-    const reply = (answer: () => Answer): void => {
+    const reply = (answer: () => DebugAnswer): void => {
       this.reply(response, answer);
     };
     try {
@@ -91,8 +91,8 @@ export class SimulationSession extends DebugSession {
     super.dispose();
   }
 
-  private reply(response: DebugProtocol.Response, make: () => Answer): void {
-    let answer: Answer;
+  private reply(response: DebugProtocol.Response, make: () => DebugAnswer): void {
+    let answer: DebugAnswer;
     try {
       answer = make();
     } catch (error) {

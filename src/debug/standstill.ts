@@ -1,10 +1,10 @@
-import { sayDuration } from '../model/duration';
+import { formatDuration } from '../model/duration';
 import type { Wanted } from './breakpoints/bound';
 import type { Hit } from './breakpoints/breakpoints';
-import type { Standstill } from './events';
+import type { StopInfo } from './events';
 import type { Playback } from './playback';
 
-const names: Readonly<Record<Wanted['kind'], readonly [reason: Standstill['reason'], description: string]>> = {
+const names: Readonly<Record<Wanted['kind'], readonly [reason: StopInfo['reason'], description: string]>> = {
   line: ['breakpoint', 'Paused on breakpoint'],
   function: ['function breakpoint', 'Paused on function breakpoint'],
   data: ['data breakpoint', 'Paused on a changed value'],
@@ -14,11 +14,11 @@ const names: Readonly<Record<Wanted['kind'], readonly [reason: Standstill['reaso
 function atEnd({ step, steps, recording }: Playback): string | undefined {
   const { input, end_ms } = recording.run;
   if (step < steps) return undefined;
-  return input.until_ms === undefined ? 'End of the run' : `Paused at the end of the run, ${sayDuration(end_ms)}`;
+  return input.until_ms === undefined ? 'End of the run' : `Paused at the end of the run, ${formatDuration(end_ms)}`;
 }
 
 /** Describes why a session has stopped: at a breakpoint, at the end of the run, or after a step. */
-export function standstillAt(playback: Playback, hit: Hit | undefined): Standstill {
+export function stopInfoAt(playback: Playback, hit: Hit | undefined): StopInfo {
   const { event, step } = playback;
   const first = hit?.bounds[0];
   const text = event?.text;

@@ -89,7 +89,7 @@ function nearest({ run: { events } }: Recording, from: number, direction: 1 | -1
 }
 
 /** Returns the step to which a movement leads without breakpoints. */
-export function targetOf(recording: Recording, from: number, movement: Movement, stopAt: StopAt): number {
+export function stepTarget(recording: Recording, from: number, movement: Movement, stopAt: StopAt): number {
   const { run } = recording;
   const direction = isBackwards(movement) ? -1 : 1;
   switch (movement) {

@@ -9,24 +9,24 @@ import type { Subject, SubjectKind } from '../run/trace';
 import { kindOf } from './expression/kinds';
 
 /** An element of the design that events can be about, and its declaration. */
-export interface Thing {
+export interface DeclaredElement {
   readonly subject: Subject;
   readonly declaration: Declaration;
   readonly block: Block;
 }
 
 /** Finds the elements of a design by subject, position or name. */
-export interface Things {
-  find(subject: Subject): Thing | undefined;
+export interface DeclarationIndex {
+  find(subject: Subject): DeclaredElement | undefined;
   /** Returns the innermost element whose block contains the offset. */
-  at(declaration: Declaration, offset: number): Thing | undefined;
+  at(declaration: Declaration, offset: number): DeclaredElement | undefined;
   /**
    * Returns all elements with this name, in the order in which expectations look them up: resource, group, disk, node,
    * workload, then others.
    */
-  allNamed(name: string, kind?: string): readonly Thing[];
+  allNamed(name: string, kind?: string): readonly DeclaredElement[];
   /** Returns the first result of `allNamed`. */
-  named(name: string, kind?: string): Thing | undefined;
+  named(name: string, kind?: string): DeclaredElement | undefined;
   /** Names as declared, without duplicates. */
   readonly names: readonly string[];
 }
@@ -37,21 +37,21 @@ const order: readonly SubjectKind[] = [
   ...(['guest_cluster', 'nlb_cluster', 'site', 'rack', 'witness', 'cluster'] as const),
 ];
 
-function thing(kind: SubjectKind, { name, declaration, block }: DeclaredSubject): Thing {
+function element(kind: SubjectKind, { name, declaration, block }: DeclaredSubject): DeclaredElement {
   return { subject: { kind, name }, declaration, block };
 }
 
 /** Yields all elements. Each volume yields its disk, at the position of the volume. */
-function* thingsIn(cluster: Cluster): Generator<Thing, void, undefined> {
-  for (const kind of order) for (const one of declaredSubjects[kind](cluster).all) yield thing(kind, one);
+function* elementsIn(cluster: Cluster): Generator<DeclaredElement, void, undefined> {
+  for (const kind of order) for (const one of declaredSubjects[kind](cluster).all) yield element(kind, one);
   for (const disk of cluster.disks.all) {
-    for (const { declaration, block } of disk.volumes) yield thing('disk', { name: disk.name, declaration, block });
+    for (const { declaration, block } of disk.volumes) yield element('disk', { name: disk.name, declaration, block });
   }
 }
 
-function byDeclaration(cluster: Cluster): ReadonlyMap<Declaration, readonly Thing[]> {
-  const groups = new Map<Declaration, Thing[]>();
-  for (const one of thingsIn(cluster)) {
+function byDeclaration(cluster: Cluster): ReadonlyMap<Declaration, readonly DeclaredElement[]> {
+  const groups = new Map<Declaration, DeclaredElement[]>();
+  for (const one of elementsIn(cluster)) {
     const group = groups.get(one.declaration);
     if (group) group.push(one);
     else groups.set(one.declaration, [one]);
@@ -59,28 +59,28 @@ function byDeclaration(cluster: Cluster): ReadonlyMap<Declaration, readonly Thin
   return groups;
 }
 
-function size({ block }: Thing): number {
+function size({ block }: DeclaredElement): number {
   return block.span.end - block.span.start;
 }
 
-function indexThings(cluster: Cluster): Things {
+function indexDeclarations(cluster: Cluster): DeclarationIndex {
   const rows = new Map(order.map((kind) => [kind, declaredSubjects[kind](cluster)]));
-  const named = (kind: SubjectKind, name: string): Thing | undefined => {
+  const named = (kind: SubjectKind, name: string): DeclaredElement | undefined => {
     const found = rows.get(kind)?.get(name.toLowerCase());
-    return found && thing(kind, found);
+    return found && element(kind, found);
   };
   /** There is only one cluster and one witness, so the name in the event does not matter. */
-  const single = (kind: SubjectKind): Thing | undefined => {
+  const single = (kind: SubjectKind): DeclaredElement | undefined => {
     const found = rows.get(kind)?.all[0];
-    return found && thing(kind, found);
+    return found && element(kind, found);
   };
-  const inGuest = ({ kind, name, cluster: guest }: Subject): Thing | undefined => {
+  const inGuest = ({ kind, name, cluster: guest }: Subject): DeclaredElement | undefined => {
     if (guest === undefined) return undefined;
     // A node of a guest cluster is declared as a virtual machine, and its witness in the guest cluster.
     if (kind === 'node') return named('virtual_machine', name);
     return kind === 'witness' ? named('guest_cluster', guest) : undefined;
   };
-  const allNamed: Things['allNamed'] = (name, kind) => {
+  const allNamed: DeclarationIndex['allNamed'] = (name, kind) => {
     const wanted = kind === undefined ? undefined : kindOf(kind);
     const kinds = kind === undefined ? order : order.filter((one) => one === wanted);
     return name === '' ? [] : kinds.map((one) => named(one, name)).filter((one) => one !== undefined);
@@ -100,30 +100,30 @@ function indexThings(cluster: Cluster): Things {
       return places
         .get(declaration)
         ?.filter((one) => touches(one.block.span, offset))
-        .reduce<Thing | undefined>((best, one) => (best && size(best) <= size(one) ? best : one), undefined);
+        .reduce<DeclaredElement | undefined>((best, one) => (best && size(best) <= size(one) ? best : one), undefined);
     },
     allNamed,
     named: (name, kind) => allNamed(name, kind)[0],
     get names() {
-      names ??= [...new Set([...thingsIn(cluster)].map(({ subject }) => subject.name))];
+      names ??= [...new Set([...elementsIn(cluster)].map(({ subject }) => subject.name))];
       return names;
     },
   };
 }
 
-const known = new WeakMap<Cluster, Things>();
+const known = new WeakMap<Cluster, DeclarationIndex>();
 
 /**
  * Returns the index of a design's elements, cached for each design. If a name is declared twice, the first declaration
  * is found.
  */
-export function thingsOf(cluster: Cluster): Things {
-  const things = known.get(cluster) ?? indexThings(cluster);
-  known.set(cluster, things);
-  return things;
+export function declarationIndexOf(cluster: Cluster): DeclarationIndex {
+  const declarations = known.get(cluster) ?? indexDeclarations(cluster);
+  known.set(cluster, declarations);
+  return declarations;
 }
 
 /** Returns the position of an element's header. */
-export function headOf({ declaration, block }: Thing): Place {
+export function headOf({ declaration, block }: DeclaredElement): Place {
   return { declaration, span: block.header };
 }

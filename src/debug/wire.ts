@@ -1,6 +1,6 @@
 import type { Handles } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import { sayMoment } from '../model/duration';
+import { formatTime } from '../model/duration';
 import { isRecord } from '../protocol/parse';
 import type { TraceEvent } from '../run/trace';
 import type { Bound, Refinement } from './breakpoints/bound';
@@ -12,34 +12,34 @@ import type { Lines, Variable } from './variables/variable';
 export type Offered = Handles<Lines>;
 
 /** The arguments of a request, not yet validated. */
-export type Fields = Readonly<Record<string, unknown>>;
+export type RequestFields = Readonly<Record<string, unknown>>;
 
 /** Returns a number from the arguments; 0 if it is missing, which has the same meaning in the protocol. */
-export function numberIn(fields: Fields, name: string): number {
+export function numberIn(fields: RequestFields, name: string): number {
   const value = fields[name];
   return typeof value === 'number' ? value : 0;
 }
 
 /** Returns a text from the arguments; undefined if it is missing or empty. */
-export function textIn(fields: Fields, name: string): string | undefined {
+export function textIn(fields: RequestFields, name: string): string | undefined {
   const value = fields[name];
   return typeof value === 'string' && value !== '' ? value : undefined;
 }
 
 /** Returns the objects in a list from the arguments. */
-export function listIn(fields: Fields, name: string): readonly Fields[] {
+export function listIn(fields: RequestFields, name: string): readonly RequestFields[] {
   const value = fields[name];
   return Array.isArray(value) ? value.filter(isRecord) : [];
 }
 
 /** Returns the path or URI of the file in a request; empty if there is none. */
-export function sourceIn(fields: Fields): string {
+export function sourceIn(fields: RequestFields): string {
   const source = fields['source'];
   return isRecord(source) ? (textIn(source, 'path') ?? '') : '';
 }
 
 /** Returns the settings of a breakpoint, apart from its position. */
-export function refinementIn(fields: Fields): Refinement {
+export function refinementIn(fields: RequestFields): Refinement {
   return {
     condition: textIn(fields, 'condition'),
     hitCondition: textIn(fields, 'hitCondition'),
@@ -57,7 +57,7 @@ export function frameOf({ locate }: Recording, event: TraceEvent | undefined): D
   const at = locate(event);
   return {
     id: event?.id ?? 0,
-    name: event ? `${sayMoment(event.time_ms)}  ${event.text}` : 'Before the first event',
+    name: event ? `${formatTime(event.time_ms)}  ${event.text}` : 'Before the first event',
     line: at ? at.range.start.line + 1 : 0,
     column: at ? at.range.start.character + 1 : 0,
     ...(at ? { source: sourceOf(at.uri) } : { presentationHint: 'subtle' as const }),
@@ -83,7 +83,7 @@ export function variableFor(offered: Offered, { name, value, expression, childre
 }
 
 /** Returns the requested part of a list. */
-export function page<T>(all: readonly T[], fields: Fields, startName: string, countName: string): readonly T[] {
+export function page<T>(all: readonly T[], fields: RequestFields, startName: string, countName: string): readonly T[] {
   const start = numberIn(fields, startName);
   const count = numberIn(fields, countName);
   return all.slice(start, count > 0 ? start + count : undefined);

@@ -3,15 +3,15 @@ import type { RunProgress } from '../simulation/simulate';
 import type { RunSlices } from './runs';
 
 /** Receives a function that returns the run, or throws if the run failed or was canceled. Must not throw itself. */
-export type RunTaker = (run: () => Run) => void;
+export type RunConsumer = (run: () => Run) => void;
 
 /** Computes a run in slices, so that it can be canceled. */
-export interface Work {
+export interface RunWork {
   /**
    * Starts to compute a run and cancels the previous one. `late` receives the progress after each round except the
    * last.
    */
-  begin(slices: RunSlices, done: RunTaker, late: (progress: RunProgress) => void): void;
+  begin(slices: RunSlices, done: RunConsumer, late: (progress: RunProgress) => void): void;
   /** Cancels the current work. Its receiver gets `reason` as the error. */
   giveUp(reason: Error): void;
 }
@@ -38,18 +38,18 @@ function takeTurn(slices: RunSlices): Turn {
 }
 
 /** Creates the work queue. `soon` runs a function after other pending requests. */
-export function createWork(soon: (work: () => void) => void): Work {
-  let current: RunTaker | undefined;
-  const giveUp = (reason: Error): void => {
-    const taker = current;
+export function createWork(soon: (work: () => void) => void): RunWork {
+  let current: RunConsumer | undefined;
+  const cancel = (reason: Error): void => {
+    const callback = current;
     current = undefined;
-    taker?.(() => {
+    callback?.(() => {
       throw reason;
     });
   };
   return {
     begin: (slices, done, late) => {
-      giveUp(new Error('Another run was started.'));
+      cancel(new Error('Another run was started.'));
       current = done;
       const turn = (): void => {
         if (current !== done) return;
@@ -64,6 +64,6 @@ export function createWork(soon: (work: () => void) => void): Work {
       };
       turn();
     },
-    giveUp,
+    giveUp: cancel,
   };
 }

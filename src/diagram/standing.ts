@@ -10,7 +10,7 @@ import type { SubjectKind } from '../run/trace';
  * Owners and states of elements: at one step of a simulation or, without one, in the state in which a simulation
  * starts.
  */
-export interface Standing {
+export interface StateView {
   /** Name of the node that owns the group; undefined if there is none. */
   ownerOf(group: Group): string | undefined;
   /**
@@ -69,7 +69,7 @@ function disksInside({ guestClusters }: Cluster): ReadonlyMap<string, GuestClust
 }
 
 /** Returns owners and states at `state`; without it, at the start of a simulation. */
-export function standingOf(cluster: Cluster, state: ClusterState | undefined): Standing {
+export function stateViewOf(cluster: Cluster, state: ClusterState | undefined): StateView {
   const record = recorded(state);
   const nodeState = (node: ClusterNode): string => record.text('node', node.name, 'state') ?? node.values.state;
   const nameOfNode = (key: string | undefined): string | undefined => cluster.nodes.get(key)?.name;

@@ -4,7 +4,7 @@ import type { Resource, ResourceKind } from '../model/elements';
 import { formatNumber } from '../model/words';
 import type { ShapeKind } from './diagram';
 
-export { sayDuration, sayMoment } from '../model/duration';
+export { formatDuration, formatTime } from '../model/duration';
 
 const units = ['B', 'KB', 'MB', 'GB', 'TB', 'PB'] as const;
 const step = 1024;

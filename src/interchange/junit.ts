@@ -1,5 +1,5 @@
 import { element, type Attributes, type Tree } from '../diagram/paint/tree';
-import { sayDuration } from '../model/duration';
+import { formatDuration } from '../model/duration';
 import type { ScenarioResult } from './run-json';
 import type { FileResult, RefusedScenario, TestReport } from './test-report';
 import { toXml } from './xml';
@@ -37,7 +37,7 @@ export type TestTimes = ReadonlyMap<ScenarioResult, number>;
 
 function caseOf(result: ScenarioResult, times: TestTimes): TestCase {
   const { name, duration_ms, expectations } = result;
-  const output = `Simulated time: ${sayDuration(duration_ms)}`;
+  const output = `Simulated time: ${formatDuration(duration_ms)}`;
   const ran = { name, took_ms: times.get(result) ?? 0, output };
   const failed = expectations.filter(({ passed }) => !passed);
   if (failed.length === 0) return ran;

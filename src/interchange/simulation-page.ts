@@ -2,7 +2,7 @@ import { describeDefault } from '../language/reference/describe';
 import { blockSchema } from '../language/schema/schema';
 import { sources } from '../language/sources';
 import type { Source } from '../language/sources';
-import { sayDuration } from '../model/duration';
+import { formatDuration } from '../model/duration';
 import { machineOverheadMb } from '../model/memory';
 import { profileFor } from '../model/profile';
 import { balancing, quarantineShare, rules, sections, timings } from '../simulation/rules';
@@ -49,12 +49,12 @@ const figures: Readonly<Record<Section, readonly Figure[]>> = {
   Quorum: [
     {
       what: 'wait for the witness after the loss of its owner, from 2012',
-      value: sayDuration(latest.witnessArbitrationDelay),
+      value: formatDuration(latest.witnessArbitrationDelay),
       source: sources.clusterProperties,
     },
     {
       what: 'interval of restarts of a failed witness',
-      value: `${sayDuration(profileFor('2008').witnessRestartInterval)}; from 2012: ${sayDuration(latest.witnessRestartInterval)}`,
+      value: `${formatDuration(profileFor('2008').witnessRestartInterval)}; from 2012: ${formatDuration(latest.witnessRestartInterval)}`,
       source: sources.clusterProperties,
     },
   ],
@@ -67,7 +67,7 @@ const figures: Readonly<Record<Section, readonly Figure[]>> = {
     setting('group', 'failover_period', 'period in which they are counted'),
     {
       what: 'wait for the preferred owner when the cluster starts, from 2012',
-      value: sayDuration(latest.groupWaitDelay),
+      value: formatDuration(latest.groupWaitDelay),
       source: sources.clusterProperties,
     },
   ],
@@ -93,12 +93,12 @@ const figures: Readonly<Record<Section, readonly Figure[]>> = {
     setting('workload', 'online_time', 'application, once the guest operating system runs'),
     {
       what: 'shutdown of a guest',
-      value: sayDuration(timings.shutDown),
+      value: formatDuration(timings.shutDown),
       change: '`offline_time` in `virtual_machine`',
     },
     {
       what: 'saving or restoring the memory',
-      value: `${sayDuration(timings.saveBase)}, and 1 s for each ${timings.saveRate} MB`,
+      value: `${formatDuration(timings.saveBase)}, and 1 s for each ${timings.saveRate} MB`,
       change: '`offline_time` in `virtual_machine` (saving)',
     },
     setting('cluster', 'auto_balancer_mode', 'load balancing between hosts, from 2016'),
@@ -124,10 +124,10 @@ const figures: Readonly<Record<Section, readonly Figure[]>> = {
   'Guest clusters and NLB clusters': [
     {
       what: 'missed heartbeats of an NLB host',
-      value: `${timings.nlbTolerance}, ${sayDuration(timings.nlbPeriod)} apart`,
+      value: `${timings.nlbTolerance}, ${formatDuration(timings.nlbPeriod)} apart`,
       source: sources.nlbHeartbeats,
     },
-    { what: 'convergence of an NLB cluster', value: sayDuration(timings.nlbConvergence) },
+    { what: 'convergence of an NLB cluster', value: formatDuration(timings.nlbConvergence) },
   ],
 };
 

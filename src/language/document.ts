@@ -2,7 +2,7 @@ import type { Declaration } from './declaration';
 import { binaryDeclaration, isBinary, withEncodingProblem } from './file-problems';
 import type { Place } from './finding';
 import { parseDeclaration } from './parser/parse';
-import { placeIn, spliced } from './row';
+import { indexInList, spliced } from './row';
 import type { Position, Range } from './span';
 import { splitDeclarations } from './split';
 import { startsAfter, startsOf } from './starts';
@@ -137,12 +137,12 @@ function assemble(file: string, declarations: readonly Declaration[], starts: St
       return { declaration: at(index), offset };
     },
     rangeOf: (place) => {
-      const index = placeIn(declarations, place.declaration);
+      const index = indexInList(declarations, place.declaration);
       if (index === undefined) return undefined;
       return { start: positionIn(index, place.span.start), end: positionIn(index, place.span.end) };
     },
     lineOf: (declaration) => {
-      const index = placeIn(declarations, declaration);
+      const index = indexInList(declarations, declaration);
       return index === undefined ? undefined : lines[index];
     },
     change: (range, newText) => {

@@ -3,8 +3,8 @@ import { endOfLine } from './lines';
 import { blocks } from './schema/schema';
 import { endOf, isNumber, match, punctuation } from './tokens';
 import type { Token, TokenKind } from './tokens';
-import { begunAt, lexHidden, lexUnclear } from './unclear';
-import type { Push, Report } from './unclear';
+import { wordEndingAt, lexHidden, lexInvalid } from './unclear';
+import type { Push, ReportProblem } from './unclear';
 
 /** The tokens of a text, followed by an `end` token, its comments, and its errors. */
 export interface Lexed {
@@ -74,10 +74,10 @@ export function lex(text: string): Lexed {
       at = lexPowerShellComment(text, at, comments, report);
     } else {
       const number = match(numberRun, text, at);
-      if (isNumber(number) && !begunAt(at, tokens)) {
+      if (isNumber(number) && !wordEndingAt(at, tokens)) {
         push('number', at, at + number.length, number);
         at += number.length;
-      } else at = lexUnclear(text, at, tokens, push, report);
+      } else at = lexInvalid(text, at, tokens, push, report);
     }
   }
   push('end', text.length, text.length, '');
@@ -105,7 +105,7 @@ function wordAt(text: string, start: number, end: number): string {
 }
 
 /** Reads a PowerShell comment (`<# … #>`) as a comment and reports it. Returns the offset after it. */
-function lexPowerShellComment(text: string, start: number, comments: Comment[], report: Report): number {
+function lexPowerShellComment(text: string, start: number, comments: Comment[], report: ReportProblem): number {
   const close = text.indexOf('#>', start + 2);
   const end = close < 0 ? endOfLine(text, start) : close + 2;
   const closing =
@@ -116,7 +116,7 @@ function lexPowerShellComment(text: string, start: number, comments: Comment[], 
   return end;
 }
 
-function lexString(text: string, start: number, push: Push, report: Report): number {
+function lexString(text: string, start: number, push: Push, report: ReportProblem): number {
   let at = endOf(stringPart, text, start + 1);
   let doubled = false;
   while (text.startsWith('""', at)) {

@@ -83,7 +83,7 @@ const near = 8;
  * Returns the position of an entry in a row, or undefined. The last position is stored with the entry, because most entries stay there or move
  * only a few places. An entry occurs once in a row.
  */
-export function placeIn<T extends object>(row: readonly T[], entry: T): number | undefined {
+export function indexInList<T extends object>(row: readonly T[], entry: T): number | undefined {
   const known = places.get(entry);
   if (known !== undefined) {
     for (let away = 0; away <= near; away += 1) {

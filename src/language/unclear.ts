@@ -5,7 +5,7 @@ import type { Token, TokenKind } from './tokens';
 
 /** Adds a token. `begins`: whether it begins a line, if this cannot be derived from the text before it. */
 export type Push = (kind: TokenKind, start: number, end: number, value: string, begins?: boolean) => void;
-export type Report = (message: string, start: number, end: number, fix?: Problem['fix']) => void;
+export type ReportProblem = (message: string, start: number, end: number, fix?: Problem['fix']) => void;
 
 const badRun = /[^\s{}[\]()=,;"#]+/y;
 /** A string in other quotation marks, as used by word processors, web pages and other languages. */
@@ -22,15 +22,15 @@ const hidden = /[\u200B\u200E\u200F\u202A-\u202E\u2060-\u2064]/;
 const allHidden = new RegExp(hidden, 'g');
 
 /** Returns the word that ends at `at`, if the following text belongs to it. */
-export function begunAt(at: number, tokens: readonly Token[]): Token | undefined {
+export function wordEndingAt(at: number, tokens: readonly Token[]): Token | undefined {
   const last = tokens.at(-1);
   return last?.end === at && (last.kind === 'name' || last.kind === 'number') ? last : undefined;
 }
 
 /** Reads text that is not a token of the language, as what the user probably meant. Returns the offset after it. */
-export function lexUnclear(text: string, at: number, tokens: Token[], push: Push, report: Report): number {
+export function lexInvalid(text: string, at: number, tokens: Token[], push: Push, report: ReportProblem): number {
   const character = text.charAt(at);
-  const begun = begunAt(at, tokens);
+  const begun = wordEndingAt(at, tokens);
   const bad = match(badRun, text, at) || character;
   const end = at + bad.length;
   if (/\s/.test(character)) return at + 1;
@@ -55,7 +55,7 @@ export function lexUnclear(text: string, at: number, tokens: Token[], push: Push
 }
 
 /** Reads a `:` before a value, as in other languages. Returns false in other places. */
-function lexColon(at: number, tokens: readonly Token[], push: Push, report: Report): boolean {
+function lexColon(at: number, tokens: readonly Token[], push: Push, report: ReportProblem): boolean {
   const last = tokens.at(-1);
   const end = at + 1;
   if (last?.kind !== 'name') return false;
@@ -66,7 +66,7 @@ function lexColon(at: number, tokens: readonly Token[], push: Push, report: Repo
 }
 
 /** Reads the string as if it had the right quotation marks, so that only one error is reported. */
-function lexOtherQuotes(string: string, start: number, push: Push, report: Report): number {
+function lexOtherQuotes(string: string, start: number, push: Push, report: ReportProblem): number {
   const end = start + string.length;
   const inner = withoutHidden(string.slice(1, -1));
   const fix = replaced(start, end, writeString(inner));
@@ -79,7 +79,7 @@ function lexOtherQuotes(string: string, start: number, push: Push, report: Repor
  * Reads a name or path without quotes (`HV-01.contoso.com`), a word with marks of another language (`$true`), or a
  * duration with several units (`1h30m`). It becomes the intended token, so that only one error is reported.
  */
-function lexUnquoted(word: string, start: number, push: Push, report: Report, begins?: boolean): void {
+function lexUnquoted(word: string, start: number, push: Push, report: ReportProblem, begins?: boolean): void {
   const end = start + word.length;
   const seen = withoutHidden(word);
   const plain = joinedDuration(seen) ?? seen.replaceAll(foreignMarks, '');
@@ -98,14 +98,14 @@ function lexUnquoted(word: string, start: number, push: Push, report: Report, be
 }
 
 /** Removes invisible characters from the content of a string and reports them. */
-export function lexHidden(inner: string, start: number, report: Report): string {
+export function lexHidden(inner: string, start: number, report: ReportProblem): string {
   if (!hidden.test(inner)) return inner;
   const seen = withoutHidden(inner);
   reportHidden(seen, inner, start, report);
   return seen;
 }
 
-function reportHidden(seen: string, written: string, start: number, report: Report): void {
+function reportHidden(seen: string, written: string, start: number, report: ReportProblem): void {
   const code = hidden.exec(written)?.[0].charCodeAt(0).toString(16).toUpperCase() ?? '';
   const end = start + written.length;
   const fix = { title: 'Remove the invisible character', span: { start, end }, newText: seen };

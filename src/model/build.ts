@@ -7,7 +7,7 @@ import type { KeyOf } from './collection';
 import { ofEach } from './each';
 import type { ClusterNode, Volume } from './elements';
 import { complete, isShort } from './implied/complete';
-import type { Completion } from './implied/complete';
+import type { CompletedGroup } from './implied/complete';
 import type { Parts } from './parts';
 import { pathIndexOf, withNodes, withVolumes } from './paths';
 import type { PathIndex } from './paths';
@@ -29,7 +29,7 @@ export interface Built {
 
 /** The resources that the short form of virtual machines implies, and the declared ones. */
 interface Implied {
-  readonly completion: Completion;
+  readonly completion: CompletedGroup;
   readonly own: Pick<Collections, 'resources' | 'diskResources'>;
 }
 

@@ -1,4 +1,4 @@
-import { placeIn, spliced } from '../language/row';
+import { indexInList, spliced } from '../language/row';
 import type { Collection } from './cluster';
 
 interface Named {
@@ -76,7 +76,7 @@ export function withReplaced<T extends Named>(
   const known = indexed.get(before) as Indexed<T> | undefined;
   const keyOf = known?.keyOf ?? ownKey;
   const follower = old.length > 0 ? old[0] : next();
-  const start = follower === undefined ? before.all.length : placeIn(before.all, follower);
+  const start = follower === undefined ? before.all.length : indexInList(before.all, follower);
   if (start === undefined) return undefined;
   const all = spliced(before.all, start, old.length, fresh);
   const keepsNames = sameNames(old, fresh);

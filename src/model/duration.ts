@@ -8,7 +8,7 @@ const units = [
 ] as const;
 
 /** Formats a duration in ms: `5 s`, `26.5 s`, `1 h 30 min`, `0 s`. */
-export function sayDuration(ms: number): string {
+export function formatDuration(ms: number): string {
   const parts: string[] = [];
   let rest = ms;
   for (const { ms: size, unit } of units) {
@@ -27,8 +27,8 @@ const wholeSeconds = /([1-9]\d*) s$/;
  * Formats a point in time like a duration, but always with a tenth of a second, so that values in a column have the
  * same format (`5.0 s` above `11.5 s`). Minutes and hours without seconds stay as they are.
  */
-export function sayMoment(time_ms: number): string {
-  const words = sayDuration(time_ms);
+export function formatTime(time_ms: number): string {
+  const words = formatDuration(time_ms);
   return words.includes('.') ? words : words.replace(wholeSeconds, '$1.0 s');
 }
 

@@ -25,7 +25,7 @@ export function nodeMb({ values }: Pick<ClusterNode, 'values'>): number {
  * Formats memory: `512 MB`, `30 GB`, `30.1 GB`. TB are not used, because rounding to a tenth would hide differences
  * larger than a virtual machine.
  */
-export function sayMemory(mb: number): string {
+export function formatMemory(mb: number): string {
   if (Math.abs(mb) < mbPerGb) return `${Math.round(mb)} MB`;
   return `${Math.round((mb / mbPerGb) * 10) / 10} GB`;
 }

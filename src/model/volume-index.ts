@@ -1,4 +1,4 @@
-import { placeIn } from '../language/row';
+import { indexInList } from '../language/row';
 import { distinct } from './each';
 import type { Volume } from './elements';
 
@@ -84,7 +84,7 @@ export function volumeIndexAfter(
   for (const key of keys) {
     const known = since.get(key) ?? before.table.get(key) ?? [];
     const now = [...known.filter((one) => !gone.has(one)), ...fresh.filter((one) => keysOf(one).includes(key))];
-    const place = (one: Volume): number => placeIn(volumes, one) ?? volumes.length;
+    const place = (one: Volume): number => indexInList(volumes, one) ?? volumes.length;
     since.set(
       key,
       now.sort((one, other) => place(one) - place(other)),

@@ -42,7 +42,7 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
 }
 
 /** Joins words: `a`, `a and b`, `a, b and c`. */
-export function listOf(words: readonly string[], joint: 'and' | 'or' = 'and'): string {
+export function formatList(words: readonly string[], joint: 'and' | 'or' = 'and'): string {
   if (words.length < 2) return words.join('');
   return `${words.slice(0, -1).join(', ')} ${joint} ${words.at(-1) ?? ''}`;
 }
@@ -50,12 +50,12 @@ export function listOf(words: readonly string[], joint: 'and' | 'or' = 'and'): s
 /** Lists at most `most` words and counts the others: `A, B and 3 more`. `count`: their number, if `words` are only the first. */
 export function shortListOf(words: readonly string[], most: number, count = words.length): string {
   const first = words.slice(0, most);
-  return listOf(count > first.length ? [...first, `${String(count - first.length)} more`] : first);
+  return formatList(count > first.length ? [...first, `${String(count - first.length)} more`] : first);
 }
 
 /** The same, but a single further word is listed instead of `1 more`. */
 export function someOf(words: readonly string[], most = 3): string {
-  return words.length === most + 1 ? listOf(words) : shortListOf(words, most);
+  return words.length === most + 1 ? formatList(words) : shortListOf(words, most);
 }
 
 /** Returns `1 node` or `2 nodes`. */
@@ -79,6 +79,6 @@ export function capitalised(text: string): string {
 }
 
 /** Returns a state as it is written in a sentence: `online pending`. */
-export function sayState(state: string): string {
+export function formatState(state: string): string {
   return state.replaceAll('_', ' ');
 }

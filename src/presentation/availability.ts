@@ -5,8 +5,8 @@ import type { CutSets } from '../analysis/availability/cut-sets';
 import { isAssumedMirrored, isRedundant } from '../analysis/failures/faults';
 import type { Fault } from '../analysis/failures/faults';
 import type { Cluster } from '../model/cluster';
-import { sayDuration } from '../model/duration';
-import { countOf, formatCount, listOf, someOf } from '../model/words';
+import { formatDuration } from '../model/duration';
+import { countOf, formatCount, formatList, someOf } from '../model/words';
 import { describeMissingSites, describeUntested, formatFault } from './verdict';
 
 const { year_ms, administrator_ms } = availabilityAssumptions;
@@ -15,7 +15,7 @@ const { year_ms, administrator_ms } = availabilityAssumptions;
 const maxShown = { causes: 5, unrated: 20 } as const;
 
 function formatSeconds(ms: number): string {
-  return sayDuration(Math.round(ms / 1000) * 1000);
+  return formatDuration(Math.round(ms / 1000) * 1000);
 }
 
 function formatFrequency(times: number): string {
@@ -29,9 +29,9 @@ function formatFrequency(times: number): string {
 export function describeContribution({ faults, downtime_ms, times, needsAdministrator }: Contribution): string {
   if (faults.length === 0) return `${formatSeconds(downtime_ms)} from the start: it does not come online`;
   const wait = needsAdministrator
-    ? `, with an assumed ${sayDuration(administrator_ms)} until an administrator starts it`
+    ? `, with an assumed ${formatDuration(administrator_ms)} until an administrator starts it`
     : '';
-  return `${formatSeconds(downtime_ms)} from ${listOf(faults.map(formatFault))} (${formatFrequency(times)}, ${formatSeconds(downtime_ms / times)} each${wait})`;
+  return `${formatSeconds(downtime_ms)} from ${formatList(faults.map(formatFault))} (${formatFrequency(times)}, ${formatSeconds(downtime_ms / times)} each${wait})`;
 }
 
 function downtimeLines({ subject, downtime_ms, contributions }: ExpectedDowntime): readonly string[] {
@@ -100,7 +100,7 @@ export function cutSetsText(
     sets.length === 0
       ? `${of.name} survives every combination of up to ${countOf(order, 'fault')}${tested}.`
       : `${of.name} becomes unavailable after the loss of:`,
-    ...sets.map((set) => `  ${listOf(set.map(({ kind, name }) => `${kind} ${name}`))}`),
+    ...sets.map((set) => `  ${formatList(set.map(({ kind, name }) => `${kind} ${name}`))}`),
     ...describeRedundant(
       cluster,
       alone.filter((fault) => isRedundant(cluster, fault)),

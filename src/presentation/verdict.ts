@@ -6,10 +6,10 @@ import { missingSites } from '../analysis/failures/untested';
 import type { UntestedFaults } from '../analysis/failures/untested';
 import { writeDuration } from '../language/schema/units';
 import type { Cluster } from '../model/cluster';
-import { sayDuration } from '../model/duration';
+import { formatDuration } from '../model/duration';
 import type { VirtualMachine } from '../model/elements';
-import { bytesPerMb, machineMb, sayMemory } from '../model/memory';
-import { formatCount, formatNumber, listOf, someOf } from '../model/words';
+import { bytesPerMb, machineMb, formatMemory } from '../model/memory';
+import { formatCount, formatNumber, formatList, someOf } from '../model/words';
 import type { TimedAction } from '../run/input';
 
 /** What each kind of service is called. */
@@ -55,7 +55,7 @@ export function formatAction({ time_ms, text }: TimedAction): string {
 /** Returns an outage for a headline. A simulation does not predict single seconds, so more than a minute is rounded to 5 s. */
 export function formatOutage(ms: number): string {
   const unit = ms < 60_000 ? 1000 : 5000;
-  return sayDuration(Math.max(1, Math.round(ms / unit)) * unit);
+  return formatDuration(Math.max(1, Math.round(ms / unit)) * unit);
 }
 
 /** Follows a fault that is only a problem from the placement that the cluster settles on. */
@@ -83,7 +83,7 @@ export function describeWhyUntested({ missing, elements }: UntestedFaults): stri
 
 /** Returns the sentences about faults that were not tested. */
 export function describeUntested(untested: UntestedFaults): string {
-  return `Not tested: the loss of ${listOf(untested.faults.map(formatFault))}. ${describeWhyUntested(untested)}`;
+  return `Not tested: the loss of ${formatList(untested.faults.map(formatFault))}. ${describeWhyUntested(untested)}`;
 }
 
 /** Says what a verdict about sites assumes in place of a missing site. */
@@ -110,14 +110,14 @@ export function describeDynamicMemory(cluster: Cluster): readonly string[] {
   const extraMb = growing.reduce((sum, machine) => sum + extraOf(machine), 0) / bytesPerMb;
   const [has, counts, its] = growing.length === 1 ? ['has', 'counts', 'its'] : ['have', 'count', 'their'];
   return [
-    `${formatCount(growing.length, 'virtual machine')} ${has} dynamic memory and ${counts} with ${its} startup memory; up to ${sayMemory(extraMb)} more can be in use.`,
+    `${formatCount(growing.length, 'virtual machine')} ${has} dynamic memory and ${counts} with ${its} startup memory; up to ${formatMemory(extraMb)} more can be in use.`,
   ];
 }
 
 /** Says which memory a verdict does not count: that of virtual machines that do not run, and dynamic memory. */
 export function describeUncountedMemory(cluster: Cluster): readonly string[] {
   const stopped = stoppedMachines(cluster);
-  const memory = sayMemory(stopped.reduce((sum, machine) => sum + machineMb(machine), 0));
+  const memory = formatMemory(stopped.reduce((sum, machine) => sum + machineMb(machine), 0));
   const [does, needs] = stopped.length === 1 ? ['does', 'it needs'] : ['do', 'they need'];
   const sentence = `${formatCount(stopped.length, 'virtual machine')} ${does} not run: started, ${needs} another ${memory}.`;
   return [...(stopped.length > 0 ? [sentence] : []), ...describeDynamicMemory(cluster)];

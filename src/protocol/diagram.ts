@@ -23,7 +23,7 @@ export interface ShapeDetails {
 }
 
 /** One step of a simulation, as the panel shows it. */
-export interface Moment {
+export interface Step {
   /** Id of the run. It changes when the session is restarted or the user adds an action. */
   readonly run: string;
   readonly scenario: string;
@@ -47,7 +47,7 @@ export type DiagramResult =
       readonly kind: 'diagram';
       readonly version: number;
       readonly diagram: Diagram;
-      readonly moment: Moment | undefined;
+      readonly moment: Step | undefined;
     }
   | { readonly kind: 'unreadable'; readonly version: number; readonly line: number; readonly message: string }
   | { readonly kind: 'unknown' };

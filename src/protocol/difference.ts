@@ -1,4 +1,4 @@
-import type { Moment } from './diagram';
+import type { Step } from './diagram';
 
 /**
  * `hacluster/difference`: compares two sessions at the same simulated time, which is the current time of the leading
@@ -31,7 +31,7 @@ export interface DifferenceRow {
 export interface ComparedRun {
   readonly session: string;
   /** The step that is compared. */
-  readonly moment: Moment;
+  readonly moment: Step;
   /** The step at which its session is paused. */
   readonly stands: number;
 }

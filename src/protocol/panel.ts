@@ -4,7 +4,7 @@
  */
 
 import type { Diagram, DiagramOptions, ViewName } from '../diagram/diagram';
-import type { Moment, ShapeDetailsResult } from './diagram';
+import type { Step, ShapeDetailsResult } from './diagram';
 import type { FindingsView, SingleFaultsView } from './overview';
 import type { RunFromPanel, RunToPanel } from './run';
 import type { WireRange } from './wire';
@@ -22,7 +22,7 @@ export type ToPanel =
       readonly type: 'diagram';
       readonly version: number;
       readonly diagram: Diagram;
-      readonly moment: Moment | undefined;
+      readonly moment: Step | undefined;
     }
   /** The file has a syntax error: the last diagram remains visible. `line` counts from 0. */
   | { readonly type: 'unreadable'; readonly line: number; readonly message: string }

@@ -53,7 +53,7 @@ export interface ResultView {
 }
 
 /** A change that would have prevented or shortened the outages of this run. */
-export interface SavingRow {
+export interface RemedyRow {
   readonly title: string;
   /** The new text in the design if it is a single line, for example `memory = 48GB`. */
   readonly line: string | null;
@@ -71,16 +71,16 @@ export type ResultParams = RunParams;
 export type ResultResult = ResultView | null;
 
 /** `hacluster/savings`: changes that would have helped. The run is simulated again for each, which can take a while. */
-export type SavingsParams = RunParams;
-export type SavingsResult = readonly SavingRow[] | null;
+export type RemediesParams = RunParams;
+export type RemediesResult = readonly RemedyRow[] | null;
 
 /** `hacluster/resultReport`: the result as a report, including the suggested changes. */
 export type ResultReportParams = RunParams & ReportOptions;
 export type ResultReportResult = string | null;
 
 /** `hacluster/savingChange`: the files of the design with one of the suggested changes. */
-export interface SavingChangeParams extends RunParams {
+export interface RemedyEditParams extends RunParams {
   /** Index in the list of suggestions. */
   readonly saving: number;
 }
-export type SavingChangeResult = readonly { readonly uri: string; readonly text: string }[] | null;
+export type RemedyEditResult = readonly { readonly uri: string; readonly text: string }[] | null;

@@ -1,5 +1,5 @@
 import type { Assumption } from '../simulation/rules';
-import type { ResultView, SavingRow } from './result';
+import type { ResultView, RemedyRow } from './result';
 
 /**
  * A simulation run as a panel shows it. The data of the time line is sent once for each run; events and their details
@@ -181,7 +181,7 @@ export type RunToPanel =
   | { readonly type: 'events'; readonly page: EventPage }
   | { readonly type: 'event'; readonly details: EventDetails }
   | { readonly type: 'result'; readonly result: ResultView }
-  | { readonly type: 'savings'; readonly run: string; readonly savings: readonly SavingRow[] };
+  | { readonly type: 'savings'; readonly run: string; readonly savings: readonly RemedyRow[] };
 
 /** Actions on the debug session. `continue` goes to the next breakpoint, or to the end. */
 export type SessionAction =

@@ -97,11 +97,11 @@ export type RunScenarioResult =
 export interface DeclaredParams {
   readonly uri: string;
 }
-export interface DeclaredThing {
+export interface DeclaredElementName {
   /** For example `group VM2`. */
   readonly name: string;
   readonly uri: string;
   readonly range: WireRange;
 }
 /** null: the file is not open. */
-export type DeclaredResult = { readonly design: number; readonly things: readonly DeclaredThing[] } | null;
+export type DeclaredResult = { readonly design: number; readonly things: readonly DeclaredElementName[] } | null;

@@ -26,16 +26,16 @@ import type {
   ShapeDetailsParams,
   ShapeDetailsResult,
 } from './diagram';
-import type { DebugEndParams, DebugMessageParams, MomentParams, SameDesignParams, SameDesignResult } from './sessions';
+import type { DebugEndParams, DebugMessageParams, StepParams, SameDesignParams, SameDesignResult } from './sessions';
 import type {
   ResultParams,
   ResultReportParams,
   ResultReportResult,
   ResultResult,
-  SavingChangeParams,
-  SavingChangeResult,
-  SavingsParams,
-  SavingsResult,
+  RemedyEditParams,
+  RemedyEditResult,
+  RemediesParams,
+  RemediesResult,
 } from './result';
 import type { DesignReportParams, DesignReportResult } from './report';
 import type {
@@ -188,10 +188,10 @@ export interface ServerRequests {
   readonly [methods.lineStates]: { readonly params: LineStatesParams; readonly result: LineStatesResult };
   readonly [methods.looseMachines]: { readonly params: LooseMachinesParams; readonly result: LooseMachinesResult };
   readonly [methods.result]: { readonly params: ResultParams; readonly result: ResultResult };
-  readonly [methods.savings]: { readonly params: SavingsParams; readonly result: SavingsResult };
+  readonly [methods.savings]: { readonly params: RemediesParams; readonly result: RemediesResult };
   readonly [methods.resultReport]: { readonly params: ResultReportParams; readonly result: ResultReportResult };
   readonly [methods.designReport]: { readonly params: DesignReportParams; readonly result: DesignReportResult };
-  readonly [methods.savingChange]: { readonly params: SavingChangeParams; readonly result: SavingChangeResult };
+  readonly [methods.savingChange]: { readonly params: RemedyEditParams; readonly result: RemedyEditResult };
   readonly [methods.findings]: { readonly params: DesignParams; readonly result: FindingsView | null };
   readonly [methods.singleFaults]: { readonly params: DesignParams; readonly result: SingleFaultsResult };
   readonly [methods.reviewImport]: { readonly params: ImportReviewParams; readonly result: ImportReviewResult };
@@ -212,7 +212,7 @@ export interface ServerRequests {
 export interface ServerNotifications {
   readonly [methods.debugMessage]: DebugMessageParams;
   readonly [methods.debugEnd]: DebugEndParams;
-  readonly [methods.moment]: MomentParams;
+  readonly [methods.moment]: StepParams;
   readonly [methods.designChanged]: DesignChangedParams;
   readonly [methods.scenariosChanged]: ScenariosChangedParams;
   readonly [methods.movesTried]: MovesTriedParams;

@@ -1,4 +1,4 @@
-import type { Moment } from './diagram';
+import type { Step } from './diagram';
 
 /** Debug sessions of simulations: launch settings, custom requests and notifications. */
 
@@ -71,8 +71,8 @@ export interface DebugEndParams {
 }
 
 /** `hacluster/moment` (server to extension): a simulation has moved to another step, or has ended (null). */
-export interface MomentParams {
+export interface StepParams {
   readonly uri: string;
   readonly session: string;
-  readonly moment: Moment | null;
+  readonly moment: Step | null;
 }

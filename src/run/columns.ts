@@ -10,9 +10,9 @@ type Block = Uint16Array | Int32Array;
 
 const noRows: Block = new Uint16Array(0);
 
-const mostInTwoBytes = 0xffff;
+const maxInTwoBytes = 0xffff;
 
-const mostInFour = 0x7fffffff;
+const maxInFour = 0x7fffffff;
 
 /**
  * A table of whole numbers from 0 on that only grows at its end. It keeps its numbers outside the heap, in blocks:
@@ -28,7 +28,7 @@ export class NumberTable {
   #row = 0;
   #length = 0;
   /** The largest number that fits into a row now. */
-  #most = mostInTwoBytes;
+  #most = maxInTwoBytes;
 
   /** `width` is the number of columns. */
   constructor(width: number) {
@@ -67,13 +67,13 @@ export class NumberTable {
 
   #addBlock(): void {
     const size = rowsInBlock * this.#width;
-    this.#last = this.#most > mostInTwoBytes ? new Int32Array(size) : new Uint16Array(size);
+    this.#last = this.#most > maxInTwoBytes ? new Int32Array(size) : new Uint16Array(size);
     this.#blocks.push(this.#last);
     this.#row = 0;
   }
 
   #widen(): void {
-    this.#most = mostInFour;
+    this.#most = maxInFour;
     this.#blocks = this.#blocks.map((block) => Int32Array.from(block));
     this.#last = this.#blocks.at(-1) ?? noRows;
   }

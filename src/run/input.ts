@@ -5,7 +5,7 @@ import type { Cluster } from '../model/cluster';
 import { durationOf } from '../model/duration';
 import type { Scenario } from '../model/elements';
 import { findGroup, guestOf } from '../model/guest-clusters';
-import { sayState } from '../model/words';
+import { formatState } from '../model/words';
 import { declaredSubject, findSubject, kindsOfSlots } from './subjects';
 
 /** An action at a time of the run, in ms. `place` is undefined for an action that was typed. */
@@ -99,7 +99,7 @@ function unknownNames(cluster: Cluster, phrase: ActionPhrase): readonly string[]
     const members = slot === 'NODE' && guest ? (guest.values.members ?? []) : undefined;
     const isKnown = (name: string): boolean =>
       members ? members.some(({ key }) => key === name.toLowerCase()) : !!declaredSubject(cluster, kind, name);
-    const called = members && guest ? `member of ${guest.name} called` : sayState(kind);
+    const called = members && guest ? `member of ${guest.name} called` : formatState(kind);
     return words
       .filter(({ text }) => !isKnown(text))
       .map(({ text }) => `There is no ${called} '${text}' in this design.`);

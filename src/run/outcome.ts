@@ -3,11 +3,11 @@
 import type { Place } from '../language/finding';
 import type { ExpectTerm, ExpectTime } from '../language/tree';
 import type { Cluster } from '../model/cluster';
-import { durationOf, sayDuration } from '../model/duration';
+import { durationOf, formatDuration } from '../model/duration';
 import { isOtherRole } from '../model/elements';
 import type { VirtualMachine } from '../model/elements';
 import { shouldRun } from '../model/owners';
-import { sayState } from '../model/words';
+import { formatState } from '../model/words';
 import type { EventLog } from './event-log';
 import type { TimedExpectation } from './input';
 import { at, createTable } from './state';
@@ -186,7 +186,7 @@ function sameName(left: unknown, right: string): boolean {
 
 function tellOf(cluster: Cluster, subject: Subject): Claim['tell'] {
   return (state) => {
-    const word = sayState(String(stateOf(cluster, state, subject) ?? 'unknown'));
+    const word = formatState(String(stateOf(cluster, state, subject) ?? 'unknown'));
     const place = placeOf(cluster, state, subject);
     return place === null ? word : `${word} on ${String(place)}`;
   };
@@ -239,7 +239,7 @@ function look(story: Story, { holds, tell }: Claim, window: Window, wanted: bool
     if (!isFound && to_ms <= window.to_ms) continue;
     const until = Math.min(window.to_ms, Math.max(story.end_ms, window.from_ms));
     const settled_ms = isFound ? Math.max(from_ms, window.from_ms) : until;
-    return { passed: isFound === wanted, detail: `${tell(state)} at ${sayDuration(settled_ms)}`, settled_ms };
+    return { passed: isFound === wanted, detail: `${tell(state)} at ${formatDuration(settled_ms)}`, settled_ms };
   }
   return undefined;
 }
@@ -273,7 +273,7 @@ function timeReached(gaps: readonly { readonly from_ms: number; readonly length:
   return 0;
 }
 
-function judgeOutage(story: Story, term: ExpectTerm, window: Window, cut: boolean): Judgement | undefined {
+function checkOutage(story: Story, term: ExpectTerm, window: Window, cut: boolean): Judgement | undefined {
   if (term.kind !== 'outage' && term.kind !== 'no_outage') return undefined;
   const subject = findSubject(story.cluster, term.subject);
   if (!subject) return undefined;
@@ -285,38 +285,38 @@ function judgeOutage(story: Story, term: ExpectTerm, window: Window, cut: boolea
   const bound = term.kind === 'no_outage' ? 0 : (durationOf(term.below) ?? 0);
   const passed = term.kind === 'no_outage' ? total === 0 : total < bound;
   const detail =
-    total === Infinity ? 'out of service until the end of the run' : `out of service for ${sayDuration(total)}`;
+    total === Infinity ? 'out of service until the end of the run' : `out of service for ${formatDuration(total)}`;
   const settled_ms = passed ? window.to_ms : timeReached(gaps, bound);
   return { passed, detail: total === 0 ? 'no outage' : detail, settled_ms };
 }
 
 /** Judges a condition `within` a time. Most faults are noticed later, so that one that held at once says little: its state at the end is added. */
-function judgeWithin(story: Story, claim: Claim, window: Window): Judgement | undefined {
+function checkWithin(story: Story, claim: Claim, window: Window): Judgement | undefined {
   const first = look(story, claim, window, true);
   if (!first?.passed || first.settled_ms > window.from_ms) return first;
   const last = look(story, claim, { from_ms: window.to_ms, to_ms: window.to_ms }, false);
   return last?.passed === false ? { ...first, detail: `${first.detail}, but ${last.detail}`, lapsed: true } : first;
 }
 
-function judgeTerm(story: Story, term: ExpectTerm, expectation: TimedExpectation, cut: boolean): Judgement | undefined {
+function checkTerm(story: Story, term: ExpectTerm, expectation: TimedExpectation, cut: boolean): Judgement | undefined {
   const { since_ms, statement } = expectation;
   const window = windowOf(statement.time, since_ms, story.end_ms);
   const claim = claimOf(story.cluster, term);
   // Its state at the end is unknown if the run was cut off earlier.
   const isWhole = !cut || story.end_ms >= window.to_ms;
-  if (claim && isWhole && statement.time?.kind === 'within') return judgeWithin(story, claim, window);
+  if (claim && isWhole && statement.time?.kind === 'within') return checkWithin(story, claim, window);
   if (claim) return look(story, claim, window, statement.time?.kind !== 'always');
   const timed = statement.time !== undefined && statement.time.kind !== 'always';
-  return judgeOutage(story, term, window, cut || timed);
+  return checkOutage(story, term, window, cut || timed);
 }
 
 /**
  * Judges an expectation: within a time, at a time, always, or at the end. `cut` is true if the run ended at a
  * given time: an open outage then counts up to it, and not indefinitely.
  */
-export function judge(story: Story, expectation: TimedExpectation, cut: boolean): Verdict {
+export function checkExpectations(story: Story, expectation: TimedExpectation, cut: boolean): Verdict {
   const { statement, text, place, since_ms } = expectation;
-  const judgement = statement.term && judgeTerm(story, statement.term, expectation, cut);
+  const judgement = statement.term && checkTerm(story, statement.term, expectation, cut);
   const unknown: Judgement = { passed: false, detail: 'the design has no such element', settled_ms: since_ms };
   return { text, place, ...(judgement ?? unknown) };
 }

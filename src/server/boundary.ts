@@ -11,10 +11,10 @@ export function traceOf(error: unknown): string {
 }
 
 /** Describes what a handler works on, for the log. */
-export type Subject<P> = (params: P) => string;
+export type ErrorSubject<P> = (params: P) => string;
 
 /** Wraps request handlers. Their errors are written to the log, so that further requests still work. */
-export interface Boundary<P> {
+export interface ErrorBoundary<P> {
   /** For features of the editor. If an error occurs, they return `fallback` instead of showing it. */
   orElse<Q extends P, R>(what: string, fallback: R, handle: (params: Q) => R | Promise<R>): (params: Q) => Promise<R>;
   /** For requests whose errors the caller shows. */
@@ -22,7 +22,7 @@ export interface Boundary<P> {
 }
 
 /** Creates the wrapper for a server. */
-export function createBoundary<P>(log: Log, subject: Subject<P>): Boundary<P> {
+export function createBoundary<P>(log: Log, subject: ErrorSubject<P>): ErrorBoundary<P> {
   const report = (what: string, params: P, error: unknown): void => {
     log.error(`${what} for ${subject(params)}: ${traceOf(error)}`);
   };

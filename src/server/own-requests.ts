@@ -4,9 +4,9 @@ import type { FaultsParams } from '../protocol/actions';
 import type { StopPlanParams } from '../protocol/plans';
 import { methods } from '../protocol/server';
 import type { ServerRequests } from '../protocol/server';
-import type { Boundary } from './boundary';
+import type { ErrorBoundary } from './boundary';
 import { differenceOf } from './branch/difference';
-import { faultsOf } from './runs/faults';
+import { faultChoices } from './runs/faults';
 import { createHighAvailability } from './editing/high-availability';
 import { createInterchange } from './interchange/interchange';
 import type { InterchangeWork } from './interchange/work';
@@ -17,7 +17,7 @@ import type { LayoutService } from './layout/layout';
 import { createPlans } from './plans/service';
 import { designReport } from './report/service';
 import { createResults } from './result/service';
-import { listFindings } from './overview/overview';
+import { summarizeFindings } from './overview/overview';
 import type { SingleFaultsService } from './overview/overview';
 import { createRuns } from './runs/runs';
 import { isSameDesign } from './runs/simulations';
@@ -28,13 +28,13 @@ import type { Warming } from './runs/warm';
 import type { Workspace } from './workspace';
 
 /** The document or session in the parameters of a request. */
-export type About =
+export type RequestTask =
   { readonly textDocument: { readonly uri: string } } | { readonly uri: string } | { readonly session: string };
 
 /** Dependencies of the request handlers. */
 export interface OwnServices {
   readonly connection: Connection;
-  readonly boundary: Boundary<About>;
+  readonly boundary: ErrorBoundary<RequestTask>;
   readonly workspace: Workspace;
   readonly simulations: Simulations;
   readonly diagrams: Diagrams;
@@ -46,7 +46,7 @@ export interface OwnServices {
 }
 
 type Method = keyof ServerRequests;
-type Params<M extends Method> = About & ServerRequests[M]['params'];
+type Params<M extends Method> = RequestTask & ServerRequests[M]['params'];
 type Result<M extends Method> = ServerRequests[M]['result'];
 
 /** Registers the requests in `src/protocol/server.ts` that other modules do not register. */
@@ -64,14 +64,14 @@ export function registerOwnRequests(services: OwnServices): void {
       const { design, run, event, state } = running;
       const now = event?.time_ms ?? 0;
       const performed = run.input.actions.filter(({ time_ms }) => time_ms <= now).map(({ phrase }) => phrase);
-      return faultsOf(design.cluster, { state, performed }, group);
+      return faultChoices(design.cluster, { state, performed }, group);
     }
     await workspace.ready(uri);
     const open = workspace.get(uri);
     if (!open) return [];
     const analysis = workspace.analyse(open);
     warming.begin(analysis);
-    return faultsOf(analysis.design.cluster, undefined, group);
+    return faultChoices(analysis.design.cluster, undefined, group);
   };
 
   /** Registers a request. If it fails, the caller shows the error. */
@@ -125,7 +125,7 @@ export function registerOwnRequests(services: OwnServices): void {
   answer(methods.openTrace, 'The saved trace', (params) => traces.open(params));
   answer(methods.saveTrace, 'Saving the trace', (params) => saveTrace(simulations, params));
 
-  answer(methods.findings, 'The findings', (params) => listFindings(workspace, params));
+  answer(methods.findings, 'The findings', (params) => summarizeFindings(workspace, params));
   answer(methods.singleFaults, 'The outcomes of single faults', (params) => services.singleFaults.list(params));
   answer(methods.reviewImport, 'The import', (params) => interchange.review(params));
   answer(methods.compare, 'The comparison', (params) => interchange.compare(params));

@@ -1,6 +1,6 @@
 import type { Document } from '../language/document';
 import type { Edit, Place } from '../language/finding';
-import type { Range } from '../language/span';
+import type { Range } from 'vscode-languageserver';
 import type { PlacedEdit } from './editing/workspace-edit';
 
 /** Returns the current file and range of a place; undefined if the text was removed. */

@@ -21,13 +21,13 @@ import type { LayoutService } from './layout/layout';
 import { answerRefused } from './life-cycle';
 import { createSingleFaults } from './overview/overview';
 import { registerOwnRequests } from './own-requests';
-import type { About } from './own-requests';
+import type { RequestTask } from './own-requests';
 import { clientSettings } from './personal/configuration';
 import { withPersonalRules } from './personal/workspace';
 import { createDiagrams } from './diagram/diagrams';
 import { answerDiagnostics } from './diagnostics/pull';
 import { pushDiagnostics } from './diagnostics/push';
-import { refreshShown, sayWhichChanged } from './diagnostics/refresh';
+import { refreshShown, notifyChangedFiles } from './diagnostics/refresh';
 import { inlineTrials } from './scenarios/inline';
 import { registerScenarios } from './scenarios/register';
 import { createScenarios } from './scenarios/scenarios';
@@ -60,7 +60,7 @@ function resultFor(client: ClientCapabilities): InitializeResult {
   };
 }
 
-function uriOf(about: About): string {
+function uriOf(about: RequestTask): string {
   if ('session' in about) return about.session;
   return 'uri' in about ? about.uri : about.textDocument.uri;
 }
@@ -120,7 +120,7 @@ export function serve(
     },
   );
 
-  const boundary = createBoundary<About>(log, (about) => {
+  const boundary = createBoundary<RequestTask>(log, (about) => {
     const uri = uriOf(about);
     return `${uri}, version ${workspace.get(uri)?.version ?? 'not open'}`;
   });
@@ -135,7 +135,7 @@ export function serve(
         diagnosticSupport(client, options),
       );
     }
-    if (options.knowsMethods) sayWhichChanged(connection, workspace);
+    if (options.knowsMethods) notifyChangedFiles(connection, workspace);
     refreshShown(connection, workspace, client);
     return resultFor(client);
   });

@@ -1,9 +1,9 @@
 /** The main loop of a run, and its result. */
 import type { Cluster } from '../model/cluster';
 import type { ClusterNode } from '../model/elements';
-import { finished } from '../model/slices';
+import { runToEnd } from '../model/slices';
 import type { RunInput, TimedAction } from '../run/input';
-import { judge, outagesOf } from '../run/outcome';
+import { checkExpectations, outagesOf } from '../run/outcome';
 import type { ClusterState } from '../run/state';
 import type { Outage, Run, TraceEvent } from '../run/trace';
 import { planActions } from './actions';
@@ -88,7 +88,9 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
   let final: ClusterState | undefined;
   let outages: readonly Outage[] | undefined;
   end();
-  const verdicts = input.expectations.map((expectation) => judge(story, expectation, input.until_ms !== undefined));
+  const verdicts = input.expectations.map((expectation) =>
+    checkExpectations(story, expectation, input.until_ms !== undefined),
+  );
   return {
     input,
     // Created when they are first read: many callers only need the end of the run.
@@ -114,7 +116,7 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
  * input, equal trace. An action on an unknown element has no effect except for its own event.
  */
 export function simulate(cluster: Cluster, input: RunInput): Run {
-  return finished(simulateInSlices(cluster, input));
+  return runToEnd(simulateInSlices(cluster, input));
 }
 
 /**
@@ -167,7 +169,7 @@ export class StepwiseRun {
   }
 
   runUntil(until_ms: number): void {
-    finished(runTasks(this.#started, { ...this.#input, until_ms }));
+    runToEnd(runTasks(this.#started, { ...this.#input, until_ms }));
   }
 
   /** Runs until `isDone`, or until only repetitions are left, such as retries and the next load balancing. */
@@ -176,12 +178,12 @@ export class StepwiseRun {
     const isQuiet = (next: Task): boolean =>
       next.repetition !== undefined && engine.queue.pending().every(({ repetition }) => repetition !== undefined);
     const pauses = (next: Task): boolean => next.time_ms > engine.now && (isQuiet(next) || isDone?.() === true);
-    finished(runTasks(this.#started, { ...this.#input, until_ms: Infinity }, pauses));
+    runToEnd(runTasks(this.#started, { ...this.#input, until_ms: Infinity }, pauses));
   }
 
   /** Runs until nothing more will happen. */
   finish(): Run {
-    const { bounded } = finished(runTasks(this.#started, this.#input));
+    const { bounded } = runToEnd(runTasks(this.#started, this.#input));
     return endRun(this.#started, this.#input, bounded);
   }
 }

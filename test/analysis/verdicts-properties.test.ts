@@ -14,9 +14,9 @@ import { failureEffects, servicesDown } from '../../src/analysis/tolerance/effec
 import { reportedFailures } from '../../src/analysis/tolerance/report';
 import { verify } from '../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../src/checks/check';
-import { leavesUnclear } from '../../src/checks/codes';
+import { blocksSimulation } from '../../src/checks/codes';
 import { inputOfActions } from '../../src/cli/scenario';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import { clusterReport } from '../../src/presentation/report/content';
 import { formatAction } from '../../src/presentation/verdict';
 import { simulate } from '../../src/simulation/simulate';
@@ -44,9 +44,9 @@ function upToTwo(faults: readonly Fault[], ordered = false): readonly (readonly 
 /** What has to hold for every design. All checks of a design share the runs of its oracle. */
 const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Oracle, text: string) => void>> = {
   'the generator writes designs that can be simulated': (_simulator, _oracle, text) => {
-    expect(checkDesign(designOf(text)).flatMap(({ code, message }) => (leavesUnclear(code) ? [message] : []))).toEqual(
-      [],
-    );
+    expect(
+      checkDesign(designOf(text)).flatMap(({ code, message }) => (blocksSimulation(code) ? [message] : [])),
+    ).toEqual([]);
   },
 
   'verify and the tolerance table name exactly the smallest sets of faults that simulate does not survive': (
@@ -56,7 +56,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const request = { failures: 2, kinds: faultKinds };
     const faults = faultsOf(simulator.cluster, faultKinds);
     const expected = minimal(upToTwo(faults), (set) => !oracle.survives(set));
-    const { counterexamples } = finished(verify(simulator, { ...request, ordered: false }));
+    const { counterexamples } = runToEnd(verify(simulator, { ...request, ordered: false }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(expected);
     const failing = [...failureEffects(simulator, request)].flatMap(({ found }) =>
       found && servicesDown(found).length > 0 ? [found.faults.flatMap((position) => faults[position] ?? [])] : [],
@@ -67,7 +67,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
   'verify --ordered names exactly the shortest sequences that simulate does not survive': (simulator, oracle) => {
     const kinds = ['node', 'witness', 'disk', 'network'] as const;
     const sequences = upToTwo(faultsOf(simulator.cluster, kinds), true);
-    const { counterexamples } = finished(verify(simulator, { failures: 2, kinds, ordered: true }));
+    const { counterexamples } = runToEnd(verify(simulator, { failures: 2, kinds, ordered: true }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(
       minimal(sequences, (one) => !oracle.survivesInOrder(one)),
     );
@@ -75,7 +75,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
 
   'the actions of a counterexample, given to simulate, leave its services down': (simulator) => {
     for (const ordered of [false, true]) {
-      for (const { actions, lost } of finished(verify(simulator, { failures: 2, kinds: ['node'], ordered }))
+      for (const { actions, lost } of runToEnd(verify(simulator, { failures: 2, kinds: ['node'], ordered }))
         .counterexamples) {
         const { outages } = simulate(simulator.cluster, inputOfActions(actions.map(formatAction), '--at'));
         const down = outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => subject.name);
@@ -91,7 +91,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const sets = upToTwo(faultsOf(simulator.cluster, faultKinds));
     // The first and the last are mostly of different kinds.
     for (const { kind, name } of simulator.services.filter((_, at, all) => at === 0 || at === all.length - 1)) {
-      const found = finished(cutSets(simulator, { of: { kind, name }, order: 2, kinds: faultKinds }));
+      const found = runToEnd(cutSets(simulator, { of: { kind, name }, order: 2, kinds: faultKinds }));
       expect([name, found.sets.map(names)]).toEqual([name, minimal(sets, (set) => oracle.down(set).has(name))]);
     }
   },
@@ -100,7 +100,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     simulator,
     oracle,
   ) => {
-    const { subjects, unrated } = finished(expectAvailability(simulator, ['node', 'storage']));
+    const { subjects, unrated } = runToEnd(expectAvailability(simulator, ['node', 'storage']));
     const rated = faultsOf(simulator.cluster, ['node', 'storage']).filter(
       ({ name }) => !names(unrated).split(' ').includes(name),
     );
@@ -126,20 +126,20 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
   'check, the report and compare agree with verify on the failure of nodes': (simulator, oracle, text) => {
     const { cluster } = simulator;
     const tolerates = (failures: number): boolean =>
-      finished(verify(simulator, { failures, kinds: ['node'], ordered: false })).counterexamples.length === 0;
+      runToEnd(verify(simulator, { failures, kinds: ['node'], ordered: false })).counterexamples.length === 0;
     const design = designOf(text);
     const earlier = checkDesign(design);
-    const later = finished(simulationFindings(design, earlier));
+    const later = runToEnd(simulationFindings(design, earlier));
     const problems = [...earlier, ...later].filter(({ severity }) => severity === 'error' || severity === 'warning');
     if (tolerates(cluster.tolerates)) expect(later.filter((one) => problems.includes(one))).toEqual([]);
     else expect(problems).not.toEqual([]);
 
-    const report = clusterReport(cluster, finished(reportedFailures(simulator)), []);
+    const report = clusterReport(cluster, runToEnd(reportedFailures(simulator)), []);
     expect(report.isSound).toBe(tolerates(1));
     const isSaid = report.sentences.some((sentence) => sentence.startsWith('Any two nodes'));
     expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);
 
-    const [, ...failures] = finished(nodeFailures(cluster));
+    const [, ...failures] = runToEnd(nodeFailures(cluster));
     for (const [at, fault] of faultsOf(cluster, ['node']).entries()) {
       const outages = [...(failures[at]?.outages.values() ?? [])];
       const down = outages.filter(({ duration_ms }) => duration_ms === undefined).map(({ service }) => service.name);

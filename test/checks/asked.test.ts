@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { askedOf } from '../../src/checks/asked';
+import { checksFor } from '../../src/checks/asked';
 import { factTables } from '../../src/checks/facts/facts';
 import { checkedOf } from '../../src/checks/incremental/checked';
 import { rules } from '../../src/checks/rules';
@@ -17,7 +17,7 @@ import { ruleExamples } from '../support/rule-pages';
 function foundElsewhere(text: string): readonly string[] {
   const design = checkedOf(readDesign([createDocument('a', text)]));
   return design.bound.flatMap((bound) => {
-    const asked = askedOf(bound);
+    const asked = checksFor(bound);
     const askedFacts = asked.facts.flat().map(({ name }) => name);
     const rulesLeftOut = rules.filter((rule) => 'check' in rule && !asked.rules.includes(rule));
     const factsLeftOut = factTables
@@ -25,7 +25,7 @@ function foundElsewhere(text: string): readonly string[] {
       .filter(([name]) => !askedFacts.includes(name));
     return [
       ...rulesLeftOut.flatMap((rule) => ('check' in rule && rule.check(bound, design).length > 0 ? [rule.code] : [])),
-      ...factsLeftOut.flatMap(([name, fact]) => (fact.say(bound, design).length > 0 ? [name] : [])),
+      ...factsLeftOut.flatMap(([name, fact]) => (fact.collect(bound, design).length > 0 ? [name] : [])),
     ];
   });
 }
@@ -76,6 +76,6 @@ describe('rules that apply to a declaration', () => {
     [`defaults { virtual_machine { restart_action = restart } }\n${machine('')}`, 'vm/failover-disabled', true],
   ])('%s | %s | runs: %s', (text, code, runs) => {
     const last = readDesign([createDocument('a', text)]).bound.slice(-1);
-    expect(last.flatMap((one) => askedOf(one).rules).some((rule) => rule.code === code)).toBe(runs);
+    expect(last.flatMap((one) => checksFor(one).rules).some((rule) => rule.code === code)).toBe(runs);
   });
 });

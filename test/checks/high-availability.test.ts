@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { planHighAvailability } from '../../src/checks/high-availability/plan';
 import type { HighAvailabilityPlan } from '../../src/checks/high-availability/plan';
-import { reportOf, summaryOf } from '../../src/checks/high-availability/report';
+import { reportOf, summarizePlan } from '../../src/checks/high-availability/report';
 import { checkedOf } from '../../src/checks/incremental/checked';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
@@ -351,7 +351,7 @@ virtual_machine B { memory = 1GB  state = off  host = HV-01  vhd "F:\\b.vhd" }\n
     const text = `${base}virtual_machine "A *b*" { memory = 1GB  state = off  host = HV-01  vhd "F:\\a.vhd" }
 virtual_machine B { memory = 1GB  state = off  vhd "F:\\b.vhd" }\n`;
     const plan = planOf(text, 'A *b*');
-    expect(summaryOf(plan)).toEqual([
+    expect(summarizePlan(plan)).toEqual([
       'New group Virtual Machine(1), owned by HV-01',
       'Disk LUN1, from Available Storage, as a resource of the group',
       'Configuration resource A *b* Configuration, with the file F:\\A *b*.xml, which depends on LUN1',

@@ -5,7 +5,7 @@ import { createChecker } from '../../src/checks/incremental/checker';
 import { createFactBook } from '../../src/checks/incremental/fact-book';
 import type { Statement } from '../../src/checks/incremental/fact-book';
 import { checkedOf } from '../../src/checks/incremental/checked';
-import { askedOf } from '../../src/checks/asked';
+import { checksFor } from '../../src/checks/asked';
 import { createDocument } from '../../src/language/document';
 import { createDesignReader, readDesign } from '../../src/model/design';
 
@@ -53,7 +53,7 @@ describe('facts about a declaration that is replaced', () => {
     const group = bound.find(({ parts }) => parts.groups.length > 0);
     if (!group) throw new Error('The design has a group.');
     const book = createFactBook({ of: (one) => bound.indexOf(one), update: () => undefined }, createCells());
-    const steps = askedOf(group).facts;
+    const steps = checksFor(group).facts;
     const write = (before: readonly Statement[]): readonly Statement[] =>
       steps.map((facts, step) => book.write(facts, group, before[step] ?? [], { ...rest, bound }));
     const told = (step: number): readonly string[] => {

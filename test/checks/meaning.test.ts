@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkDesign, checkMeaning } from '../../src/checks/check';
-import { leavesUnclear } from '../../src/checks/codes';
+import { blocksSimulation } from '../../src/checks/codes';
 import { designOf } from '../support/design';
 import { ruleExamples } from '../support/rule-pages';
 
@@ -20,6 +20,6 @@ describe('what leaves the meaning of a design unclear', () => {
 
   it.each(examples)('is found as by all rules (example of %s)', (_, text) => {
     const design = designOf(text);
-    expect(checkMeaning(design)).toEqual(checkDesign(design).filter(({ code }) => leavesUnclear(code)));
+    expect(checkMeaning(design)).toEqual(checkDesign(design).filter(({ code }) => blocksSimulation(code)));
   });
 });

@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { filesFromRulePages, readRulePages } from '../../scripts/lib/rule-pages.mjs';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
-import { knownCodes, leavesUnclear, pageFile } from '../../src/checks/codes';
+import { knownCodes, blocksSimulation, pageFile } from '../../src/checks/codes';
 import type { Finding } from '../../src/language/finding';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import { designOf } from '../support/design';
 import { ruleExamples } from '../support/rule-pages';
 
@@ -17,7 +17,7 @@ const pages = readRulePages();
 function allFindingsOf(text: string): readonly Finding[] {
   const design = designOf(text);
   const findings = checkDesign(design);
-  return [...findings, ...finished(simulationFindings(design, findings))];
+  return [...findings, ...runToEnd(simulationFindings(design, findings))];
 }
 
 describe('the pages of the rules', () => {
@@ -43,7 +43,7 @@ describe('the pages of the rules', () => {
       const text = readFileSync(path.join(root, 'docs/rules', file), 'utf8');
       expect(text.match(/(?<=^## ).*/gm)).toEqual(['Why it matters', 'How to fix it', 'Example', 'Sources']);
       expect(text).toMatch(/## Sources\n\n(?:- )?\[[^\]]+\]\(<?(?:https:|\.\.\/\.\.\/language\.md)/);
-      expect(text.includes('It cannot be hidden or lowered.')).toBe(leavesUnclear(code));
+      expect(text.includes('It cannot be hidden or lowered.')).toBe(blocksSimulation(code));
     },
   );
 

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll } from 'vitest';
 import { parseArguments } from '../../src/cli/arguments';
-import type { Outcome } from '../../src/cli/call';
+import type { CommandOutcome } from '../../src/cli/call';
 import { runCall } from '../../src/cli/commands';
 import { writeFiles } from '../../src/cli/write';
 
 /** Runs a command in this process and returns its result. */
-export async function run(args: readonly string[], stdin: string | Uint8Array = ''): Promise<Outcome> {
+export async function run(args: readonly string[], stdin: string | Uint8Array = ''): Promise<CommandOutcome> {
   const parsed = parseArguments(args);
   if ('serve' in parsed) throw new Error('An editor is served by the program only.');
   if ('outcome' in parsed) return parsed.outcome;

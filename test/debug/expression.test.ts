@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { evaluate } from '../../src/debug/expression/evaluate';
-import type { ObservedMoment } from '../../src/debug/expression/moment';
+import type { ObservedStep } from '../../src/debug/expression/moment';
 import { parseExpression } from '../../src/debug/expression/parse';
-import { sayValue } from '../../src/debug/expression/values';
-import { stateWords } from '../../src/debug/expression/words';
+import { formatValue } from '../../src/debug/expression/values';
+import { expressionStates } from '../../src/debug/expression/words';
 import { historyOf } from '../../src/run/history';
-import { thingsOf } from '../../src/debug/things';
+import { declarationIndexOf } from '../../src/debug/things';
 import { readDesign } from '../../src/model/design';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
@@ -18,13 +18,13 @@ const [scenario] = cluster.scenarios.all;
 if (!scenario) throw new Error('The design has no scenario.');
 const run = simulate(cluster, inputOfScenario(scenario));
 const history = historyOf(run);
-const things = thingsOf(cluster);
+const things = declarationIndexOf(cluster);
 
 /** The step at which group VM2 is online on HostB again. */
 const step = run.events.findIndex(({ text }) => text === 'Group VM2 is online on HostB') + 1;
-const moment: ObservedMoment = {
+const moment: ObservedStep = {
   cluster,
-  things,
+  declarations: things,
   state: history.at(step),
   time_ms: run.events[step - 1]?.time_ms ?? 0,
   subject: { kind: 'group', name: 'VM2' },
@@ -34,7 +34,7 @@ function valueOf(text: string, at = moment): string {
   const parsed = parseExpression(text);
   if ('problem' in parsed) return parsed.problem;
   const result = evaluate(at, parsed.expression);
-  return 'problem' in result ? result.problem : sayValue(result.value);
+  return 'problem' in result ? result.problem : formatValue(result.value);
 }
 
 describe('an expression', () => {
@@ -104,7 +104,7 @@ describe('an expression', () => {
   });
 
   it('takes every state for a word of its own', () => {
-    for (const word of stateWords) expect(valueOf(`state == ${word}`)).toBe(String(word === 'online'));
+    for (const word of expressionStates) expect(valueOf(`state == ${word}`)).toBe(String(word === 'online'));
   });
 
   it('never throws, whatever is written', () => {

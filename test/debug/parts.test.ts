@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { sameAddress, sourceOf } from '../../src/debug/sources';
-import { thingsOf } from '../../src/debug/things';
+import { declarationIndexOf } from '../../src/debug/things';
 import { figure1 } from '../server/figure1';
 import { documentOf } from '../support/design';
 import { readDesign } from '../../src/model/design';
@@ -35,7 +35,7 @@ describe('addresses', () => {
 
 describe('the elements of a design', () => {
   const document = documentOf(figure1);
-  const things = thingsOf(readDesign([document]).cluster);
+  const things = declarationIndexOf(readDesign([document]).cluster);
 
   function at(text: string): string | undefined {
     const { declaration, offset } = document.spotAt(document.positionAt(figure1.indexOf(text)));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createTold } from '../../src/extension/features/branch/told';
+import { createRetainedMessages } from '../../src/extension/features/branch/told';
 import type { Difference, ToBranchPage } from '../../src/protocol/difference';
 
 const names = { own: 'One', other: 'Two' };
@@ -17,7 +17,7 @@ describe('a reloaded comparison page', () => {
     ['nothing of a failure before the last comparison', [failed, second], [second]],
     ['that a session has ended, whatever came after', [first, ended, second], [second, ended]],
   ])('is told %s', (_, told, expected) => {
-    const kept = createTold();
+    const kept = createRetainedMessages();
     for (const message of told) kept.note(message);
     expect(kept.all()).toEqual(expected);
   });

@@ -5,7 +5,7 @@ import { designText, readMachines, releases, storageFor } from '../../src/extens
 import type { Answers } from '../../src/extension/features/design/new-design';
 import { format } from '../../src/language/format/format';
 import { readDesign } from '../../src/model/design';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
 import { documentOf } from '../support/design';
@@ -48,7 +48,7 @@ function faultsOf(answers: Answers): readonly string[] {
   const design = readDesign([document]);
   const findings = checkDesign(design);
   // The failover checks run simulations, which take long with hundreds of virtual machines.
-  const late = answers.machines > 30 ? [] : finished(simulationFindings(design, findings));
+  const late = answers.machines > 30 ? [] : runToEnd(simulationFindings(design, findings));
   const grave = [...findings, ...late].filter(({ severity }) => severity === 'error' || severity === 'warning');
   const [scenario] = design.cluster.scenarios.all;
   const input = scenario && inputOfScenario(scenario);

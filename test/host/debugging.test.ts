@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import * as vscode from 'vscode';
-import { nameAt } from '../../src/extension/features/simulation/hovered';
+import { hoveredNameAt } from '../../src/extension/features/simulation/hovered';
 import { figure1, lineOf } from '../server/figure1';
 import { closeAll, showFile } from './support/designs';
 import { activeSession, endSimulations, simulate } from './support/simulation';
@@ -27,7 +27,7 @@ describe('the name under the pointer', () => {
   ];
   for (const [line, under, expression] of rows) {
     it(`at “${under}” in “${line}” is ${expression ?? 'none'}`, () => {
-      assert.equal(nameAt(line, line.lastIndexOf(under))?.expression, expression);
+      assert.equal(hoveredNameAt(line, line.lastIndexOf(under))?.expression, expression);
     });
   }
 });

@@ -5,7 +5,7 @@ import { checkDesign } from '../../src/checks/check';
 import { diagnosticsOf } from '../../src/interchange/diagnostics';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import { figure1, lineOf } from '../server/figure1';
 import { headOf, machineGroup } from '../simulation/support';
 import { closeAll, showFile, showUntitled, withChange } from './support/designs';
@@ -57,7 +57,7 @@ describe('findings', () => {
     const { document } = await showFile('same.hacluster', text);
     const design = readDesign([createDocument('same.hacluster', text)]);
     const found = checkDesign(design);
-    const [file] = diagnosticsOf(design.documents, [...found, ...finished(simulationFindings(design, found))]);
+    const [file] = diagnosticsOf(design.documents, [...found, ...runToEnd(simulationFindings(design, found))]);
     const expected = (file?.diagnostics ?? []).map(
       ({ code, range }) => `${code} ${range.start.line}:${range.start.character}`,
     );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sayMoment } from '../../src/model/duration';
+import { formatTime } from '../../src/model/duration';
 
 describe('a moment', () => {
   it.each([
@@ -13,6 +13,6 @@ describe('a moment', () => {
     [1_800_000, '30 min'],
     [3_661_000, '1 h 1 min 1.0 s'],
   ])('of %d ms is %s', (time_ms, words) => {
-    expect(sayMoment(time_ms)).toBe(words);
+    expect(formatTime(time_ms)).toBe(words);
   });
 });

@@ -9,7 +9,7 @@ import { maintenanceChecklist } from '../../src/interchange/export/maintenance';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { isAtLeast, versions } from '../../src/language/schema/version';
 import type { Version } from '../../src/language/schema/version';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import { attributes, designWith } from '../interchange/compare/every-attribute';
 import { clusterOf, designOf } from '../support/design';
 import { collector, isInstalled, runScript, writeFiles } from './powershell';
@@ -56,7 +56,7 @@ function scriptsFor(version: Version): Readonly<Record<string, string>> {
   const scripts = [
     ...designs.map((design) => buildScript(designOf(design)).text),
     ...fixes,
-    maintenanceChecklist(cluster, finished(planMaintenance(cluster, { order: undefined, update_ms: 60_000 })), []),
+    maintenanceChecklist(cluster, runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 60_000 })), []),
     readFileSync(collector, 'utf8'),
   ];
   return Object.fromEntries(scripts.map((script, index) => [`${index}.ps1`, script]));

@@ -6,7 +6,7 @@ import { element } from '../../src/diagram/paint/tree';
 import { clusterReport } from '../../src/presentation/report/content';
 import type { ReportDocument } from '../../src/presentation/report/document';
 import { htmlReport, markdownReport } from '../../src/presentation/report/render';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import { headOf, machineGroup, nodeName } from '../simulation/support';
 import { clusterOf } from '../support/design';
 
@@ -27,7 +27,7 @@ const localMachine = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';
 
 function reported(design: string): ReportDocument {
   const cluster = clusterOf(design);
-  return clusterReport(cluster, finished(reportedFailures(new FailureSimulator(cluster))), []);
+  return clusterReport(cluster, runToEnd(reportedFailures(new FailureSimulator(cluster))), []);
 }
 
 function rowsOf({ sections }: ReportDocument, title: string): readonly (readonly string[])[] {

@@ -36,7 +36,7 @@ import type {
 } from 'vscode-languageserver/node';
 import { languageId, methods } from '../../src/protocol/server';
 import type { ServerOptions, ServerRequests } from '../../src/protocol/server';
-import type { DebugMessageParams, MomentParams } from '../../src/protocol/sessions';
+import type { DebugMessageParams, StepParams } from '../../src/protocol/sessions';
 import type { FileReader } from '../../src/server/files/files';
 import type { LayoutService } from '../../src/server/layout/layout';
 import { inlineLayout } from '../../src/server/layout/inline';
@@ -55,7 +55,7 @@ export const vscodeCapabilities: ClientCapabilities = {
 /** A client of the real server, connected through pipes in memory. */
 export interface TestClient {
   readonly pushed: PublishDiagnosticsParams[];
-  readonly moments: MomentParams[];
+  readonly moments: StepParams[];
   readonly debugMessages: DebugMessageParams[];
   readonly logged: string[];
   readonly initialized: InitializeResult;
@@ -115,11 +115,11 @@ export async function startClient(
   serve(server, layout, (ofClient) => files ?? ofClient, undefined, undefined, verification);
   const connection = createProtocolConnection(new StreamMessageReader(toClient), new StreamMessageWriter(toServer));
   const pushed: PublishDiagnosticsParams[] = [];
-  const moments: MomentParams[] = [];
+  const moments: StepParams[] = [];
   const debugMessages: DebugMessageParams[] = [];
   const logged: string[] = [];
   connection.onNotification(PublishDiagnosticsNotification.type, (params) => void pushed.push(params));
-  connection.onNotification(methods.moment, (params: MomentParams) => void moments.push(params));
+  connection.onNotification(methods.moment, (params: StepParams) => void moments.push(params));
   connection.onNotification(methods.debugMessage, (params: DebugMessageParams) => void debugMessages.push(params));
   connection.onNotification(LogMessageNotification.type, ({ message }) => void logged.push(message));
   connection.onRequest(DiagnosticRefreshRequest.type, () => undefined);

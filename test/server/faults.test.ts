@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { endState } from '../../src/run/state';
-import { faultsOf } from '../../src/server/runs/faults';
+import { faultChoices } from '../../src/server/runs/faults';
 import { runOf } from '../simulation/support';
 import { clusterOf } from '../support/design';
 
@@ -20,10 +20,10 @@ const campus = `cluster C { version = "2025"  quorum { model = node_and_cloud_ma
  */
 function offered(design: string, lines: readonly string[]): readonly string[] {
   const cluster = clusterOf(design);
-  if (lines.length === 0) return faultsOf(cluster).map(({ action }) => action);
+  if (lines.length === 0) return faultChoices(cluster).map(({ action }) => action);
   const run = runOf(cluster, lines);
   const performed = run.input.actions.map(({ phrase }) => phrase);
-  return faultsOf(cluster, { state: endState(run), performed }).map(({ action }) => action);
+  return faultChoices(cluster, { state: endState(run), performed }).map(({ action }) => action);
 }
 
 describe('the list of faults', () => {
@@ -55,7 +55,7 @@ describe('the list of faults', () => {
       group Web { owner = HostA  ip_address Address { network = LAN } }
       group VM1 { owner = HostB  virtual_machine VM1 { memory = 1GB  virtual_switches = ["Edge"] } }`;
     const near = (group: string): readonly string[] =>
-      faultsOf(clusterOf(design), undefined, group).flatMap((choice) =>
+      faultChoices(clusterOf(design), undefined, group).flatMap((choice) =>
         choice.near && choice.group === 'network' ? [choice.action] : [],
       );
     expect(near('Web').slice(0, 2)).toEqual(['fail network LAN', 'disconnect node HostA from network LAN']);

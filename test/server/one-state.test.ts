@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { sayState } from '../../src/model/words';
+import { formatState } from '../../src/model/words';
 import { methods } from '../../src/protocol/server';
 import { startClient } from './client';
 import type { TestClient } from './client';
@@ -44,7 +44,7 @@ describe('diagram, editor and time line', () => {
       const shape = drawn.kind === 'diagram' ? drawn.diagram.shapes.find((one) => one.id === id) : undefined;
       const [inEditor] =
         (await client.request(methods.lineStates, { uri, ranges: [{ start: line, end: line }] })) ?? [];
-      expect([step, shape?.state, inEditor?.text.split(/ on | · /)[0]]).toEqual([step, state, sayState(state)]);
+      expect([step, shape?.state, inEditor?.text.split(/ on | · /)[0]]).toEqual([step, state, formatState(state)]);
     }
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Design } from '../../src/model/design';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import { parseFromPlan } from '../../src/extension/features/plans/messages';
 import type { PlanAction, PlanActionResult, PlanValues } from '../../src/protocol/plans';
 import { planAction } from '../../src/server/plans/actions';
@@ -28,18 +28,18 @@ describe('the answers of Plan Capacity', () => {
     ['none', [24, 24], { vmMemory: 28 }, 'No more VMs', /^Why not 1\?/],
     ['too much already', [24, 24, 24], {}, 'No more VMs', /^Why\? After the loss of HV-01, VM1/],
   ])('%s', (_, memory, values, title, why) => {
-    const found = finished(new CapacityPlanner(designWith(memory)).more(values));
+    const found = runToEnd(new CapacityPlanner(designWith(memory)).more(values));
     expect(found.verdict.title).toBe(title);
     expect(`${found.why?.question ?? ''} ${found.why?.text ?? ''}`).toMatch(why);
   });
 
   it('says why the free memory differs from that of the design as it is', () => {
-    const { bars } = finished(new CapacityPlanner(designWith([8])).more({ vmMemory: 8 }));
+    const { bars } = runToEnd(new CapacityPlanner(designWith([8])).more({ vmMemory: 8 }));
     expect(bars[0]?.free.why).toMatch(/As the design is now, and without a failure, 30 GB are free\.$/);
   });
 
   it('compares a larger host with one more host', () => {
-    const found = finished(
+    const found = runToEnd(
       new CapacityPlanner(designWith([8])).replaced({ vmMemory: 8, host: 'hv-02', hostMemory: 64 }),
     );
     expect(found?.rows.map(({ label }) => label)).toEqual(['As it is', 'HV-02 with 64 GB', 'One more node with 32 GB']);
@@ -56,13 +56,13 @@ describe('the answers of Plan Capacity', () => {
     ['larger ones', { newMemory: 64 }, '2 nodes with 64 GB', /2 nodes with 39 GB would be enough too/],
     ['too small', { newMemory: 8 }, 'No number of nodes with 8 GB is enough', /need 36\.2 GB/],
   ])('counts the hosts that are needed: %s', (_, values, title, detail) => {
-    const found = finished(new CapacityPlanner(designWith([12, 12, 12])).hosts(values));
+    const found = runToEnd(new CapacityPlanner(designWith([12, 12, 12])).hosts(values));
     expect(found.verdict).toMatchObject({ title, detail: expect.stringMatching(detail) as string });
   });
 });
 
 describe('the answers of Plan Maintenance', () => {
-  const viewOf = (design: Design, values: PlanValues) => finished(new MaintenancePlanner(design).view(values));
+  const viewOf = (design: Design, values: PlanValues) => runToEnd(new MaintenancePlanner(design).view(values));
 
   it.each<readonly [string, Design, PlanValues, string, RegExp]>([
     [
@@ -129,7 +129,7 @@ describe('what a page can do with its answer', () => {
     const edit = (edits: readonly { readonly newText: string }[]): PlanActionResult => ({
       refused: edits.map(({ newText }) => newText).join(''),
     });
-    return finished(planAction(action, { design, values, capacity, maintenance, edit }));
+    return runToEnd(planAction(action, { design, values, capacity, maintenance, edit }));
   };
   it.each<readonly [PlanAction, PlanValues, RegExp]>([
     ['addMachines', { vmMemory: 16 }, /^\\n\\ngroup \\"NEW-1\\" \{ owner = \\"HV-02\\"/],

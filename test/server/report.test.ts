@@ -5,14 +5,14 @@ import type { Finding } from '../../src/language/finding';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
 import type { Design } from '../../src/model/design';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import { simulateForReport } from '../../src/server/report/report';
 import { soundDesign } from '../cli/run';
 
 const tooLarge = soundDesign.replaceAll(/memory( +)= 2GB/g, 'memory$1= 5GB');
 
 function codesOf(design: Design, found: readonly Finding[], hidden?: ReadonlySet<string>): readonly string[] {
-  const { files } = finished(simulateForReport(design, found, hidden));
+  const { files } = runToEnd(simulateForReport(design, found, hidden));
   return files.flatMap(({ diagnostics }) => diagnostics.map(({ code }) => code)).toSorted();
 }
 
@@ -24,7 +24,7 @@ describe('the findings in a report', () => {
     const design = readDesign([createDocument('a.hacluster', text)]);
     const found = checkDesign(design);
     expect(codesOf(design, found)).toEqual(codes);
-    expect(codesOf(design, [...found, ...finished(simulationFindings(design, found))])).toEqual(codes);
+    expect(codesOf(design, [...found, ...runToEnd(simulationFindings(design, found))])).toEqual(codes);
   });
 
   it('leave out rules that the user has turned off', () => {

@@ -7,7 +7,7 @@ import type { DifferenceResult } from '../../src/protocol/difference';
 import { isRecord } from '../../src/protocol/parse';
 import { methods } from '../../src/protocol/server';
 import { textChangedEvent } from '../../src/protocol/sessions';
-import { faultsOf } from '../../src/server/runs/faults';
+import { faultChoices } from '../../src/server/runs/faults';
 import { startClient } from './client';
 import type { TestClient } from './client';
 import { figure1 } from './figure1';
@@ -211,7 +211,7 @@ describe('what may fail', () => {
   it('includes hosts of NLB clusters', () => {
     expect(farms.length).toBeGreaterThan(0);
     for (const cluster of farms) {
-      const drained = faultsOf(cluster).filter(({ group }) => group === 'nlb_host');
+      const drained = faultChoices(cluster).filter(({ group }) => group === 'nlb_host');
       const hosts = cluster.nlbClusters.all.flatMap(({ values }) => values.members ?? []);
       expect(drained.map(({ action }) => action)).toEqual(hosts.map(({ name }) => `drain nlb_host ${name}`));
     }

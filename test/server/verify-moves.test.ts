@@ -9,7 +9,7 @@ import { readDesign } from '../../src/model/design';
 import { verdictPlace } from '../../src/protocol/moves';
 import type { MoveTable, MovesTriedParams } from '../../src/protocol/moves';
 import { methods } from '../../src/protocol/server';
-import { detailsOf } from '../../src/server/verify-moves/details';
+import { moveDetails } from '../../src/server/verify-moves/details';
 import { rowsInTurn } from '../../src/server/verify-moves/rows';
 import type { TriedRows } from '../../src/server/verify-moves/rows';
 import { inlineVerification } from '../../src/server/verification/inline';
@@ -149,7 +149,7 @@ describe('the table of moves', () => {
     const { cluster } = readDesign([createDocument(uri, design)]);
     const [group, node] = [cluster.groups.get('big'), cluster.nodes.get('hv-01')];
     if (!group || !node) throw new Error('The design has lost its group or its node.');
-    const details = detailsOf(cluster, { group, node, isHere: false }, () => undefined);
+    const details = moveDetails(cluster, { group, node, isHere: false }, () => undefined);
     expect(details).toMatchObject({ title: 'Big is on HV-01', action: null });
   });
 
@@ -159,7 +159,7 @@ describe('the table of moves', () => {
     const { cluster } = readDesign([createDocument(uri, `${design}\n${late}`)]);
     const [group, node] = [cluster.groups.get('tied'), cluster.nodes.get('hv-03')];
     if (!group || !node) throw new Error('The design has lost its group or its node.');
-    const { sentence } = detailsOf(cluster, { group, node, isHere: false }, () => undefined);
+    const { sentence } = moveDetails(cluster, { group, node, isHere: false }, () => undefined);
     expect(sentence).toMatch(/; without an outage\.$/);
   });
 

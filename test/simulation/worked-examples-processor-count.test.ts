@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { tryMoves } from '../../src/analysis/moves/moves';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import { endState } from '../../src/run/state';
 import { clusterOf } from '../support/design';
 import { runOf } from './support';
@@ -42,7 +42,7 @@ describe('too few logical processors', () => {
   });
 
   it('is the reason why a planned move fails', () => {
-    const moves = finished(tryMoves(clusterOf(head + exact + group('Large'))));
+    const moves = runToEnd(tryMoves(clusterOf(head + exact + group('Large'))));
     expect(moves.map(({ to, why }) => [to.name, why])).toEqual([
       ['Small', 'too_few_processors'],
       ['Exact', undefined],

@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { FromMovesPage, MoveTable, ToMovesPage } from '../../src/protocol/moves';
-import { detailsOf } from '../../src/server/verify-moves/details';
+import { moveDetails } from '../../src/server/verify-moves/details';
 import { rowsInTurn } from '../../src/server/verify-moves/rows';
 import { tableOf } from '../../src/server/verify-moves/table';
 import { letterOf } from '../../src/server/verify-moves/verdicts';
@@ -138,7 +138,7 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs test/workben
     ];
     if (!group || !node) throw new Error('There is no such cell.');
     const lineOf = (): { uri: string; line: number } => ({ uri: 'file:///moves.hacluster', line: 41 });
-    const details = detailsOf(cluster, { group, node, isHere: false }, lineOf);
+    const details = moveDetails(cluster, { group, node, isHere: false }, lineOf);
     await send(page, { type: 'details', row, column, details });
     await page.getByText(details.title, { exact: true }).waitFor();
   };

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { finished } from '../../src/model/slices';
+import { runToEnd } from '../../src/model/slices';
 import type { FromPlanPage, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/plans';
 import { CapacityPlanner } from '../../src/server/plans/capacity';
 import { MaintenancePlanner } from '../../src/server/plans/maintenance';
@@ -19,11 +19,11 @@ type View = 'capacity' | 'maintenance';
 
 /** What the server answers for values. */
 function answersTo(view: View, values: PlanValues): readonly PlanResult[] {
-  if (view === 'maintenance') return [finished(maintenance.view(values))];
+  if (view === 'maintenance') return [runToEnd(maintenance.view(values))];
   return [
-    finished(capacity.more(values)),
-    finished(capacity.replaced(values)),
-    finished(capacity.hosts(values)),
+    runToEnd(capacity.more(values)),
+    runToEnd(capacity.replaced(values)),
+    runToEnd(capacity.hosts(values)),
   ].filter((one) => one !== undefined);
 }
 

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useCallback, useEffect, useReducer } from 'preact/hooks';
 import type { ComparedRun, Difference, FromBranchPage, ToBranchPage } from '../../src/protocol/difference';
-import { sayDuration } from '../../src/diagram/words';
+import { formatDuration } from '../../src/diagram/words';
 import type { PageHost } from '../page-host';
 import { StateGlyph } from '../simulation/StateGlyph';
 import { LinkButton, ToolButton } from '../ui/controls';
@@ -51,7 +51,7 @@ function RunHead({ side, name, run, isOver, send }: HeadProps): VNode {
         <Icon name={side === 'own' ? 'step' : 'branch'} />
         <span>{name}</span>
       </h2>
-      <p class="quiet">{`${sayDuration(moment.time_ms)}, event ${moment.step} of ${moment.steps}`}</p>
+      <p class="quiet">{`${formatDuration(moment.time_ms)}, event ${moment.step} of ${moment.steps}`}</p>
       <p class="text">{moment.text}</p>
       {!isOver && (
         <div class="ways">
@@ -96,7 +96,7 @@ function forkText({ fork }: Difference): string {
   if (!fork) return 'Both runs are identical.';
   if (fork.step === 0) return 'The runs differ from the start.';
   const events = fork.step === 1 ? 'the first event' : `the first ${fork.step.toLocaleString('en')} events`;
-  return `Both share ${events}; they differ from ${sayDuration(fork.time_ms)}.`;
+  return `Both share ${events}; they differ from ${formatDuration(fork.time_ms)}.`;
 }
 
 function States({ difference, names }: { readonly difference: Difference; readonly names: Names }): VNode {
@@ -104,7 +104,7 @@ function States({ difference, names }: { readonly difference: Difference; readon
   const count = rows.length + unlisted;
   if (count === 0) {
     return (
-      <p class="quiet">{`At ${sayDuration(time_ms)} all ${same.toLocaleString('en')} nodes and groups are the same in both.`}</p>
+      <p class="quiet">{`At ${formatDuration(time_ms)} all ${same.toLocaleString('en')} nodes and groups are the same in both.`}</p>
     );
   }
   const rest = `${same.toLocaleString('en')} ${same === 1 ? 'other is' : 'others are'} the same in both${unlisted > 0 ? `; ${unlisted.toLocaleString('en')} more differ` : ''}.`;
@@ -181,7 +181,7 @@ function Comparison({ shown, send }: { readonly shown: Shown; readonly send: Sen
       ) : (
         <>
           <section>
-            <h2>{`Differences at ${sayDuration(time_ms)}`}</h2>
+            <h2>{`Differences at ${formatDuration(time_ms)}`}</h2>
             <States difference={difference} names={names} />
           </section>
           <section>
@@ -214,7 +214,7 @@ export function BranchPage({ host }: { readonly host: PageHost<ToBranchPage, Fro
   return (
     <div class="panel">
       <div class="toolbar" role="toolbar" aria-label="Side by side">
-        <h1>{difference ? `${difference.cluster}: two runs at ${sayDuration(difference.time_ms)}` : 'Two runs'}</h1>
+        <h1>{difference ? `${difference.cluster}: two runs at ${formatDuration(difference.time_ms)}` : 'Two runs'}</h1>
         <span class="space" />
         <ToolButton
           title="Close (both simulations continue)"

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { panelInk } from '../../src/diagram/paint/theme';
 import type { ComparedBar, ComparedOutage, Difference } from '../../src/protocol/difference';
-import { sayDuration } from '../../src/diagram/words';
+import { formatDuration } from '../../src/diagram/words';
 import { axisOf, within, type Axis } from '../shared/axis';
 import { BarPatterns, barLook } from '../shared/looks';
 import { useSeen } from '../simulation/measure';
@@ -27,7 +27,7 @@ function Bar({ bar: { from_ms, to_ms }, axis }: { readonly bar: ComparedBar; rea
       fill={fill}
       stroke={stroke}
     >
-      <title>{`${sayDuration(from_ms)} to ${to_ms === null ? 'the end' : sayDuration(to_ms)}`}</title>
+      <title>{`${formatDuration(from_ms)} to ${to_ms === null ? 'the end' : formatDuration(to_ms)}`}</title>
     </rect>
   );
 }

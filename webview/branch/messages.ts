@@ -5,7 +5,7 @@ import type {
   DifferenceRow,
   ToBranchPage,
 } from '../../src/protocol/difference';
-import type { Moment } from '../../src/protocol/diagram';
+import type { Step } from '../../src/protocol/diagram';
 import {
   isEither,
   isList,
@@ -20,7 +20,7 @@ import {
 } from '../guards';
 import type { Guard } from '../guards';
 
-const isMoment: Guard<Moment> = isObject({
+const isMoment: Guard<Step> = isObject({
   ...{ run: isText, scenario: isText, text: isText },
   ...{ step: isNumber, steps: isNumber, time_ms: isNumber },
   outdated: isEither(isTrue, isUndefined),

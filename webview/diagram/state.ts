@@ -2,20 +2,20 @@
 
 import type { Diagram, ShapeDetailsResult } from '../../src/protocol/diagram';
 import type { FindingsView, SingleFaultsView } from '../../src/protocol/overview';
-import type { Moment } from '../../src/protocol/diagram';
+import type { Step } from '../../src/protocol/diagram';
 import type { ToPanel, ViewName } from '../../src/protocol/panel';
-import type { ResultView, SavingRow } from '../../src/protocol/result';
+import type { ResultView, RemedyRow } from '../../src/protocol/result';
 import type { EventDetails, EventPage, RunView } from '../../src/protocol/run';
 import type { Saved } from './host';
 
 /** A simulation. Its step is always that of the diagram; the rest arrives later, or on request. */
 export interface RunState {
-  readonly moment: Moment;
+  readonly moment: Step;
   readonly view?: RunView;
   readonly page?: EventPage;
   readonly details?: EventDetails;
   readonly result?: ResultView;
-  readonly savings?: readonly SavingRow[];
+  readonly savings?: readonly RemedyRow[];
 }
 
 export interface Selection {

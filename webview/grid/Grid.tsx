@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { useSeen } from '../simulation/measure';
 import { cellAfter } from './keys';
-import type { CellAt, Cells } from './keys';
+import type { CellAt, GridCells } from './keys';
 
 /** In px, as grid.css has them; rows and columns that are drawn beyond what can be seen. */
 const sizes = { row: 32, narrow: 640, beyond: 4 } as const;
@@ -113,7 +113,7 @@ export function Grid(props: GridProps): VNode {
     if ((key === 'Enter' || key === ' ') && selected) onOpen(selected);
     else {
       const numbers = lines.filter((line) => typeof line === 'number');
-      const cells: Cells = { rows: numbers, columns: heads.length, selected, isFailure };
+      const cells: GridCells = { rows: numbers, columns: heads.length, selected, isFailure };
       const next = cellAfter(cells, key, { ctrl: ctrlKey || metaKey, shift: shiftKey });
       if (!next) return;
       onSelect(next);

@@ -5,13 +5,13 @@ export interface CellAt {
 }
 
 /** Keys that are held down with another. */
-export interface Held {
+export interface ModifierKeys {
   readonly ctrl: boolean;
   readonly shift: boolean;
 }
 
 /** What keys move through. */
-export interface Cells {
+export interface GridCells {
   /** Rows that are shown, in their order. */
   readonly rows: readonly number[];
   readonly columns: number;
@@ -38,7 +38,7 @@ function within(value: number, count: number): number {
 }
 
 /** The next cell with a failure, or the one before; after the last comes the first. */
-function nextFailure({ rows, columns, isFailure }: Cells, from: CellAt, by: 1 | -1): CellAt | undefined {
+function nextFailure({ rows, columns, isFailure }: GridCells, from: CellAt, by: 1 | -1): CellAt | undefined {
   const count = rows.length * columns;
   const start = rows.indexOf(from.row) * columns + from.column;
   for (let step = 1; step <= count; step += 1) {
@@ -50,7 +50,7 @@ function nextFailure({ rows, columns, isFailure }: Cells, from: CellAt, by: 1 | 
 }
 
 /** Where a key leads to; undefined for a key that leads nowhere. */
-export function cellAfter(cells: Cells, key: string, held: Held): CellAt | undefined {
+export function cellAfter(cells: GridCells, key: string, held: ModifierKeys): CellAt | undefined {
   const { rows, columns, selected, isFailure } = cells;
   if (rows.length === 0 || columns === 0) return undefined;
   const from = selected ?? { row: rows[0] ?? 0, column: 0 };

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { figure } from './parts';
 
 /** Lines that are shown. */
-const mostLines = 400;
+const maxLines = 400;
 
 /** Comments, strings, numbers with their unit, and keywords at the start of a line or block. */
 const token = /(#.*$)|("[^"]*")|(\b\d+(?:\.\d+)?(?:[A-Za-z]{1,2})?\b)|(^\s*[a-z_]+(?= (?:"|\{|[A-Z])))/g;
@@ -48,15 +48,15 @@ interface PreviewProps {
 export function Preview({ text, shown }: PreviewProps): VNode {
   const { line = 0 } = shown;
   const lines = text.trimEnd().split('\n');
-  const start = line < mostLines ? 0 : line - mostLines / 2;
-  const rest = lines.length - start - mostLines;
+  const start = line < maxLines ? 0 : line - maxLines / 2;
+  const rest = lines.length - start - maxLines;
   return (
     <aside class="preview" aria-label="Preview of the design">
       <h3>
         Preview <span>{`${figure(lines.length)} lines`}</span>
       </h3>
       <ol tabIndex={0} start={start + 1}>
-        {lines.slice(start, start + mostLines).map((one, index) => (
+        {lines.slice(start, start + maxLines).map((one, index) => (
           <Line key={start + index} text={one} mark={start + index === shown.line ? shown : undefined} />
         ))}
       </ol>

@@ -68,7 +68,7 @@ function Progress({ progress, work }: MovesShown): VNode | null {
   return <progress aria-label="Verified moves" value={done} max={Math.max(1, total)} />;
 }
 
-function Standing({ state }: Pick<PartProps, 'state'>): VNode {
+function RowStatus({ state }: Pick<PartProps, 'state'>): VNode {
   const { state: glyph, text } = verdictOf(state);
   return (
     <div class="standing">
@@ -218,7 +218,7 @@ export function MovesPage({ host }: { readonly host: PageHost<ToMovesPage, FromM
         <Refused title="The moves cannot be verified yet" problems={refused} goTo={goTo} />
       ) : failed === undefined ? (
         <>
-          <Standing state={state} />
+          <RowStatus state={state} />
           <main>
             <Grid
               label="Moves: a row for each group, a column for each node"

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { CapacityHosts, CapacityMore, CapacityReplaced, PlanAction, PlanValues } from '../../src/protocol/plans';
 import { Notice, figure } from '../interchange/parts';
 import { Button, LinkButton } from '../ui/controls';
-import { Amount, AskedRow, Choice, Question, Reply, Work } from './parts';
+import { Amount, ExplainedRow, Choice, Question, Reply, Work } from './parts';
 import { usePlan } from './state';
 import type { PlanHost } from './state';
 
@@ -49,7 +49,7 @@ function Bars({ title, bars, others }: CapacityMore): VNode {
       <table class="bars">
         <tbody>
           {bars.map(({ host, used, added, free }) => (
-            <AskedRow key={host} figure={free} columns={3}>
+            <ExplainedRow key={host} figure={free} columns={3}>
               <th scope="row" title={host}>
                 {host}
               </th>
@@ -60,7 +60,7 @@ function Bars({ title, bars, others }: CapacityMore): VNode {
                   <i class="free" />
                 </span>
               </td>
-            </AskedRow>
+            </ExplainedRow>
           ))}
         </tbody>
       </table>
@@ -217,14 +217,14 @@ function Hosts({ part, values, change }: PartProps & { readonly part: CapacityHo
           </thead>
           <tbody>
             {part.rows.map(({ memory, hosts, free }) => (
-              <AskedRow key={memory} figure={free} columns={3} class={memory === chosen ? 'chosen' : undefined}>
+              <ExplainedRow key={memory} figure={free} columns={3} class={memory === chosen ? 'chosen' : undefined}>
                 <th scope="row">
                   <button type="button" aria-pressed={memory === chosen} onClick={() => change({ newMemory: memory })}>
                     {`${memory} GB`}
                   </button>
                 </th>
                 <td class="end">{hosts === null ? 'none is enough' : figure(hosts)}</td>
-              </AskedRow>
+              </ExplainedRow>
             ))}
           </tbody>
         </table>

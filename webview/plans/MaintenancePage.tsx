@@ -5,7 +5,7 @@ import { Notice, VerdictLine, figure } from '../interchange/parts';
 import { Button, IconButton, LinkButton, ToolButton } from '../ui/controls';
 import { Field } from '../ui/Field';
 import { Icon } from '../ui/icons';
-import { Amount, Asked, Why, Work } from './parts';
+import { Amount, Explanation, Why, Work } from './parts';
 import { usePlan } from './state';
 
 /** Most that can be typed: a week, and Gbit/s. */
@@ -72,7 +72,7 @@ const phases = [
 const lastTick = 0.94;
 
 /** Hosts that a long plan shows at first. */
-const mostSteps = 12;
+const maxSteps = 12;
 
 interface LengthProps {
   readonly count: number;
@@ -82,11 +82,11 @@ interface LengthProps {
 
 /** Shows the other hosts of a long plan, or hides them. */
 function Length({ count, isWhole, setWhole }: LengthProps): VNode | null {
-  if (count <= mostSteps) return null;
+  if (count <= maxSteps) return null;
   return (
     <p>
       <LinkButton onClick={() => setWhole(!isWhole)}>
-        {isWhole ? `Show only the first ${mostSteps} nodes` : `Show all ${count} nodes`}
+        {isWhole ? `Show only the first ${maxSteps} nodes` : `Show all ${count} nodes`}
       </LinkButton>
     </p>
   );
@@ -202,7 +202,7 @@ function Step({ step, index, order, returns, act, change }: StepProps): VNode {
         <dt>Drain</dt>
         <dd>
           {load}
-          <Asked {...drain} />
+          <Explanation {...drain} />
         </dd>
         {targets.map((target) => [
           <dt key={target.host} class="quiet">{`to ${target.host}`}</dt>,
@@ -223,20 +223,20 @@ function Step({ step, index, order, returns, act, change }: StepProps): VNode {
         <dt>Update</dt>
         <dd>
           and restart
-          <Asked {...update} />
+          <Explanation {...update} />
         </dd>
         {back !== null && [
           <dt key="return">Return</dt>,
           <dd key="return time">
             {returns ? 'the same roles' : 'to the cluster; the roles stay where they are'}
-            <Asked {...back} />
+            <Explanation {...back} />
           </dd>,
         ]}
         {repair !== null && [
           <dt key="storage">Storage</dt>,
           <dd key="storage time">
             repair, before the next node
-            <Asked {...repair} />
+            <Explanation {...repair} />
           </dd>,
         ]}
       </dl>
@@ -261,7 +261,7 @@ function Interrupted({ interrupted, act }: MaintenanceView & { readonly act: Act
           <ul>
             {machines.map(({ name, duration }) => (
               <li key={name}>
-                <b title={name}>{name}</b> <Asked {...duration} />
+                <b title={name}>{name}</b> <Explanation {...duration} />
               </li>
             ))}
             {others > 0 && <li>{`${figure(others)} more`}</li>}
@@ -276,7 +276,7 @@ function Interrupted({ interrupted, act }: MaintenanceView & { readonly act: Act
 function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }): VNode {
   const order = plan.steps.map(({ host }) => host);
   const [isWhole, setWhole] = useState(false);
-  const shown = isWhole ? order.length : mostSteps;
+  const shown = isWhole ? order.length : maxSteps;
   const length = <Length count={order.length} isWhole={isWhole} setWhole={setWhole} />;
   return (
     <div class="sheet">

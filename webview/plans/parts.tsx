@@ -70,7 +70,7 @@ export function Why({ why }: { readonly why: PlanReason }): VNode {
 }
 
 /** A figure that says why when it is selected. */
-export function Asked({ text, why }: Explained): VNode {
+export function Explanation({ text, why }: Explained): VNode {
   return (
     <details class="asked">
       <summary title={`Why ${text}?`}>{text}</summary>
@@ -88,7 +88,7 @@ interface RowProps {
 }
 
 /** A row of a table that ends with a figure, and says why below when the figure is selected. */
-export function AskedRow({ children, figure, columns, ...look }: RowProps): VNode {
+export function ExplainedRow({ children, figure, columns, ...look }: RowProps): VNode {
   const [isOpen, setOpen] = useState(false);
   return (
     <>

@@ -1,5 +1,5 @@
 import { widthOf } from '../../src/diagram/paint/text';
-import { sayDuration } from '../../src/diagram/words';
+import { formatDuration } from '../../src/diagram/words';
 import type { Axis, AxisPart } from './axis';
 
 const second = 1000;
@@ -30,7 +30,7 @@ export interface Tick {
 
 /** Formats a time for the axis, rounded to seconds: `0 s`, `1 min`, `1 h 1 min`. */
 export function tickWord(ms: number): string {
-  return sayDuration(Math.round(ms / second) * second);
+  return formatDuration(Math.round(ms / second) * second);
 }
 
 function placesIn({ from_ms, to_ms, left, right }: AxisPart): readonly number[] {

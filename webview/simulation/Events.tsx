@@ -2,7 +2,7 @@
 
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { sayDuration } from '../../src/diagram/words';
+import { formatDuration } from '../../src/diagram/words';
 import type { EventDetails, EventLink } from '../../src/protocol/run';
 import type { Send } from '../diagram/host';
 import type { RunState } from '../diagram/state';
@@ -36,7 +36,7 @@ function Links({
         {links.map(({ id, time_ms, text }) => (
           <li key={id}>
             <LinkButton onClick={() => send({ type: 'goToStep', step: id })}>{text}</LinkButton>{' '}
-            <span class="when">{sayDuration(time_ms)}</span>
+            <span class="when">{formatDuration(time_ms)}</span>
           </li>
         ))}
       </ol>
@@ -129,7 +129,7 @@ export function EventList({ run, words, first, count, follows, send }: EventList
             >
               {event.action ? <Icon name="inject" size={14} /> : <StateGlyph state={event.state ?? undefined} />}
               <span class="text">{event.text}</span>
-              <span class="when">{sayDuration(event.time_ms)}</span>
+              <span class="when">{formatDuration(event.time_ms)}</span>
             </button>
           </li>
         ))}

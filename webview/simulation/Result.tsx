@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { SavingRow } from '../../src/protocol/result';
+import type { RemedyRow } from '../../src/protocol/result';
 import type { Send } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { Button, LinkButton } from '../ui/controls';
@@ -11,7 +11,7 @@ import { Assumptions, Candidates, Disclosure, Expectations } from './parts';
 
 interface RemediesProps {
   /** undefined while they are simulated. */
-  readonly savings: readonly SavingRow[] | undefined;
+  readonly savings: readonly RemedyRow[] | undefined;
   readonly isDown: boolean;
   readonly send: Send;
 }

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { sayDuration } from '../../src/diagram/words';
+import { formatDuration } from '../../src/diagram/words';
 import type { PhaseView } from '../../src/protocol/run';
 import type { Send } from '../diagram/host';
 import type { RunState } from '../diagram/state';
@@ -46,7 +46,7 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
   const { step, steps, time_ms, text, outdated } = run.moment;
   const phase = phaseOf(run);
   const told = phase?.stop === step ? phase : undefined;
-  const position = `Event ${step} of ${steps}, at ${sayDuration(time_ms)}`;
+  const position = `Event ${step} of ${steps}, at ${formatDuration(time_ms)}`;
   return (
     <>
       {outdated && (

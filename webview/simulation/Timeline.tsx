@@ -5,7 +5,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import { stateLook } from '../../src/diagram/paint/states';
 import { widthOf } from '../../src/diagram/paint/text';
 import type { ShapeKind } from '../../src/diagram/diagram';
-import { sayDuration } from '../../src/diagram/words';
+import { formatDuration } from '../../src/diagram/words';
 import type { RunView, TimelineRow } from '../../src/protocol/run';
 import { axisOf, within } from '../shared/axis';
 import type { Axis } from '../shared/axis';
@@ -41,7 +41,7 @@ function barsOf({ bars }: TimelineRow, { times }: RunView, axis: Axis): readonly
         key={step}
         class={`bar ${look}`}
         style={{ left: `${left}px`, width: `${width - 1}px` }}
-        title={`${text} from ${sayDuration(timeOf(step))}`}
+        title={`${text} from ${formatDuration(timeOf(step))}`}
       >
         {widthOf(text, font) + sizes.padding <= width && <span>{text}</span>}
       </span>
@@ -50,7 +50,7 @@ function barsOf({ bars }: TimelineRow, { times }: RunView, axis: Axis): readonly
 }
 
 function Scale({ axis, now }: { readonly axis: Axis; readonly now: number | undefined }): VNode {
-  const label = now === undefined ? '' : sayDuration(now);
+  const label = now === undefined ? '' : formatDuration(now);
   const width = widthOf(label, { ...font, bold: true }) + sizes.padding;
   const left = Math.max(0, Math.min(axis.width - width, axis.xOf(now ?? 0) - width / 2));
   const ticks = ticksOf(axis).flatMap(({ x, word, opens }) => {

@@ -91,7 +91,7 @@ function Facts({ facts }: { readonly facts: readonly ToleranceFact[] }): VNode {
   );
 }
 
-const mostFailures = 3;
+const maxFailures = 3;
 
 /** The smallest combinations of failures that keep one service down. */
 function SmallestSets({ state, table, send }: SideProps): VNode | null {
@@ -111,7 +111,7 @@ function SmallestSets({ state, table, send }: SideProps): VNode | null {
       ) : (
         <p class="quiet">{table.failures === 1 ? 'No single failure.' : `None of up to ${table.failures} failures.`}</p>
       )}
-      {next <= mostFailures && !table.isWorking && (
+      {next <= maxFailures && !table.isWorking && (
         <LinkButton onClick={() => verifyAgain(table, send, next)}>{`Find sets of ${next}`}</LinkButton>
       )}
     </section>

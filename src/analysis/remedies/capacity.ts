@@ -9,7 +9,7 @@ import { writeSize } from '../../language/schema/units';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb, machineOverheadMb, mbPerGb, sayMemory } from '../../model/memory';
+import { bytesPerMb, machineOverheadMb, mbPerGb, formatMemory } from '../../model/memory';
 import { machinesOf } from '../../model/owners';
 import type { Candidate } from '../../run/trace';
 import type { Remedy, RemedyKind, AffectedGroup } from './remedy';
@@ -48,7 +48,7 @@ export const largerNodes: RemedyKind = ({ cluster, affected }) =>
         const written = writeSize(bytes);
         return [
           {
-            title: `${node.name}: ${sayMemory(bytes / bytesPerMb)} of memory instead of ${sayMemory(node.values.memory / bytesPerMb)}`,
+            title: `${node.name}: ${formatMemory(bytes / bytesPerMb)} of memory instead of ${formatMemory(node.values.memory / bytesPerMb)}`,
             line: `memory = ${written}`,
             cost: 'hardware',
             edits: [setAttribute(node, 'memory', written)],
@@ -69,7 +69,7 @@ export const smallerMachines: RemedyKind = ({ affected }) =>
     const written = writeSize(bytes);
     return [
       {
-        title: `${machine.name}: ${sayMemory(bytes / bytesPerMb)} instead of ${sayMemory(now / bytesPerMb)}`,
+        title: `${machine.name}: ${formatMemory(bytes / bytesPerMb)} instead of ${formatMemory(now / bytesPerMb)}`,
         line: `memory = ${written}`,
         cost: 'smaller_guest',
         edits: [setAttribute(machine, 'memory', written)],
@@ -109,7 +109,7 @@ export const anotherNode: RemedyKind = ({ cluster, affected }) => {
   const owners = affected.flatMap(({ group }) => group.resources);
   return [
     {
-      title: `Add a node like ${model.name} (${sayMemory(model.values.memory / bytesPerMb)})`,
+      title: `Add a node like ${model.name} (${formatMemory(model.values.memory / bytesPerMb)})`,
       line: `node ${writeString(name)}`,
       cost: 'hardware',
       edits: [

@@ -7,10 +7,10 @@ import { splitOf } from '../../checks/scope/guest-quorum';
 import { writeDuration } from '../../language/schema/units';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { ClusterNode, Group } from '../../model/elements';
 import { machinesOf, possibleOwners } from '../../model/owners';
-import { countOf, listOf } from '../../model/words';
+import { countOf, formatList } from '../../model/words';
 import type { Run } from '../../run/trace';
 import { groupMb } from '../placement/snapshot';
 import { shortagesOf } from './capacity';
@@ -144,7 +144,7 @@ const shortPeriod = 10_000;
 const maxNames = 3;
 
 function namesOf(groups: readonly Group[]): string {
-  return groups.length > maxNames ? countOf(groups.length, 'group') : listOf(groups.map(({ name }) => name));
+  return groups.length > maxNames ? countOf(groups.length, 'group') : formatList(groups.map(({ name }) => name));
 }
 
 /** Groups that the cluster left on a silent node for a time. */
@@ -183,12 +183,12 @@ export function shorterPeriod(cluster: Cluster, run: Run): readonly Shortening[]
   const written = writeDuration(shortPeriod);
   const own = waited.filter(({ values }) => values.resiliency_period !== undefined);
   const isDefault = period > shortPeriod;
-  const before = sayDuration(Math.max(...waited.map(periodOf)));
+  const before = formatDuration(Math.max(...waited.map(periodOf)));
   const whose = own.length === 0 ? '' : `${isDefault ? ', also' : ''} for ${namesOf(own)}`;
   return [
     {
       remedy: {
-        title: `Resiliency period of ${sayDuration(shortPeriod)} instead of ${before}${whose}`,
+        title: `Resiliency period of ${formatDuration(shortPeriod)} instead of ${before}${whose}`,
         line: `${isDefault ? 'resiliency_default_period' : 'resiliency_period'} = ${written}`,
         cost: 'setting',
         edits: [

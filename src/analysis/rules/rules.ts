@@ -1,6 +1,6 @@
 /** The rules that need simulations. Their findings come later than the others. */
 import { checkDesign } from '../../checks/check';
-import { leavesUnclear } from '../../checks/codes';
+import { blocksSimulation } from '../../checks/codes';
 import { shownLater } from '../../checks/shown/show';
 import type { Finding } from '../../language/finding';
 import type { Design } from '../../model/design';
@@ -23,7 +23,7 @@ export function* simulationFindings(
   found?: readonly Finding[],
 ): Generator<Progress, readonly Finding[], undefined> {
   const { cluster } = design;
-  if (!cluster.settings || found?.some(({ code }) => leavesUnclear(code))) return [];
+  if (!cluster.settings || found?.some(({ code }) => blocksSimulation(code))) return [];
   yield { done: 0, total: 1 };
   const simulator = new FailureSimulator(cluster);
   const tolerance = yield* checkTolerance(simulator);

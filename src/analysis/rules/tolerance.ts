@@ -1,10 +1,10 @@
 /** Simulates the node failures that a cluster claims to tolerate, and sorts those that it does not survive by the rule that reports them. */
 import { attributeIn } from '../../checks/edits/statement';
-import { headerOf, valueOf } from '../../checks/names/written';
+import { headerOf, writtenValueOf } from '../../checks/names/written';
 import type { Place } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
-import { countOf, listOf } from '../../model/words';
+import { countOf, formatList } from '../../model/words';
 import type { FailureSimulator } from '../failures/simulator';
 import { pack } from '../placement/packing';
 import { placementProblem, snapshotOf } from '../placement/snapshot';
@@ -127,14 +127,14 @@ export function isTolerant({ shortfalls, conflicts, misses, others }: Tolerance)
 /** Returns the place of `tolerates`, or the header of the cluster if it is not set. */
 export function claimPlace({ settings }: Cluster): Place | undefined {
   if (!settings) return undefined;
-  return attributeIn(settings.block, 'tolerates') ? valueOf(settings, 'tolerates') : headerOf(settings);
+  return attributeIn(settings.block, 'tolerates') ? writtenValueOf(settings, 'tolerates') : headerOf(settings);
 }
 
 /** Returns `If HV-01 and HV-02 fail at once` or `Even if no node fails`. */
 export function ifTheyFail({ faults, isAfterSettling }: Counterexample, word: 'If' | 'if' = 'If'): string {
   if (faults.length === 0) return `${word === 'If' ? 'Even' : 'even'} if no node fails`;
   const when = isAfterSettling ? ' after the cluster has redistributed its roles' : '';
-  return `${word} ${listOf(faults.map(({ name }) => name))} ${faults.length === 1 ? 'fails' : 'fail at once'}${when}`;
+  return `${word} ${formatList(faults.map(({ name }) => name))} ${faults.length === 1 ? 'fails' : 'fail at once'}${when}`;
 }
 
 /** Returns ` 2 other combinations of node failures … would …`, or an empty text if there are none. */

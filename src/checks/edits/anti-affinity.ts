@@ -1,7 +1,7 @@
 import type { Edit, Fix } from '../../language/finding';
 import { writeString } from '../../language/tokens';
 import type { Group } from '../../model/elements';
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import { addToList } from './list';
 import { attributeIn, attributeText, insertStatements } from './statement';
 
@@ -19,7 +19,7 @@ export function classKeysOf(group: Group): readonly string[] {
 /** Puts groups into one anti-affinity class: an existing one that two of them share, or a new one. */
 export function putInOneClass(groups: readonly Group[], fresh: string, preferred: boolean): Fix {
   const name = sharedClass(groups) ?? fresh;
-  const title = `Put ${listOf(groups.map((group) => group.name))} into anti-affinity class ${name}`;
+  const title = `Put ${formatList(groups.map((group) => group.name))} into anti-affinity class ${name}`;
   return { title, preferred, edits: groups.flatMap((group) => addClass(group, name)) };
 }
 

@@ -56,7 +56,7 @@ export function removal(declaration: Declaration, span: Span): Edit {
 }
 
 /** Sorts edits by position. Edits at the same position keep their order. */
-export function inOrder(edits: readonly Edit[]): readonly Edit[] {
+export function sortEdits(edits: readonly Edit[]): readonly Edit[] {
   return [...edits].sort((a, b) => a.place.span.start - b.place.span.start || a.place.span.end - b.place.span.end);
 }
 
@@ -64,7 +64,7 @@ export function inOrder(edits: readonly Edit[]): readonly Edit[] {
 export function editedText(declaration: Declaration, span: Span, edits: readonly Edit[]): string {
   let text = '';
   let at = span.start;
-  for (const { place, newText } of inOrder(edits)) {
+  for (const { place, newText } of sortEdits(edits)) {
     if (place.declaration !== declaration || place.span.start < at || place.span.end > span.end) continue;
     text += declaration.text.slice(at, place.span.start) + newText;
     at = place.span.end;

@@ -26,7 +26,7 @@ export interface AffinityFacts {
 export const affinityFacts: FactTable<AffinityFacts> = {
   runningInClass: {
     about: ['anti_affinity_class_names='],
-    say: (bound) =>
+    collect: (bound) =>
       ofEach(
         groupsIn(bound).filter((group) => group.values.anti_affinity_class_names && shouldRun(group)),
         (group) => classKeysOf(group).map((name) => [name, group.key] as const),
@@ -34,14 +34,14 @@ export const affinityFacts: FactTable<AffinityFacts> = {
   },
   affinityRules: {
     about: ['affinity_rule'],
-    say: (bound) =>
+    collect: (bound) =>
       elementsIn(bound, 'affinity_rule').flatMap(({ key, values }) =>
         (values.groups ?? []).map((group) => [group.key, key] as const),
       ),
   },
   families: {
     about: ['virtual_machine'],
-    say: (bound) =>
+    collect: (bound) =>
       ofEach(
         ofEach(groupsIn(bound), (group) => startingMachines(group)),
         ({ key }) => {
@@ -52,7 +52,7 @@ export const affinityFacts: FactTable<AffinityFacts> = {
   },
   familiesOn: {
     about: ['virtual_machine'],
-    say: (bound, { cluster }) =>
+    collect: (bound, { cluster }) =>
       ofEach(groupsIn(bound), (group) => {
         const families = startingMachines(group).map(({ key }) => familyOf(key));
         const own = families.filter((family) => family !== undefined);
@@ -62,14 +62,14 @@ export const affinityFacts: FactTable<AffinityFacts> = {
   },
   guestClusterOf: {
     about: ['guest_cluster'],
-    say: (bound) =>
+    collect: (bound) =>
       elementsIn(bound, 'guest_cluster').flatMap((team) =>
         memberRefs(team).map(({ key }) => [key, team.name] as const),
       ),
   },
   farmOf: {
     about: ['nlb_cluster'],
-    say: (bound) =>
+    collect: (bound) =>
       elementsIn(bound, 'nlb_cluster').flatMap((team) => memberRefs(team).map(({ key }) => [key, team.name] as const)),
   },
 };

@@ -5,7 +5,7 @@ import { factTables } from './facts';
 export const factNames: readonly string[] = factTables.flatMap((table) => Object.keys(table));
 
 /** The facts of one kind, by key. */
-export interface Row {
+export interface FactTableRow {
   get(key: string): readonly unknown[] | undefined;
 }
 
@@ -13,7 +13,7 @@ const none: readonly never[] = [];
 
 /** An object with a lookup function for each kind of fact. Implements `Facts`. */
 class Answers {
-  constructor(readonly rows: readonly Row[]) {}
+  constructor(readonly rows: readonly FactTableRow[]) {}
 }
 
 for (const [place, name] of factNames.entries()) {
@@ -28,7 +28,7 @@ for (const [place, name] of factNames.entries()) {
  * Creates functions that look up facts in `rows`, which are in the order of `factNames`. All instances share these functions, so that the
  * JavaScript engine can keep the compiled code of the rules.
  */
-export function factsIn(rows: readonly Row[]): Facts {
+export function factsIn(rows: readonly FactTableRow[]): Facts {
   // The object has the functions that `Facts` requires, but TypeScript cannot derive this from the names.
   return new Answers(rows) as unknown as Facts;
 }

@@ -27,7 +27,7 @@ export interface CapacityFacts {
 export const capacityFacts: FactTable<CapacityFacts> = {
   groupsOn: {
     about: ['group'],
-    say: (bound, { cluster }) =>
+    collect: (bound, { cluster }) =>
       ofEach(groupsIn(bound), (group) => {
         const node = startingNode(cluster, group);
         return node ? [[node.key, group] as const] : [];
@@ -35,14 +35,14 @@ export const capacityFacts: FactTable<CapacityFacts> = {
   },
   looseOn: {
     about: ['host='],
-    say: (bound) =>
+    collect: (bound) =>
       ofEach(looseMachinesIn(bound), (machine) =>
         machine.values.host ? [[machine.values.host.key, machine] as const] : [],
       ),
   },
   hosts: {
     about: ['group', 'virtual_machine'],
-    say: (bound, { cluster }) =>
+    collect: (bound, { cluster }) =>
       together(
         ofEach(groupsIn(bound), (group) => oneOn(startingNode(cluster, group))),
         ofEach(looseMachinesIn(bound), ({ values }) => oneOn(values.host)),
@@ -50,7 +50,7 @@ export const capacityFacts: FactTable<CapacityFacts> = {
   },
   roaming: {
     about: ['group'],
-    say: (bound, { cluster }) =>
+    collect: (bound, { cluster }) =>
       ofEach(groupsIn(bound), (group) =>
         startingNode(cluster, group) ? [] : [[anyKey, processorsOf(startingMachines(group))] as const],
       ),
@@ -61,11 +61,11 @@ export const capacityFacts: FactTable<CapacityFacts> = {
 export const loadFacts: FactTable<CapacityFacts> = {
   loadMb: {
     about: ['node'],
-    say: (bound, design) => nodesIn(bound).map((node) => [node.key, loadOf(design, node)]),
+    collect: (bound, design) => nodesIn(bound).map((node) => [node.key, loadOf(design, node)]),
   },
   virtualProcessors: {
     about: ['node'],
-    say: (bound, design) => nodesIn(bound).map((node) => [node.key, processorsOf(machinesOn(design, node))]),
+    collect: (bound, design) => nodesIn(bound).map((node) => [node.key, processorsOf(machinesOn(design, node))]),
   },
 };
 

@@ -14,7 +14,7 @@ export interface FileFacts {
 export const fileFacts: FactTable<FileFacts> = {
   files: {
     about: ['vhd', 'virtual_machine_configuration'],
-    say: (bound, { cluster }) =>
+    collect: (bound, { cluster }) =>
       ofEach(allGroupsIn(bound), (group) =>
         ofEach(group.resources, (resource) =>
           resolvedFiles(cluster, group, resource).map((file) => [resource.key, file] as const),

@@ -19,17 +19,17 @@ export interface GroupFacts {
 export const groupFacts: FactTable<GroupFacts> = {
   claims: {
     about: ['virtual_machine'],
-    say: (bound) =>
+    collect: (bound) =>
       ofEach(machinesIn(bound), (machine) =>
         machine.values.configuration ? [[machine.values.configuration.key, machine] as const] : [],
       ),
   },
   classMembers: {
     about: ['anti_affinity_class_names='],
-    say: (bound) => ofEach(groupsIn(bound), (group) => classKeysOf(group).map((name) => [name, true] as const)),
+    collect: (bound) => ofEach(groupsIn(bound), (group) => classKeysOf(group).map((name) => [name, true] as const)),
   },
   rings: {
     about: ['group'],
-    say: (bound, { cluster }) => all(resourcesIn(bound).filter((one) => waitsForItself(cluster, one))),
+    collect: (bound, { cluster }) => all(resourcesIn(bound).filter((one) => waitsForItself(cluster, one))),
   },
 };

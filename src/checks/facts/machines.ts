@@ -16,14 +16,14 @@ export interface MachineFacts {
 export const machineFacts: FactTable<MachineFacts> = {
   memberships: {
     about: ['guest_cluster', 'nlb_cluster'],
-    say: (bound) =>
+    collect: (bound) =>
       [...elementsIn(bound, 'guest_cluster'), ...elementsIn(bound, 'nlb_cluster')].flatMap(({ values }) =>
         (values.members ?? []).map(({ key }) => [key, true] as const),
       ),
   },
   looseOnDisk: {
     about: ['virtual_machine'],
-    say: (bound, { cluster }) =>
+    collect: (bound, { cluster }) =>
       ofEach(looseMachinesIn(bound), (machine) =>
         [...diskKeysOf(cluster, machine)].map((key) => [key, machine] as const),
       ),

@@ -49,17 +49,17 @@ export function danglingKey({ namespaces }: Pick<Reference, 'namespaces'>): stri
 const exclusive: ReadonlySet<string> = new Set(['configuration', 'physical_disk', 'storage_class', 'passthrough_disk']);
 
 export const nameFacts: FactTable<NameFacts> = {
-  diskUses: { say: (bound, design) => together(usesIn(bound, design, 'disk'), disksOfPathsIn(bound, design)) },
-  networkUses: { say: (bound, design) => usesIn(bound, design, 'network') },
-  resourceUses: { say: (bound, design) => usesIn(bound, design, 'resource') },
-  storageUses: { about: ['storage=', 'scenario'], say: (bound, design) => usesIn(bound, design, 'storage') },
+  diskUses: { collect: (bound, design) => together(usesIn(bound, design, 'disk'), disksOfPathsIn(bound, design)) },
+  networkUses: { collect: (bound, design) => usesIn(bound, design, 'network') },
+  resourceUses: { collect: (bound, design) => usesIn(bound, design, 'resource') },
+  storageUses: { about: ['storage=', 'scenario'], collect: (bound, design) => usesIn(bound, design, 'storage') },
   taken: {
-    say: ({ uses }) =>
+    collect: ({ uses }) =>
       ofEach(uses, ({ attribute, ref }) => (exclusive.has(attribute) ? [[attribute, ref.key] as const] : [])),
   },
   groupsNamed: {
     about: ['scenario'],
-    say: (bound, design) =>
+    collect: (bound, design) =>
       elementsIn(bound, 'scenario').length === 0
         ? nothing
         : referencesIn(bound, design)
@@ -67,13 +67,13 @@ export const nameFacts: FactTable<NameFacts> = {
             .map((reference) => [reference.ref.key, reference]),
   },
   dangling: {
-    say: (bound, design) => danglingIn(bound, design).map((reference) => [danglingKey(reference), reference]),
+    collect: (bound, design) => danglingIn(bound, design).map((reference) => [danglingKey(reference), reference]),
   },
-  brokenTexts: { say: brokenTextIn },
-  unknownLabels: { say: (bound) => unknownLabelsIn(bound).map((label) => [label, true]) },
-  unknownKeywords: { say: (bound) => all(unknownKeywordsIn(bound)) },
+  brokenTexts: { collect: brokenTextIn },
+  unknownLabels: { collect: (bound) => unknownLabelsIn(bound).map((label) => [label, true]) },
+  unknownKeywords: { collect: (bound) => all(unknownKeywordsIn(bound)) },
   damaged: {
-    say: ({ declaration }) => (declaration.text.includes(lostBytes) ? [[declaration.file, declaration]] : []),
+    collect: ({ declaration }) => (declaration.text.includes(lostBytes) ? [[declaration.file, declaration]] : []),
   },
 };
 

@@ -28,7 +28,7 @@ export interface NodeFacts {
 export const nodeFacts: FactTable<NodeFacts> = {
   mayHost: {
     about: ['virtual_machine'],
-    say: (bound) =>
+    collect: (bound) =>
       together(
         ofEach(groupsIn(bound), (group) => {
           const machine = group.resources.find(isVirtualMachine);
@@ -39,7 +39,7 @@ export const nodeFacts: FactTable<NodeFacts> = {
   },
   running: {
     about: ['virtual_machine'],
-    say: (bound, { cluster }) =>
+    collect: (bound, { cluster }) =>
       together(
         ofEach(groupsIn(bound), (group) => {
           const machines = startingMachines(group);
@@ -54,14 +54,14 @@ export const nodeFacts: FactTable<NodeFacts> = {
   },
   logicalProcessors: {
     about: ['node'],
-    say: (bound) =>
+    collect: (bound) =>
       ofEach(elementsIn(bound, 'node'), ({ values }) =>
         values.processors === undefined ? [] : [[anyKey, values.processors] as const],
       ),
   },
   generation: {
     about: ['processor_generation='],
-    say: (bound) =>
+    collect: (bound) =>
       ofEach(elementsIn(bound, 'node'), ({ values }) =>
         values.processor_generation === undefined ? [] : [[anyKey, true] as const],
       ),

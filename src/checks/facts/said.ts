@@ -3,13 +3,13 @@ import type { SchemaWord } from '../../model/bind/written-words';
 import type { Checked } from '../rule';
 
 /** Returns the facts that one declaration states about others, by key. */
-export type Said<T> = (bound: BoundDeclaration, design: Checked) => readonly (readonly [string, T])[];
+export type FactSource<T> = (bound: BoundDeclaration, design: Checked) => readonly (readonly [string, T])[];
 
 /** One kind of fact. */
 export interface Fact<T> {
   /** Declarations without any of these blocks and attributes are skipped, as for rules. */
   readonly about?: readonly SchemaWord[];
-  readonly say: Said<T>;
+  readonly collect: FactSource<T>;
 }
 
 /** One step of the computation, with a row for each kind of fact. */

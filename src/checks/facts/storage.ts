@@ -43,21 +43,21 @@ export interface StorageFacts {
 export const storageFacts: FactTable<StorageFacts> = {
   filesOnDisk: {
     about: ['vhd', 'virtual_machine_configuration'],
-    say: (bound, design) =>
+    collect: (bound, design) =>
       ofEach(filesIn(bound, design), (file) =>
         file.resolution.kind === 'volume' && file.role !== 'parent' ? [[file.resolution.disk.key, file] as const] : [],
       ),
   },
   storedOnDisk: {
     about: ['virtual_machine', 'virtual_machine_configuration'],
-    say: (bound, design) =>
+    collect: (bound, design) =>
       ofEach(storedPathsIn(bound, design), ({ path, vhd, resolution }) =>
         resolution.kind === 'volume' ? [[resolution.disk.key, vhd ?? path] as const] : [],
       ),
   },
   childrenOfDisk: {
     about: ['parent='],
-    say: (bound, { cluster }) =>
+    collect: (bound, { cluster }) =>
       ofEach(machinesIn(bound), ({ vhds }) =>
         ofEach(vhds, (vhd) => {
           const found = vhd.values.parent && resolvePath(cluster, vhd.values.parent.text);
@@ -67,16 +67,16 @@ export const storageFacts: FactTable<StorageFacts> = {
   },
   resourcesOfDisk: {
     about: ['physical_disk', 'storage_class'],
-    say: (bound) => ofResources(bound, isDiskResource, (resource) => [[resource.disk.key, resource] as const]),
+    collect: (bound) => ofResources(bound, isDiskResource, (resource) => [[resource.disk.key, resource] as const]),
   },
   passedTo: {
     about: ['passthrough_disk'],
-    say: (bound) =>
+    collect: (bound) =>
       ofEach(machinesIn(bound), (machine) => machine.passthroughDisks.map(({ disk }) => [disk.key, machine] as const)),
   },
   mountedOn: {
     about: ['volume'],
-    say: (bound, { cluster }) =>
+    collect: (bound, { cluster }) =>
       ofEach(disksIn(bound), (disk) =>
         ofEach(disk.volumes, (volume) => {
           const host = mountHostOf(cluster, volume);
@@ -86,16 +86,16 @@ export const storageFacts: FactTable<StorageFacts> = {
   },
   vhds: {
     about: ['vhd'],
-    say: (bound) =>
+    collect: (bound) =>
       ofEach(machinesIn(bound), ({ vhds }) => vhds.map((vhd) => [vhd.path.text.toLowerCase(), vhd] as const)),
   },
   lettered: {
     about: ['volume'],
-    say: (bound) => all(bound.parts.volumes.filter(isLettered)),
+    collect: (bound) => all(bound.parts.volumes.filter(isLettered)),
   },
   partialStorages: {
     about: ['storage'],
-    say: (bound, { cluster }) =>
+    collect: (bound, { cluster }) =>
       ofEach(
         elementsIn(bound, 'storage').filter((storage) => isPartial(cluster, storage)),
         (storage) => [
@@ -110,12 +110,12 @@ export const storageFacts: FactTable<StorageFacts> = {
 export const zoningFacts: FactTable<StorageFacts> = {
   ringedVhds: {
     about: ['parent='],
-    say: (bound, design) =>
+    collect: (bound, design) =>
       all(ofEach(machinesIn(bound), ({ vhds }) => vhds.filter((vhd) => vhd.values.parent && isInRing(vhd, design)))),
   },
   zoned: {
     about: ['group'],
-    say: (bound, design) =>
+    collect: (bound, design) =>
       design.facts.partialStorages(anyKey).length === 0
         ? nothing
         : ofEach(groupsIn(bound), (group) => disksByStorage(design, group)),

@@ -4,7 +4,7 @@ import { chainOf } from '../storage/chain';
 import { resolvePath } from '../../model/paths';
 import type { Resolution } from '../../model/paths';
 import type { PathValue } from '../../model/values';
-import { groupsOnDisk, homeOf } from '../storage/disks';
+import { groupsOnDisk, diskHomeOf } from '../storage/disks';
 import { mountHostOf } from '../storage/mounts';
 import type { Checked } from '../rule';
 
@@ -17,7 +17,7 @@ export interface LooseFile {
 }
 
 /** Everything that must be in the same group as a virtual machine, because only one node at a time can own a disk. */
-export interface Belongings {
+export interface GroupContents {
   /** The selected machine comes first. */
   readonly machines: readonly VirtualMachine[];
   /** For each additional machine: the disk that it shares with an earlier one. */
@@ -46,7 +46,7 @@ export function looseFilesOf(design: Checked, { vhds, values }: VirtualMachine):
 }
 
 /** Returns the disks with files of the virtual machine and its pass-through disks, each once. */
-export function disksOf(design: Checked, machine: VirtualMachine): readonly Disk[] {
+export function disksOfContents(design: Checked, machine: VirtualMachine): readonly Disk[] {
   const disks = new Set<Disk>();
   for (const { resolution } of looseFilesOf(design, machine))
     if (resolution.kind === 'volume') disks.add(resolution.disk);
@@ -58,7 +58,7 @@ export function disksOf(design: Checked, machine: VirtualMachine): readonly Disk
 }
 
 /** Finds everything that must be in the same group as a virtual machine, including disks connected by mount points. */
-export function belongingsOf(design: Checked, machine: VirtualMachine): Belongings {
+export function groupContentsOf(design: Checked, machine: VirtualMachine): GroupContents {
   const { cluster, facts } = design;
   const machines = new Set<VirtualMachine>();
   const shared = new Map<VirtualMachine, Disk>();
@@ -69,7 +69,7 @@ export function belongingsOf(design: Checked, machine: VirtualMachine): Belongin
   const takeDisk = (start: Disk): void => {
     const open = [start];
     for (let disk = open.pop(); disk; disk = open.pop()) {
-      const home = homeOf(cluster, disk);
+      const home = diskHomeOf(cluster, disk);
       if (seen.has(disk) || (home.kind !== 'group' && home.kind !== 'available')) continue;
       seen.add(disk);
       if (home.kind === 'available') available.add(disk);
@@ -85,7 +85,7 @@ export function belongingsOf(design: Checked, machine: VirtualMachine): Belongin
   };
   for (let one = openMachines.shift(); one; one = openMachines.shift()) {
     machines.add(one);
-    for (const disk of disksOf(design, one)) takeDisk(disk);
+    for (const disk of disksOfContents(design, one)) takeDisk(disk);
   }
   return { machines: [...machines], shared, disks: [...available], groups: [...groups] };
 }

@@ -1,9 +1,9 @@
 import type { VirtualMachine } from '../../model/elements';
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import { termsOf } from '../owners/dependencies';
 import type { Checked } from '../rule';
-import { isBroken, isUnreadable, labelOf, valueOf } from '../names/written';
-import type { Belongings } from './belongings';
+import { isBroken, isUnreadable, labelOf, writtenValueOf } from '../names/written';
+import type { GroupContents } from './belongings';
 import { checkNodes } from './nodes';
 import type { MachineParts } from './parts';
 import type { PlanCheck, TargetGroup } from './plan';
@@ -11,7 +11,7 @@ import { mustBeStopped } from './stopped';
 import { checkStorage } from './storage';
 
 /** The planned change, as far as it could be determined. */
-export interface Draft extends Belongings {
+export interface PlanDraft extends GroupContents {
   readonly target: TargetGroup | undefined;
   readonly parts: readonly MachineParts[];
 }
@@ -20,7 +20,7 @@ export interface Draft extends Belongings {
 export type Note = (severity: PlanCheck['severity'], message: string, place?: PlanCheck['place']) => void;
 
 /** Checks whether the virtual machines can be made highly available, and whether every node can host them. */
-export function confirm(design: Checked, machine: VirtualMachine, draft: Draft): readonly PlanCheck[] {
+export function confirmPlan(design: Checked, machine: VirtualMachine, draft: PlanDraft): readonly PlanCheck[] {
   const checks: PlanCheck[] = [];
   const noteAt =
     (one: VirtualMachine): Note =>
@@ -38,9 +38,9 @@ export function confirm(design: Checked, machine: VirtualMachine, draft: Draft):
   return checks;
 }
 
-function checkGroups(machine: VirtualMachine, { target, groups }: Draft, note: Note): void {
+function checkGroups(machine: VirtualMachine, { target, groups }: PlanDraft, note: Note): void {
   if (!target) {
-    const names = listOf(groups.map(({ name }) => name));
+    const names = formatList(groups.map(({ name }) => name));
     note(
       'error',
       `The disks of ${machine.name} are in groups ${names}, but it can only be in one group. Merge the groups first.`,
@@ -51,7 +51,7 @@ function checkGroups(machine: VirtualMachine, { target, groups }: Draft, note: N
   }
 }
 
-function checkMachine(design: Checked, parts: MachineParts, draft: Draft, note: Note): void {
+function checkMachine(design: Checked, parts: MachineParts, draft: PlanDraft, note: Note): void {
   const { machine, configuration } = parts;
   const { cluster } = design;
   const { name, key } = machine;
@@ -80,7 +80,7 @@ function checkMachine(design: Checked, parts: MachineParts, draft: Draft, note: 
 }
 
 /** Checks the current host of a virtual machine and the owner of its future group. */
-function checkHost({ cluster }: Checked, machine: VirtualMachine, { target }: Draft, note: Note): void {
+function checkHost({ cluster }: Checked, machine: VirtualMachine, { target }: PlanDraft, note: Note): void {
   const host = cluster.nodes.get(machine.values.host?.key);
   const owner = target?.kind === 'existing' ? cluster.nodes.get(target.group.values.owner?.key) : target?.owner;
   if (!host || !owner || host === owner) return;
@@ -89,6 +89,6 @@ function checkHost({ cluster }: Checked, machine: VirtualMachine, { target }: Dr
   note(
     'warning',
     `${machine.name} is on ${host.name}, but ${owner.name} ${owns}: the cluster will start it on ${owner.name}.`,
-    valueOf(machine, 'host'),
+    writtenValueOf(machine, 'host'),
   );
 }

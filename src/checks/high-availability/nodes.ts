@@ -7,11 +7,11 @@ import { lacks } from '../names/node-lists';
 import { namesOfSome } from '../owners/phrases';
 import type { Checked } from '../rule';
 import { labelOf } from '../names/written';
-import { disksOf } from './belongings';
-import type { Draft, Note } from './confirmation';
+import { disksOfContents } from './belongings';
+import type { PlanDraft, Note } from './confirmation';
 
 /** Checks whether every possible owner can host the whole group. */
-export function checkNodes(design: Checked, machine: VirtualMachine, draft: Draft, note: Note): void {
+export function checkNodes(design: Checked, machine: VirtualMachine, draft: PlanDraft, note: Note): void {
   const { cluster } = design;
   const nodes = possibleNodes(cluster, draft);
   if (nodes.length === 0) {
@@ -30,20 +30,25 @@ export function checkNodes(design: Checked, machine: VirtualMachine, draft: Draf
   const unable = nodes.filter((node) => lacks(node, 'features', 'hyper_v'));
   if (unable.length > 0)
     note('error', `${namesOfSome(unable)} cannot run virtual machines: the Hyper-V role is missing.`);
-  for (const { machine: one } of draft.parts) checkMachine(design, one, nodes, note);
+  for (const { machine: one } of draft.parts) checkMachineOnNodes(design, one, nodes, note);
 }
 
 /** Returns the nodes that are possible owners of all virtual machines and of the group they join. */
-function possibleNodes(cluster: Cluster, { target, parts }: Draft): readonly ClusterNode[] {
+function possibleNodes(cluster: Cluster, { target, parts }: PlanDraft): readonly ClusterNode[] {
   const start = target?.kind === 'existing' ? possibleOwners(cluster, target.group) : cluster.nodes.all;
   return start.filter((node) =>
     parts.every(({ machine }) => machine.values.possible_owners?.some(({ key }) => key === node.key) ?? true),
   );
 }
 
-function checkMachine(design: Checked, machine: VirtualMachine, nodes: readonly ClusterNode[], note: Note): void {
+function checkMachineOnNodes(
+  design: Checked,
+  machine: VirtualMachine,
+  nodes: readonly ClusterNode[],
+  note: Note,
+): void {
   const { cluster } = design;
-  for (const disk of disksOf(design, machine)) {
+  for (const disk of disksOfContents(design, machine)) {
     const connected = nodesWithPath(cluster, disk);
     const cutOff = nodes.filter((node) => !connected.includes(node));
     if (cutOff.length > 0) {

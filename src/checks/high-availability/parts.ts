@@ -1,12 +1,12 @@
 import type { PathValue } from '../../model/values';
 import { isConfiguration } from '../../model/elements';
 import type { Disk, VirtualMachine } from '../../model/elements';
-import { homeOf } from '../storage/disks';
+import { diskHomeOf } from '../storage/disks';
 import { configurationFile, configurationName } from '../../model/implied/plan';
 import { managedPath } from '../storage/managed-path';
 import type { Checked } from '../rule';
 import { looseFilesOf } from './belongings';
-import type { Belongings, LooseFile } from './belongings';
+import type { GroupContents, LooseFile } from './belongings';
 
 /** The configuration resource of a virtual machine: its path, and the disk resource it depends on. */
 export interface PlannedConfiguration {
@@ -30,7 +30,7 @@ export interface MachineParts {
 }
 
 /** Determines what a virtual machine needs in the group of its disks. */
-export function partsOf(design: Checked, machine: VirtualMachine, belongings: Belongings): MachineParts {
+export function plannedPartsOf(design: Checked, machine: VirtualMachine, contents: GroupContents): MachineParts {
   const { cluster } = design;
   const files = looseFilesOf(design, machine);
   const own = files.filter(({ role }) => role === 'vhd' || role === 'parent');
@@ -40,8 +40,8 @@ export function partsOf(design: Checked, machine: VirtualMachine, belongings: Be
   ];
   return {
     machine,
-    shared: belongings.shared.get(machine),
-    configuration: existing(design, machine, belongings) ?? planned(design, machine, files),
+    shared: contents.shared.get(machine),
+    configuration: existing(design, machine, contents) ?? planned(design, machine, files),
     providers: [...new Set(providers.filter((name) => name !== undefined))],
     paths: own.flatMap(({ path, resolution }) => {
       if (resolution.kind !== 'volume' || resolution.by !== 'node_guid') return [];
@@ -57,7 +57,7 @@ function providerOf(design: Checked, { resolution }: LooseFile): string | undefi
 }
 
 function resourceOf({ cluster }: Checked, disk: Disk | undefined): string | undefined {
-  const home = disk && homeOf(cluster, disk);
+  const home = disk && diskHomeOf(cluster, disk);
   if (home?.kind === 'group') return home.resource.name;
   return home?.kind === 'available' ? disk?.name : undefined;
 }
@@ -66,7 +66,7 @@ function resourceOf({ cluster }: Checked, disk: Disk | undefined): string | unde
 function existing(
   { cluster, facts }: Checked,
   { values }: VirtualMachine,
-  { groups }: Belongings,
+  { groups }: GroupContents,
 ): PlannedConfiguration | undefined {
   const named = values.configuration && cluster.resources.get(values.configuration.key);
   if (!named || !isConfiguration(named) || facts.claims(named.key).length > 1) return undefined;

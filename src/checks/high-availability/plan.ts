@@ -1,12 +1,12 @@
 import type { Edit, Place } from '../../language/finding';
 import type { ClusterNode, Disk, Group, VirtualMachine } from '../../model/elements';
 import type { Checked } from '../rule';
-import { belongingsOf } from './belongings';
+import { groupContentsOf } from './belongings';
 import { buildEdits } from './build';
-import { confirm } from './confirmation';
-import { partsOf } from './parts';
+import { confirmPlan } from './confirmation';
+import { plannedPartsOf } from './parts';
 import type { MachineParts } from './parts';
-import { targetOf } from './target';
+import { targetGroupOf } from './target';
 
 /** One result of the checks before the change. An error prevents the change; a warning does not. */
 export interface PlanCheck {
@@ -37,17 +37,17 @@ export interface HighAvailabilityPlan {
 
 /** Plans how a virtual machine outside any group becomes highly available. Nothing is changed. */
 export function planHighAvailability(design: Checked, machine: VirtualMachine): HighAvailabilityPlan {
-  const belongings = belongingsOf(design, machine);
-  const target = targetOf(design, machine, belongings);
-  const parts = belongings.machines.map((one) => partsOf(design, one, belongings));
-  const checks = confirm(design, machine, { ...belongings, target, parts });
+  const contents = groupContentsOf(design, machine);
+  const target = targetGroupOf(design, machine, contents);
+  const parts = contents.machines.map((one) => plannedPartsOf(design, one, contents));
+  const checks = confirmPlan(design, machine, { ...contents, target, parts });
   const isPossible = target !== undefined && checks.every(({ severity }) => severity !== 'error');
   return {
     machine,
     target,
-    disks: belongings.disks,
+    disks: contents.disks,
     parts,
     checks,
-    edits: isPossible ? buildEdits(design, target, belongings.disks, parts) : [],
+    edits: isPossible ? buildEdits(design, target, contents.disks, parts) : [],
   };
 }

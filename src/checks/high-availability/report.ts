@@ -1,10 +1,10 @@
 import { writeName } from '../../language/tokens';
 import { plainMarkdown as plain } from '../../model/markdown';
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import type { HighAvailabilityPlan, PlanCheck } from './plan';
 
 /** Describes the changes as short phrases, for the confirmation and for the notification afterwards. */
-export function summaryOf({ target, disks, parts, edits }: HighAvailabilityPlan): readonly string[] {
+export function summarizePlan({ target, disks, parts, edits }: HighAvailabilityPlan): readonly string[] {
   if (!target || edits.length === 0) return [];
   const group =
     target.kind === 'existing'
@@ -19,7 +19,7 @@ export function summaryOf({ target, disks, parts, edits }: HighAvailabilityPlan)
         : [
             `Configuration resource ${configuration.name}, with the file ${configuration.path}${configuration.provider === undefined ? '' : `, which depends on ${configuration.provider}`}`,
           ]),
-      `Virtual machine ${machine.name}, which depends on ${listOf([...(configuration ? [configuration.name] : []), ...providers])}`,
+      `Virtual machine ${machine.name}, which depends on ${formatList([...(configuration ? [configuration.name] : []), ...providers])}`,
       ...(shared ? [`${machine.name}, because it shares disk ${shared.name}`] : []),
       ...paths.map(
         ({ old, managed }) => `Path ${old.text} of ${machine.name} as ${managed}, which is valid on every node`,
@@ -38,7 +38,7 @@ export function reportOf(plan: HighAvailabilityPlan): string {
     `# Make ${plain(machine.name)} highly available\n\n${outcome}`,
     section('Problems', errors.map(sentenceOf), edits.length > 0 ? 'Nothing.' : undefined),
     section('Warnings', warnings.map(sentenceOf), 'None.'),
-    section('New configuration', summaryOf(plan), 'Nothing.'),
+    section('New configuration', summarizePlan(plan), 'Nothing.'),
     edits.length > 0
       ? `The virtual machine is in ${plain(writeName(plan.target?.name ?? ''))}. To test it, move the group to every node once.\n`
       : '',

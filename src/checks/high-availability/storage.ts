@@ -2,7 +2,7 @@ import { isAtLeast } from '../../language/schema/version';
 import type { Version } from '../../language/schema/version';
 import type { Disk, VirtualMachine } from '../../model/elements';
 import { isInRing } from '../storage/chain';
-import { diskResourceKeyword, homeOf } from '../storage/disks';
+import { diskResourceKeyword, diskHomeOf } from '../storage/disks';
 import { managedPath } from '../storage/managed-path';
 import type { Checked } from '../rule';
 import { labelOf } from '../names/written';
@@ -25,7 +25,7 @@ export function checkStorage(design: Checked, machine: VirtualMachine, note: Not
   }
   for (const passthrough of machine.passthroughDisks) {
     const disk = design.cluster.disks.get(passthrough.disk.key);
-    const kind = disk && homeOf(design.cluster, disk).kind;
+    const kind = disk && diskHomeOf(design.cluster, disk).kind;
     const isOwnable = kind === 'group' || kind === 'available';
     const fault =
       disk &&
@@ -59,7 +59,7 @@ function faultOf(design: Checked, { path, resolution, role }: LooseFile): string
 
 /** Returns why a disk cannot belong to a group; undefined if it can. */
 function faultOfDisk({ cluster }: Checked, disk: Disk): string | undefined {
-  const { kind } = homeOf(cluster, disk);
+  const { kind } = diskHomeOf(cluster, disk);
   if (kind === 'unclustered') return 'is not in the cluster. Add it to the cluster first';
   if (kind === 'reserved') return 'is the witness or belongs to a guest cluster';
   const isThirdParty = kind === 'available' && diskResourceKeyword(cluster, disk) === 'storage_class';

@@ -2,19 +2,19 @@ import { atVersion } from '../../language/schema/version';
 import type { ByVersion } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
-import { namesOf } from '../names/names';
+import { nameIndexOf } from '../names/names';
 import type { Checked } from '../rule';
-import type { Belongings } from './belongings';
+import type { GroupContents } from './belongings';
 import type { TargetGroup } from './plan';
 
 /** How the wizard names new groups, by release: with a number, or after the virtual machine. */
 const naming: ByVersion<'numbered' | 'machine'> = { '2008': 'numbered', '2012': 'machine' };
 
 /** Returns the group that contains the disks, or else a new one. Undefined if the disks are in several groups. */
-export function targetOf(
+export function targetGroupOf(
   design: Checked,
   machine: VirtualMachine,
-  { groups, machines }: Belongings,
+  { groups, machines }: GroupContents,
 ): TargetGroup | undefined {
   const [group, another] = groups;
   if (another) return undefined;
@@ -30,7 +30,7 @@ function ownerFor(cluster: Cluster, machines: readonly VirtualMachine[]): Cluste
 }
 
 function freeName(design: Checked, machine: VirtualMachine): string {
-  const names = namesOf(design);
+  const names = nameIndexOf(design);
   const isNumbered = atVersion(naming, design.cluster.version) === 'numbered';
   const write = (number: number): string => {
     if (isNumbered) return `Virtual Machine(${String(number)})`;

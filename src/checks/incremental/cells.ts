@@ -1,5 +1,5 @@
 /** A calculation that is repeated when its inputs change. Only the inputs of the last run count. */
-export interface Reader {
+export interface CellReader {
   run: number;
 }
 
@@ -14,7 +14,7 @@ export interface Notes {
 }
 
 /** Records which reader has used which cells. A cell is a value in a design, identified by table and key. */
-export interface Cells<R extends Reader> extends Notes {
+export interface DependencyCells<R extends CellReader> extends Notes {
   /** Runs a reader. The cells it uses replace those of its last run. */
   during<T>(reader: R, work: () => T): T;
   /** Forgets the cells that a reader has used. */
@@ -79,7 +79,7 @@ function noNewNotes<R>(): NewNotes<R> {
 }
 
 /** Creates a table without notes. */
-export function createCells<R extends Reader>(): Cells<R> {
+export function createCells<R extends CellReader>(): DependencyCells<R> {
   const tables = new Map<string, Map<string, Cell<R>>>();
   let current: R | undefined;
   let turn = 0;
@@ -182,7 +182,7 @@ export function createCells<R extends Reader>(): Cells<R> {
 }
 
 /** Removes invalid notes. */
-function removeInvalid<R extends Reader>(cell: Cell<R>): void {
+function removeInvalid<R extends CellReader>(cell: Cell<R>): void {
   let first: Note<R> | undefined;
   let last: Note<R> | undefined;
   let count = 0;

@@ -1,13 +1,13 @@
 import type { Design } from '../../model/design';
-import { finished } from '../../model/slices';
-import { askedOf, namedFacts } from '../asked';
-import type { Asked, NamedFact } from '../asked';
+import { runToEnd } from '../../model/slices';
+import { checksFor, namedFacts } from '../asked';
+import type { ApplicableChecks, NamedFact } from '../asked';
 import { factsIn } from '../facts/answers';
-import type { Row } from '../facts/answers';
+import type { FactTableRow } from '../facts/answers';
 import { factTables } from '../facts/facts';
 import type { FactTypes } from '../facts/facts';
 import type { Checked } from '../rule';
-import type { SaidFacts } from './fact-store';
+import type { CollectedFacts } from './fact-store';
 
 /** Number of declarations in a slice of a check; takes a few milliseconds. */
 export const declarationsInSlice = 100;
@@ -34,29 +34,29 @@ const usual: ReadonlySet<string> = new Set<keyof FactTypes>([
  * a design without findings needs only some of them.
  */
 export function checkedOf(design: Design): Checked {
-  return finished(checkedInSlices(design, new Set()));
+  return runToEnd(checkedInSlices(design, new Set()));
 }
 
 /** The same, with the facts named in `ahead` collected in slices. */
 export function* checkedInSlices({ documents, bound, cluster }: Design, ahead = usual): Generator<undefined, Checked> {
-  const asked = bound.map(askedOf);
+  const asked = bound.map(checksFor);
   const different = [...new Set(asked)];
   /** Collects facts of one step. They must not read each other: their rows are incomplete until the end. */
   function* collect(wanted: readonly NamedFact[]): Generator<undefined, void> {
     const tasks = wanted.map((named): Task => ({ named, row: new Map() }));
     for (const { named, row } of tasks) rows[named.place] = row;
-    const tasksOf = new Map<Asked | undefined, readonly Task[]>(
+    const tasksOf = new Map<ApplicableChecks | undefined, readonly Task[]>(
       different.map((one) => [one, tasks.filter(({ named }) => one.facts[named.step]?.includes(named))]),
     );
     if ([...tasksOf.values()].every((own) => own.length === 0)) return;
     for (const [index, one] of bound.entries()) {
       if (index % declarationsInSlice === 0) yield;
-      for (const { named, row } of tasksOf.get(asked[index]) ?? []) put(row, named.fact.say(one, checked));
+      for (const { named, row } of tasksOf.get(asked[index]) ?? []) put(row, named.fact.collect(one, checked));
     }
   }
-  const rows = namedFacts.map((named): Row => ({
+  const rows = namedFacts.map((named): FactTableRow => ({
     get: (key) => {
-      finished(collect([named]));
+      runToEnd(collect([named]));
       return rows[named.place]?.get(key);
     },
   }));
@@ -72,7 +72,7 @@ interface Task {
   readonly row: Map<string, unknown[]>;
 }
 
-function put(row: Task['row'], said: SaidFacts): void {
+function put(row: Task['row'], said: CollectedFacts): void {
   for (const fact of said) {
     const values = row.get(fact[0]);
     if (values) values.push(fact[1]);

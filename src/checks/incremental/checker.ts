@@ -2,11 +2,11 @@ import type { Finding } from '../../language/finding';
 import { changedBetween, withoutKept } from '../../language/row';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Design } from '../../model/design';
-import { finished } from '../../model/slices';
-import { askedOf } from '../asked';
+import { runToEnd } from '../../model/slices';
+import { checksFor } from '../asked';
 import { checkInSlices as checkOnce, checkPart } from '../check';
 import type { Slices } from '../check';
-import type { Asked } from '../asked';
+import type { ApplicableChecks } from '../asked';
 import { factTables } from '../facts/facts';
 import { nothing } from '../facts/said';
 import type { Checked, DesignRule } from '../rule';
@@ -15,7 +15,7 @@ import { shownFindings } from '../shown/show';
 import { suppressionsIn } from '../shown/suppression';
 import type { Suppression } from '../shown/suppression';
 import { createCells } from './cells';
-import type { Reader } from './cells';
+import type { CellReader } from './cells';
 import { createFactBook } from './fact-book';
 import type { Statement } from './fact-book';
 import { checkDeclaration, checkRule, designRules, isPart, listFindings } from './findings';
@@ -82,7 +82,7 @@ export function createChecker(): Checker {
   };
   return {
     checkInSlices,
-    check: (design) => finished(checkInSlices(design)),
+    check: (design) => runToEnd(checkInSlices(design)),
     prepare: () => {
       try {
         return record() || (memory?.sortNotes(notesInSlice) ?? false);
@@ -107,16 +107,16 @@ interface Memory {
  * A task for one declaration: to compute the facts of one step, or to run the rules. It is repeated if something that
  * it has read may have changed.
  */
-interface Task extends Reader {
+interface Task extends CellReader {
   readonly bound: BoundDeclaration;
-  readonly asked: Asked;
+  readonly asked: ApplicableChecks;
   readonly step: number;
   /** The facts that were computed last. */
   said: Statement;
 }
 
 /** A rule that checks the whole design. */
-interface DesignTask extends Reader {
+interface DesignTask extends CellReader {
   readonly rule: DesignRule;
   readonly step: number;
 }
@@ -126,7 +126,7 @@ const rulesStep = factTables.length;
 const steps: readonly number[] = [...factTables.keys(), rulesStep];
 
 /** Returns the steps in which a declaration has tasks. */
-function stepsOf({ facts, rules }: Asked): readonly number[] {
+function stepsOf({ facts, rules }: ApplicableChecks): readonly number[] {
   return steps.filter((step) => (step < rulesStep ? (facts[step]?.length ?? 0) : rules.length) > 0);
 }
 
@@ -156,7 +156,7 @@ function createMemory(): Memory {
   };
 
   const begin = (bound: BoundDeclaration): readonly Task[] => {
-    const asked = askedOf(bound);
+    const asked = checksFor(bound);
     const own = stepsOf(asked).map((step): Task => ({ bound, asked, step, said: nothing, run: 0 }));
     tasks.set(bound, own);
     if (bound.findings.length > 0) unread.add(bound);

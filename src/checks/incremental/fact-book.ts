@@ -1,19 +1,19 @@
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { NamedFact } from '../asked';
 import { factNames, factsIn } from '../facts/answers';
-import type { Row } from '../facts/answers';
+import type { FactTableRow } from '../facts/answers';
 import { factTables } from '../facts/facts';
 import { nothing } from '../facts/said';
 import type { Facts } from '../facts/facts';
 import type { Checked } from '../rule';
 import type { Notes } from './cells';
 import { createFactStore } from './fact-store';
-import type { FactStore, SaidFacts } from './fact-store';
+import type { FactStore, CollectedFacts } from './fact-store';
 import type { Positions } from './positions';
 import type { Touch } from './touched';
 
 /** The facts of one declaration, for each kind that applies to it, in that order. */
-export type Statement = readonly SaidFacts[];
+export type Statement = readonly CollectedFacts[];
 
 /** The facts of all declarations, kept between versions of a design. */
 export interface FactBook {
@@ -44,7 +44,7 @@ const placesByStep: readonly (readonly number[])[] = factTables.map((table) =>
 export function createFactBook(positions: Positions, cells: Notes): FactBook {
   const stores = factNames.map(() => createFactStore((bound) => positions.of(bound)));
   const read = factNames.map((name, place) => readIn(stores[place], cells.readerOf(name)));
-  const replace = (place: number, bound: BoundDeclaration, before: SaidFacts, said: SaidFacts): void => {
+  const replace = (place: number, bound: BoundDeclaration, before: CollectedFacts, said: CollectedFacts): void => {
     stores[place]?.replace(bound, before, said);
   };
   return {
@@ -75,13 +75,13 @@ export function createFactBook(positions: Positions, cells: Notes): FactBook {
 }
 
 /** Computes the facts of a declaration. Most have none; these share one empty list to save memory. */
-function computeFacts(fact: NamedFact['fact'], bound: BoundDeclaration, design: Checked): SaidFacts {
-  const said = fact.say(bound, design);
+function computeFacts(fact: NamedFact['fact'], bound: BoundDeclaration, design: Checked): CollectedFacts {
+  const said = fact.collect(bound, design);
   return said.length > 0 ? said : nothing;
 }
 
 /** Returns a lookup that records which keys are read. */
-function readIn(store: FactStore | undefined, note: (key: string) => void): Row {
+function readIn(store: FactStore | undefined, note: (key: string) => void): FactTableRow {
   return {
     get: (key) => {
       note(key);

@@ -3,7 +3,7 @@ import { appendTo, createFactRow, insertInto, removeFrom, takeTouched, valuesOf 
 import type { FactRow, PositionOf } from './fact-row';
 
 /** The facts of one declaration: pairs of key and value. */
-export type SaidFacts = readonly (readonly [string, unknown])[];
+export type CollectedFacts = readonly (readonly [string, unknown])[];
 
 /**
  * The facts of one kind. Facts with the same key are in the order of their declarations. The caller must remember the
@@ -12,9 +12,9 @@ export type SaidFacts = readonly (readonly [string, unknown])[];
 export interface FactStore {
   get(key: string): readonly unknown[];
   /** Appends the facts of a declaration for the first time, after all others in the store. Readers are not notified. */
-  append(bound: BoundDeclaration, said: SaidFacts): void;
+  append(bound: BoundDeclaration, said: CollectedFacts): void;
   /** Replaces the facts of a declaration. */
-  replace(bound: BoundDeclaration, before: SaidFacts, said: SaidFacts): void;
+  replace(bound: BoundDeclaration, before: CollectedFacts, said: CollectedFacts): void;
   /** Returns the keys whose facts have changed since the last call. */
   takeTouched(): readonly string[];
 }
@@ -91,7 +91,7 @@ export function createFactStore(positionOf: PositionOf): FactStore {
   };
 }
 
-function isSame(old: SaidFacts, said: SaidFacts): boolean {
+function isSame(old: CollectedFacts, said: CollectedFacts): boolean {
   return old.length === said.length && old.every(([key, value], at) => said[at]?.[0] === key && said[at][1] === value);
 }
 

@@ -1,4 +1,4 @@
-import { placeIn } from '../../language/row';
+import { indexInList } from '../../language/row';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 
 /** Positions of declarations in a design. */
@@ -12,7 +12,7 @@ export interface Positions {
 export function createPositions(): Positions {
   let row: readonly BoundDeclaration[] = [];
   return {
-    of: (bound) => placeIn(row, bound) ?? 0,
+    of: (bound) => indexInList(row, bound) ?? 0,
     update: (all) => {
       row = all;
     },

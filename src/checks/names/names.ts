@@ -23,7 +23,7 @@ export interface DeclaredName {
 }
 
 /** All names of a design by namespace, in file order. */
-export interface Names {
+export interface NameIndex {
   all(namespace: Namespace): readonly DeclaredName[];
   /** Finds the first element with the name. */
   find(namespace: Namespace, key: string): DeclaredName | undefined;
@@ -88,7 +88,7 @@ function guestGroupsOf(cluster: Cluster): ReadonlyMap<string, Group> {
  * Returns the names of a design. Only `all` collects the names of a namespace, once for each design; the other
  * functions are lookups.
  */
-export function namesOf({ cluster }: Design): Names {
+export function nameIndexOf({ cluster }: Design): NameIndex {
   return {
     all: (namespace) => allNames(cluster, namespace),
     find: (namespace, key) => {

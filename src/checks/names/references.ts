@@ -8,8 +8,8 @@ import type { Quorum } from '../../model/elements';
 import { witnessDisk } from '../../model/quorum';
 import type { Ref } from '../../model/values';
 import { elementsIn } from './elements';
-import { namesOf, spellingIn } from './names';
-import type { DeclaredName, Names, Namespace } from './names';
+import { nameIndexOf, spellingIn } from './names';
+import type { DeclaredName, NameIndex, Namespace } from './names';
 
 /** A name that refers to an element declared elsewhere. */
 export interface Reference {
@@ -39,7 +39,7 @@ export function spellingOf({ cluster }: Pick<Design, 'cluster'>, { namespaces, r
 }
 
 /** Returns the element that a reference refers to; undefined if it is not declared. */
-export function meaningOf(names: Names, reference: Reference): DeclaredName | undefined {
+export function meaningOf(names: NameIndex, reference: Reference): DeclaredName | undefined {
   for (const namespace of reference.namespaces) {
     const found = names.find(namespace, reference.ref.key);
     if (found) return found;
@@ -57,7 +57,7 @@ export function referencesIn(bound: BoundDeclaration, design: Design): readonly 
     const ref = witnessDisk(quorum);
     if (ref) result.push({ ref, namespaces: alone.disk, attribute: 'witness' });
   }
-  const names = namesOf(design);
+  const names = nameIndexOf(design);
   for (const scenario of elementsIn(bound, 'scenario')) {
     for (const statement of scenario.statements) result.push(...inStatement(statement, scenario.declaration, names));
   }
@@ -95,7 +95,7 @@ const slots: Readonly<Record<string, readonly Namespace[]>> = {
 const owners: readonly Namespace[] = ['node', 'virtual_machine'];
 
 /** Returns the namespaces for the target of a move. They depend on whether the group belongs to a guest cluster. */
-function targetsOf(statement: AtStatement, names: Names): readonly Namespace[] {
+function targetsOf(statement: AtStatement, names: NameIndex): readonly Namespace[] {
   const group = statement.action?.arguments.find((one) => one.slot === 'GROUP')?.words[0];
   const place = group && names.find('group', group.text.toLowerCase())?.place;
   const isGuest = place?.declaration.blocks.some(
@@ -110,7 +110,7 @@ function targetsOf(statement: AtStatement, names: Names): readonly Namespace[] {
 function inStatement(
   statement: AtStatement | ExpectStatement,
   declaration: Declaration,
-  names: Names,
+  names: NameIndex,
 ): readonly Reference[] {
   const at = (word: Word, namespaces: readonly Namespace[]): Reference => ({
     ref: { name: word.text, key: word.text.toLowerCase(), place: { declaration, span: word.span } },

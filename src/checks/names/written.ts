@@ -23,7 +23,7 @@ export function labelOf({ block, declaration }: Written): Place {
 }
 
 /** Returns the place of an attribute's value, or the header of the block if the attribute is set elsewhere. */
-export function valueOf(element: Written, name: string): Place {
+export function writtenValueOf(element: Written, name: string): Place {
   const span = attributeIn(element.block, name)?.value?.span;
   return span ? { declaration: element.declaration, span } : headerOf(element);
 }

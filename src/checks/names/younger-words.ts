@@ -8,7 +8,7 @@ import type { Version } from '../../language/schema/version';
 import { firstWithModel } from '../../model/profile';
 
 /** An attribute that a release does not support completely. */
-export interface YoungerAttribute {
+export interface UnsupportedAttribute {
   /** First release that supports the attribute; undefined if only some of its values are newer. */
   readonly since: Version | undefined;
   /** First release that supports each newer value. */
@@ -18,54 +18,54 @@ export interface YoungerAttribute {
 }
 
 /** The keywords that a release does not support yet. Empty for the newest release. */
-export interface YoungerWords {
+export interface UnsupportedKeywords {
   /** First release that supports each newer block, by keyword. */
   readonly blocks: ReadonlyMap<string, Version>;
   /** By keyword of the block, then by name of the attribute. */
-  readonly attributes: ReadonlyMap<string, ReadonlyMap<string, YoungerAttribute>>;
+  readonly attributes: ReadonlyMap<string, ReadonlyMap<string, UnsupportedAttribute>>;
   /** By action: the first release that supports it, or its optional words. */
   readonly actions: ReadonlyMap<string, Pick<ActionForm, 'since' | 'optionsSince'>>;
   /** The blocks and attributes that can contain any of this, as in `WrittenWords`. */
   readonly written: ReadonlySet<string>;
 }
 
-const known = new Map<Version, YoungerWords>();
+const known = new Map<Version, UnsupportedKeywords>();
 
 /** Returns the keywords that a release does not support yet. */
-export function youngerWords(version: Version): YoungerWords {
+export function unsupportedKeywords(version: Version): UnsupportedKeywords {
   const words = known.get(version) ?? wordsFor(version);
   known.set(version, words);
   return words;
 }
 
 /** Checks whether a release is older than the one that introduced something. */
-export function isYounger(since: Version | undefined, version: Version): since is Version {
+export function isUnsupported(since: Version | undefined, version: Version): since is Version {
   return since !== undefined && !isAtLeast(version, since);
 }
 
-function wordsFor(version: Version): YoungerWords {
+function wordsFor(version: Version): UnsupportedKeywords {
   const schemas: readonly (readonly [string, BlockSchema])[] = Object.entries(blocks);
-  const youngerBlocks = schemas.flatMap(([keyword, { since }]) =>
-    isYounger(since, version) ? [[keyword, since] as const] : [],
+  const unsupportedBlocks = schemas.flatMap(([keyword, { since }]) =>
+    isUnsupported(since, version) ? [[keyword, since] as const] : [],
   );
   const attributes = schemas.flatMap(([keyword, schema]) => {
     const own = Object.entries(schema.attributes).flatMap(([name, attribute]) => {
-      const younger = youngerAttribute(name, attribute, version);
-      return younger ? [[name, younger] as const] : [];
+      const unsupported = unsupportedAttribute(name, attribute, version);
+      return unsupported ? [[name, unsupported] as const] : [];
     });
     return own.length > 0 ? [[keyword, new Map(own)] as const] : [];
   });
   const actions = actionForms
     .filter(({ since, optionsSince }) =>
-      [since, ...Object.values(optionsSince ?? {})].some((one) => isYounger(one, version)),
+      [since, ...Object.values(optionsSince ?? {})].some((one) => isUnsupported(one, version)),
     )
     .map((form) => [form.id, form] as const);
   return {
-    blocks: new Map(youngerBlocks),
+    blocks: new Map(unsupportedBlocks),
     attributes: new Map(attributes),
     actions: new Map(actions),
     written: new Set([
-      ...youngerBlocks.map(([keyword]) => keyword),
+      ...unsupportedBlocks.map(([keyword]) => keyword),
       ...attributes.flatMap(([, own]) => [...own.keys()].map((name) => `${name}=`)),
       ...(actions.length > 0 ? ['scenario'] : []),
     ]),
@@ -73,10 +73,16 @@ function wordsFor(version: Version): YoungerWords {
 }
 
 /** The releases of quorum models are in the version profile. */
-function youngerAttribute(name: string, schema: AttributeSchema, version: Version): YoungerAttribute | undefined {
+function unsupportedAttribute(
+  name: string,
+  schema: AttributeSchema,
+  version: Version,
+): UnsupportedAttribute | undefined {
   const { valuesSince = {}, property } = schema;
   const models = name === 'model' ? quorumModels.map((model) => [model, firstWithModel(model)] as const) : [];
-  const values = new Map([...Object.entries(valuesSince), ...models].filter(([, since]) => isYounger(since, version)));
-  const since = isYounger(schema.since, version) ? schema.since : undefined;
+  const values = new Map(
+    [...Object.entries(valuesSince), ...models].filter(([, since]) => isUnsupported(since, version)),
+  );
+  const since = isUnsupported(schema.since, version) ? schema.since : undefined;
   return since === undefined && values.size === 0 ? undefined : { since, values, property };
 }

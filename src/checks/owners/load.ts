@@ -45,7 +45,7 @@ export function hostsAnything({ facts }: Checked, { key }: Pick<ClusterNode, 'ke
  * Returns the other nodes on which a group could start, the one with the most free memory first. `taken`: memory in MB
  * that is already planned for other groups.
  */
-export function roomElsewhere(
+export function nodesWithFreeMemory(
   design: Checked,
   group: Group,
   from: ClusterNode,

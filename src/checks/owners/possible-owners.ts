@@ -7,11 +7,11 @@ import { ownerListsBy, ownerListsOf } from '../../model/owners';
 import type { OwnerList } from '../../model/owners';
 import { networkOfAddress } from '../../model/subnets';
 import type { Ref } from '../../model/values';
-import { listOf } from '../../model/words';
-import { valueOf } from '../names/written';
+import { formatList } from '../../model/words';
+import { writtenValueOf } from '../names/written';
 
 /** A node, or a virtual machine that is a member of a guest cluster. */
-export interface Candidate {
+export interface OwnerCandidate {
   readonly name: string;
   readonly key: string;
 }
@@ -20,7 +20,7 @@ export interface Candidate {
  * Returns the nodes, or the members of the guest cluster that contains the group; undefined if a member is not
  * declared.
  */
-export function candidatesOf(cluster: Cluster, group: Group): readonly Candidate[] | undefined {
+export function ownerCandidatesOf(cluster: Cluster, group: Group): readonly OwnerCandidate[] | undefined {
   if (group.guestCluster === undefined) return cluster.nodes.all;
   const members = cluster.guestClusters.get(group.guestCluster)?.values.members;
   const machines = members?.map((member) => cluster.virtualMachines.get(member.key));
@@ -29,8 +29,8 @@ export function candidatesOf(cluster: Cluster, group: Group): readonly Candidate
 }
 
 /** Returns the possible owners of a group. Undefined if a list contains an undeclared name, which is reported there. */
-export function possibleCandidates(cluster: Cluster, group: Group): readonly Candidate[] | undefined {
-  const candidates = candidatesOf(cluster, group);
+export function possibleCandidates(cluster: Cluster, group: Group): readonly OwnerCandidate[] | undefined {
+  const candidates = ownerCandidatesOf(cluster, group);
   const lists = ownerListsOf(group).map(({ owners }) => owners);
   if (lists.some((owners) => owners.some((owner) => !isDeclaredOwner(cluster, group, owner)))) return undefined;
   return candidates?.filter(({ key }) => lists.every((owners) => owners.some((owner) => owner.key === key)));
@@ -38,8 +38,8 @@ export function possibleCandidates(cluster: Cluster, group: Group): readonly Can
 
 /** Possible owners of a group, those of them connected to the networks of its IP addresses, and the addresses that exclude others. */
 export interface Connected {
-  readonly possible: readonly Candidate[];
-  readonly nodes: readonly Candidate[];
+  readonly possible: readonly OwnerCandidate[];
+  readonly nodes: readonly OwnerCandidate[];
   readonly addresses: readonly Resource[];
 }
 
@@ -71,7 +71,7 @@ export function isDeclaredOwner(cluster: Cluster, group: Group, owner: Ref): boo
 
 /** Formats the resources that a list of possible owners belongs to. */
 export function resourcesOf({ resources }: OwnerList): string {
-  return listOf(
+  return formatList(
     resources.map(({ name }) => name),
     'or',
   );
@@ -81,7 +81,7 @@ export function resourcesOf({ resources }: OwnerList): string {
 export function relatedLists(lists: readonly OwnerList[], say?: (list: OwnerList) => string): readonly Related[] {
   return ofEach(lists, (list) =>
     list.resources.map((resource) => ({
-      place: valueOf(resource, 'possible_owners'),
+      place: writtenValueOf(resource, 'possible_owners'),
       message: say?.(list) ?? `${resource.name} lists its possible owners here.`,
     })),
   );

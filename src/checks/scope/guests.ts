@@ -5,7 +5,7 @@ import type { ClusterNode, GuestCluster, NlbCluster, VirtualMachine } from '../.
 import { startingNode } from '../../model/start';
 import type { Ref } from '../../model/values';
 import { elementsIn } from '../names/elements';
-import { headerOf, isBroken, isUnreadable, valueOf } from '../names/written';
+import { headerOf, isBroken, isUnreadable, writtenValueOf } from '../names/written';
 
 /** A guest cluster or NLB cluster. */
 export type GuestTeam = GuestCluster | NlbCluster;
@@ -18,7 +18,7 @@ export function teamsIn(bound: BoundDeclaration): readonly GuestTeam[] {
 }
 
 /** Returns the name for members: nodes of a guest cluster, hosts of an NLB cluster. */
-export function roleOf({ kind }: GuestTeam): 'node' | 'host' {
+export function guestRoleOf({ kind }: GuestTeam): 'node' | 'host' {
   return kind === 'guest_cluster' ? 'node' : 'host';
 }
 
@@ -35,5 +35,5 @@ export function startOf(cluster: Cluster, machine: VirtualMachine): ClusterNode 
 
 /** Returns the place of the list of members. */
 export function membersPlace(team: GuestTeam): Place {
-  return isBroken(team.declaration) ? headerOf(team) : valueOf(team, 'members');
+  return isBroken(team.declaration) ? headerOf(team) : writtenValueOf(team, 'members');
 }

@@ -10,7 +10,7 @@ import { attributeIn } from '../edits/statement';
 import { elementsIn } from '../names/elements';
 import { memberRefs } from './guests';
 import { guestRelease } from './releases';
-import { headerOf, isUnreadable, valueOf } from '../names/written';
+import { headerOf, isUnreadable, writtenValueOf } from '../names/written';
 
 /** The quorum of a cluster, with the numbers that determine its votes. */
 export interface QuorumScope {
@@ -88,7 +88,7 @@ function hasDynamicQuorum(
 
 /** Returns the place of the quorum model, or where it belongs. */
 export function modelPlace({ quorum, element }: QuorumScope): Place {
-  return quorum ? valueOf(quorum, 'model') : headerOf(element);
+  return quorum ? writtenValueOf(quorum, 'model') : headerOf(element);
 }
 
 /** Returns the number of simultaneous node failures that fixed votes survive while the witness is available. */

@@ -6,7 +6,7 @@ import type { Block } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterSettings, GuestCluster } from '../../model/elements';
 import { attributeIn } from '../edits/statement';
-import { valueOf } from '../names/written';
+import { writtenValueOf } from '../names/written';
 
 /** A cluster with a release: the host cluster or a guest cluster. */
 type Released = ClusterSettings | GuestCluster;
@@ -28,6 +28,6 @@ export function guestRelease(cluster: Cluster, guest: Block): Version {
  */
 export function raiseRelease(element: Released | undefined, to: Version): readonly Fix[] {
   if (!element || !attributeIn(element.block, 'version')?.value) return [];
-  const edits = [{ place: valueOf(element, 'version'), newText: writeString(to) }];
+  const edits = [{ place: writtenValueOf(element, 'version'), newText: writeString(to) }];
   return [{ title: `Change the version to ${releaseName(to)}`, preferred: false, edits }];
 }

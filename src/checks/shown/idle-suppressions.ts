@@ -1,7 +1,7 @@
 import type { Declaration } from '../../language/declaration';
 import type { Fix, Place } from '../../language/finding';
 import type { Design } from '../../model/design';
-import { comesLater, isCode, leavesUnclear, nearestCode } from '../codes';
+import { comesLater, isCode, blocksSimulation, nearestCode } from '../codes';
 import { removeStatement } from '../edits/statement';
 import { removal } from '../edits/text';
 import type { Found } from '../rule';
@@ -31,7 +31,7 @@ export function idleSuppressions(
           const place = { declaration, span: code.span };
           const fixes = [withoutCode(declaration, suppression, code)];
           if (!isCode(code.text)) return misspelt(code, place, fixes);
-          if (leavesUnclear(code.text)) {
+          if (blocksSimulation(code.text)) {
             const message = `${code.text} cannot be hidden: the design cannot be simulated before this error is fixed.`;
             return { message, place, fixes, faded: true as const };
           }

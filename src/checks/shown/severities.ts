@@ -2,18 +2,18 @@ import type { Fix, Place, Severity } from '../../language/finding';
 import type { ListValue, Value } from '../../language/tree';
 import { writeString } from '../../language/tokens';
 import type { RuleSettings } from '../../model/elements';
-import { isCode, leavesUnclear, nearestCode } from '../codes';
+import { isCode, blocksSimulation, nearestCode } from '../codes';
 import { removeFromList } from '../edits/list';
 import type { Found } from '../rule';
 
 /** The effect of a list in `rules` on the codes it contains. */
-export type Setting = Severity | 'off';
+export type SeveritySetting = Severity | 'off';
 
-const settings: readonly Setting[] = ['off', 'error', 'warning', 'info', 'hint'];
+const settings: readonly SeveritySetting[] = ['off', 'error', 'warning', 'info', 'hint'];
 
 /** A code in a list of `rules`. */
 interface Mention {
-  readonly setting: Setting;
+  readonly setting: SeveritySetting;
   readonly code: string;
   readonly item: Value;
   readonly list: ListValue;
@@ -21,7 +21,7 @@ interface Mention {
 
 /** Returns all codes in the order of the text. If a list is declared twice, the first one is used. */
 function mentionsIn({ block }: RuleSettings): readonly Mention[] {
-  const seen = new Set<Setting>();
+  const seen = new Set<SeveritySetting>();
   return block.items.flatMap((item): readonly Mention[] => {
     if (item.kind !== 'attribute' || item.value?.kind !== 'list') return [];
     const list = item.value;
@@ -38,11 +38,11 @@ function mentionsIn({ block }: RuleSettings): readonly Mention[] {
  * Returns the setting for each code in `rules`. If a code occurs twice, the first entry is used. Unknown codes, and
  * those that cannot be changed, are ignored.
  */
-export function settingsIn(rules: RuleSettings | undefined): ReadonlyMap<string, Setting> {
-  const found = new Map<string, Setting>();
+export function settingsIn(rules: RuleSettings | undefined): ReadonlyMap<string, SeveritySetting> {
+  const found = new Map<string, SeveritySetting>();
   if (!rules) return found;
   for (const { code, setting } of mentionsIn(rules)) {
-    if (isCode(code) && !leavesUnclear(code) && !found.has(code)) found.set(code, setting);
+    if (isCode(code) && !blocksSimulation(code) && !found.has(code)) found.set(code, setting);
   }
   return found;
 }
@@ -60,7 +60,7 @@ export function idleMentions(rules: RuleSettings | undefined): readonly Found[] 
     const place: Place = { declaration: rules.declaration, span: item.span };
     const removal = removed(rules, mention);
     if (!isCode(code)) return unknown(code, place, removal, listed);
-    if (leavesUnclear(code) && mention.setting !== 'error') {
+    if (blocksSimulation(code) && mention.setting !== 'error') {
       const message = `${code} is always an error and cannot be turned off or lowered: the design cannot be simulated before it is fixed.`;
       return { message, place, fixes: removal };
     }

@@ -1,12 +1,12 @@
 import type { Declaration } from '../../language/declaration';
 import type { Finding } from '../../language/finding';
 import type { Design } from '../../model/design';
-import { languageFinding, leavesUnclear } from '../codes';
+import { languageFinding, blocksSimulation } from '../codes';
 import { coveredNext, suppressingAt } from './cover';
 import type { Suppressing } from './cover';
 import { idleSuppressions } from './idle-suppressions';
 import { idleMentions, settingsIn } from './severities';
-import type { Setting } from './severities';
+import type { SeveritySetting } from './severities';
 import { suppressionsIn } from './suppression';
 import type { NamedCode, Suppression } from './suppression';
 
@@ -24,7 +24,7 @@ export function shownFindings(
   const hides = coverOf(design, suppressing);
   const used = new Set<NamedCode>();
   const kept = findings.filter((finding) => {
-    if (leavesUnclear(finding.code)) return true;
+    if (blocksSimulation(finding.code)) return true;
     const hiding = hides(finding);
     for (const one of hiding) used.add(one);
     return hiding.length === 0;
@@ -54,7 +54,7 @@ export function shownLater(design: Design, findings: readonly Finding[]): readon
 }
 
 /** Applies a severity to a finding. Returns nothing if the rule is turned off. */
-function graded(finding: Finding, setting: Setting = finding.severity): readonly Finding[] {
+function graded(finding: Finding, setting: SeveritySetting = finding.severity): readonly Finding[] {
   if (setting === 'off') return [];
   return [setting === finding.severity ? finding : { ...finding, severity: setting }];
 }

@@ -19,7 +19,7 @@ export type Home =
   | { readonly kind: 'group'; readonly group: Group; readonly resource: Resource };
 
 /** Returns how a disk belongs to the cluster. */
-export function homeOf(cluster: Cluster, disk: Disk): Home {
+export function diskHomeOf(cluster: Cluster, disk: Disk): Home {
   if (kindOfStorage(cluster, disk) === 'smb') return { kind: 'share' };
   if (!disk.values.clustered) return { kind: 'unclustered' };
   if (disk.values.shared_volume) return { kind: 'shared' };
@@ -60,7 +60,7 @@ function kindOfStorage(cluster: Cluster, disk: Disk): string | undefined {
  * files counts, because another rule reports duplicates.
  */
 export function groupsOnDisk({ cluster, facts }: Checked, disk: Disk): readonly Group[] {
-  const home = homeOf(cluster, disk);
+  const home = diskHomeOf(cluster, disk);
   if (home.kind !== 'group' && home.kind !== 'available') return [];
   const files = facts.filesOnDisk(disk.key);
   const user = files[0]?.group;
@@ -75,7 +75,7 @@ export function groupsOnDisk({ cluster, facts }: Checked, disk: Disk): readonly 
  * resource. Undefined if there is neither, or if no group can own the disk.
  */
 export function groupOfDisk(design: Checked, disk: Disk): Group | undefined {
-  const home = homeOf(design.cluster, disk);
+  const home = diskHomeOf(design.cluster, disk);
   return home.kind === 'group' ? home.group : groupsOnDisk(design, disk)[0];
 }
 
@@ -84,7 +84,7 @@ export function groupOfDisk(design: Checked, disk: Disk): Group | undefined {
  * owners of its group.
  */
 export function nodesOfDisk(cluster: Cluster, disk: Disk): readonly ClusterNode[] {
-  const home = homeOf(cluster, disk);
+  const home = diskHomeOf(cluster, disk);
   const owners = home.kind === 'group' ? possibleOwners(cluster, home.group) : cluster.nodes.all;
   const storage = cluster.storages.get(disk.values.storage?.key);
   return owners.filter((node) => reaches(node, storage));

@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine } from '../../model/elements';
 import type { Disk, Group, PassthroughDisk, VirtualMachine, VirtualMachineConfiguration } from '../../model/elements';
 import { requires, waitsFor } from '../owners/dependencies';
-import { groupsOnDisk, homeOf } from './disks';
+import { groupsOnDisk, diskHomeOf } from './disks';
 import { requireAll } from '../edits/dependency';
 import { addDiskResources } from '../edits/resource';
 import { filesOf } from './files';
@@ -33,7 +33,7 @@ export function missingDisks(design: Checked, group: Group, resource: Stored): r
   const { cluster } = design;
   const result: NeededDisk[] = [];
   for (const [disk, first] of disksUsed(design, resource)) {
-    const home = homeOf(cluster, disk);
+    const home = diskHomeOf(cluster, disk);
     const provider = home.kind === 'group' ? home.resource.name : disk.name;
     const isOwn = home.kind === 'group' && home.group === group;
     const isAvailable = home.kind === 'available' && groupsOnDisk(design, disk).length < 2;
@@ -59,7 +59,7 @@ function disksUsed(design: Checked, resource: Stored): ReadonlyMap<Disk, Cluster
   const handedOver = isVirtualMachine(resource) ? resource.passthroughDisks : [];
   for (const passthrough of handedOver) {
     const disk = cluster.disks.get(passthrough.disk.key);
-    if (!disk || uses.has(disk) || homeOf(cluster, disk).kind !== 'group') continue;
+    if (!disk || uses.has(disk) || diskHomeOf(cluster, disk).kind !== 'group') continue;
     uses.set(disk, passthrough);
   }
   return uses;

@@ -2,8 +2,8 @@ import { sizeUnits, writeSize } from '../../language/schema/units';
 import type { Disk } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import { hostVolumeOf } from '../../model/paths';
-import { listOf } from '../../model/words';
-import { homeOf } from './disks';
+import { formatList } from '../../model/words';
+import { diskHomeOf } from './disks';
 import type { Checked } from '../rule';
 import { isPartial } from './zoning';
 
@@ -20,11 +20,11 @@ export function obstaclesOf(design: Checked, disk: Disk): readonly string[] {
   const { cluster, facts } = design;
   const { values } = disk;
   const storage = cluster.storages.get(values.storage?.key);
-  const home = homeOf(cluster, disk);
+  const home = diskHomeOf(cluster, disk);
   const machines = [...new Set(facts.filesOnDisk(disk.key).map(({ resource }) => resource.name))];
   const cutOff =
     storage && isPartial(cluster, storage) ? cluster.nodes.all.filter((node) => !reaches(node, storage)) : [];
-  const names = listOf(cutOff.map(({ name }) => name));
+  const names = formatList(cutOff.map(({ name }) => name));
   return [
     values.clustered ? undefined : 'is not in the cluster',
     values.shared_volume ? 'is a Cluster Shared Volume' : undefined,
@@ -32,7 +32,7 @@ export function obstaclesOf(design: Checked, disk: Disk): readonly string[] {
       ? `has ${writeSize(values.size ?? 0)}, but a witness needs at least ${writeSize(leastWitness)}`
       : undefined,
     home.kind === 'group' ? `is a resource of group ${home.group.name} and moves with it` : undefined,
-    machines.length > 0 ? `contains files of ${listOf(machines)}` : undefined,
+    machines.length > 0 ? `contains files of ${formatList(machines)}` : undefined,
     hasMountPoint(design, disk) ? 'has a mount point' : undefined,
     cutOff.length > 0 ? `is not accessible from ${names}` : undefined,
     storage?.values.kind === 'storage_spaces_direct' ? 'is on Storage Spaces Direct' : undefined,

@@ -3,7 +3,7 @@ import { isDiskResource, isVirtualMachine } from '../../model/elements';
 import type { Disk, Group, Storage } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import { shareOfPath } from '../../model/shares';
-import { homeOf } from './disks';
+import { diskHomeOf } from './disks';
 import { filesOf } from './files';
 import type { Checked } from '../rule';
 
@@ -46,7 +46,7 @@ function disksUsed(design: Checked, group: Group): ReadonlySet<Disk> {
     for (const { path, resolution, role } of filesOf(design, resource)) {
       if (resolution.kind === 'share') disks.add(shareOfPath(cluster, path.text));
       if (resolution.kind !== 'volume') continue;
-      const home = homeOf(cluster, resolution.disk);
+      const home = diskHomeOf(cluster, resolution.disk);
       const isElsewhere = role === 'parent' && home.kind === 'group' && home.group !== group;
       if (!isElsewhere) disks.add(resolution.disk);
     }

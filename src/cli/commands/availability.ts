@@ -3,11 +3,11 @@ import type { Availability, ExpectedDowntime } from '../../analysis/availability
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { availabilityText } from '../../presentation/availability';
 import { answer, json } from '../call';
-import type { AvailabilityCall, Outcome, Tell } from '../call';
+import type { AvailabilityCall, CommandOutcome, OnProgress } from '../call';
 import { readToRun } from '../design';
 import { readSource } from '../files';
 import { notRun } from '../not-run';
-import { finish } from '../progress';
+import { runWithProgress } from '../progress';
 import { namedJson, untestedJson } from '../verdict-json';
 
 const minute_ms = 60_000;
@@ -53,10 +53,14 @@ function report({ subjects, unrated, untested }: Availability): unknown {
 }
 
 /** `hacluster availability`: estimates the downtime in a year. The exit status is always 0. */
-export function availability(call: AvailabilityCall, stdin: Uint8Array, tell: Tell): Outcome {
+export function availability(call: AvailabilityCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
   if (errors.length > 0) return notRun(call.format, documents[0]?.file ?? call.file, errors);
-  const found = finish(expectAvailability(new FailureSimulator(cluster), call.kinds), 'combinations simulated', tell);
+  const found = runWithProgress(
+    expectAvailability(new FailureSimulator(cluster), call.kinds),
+    'combinations simulated',
+    onProgress,
+  );
   return answer(call.format === 'json' ? json(report(found)) : availabilityText(cluster, found), true);
 }

@@ -14,12 +14,12 @@ import { capacityText } from '../../presentation/capacity/text';
 import type { CapacityTopic } from '../../presentation/capacity/text';
 import { formatAction } from '../../presentation/verdict';
 import { Unusable, answer, json } from '../call';
-import type { CapacityCall, Outcome, Tell } from '../call';
+import type { CapacityCall, CommandOutcome, OnProgress } from '../call';
 import { readToRun } from '../design';
 import { readSource } from '../files';
 import { hostNamed } from '../hosts';
 import { notRun } from '../not-run';
-import { finish } from '../progress';
+import { runWithProgress } from '../progress';
 
 function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: Limit): object {
   return {
@@ -68,7 +68,7 @@ function topicsOf({ replace, vmMemory, hostMemory }: CapacityCall): readonly Cap
 }
 
 /** The exit status is 0 whatever the answer is. */
-export function capacityCommand(call: CapacityCall, stdin: Uint8Array, tell: Tell): Outcome {
+export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const reader = createDesignReader();
   const { design, errors } = readToRun(readSource(call.file, stdin), reader);
   if (errors.length > 0) return notRun(call.format, design.documents[0]?.file ?? call.file, errors);
@@ -80,7 +80,7 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, tell: Tel
     hostMemory: call.hostMemory ?? largest.values.memory ?? 0,
     replace: call.replace && { node: hostNamed(cluster, call.replace.host), memory: call.replace.memory },
   };
-  const answers = finish(answerCapacity(design, questions, reader), 'failures simulated', tell);
+  const answers = runWithProgress(answerCapacity(design, questions, reader), 'failures simulated', onProgress);
   const text = call.format === 'json' ? json(report(cluster, answers)) : capacityText(cluster, answers, topicsOf(call));
   return answer(text, true);
 }

@@ -2,11 +2,11 @@ import { simulationFindings } from '../../analysis/rules/rules';
 import { checkReport, diagnosticsOf } from '../../interchange/diagnostics';
 import type { CheckReport, FileDiagnostics } from '../../interchange/diagnostics';
 import { toSarif } from '../../interchange/sarif';
-import { finished } from '../../model/slices';
+import { runToEnd } from '../../model/slices';
 import { answer, json } from '../call';
-import type { CheckCall, Outcome } from '../call';
+import type { CheckCall, CommandOutcome } from '../call';
 import { checkSource } from '../design';
-import type { CheckedDesign } from '../design';
+import type { LoadedDesign } from '../design';
 import { importHint, readSource } from '../files';
 import { sarifRules } from '../sarif-rules';
 import { countsLine, diagnosticLines } from '../text/diagnostics';
@@ -22,13 +22,13 @@ function print(report: CheckReport, format: CheckCall['format']): string {
 }
 
 /** What is found in each file, with the findings that take runs of the simulation. */
-function withLateFindings({ design, findings, files }: CheckedDesign): readonly FileDiagnostics[] {
-  const late = finished(simulationFindings(design, findings));
+function withLateFindings({ design, findings, files }: LoadedDesign): readonly FileDiagnostics[] {
+  const late = runToEnd(simulationFindings(design, findings));
   return late.length === 0 ? files : diagnosticsOf(design.documents, [...findings, ...late]);
 }
 
 /** `hacluster check`: all findings of each file. */
-export function check({ files, format, maxWarnings }: CheckCall, stdin: Uint8Array): Outcome {
+export function check({ files, format, maxWarnings }: CheckCall, stdin: Uint8Array): CommandOutcome {
   const sources = files.map((file) => readSource(file, stdin));
   const report = checkReport(sources.flatMap((source) => withLateFindings(checkSource(source))));
   const tooMany = maxWarnings !== undefined && report.counts.warning > maxWarnings;

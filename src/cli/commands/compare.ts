@@ -5,12 +5,12 @@ import type { ComparedSide, Difference } from '../../interchange/compare';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { importBlocks } from '../../interchange/import';
 import { Unusable, answer, json } from '../call';
-import type { CompareCall, Outcome, Tell } from '../call';
+import type { CompareCall, CommandOutcome, OnProgress } from '../call';
 import { readToRun } from '../design';
 import { readSource, refuseInputAsOutput, standardInput } from '../files';
-import { filesIn, importing, isInput, readInputs } from '../inputs';
+import { designFilesIn, importing, isInput, readInputs } from '../inputs';
 import { notRun } from '../not-run';
-import { finish } from '../progress';
+import { runWithProgress } from '../progress';
 import { compareText } from '../text/compare';
 
 /** A design with such an error can be compared: the value is missing on one side. */
@@ -40,7 +40,7 @@ function byFault(
 }
 
 /** `hacluster compare`: the settings that differ, the node failures that end differently because of them, and a script that fixes the settings. */
-export function compare(call: CompareCall, stdin: Uint8Array, tell: Tell): Outcome {
+export function compare(call: CompareCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   if (call.files.every((name) => name === standardInput))
     throw new Unusable('standard input can be only one of the two designs. Name a file for the other one.');
   const sides: ComparedSide[] = [];
@@ -48,7 +48,7 @@ export function compare(call: CompareCall, stdin: Uint8Array, tell: Tell): Outco
     if (name !== standardInput && isInput(name)) {
       const options = { cluster: call.cluster, hosts: undefined };
       sides.push(importedSide(importing(importBlocks, readInputs([name], stdin), options)));
-      refuseInputAsOutput(call.output, filesIn(name));
+      refuseInputAsOutput(call.output, designFilesIn(name));
       continue;
     }
     const { design, errors } = readToRun(readSource(name, stdin));
@@ -66,7 +66,7 @@ export function compare(call: CompareCall, stdin: Uint8Array, tell: Tell): Outco
   if (!a || !b || others.length > 0) throw new Unusable('compare needs two designs: name two files or folders.');
   const comparison = compareSettings(a, b);
   const isSame = comparison.differences.every(({ verdict }) => verdict === 'unknown');
-  const write = (content: string): Outcome =>
+  const write = (content: string): CommandOutcome =>
     call.output === undefined
       ? answer(content, isSame)
       : { ...answer('', isSame), writes: [{ file: call.output, bytes: new TextEncoder().encode(content) }] };
@@ -76,7 +76,7 @@ export function compare(call: CompareCall, stdin: Uint8Array, tell: Tell): Outco
   const [failuresOfA = [], failuresOfB = []] =
     incomplete.length > 0
       ? []
-      : clusters.map((cluster) => finish(nodeFailures(cluster), 'node failures simulated', tell));
+      : clusters.map((cluster) => runWithProgress(nodeFailures(cluster), 'node failures simulated', onProgress));
   const consequences = consequencesOf(failuresOfA, failuresOfB);
   if (call.format === 'text') return write(compareText(call.files, [a, b], comparison, consequences, incomplete));
   const report = {

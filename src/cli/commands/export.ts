@@ -2,15 +2,15 @@ import { designToJson } from '../../interchange/export/design';
 import { buildScript } from '../../interchange/export/powershell/script';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { answer, json } from '../call';
-import type { ExportCall, Outcome, Tell } from '../call';
+import type { ExportCall, CommandOutcome, OnProgress } from '../call';
 import { checkSource, errorsBeforeRun } from '../design';
-import type { CheckedDesign } from '../design';
+import type { LoadedDesign } from '../design';
 import { readSource, refuseInputAsOutput } from '../files';
 import { notRun } from '../not-run';
 import { reportText } from './report';
 
 /** Errors that make the meaning of a design unclear. Missing values are left out of the export. */
-function errorsBeforeExport(checked: CheckedDesign): readonly Diagnostic[] {
+function errorsBeforeExport(checked: LoadedDesign): readonly Diagnostic[] {
   const errors = errorsBeforeRun(checked);
   if (checked.design.cluster.settings === undefined) return errors;
   return errors.filter(({ code }) => code !== 'language/missing-attribute');
@@ -22,17 +22,21 @@ interface Exported {
   readonly stderr?: string;
 }
 
-async function contentOf(checked: CheckedDesign, to: ExportCall['to'], tell: Tell): Promise<Exported> {
+async function contentOf(checked: LoadedDesign, to: ExportCall['to'], onProgress: OnProgress): Promise<Exported> {
   if (to === 'json') return { content: json(designToJson(checked.design.cluster)) };
   if (to !== 'powershell')
-    return { content: await reportText(checked, to, new Date().toISOString().slice(0, 10), tell) };
+    return { content: await reportText(checked, to, new Date().toISOString().slice(0, 10), onProgress) };
   const { text, missing } = buildScript(checked.design);
   const lines = missing.map((one) => `  - ${one}\n`);
   return { content: text, stderr: lines.length > 0 ? `Not in the script:\n${lines.join('')}` : '' };
 }
 
 /** `hacluster export`: the design in a form that other programs, or people without this one, read. */
-export async function exportCommand({ file, to, output }: ExportCall, stdin: Uint8Array, tell: Tell): Promise<Outcome> {
+export async function exportCommand(
+  { file, to, output }: ExportCall,
+  stdin: Uint8Array,
+  onProgress: OnProgress,
+): Promise<CommandOutcome> {
   const checked = checkSource(readSource(file, stdin));
   const { documents } = checked.design;
   refuseInputAsOutput(
@@ -43,7 +47,7 @@ export async function exportCommand({ file, to, output }: ExportCall, stdin: Uin
   const errors = isReport ? errorsBeforeRun(checked) : errorsBeforeExport(checked);
   if (errors.length > 0)
     return notRun(to === 'json' ? 'json' : 'text', documents[0]?.file ?? file, errors, 'Not exported');
-  const { content, stderr = '' } = await contentOf(checked, to, tell);
+  const { content, stderr = '' } = await contentOf(checked, to, onProgress);
   if (output === undefined)
     return { ...answer(content, true), ...(to === 'powershell' && { isFileText: true }), stderr };
   return { ...answer('', true), stderr, writes: [{ file: output, bytes: new TextEncoder().encode(content) }] };

@@ -2,9 +2,9 @@ import { FILE_HEADERS_ONLY, createTwoFilesPatch } from 'diff';
 import { fixAll } from '../../checks/fix';
 import type { AppliedFix } from '../../checks/fix';
 import { rules } from '../../checks/rules';
-import { listOf, nearest } from '../../model/words';
+import { formatList, nearest } from '../../model/words';
 import { Unusable, answer, json } from '../call';
-import type { FixCall, Outcome } from '../call';
+import type { FixCall, CommandOutcome } from '../call';
 import { binaryErrors, gatherSources } from '../design';
 import { encodeSources, readSource, refuseStandardInput } from '../files';
 import type { SourceFile } from '../files';
@@ -37,13 +37,13 @@ function diffOf({ source, text }: FixedSource): string {
 
 /** Lists the applied fixes before the diff, because programs that apply a diff ignore this part. */
 function textOf(files: readonly FixedSource[], applied: readonly AppliedFix[]): string {
-  if (applied.length === 0) return `Nothing to fix in ${listOf(files.map(({ source }) => source.name))}.\n`;
+  if (applied.length === 0) return `Nothing to fix in ${formatList(files.map(({ source }) => source.name))}.\n`;
   const done = applied.map(({ code, title }) => `${code}: ${title}`);
   return [...done, ...files.filter(({ changed }) => changed).map(diffOf)].join('\n');
 }
 
 /** `hacluster fix`: applies preferred fixes until there are none left, in the file and its includes. Only `--write` changes files. */
-export function fix({ file, rule, write, format }: FixCall, stdin: Uint8Array): Outcome {
+export function fix({ file, rule, write, format }: FixCall, stdin: Uint8Array): CommandOutcome {
   refuseUnknownRule(rule);
   if (write) refuseStandardInput([file], 'fix --write');
   const source = readSource(file, stdin);

@@ -2,7 +2,7 @@ import { createDocument } from '../../language/document';
 import { format as formatDocument } from '../../language/format/format';
 import { countOf } from '../../model/words';
 import { answer, json } from '../call';
-import type { FormatCall, Outcome } from '../call';
+import type { FormatCall, CommandOutcome } from '../call';
 import { binaryErrors } from '../design';
 import { encodeSources, readSource, refuseStandardInput } from '../files';
 import type { SourceFile } from '../files';
@@ -48,7 +48,7 @@ function print(all: readonly Formatted[], { format, mode }: FormatCall): string 
 }
 
 /** `hacluster format`: prints designs in the standard layout, lists those that differ from it, or writes them. */
-export function format(call: FormatCall, stdin: Uint8Array): Outcome {
+export function format(call: FormatCall, stdin: Uint8Array): CommandOutcome {
   const { files, mode } = call;
   if (mode === 'write') refuseStandardInput(files, 'format --write');
   const sources = files.map((file) => readSource(file, stdin));

@@ -17,7 +17,7 @@ import { sceneOf, sourceAtStart, sourceInRun } from '../../server/diagram/source
 import { inlineLayout } from '../../server/layout/inline';
 import { simulate } from '../../simulation/simulate';
 import { answer, json, Unusable } from '../call';
-import type { GraphCall, Outcome } from '../call';
+import type { GraphCall, CommandOutcome } from '../call';
 import { checkSource, errorsBeforeRun } from '../design';
 import { readSource, refuseInputAsOutput } from '../files';
 import { inputOfActions, refuseProblems } from '../scenario';
@@ -90,7 +90,7 @@ async function draw(design: Design, call: GraphCall, source: DiagramSource): Pro
   }
 }
 
-function refused(call: GraphCall, name: string, errors: readonly Diagnostic[]): Outcome {
+function refused(call: GraphCall, name: string, errors: readonly Diagnostic[]): CommandOutcome {
   if (call.format === 'json') return answer(json({ version: 1, view: call.view, errors }), false);
   return answer([...diagnosticLines({ file: name, diagnostics: errors }), ''].join('\n'), false);
 }
@@ -99,7 +99,7 @@ function refused(call: GraphCall, name: string, errors: readonly Diagnostic[]): 
  * `hacluster graph`: a diagram of the design as data or as an image. A design with errors is drawn as far as possible, but `--after` needs one that can
  * be simulated.
  */
-export async function graph(call: GraphCall, stdin: Uint8Array): Promise<Outcome> {
+export async function graph(call: GraphCall, stdin: Uint8Array): Promise<CommandOutcome> {
   if (call.format === 'png' && call.output === undefined) throw new Unusable(needsFile);
   const source = readSource(call.file, stdin);
   const checked = checkSource(source);

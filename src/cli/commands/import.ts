@@ -3,9 +3,9 @@ import type { Imported, Remark } from '../../interchange/import';
 import { writeSize } from '../../language/schema/units';
 import { countOf } from '../../model/words';
 import { answer, json } from '../call';
-import type { ImportCall, Outcome } from '../call';
+import type { ImportCall, CommandOutcome } from '../call';
 import { refuseInputAsOutput, standardInput } from '../files';
-import { filesIn, importing, readInputs } from '../inputs';
+import { designFilesIn, importing, readInputs } from '../inputs';
 import { keepReplaced } from '../replaced';
 
 const headings: readonly (readonly [Remark['kind'], string])[] = [
@@ -45,11 +45,11 @@ function nextStep(output: string, { report }: Imported, hosts: ImportCall['hosts
 }
 
 /** `hacluster import`: a design from what PowerShell or an inventory tool has saved. */
-export function importCommand(call: ImportCall, stdin: Uint8Array): Outcome {
+export function importCommand(call: ImportCall, stdin: Uint8Array): CommandOutcome {
   const files = readInputs(call.files, stdin);
   refuseInputAsOutput(
     call.output,
-    call.files.filter((name) => name !== standardInput).flatMap((name) => filesIn(name)),
+    call.files.filter((name) => name !== standardInput).flatMap((name) => designFilesIn(name)),
   );
   const importWith = (hosts: ImportCall['hosts']): Imported =>
     importing(importFiles, files, { cluster: call.cluster, hosts });

@@ -8,12 +8,12 @@ import { maintenanceChecklist, maintenanceScenario } from '../../interchange/exp
 import { describeObstacles } from '../../presentation/maintenance/sentences';
 import { maintenanceText } from '../../presentation/maintenance/text';
 import { answer, json } from '../call';
-import type { MaintenanceCall, Outcome, Tell } from '../call';
+import type { MaintenanceCall, CommandOutcome, OnProgress } from '../call';
 import { readToRun } from '../design';
 import { readSource } from '../files';
 import { hostNamed } from '../hosts';
 import { notRun } from '../not-run';
-import { finish } from '../progress';
+import { runWithProgress } from '../progress';
 
 function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
   return { vm: machine, to, mode, ms };
@@ -66,14 +66,14 @@ function report(plan: Maintenance): object {
 }
 
 /** The exit status is 1 if the plan is not possible. */
-export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, tell: Tell): Outcome {
+export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
   const format = call.format === 'json' ? 'json' : 'text';
   if (errors.length > 0) return notRun(format, documents[0]?.file ?? call.file, errors);
   for (const name of call.order ?? []) hostNamed(cluster, name);
   const work = planMaintenance(cluster, { order: call.order, update_ms: call.updateTime });
-  const plan = finish(work, 'steps planned and checked', tell);
+  const plan = runWithProgress(work, 'steps planned and checked', onProgress);
   const texts = {
     json: () => json(report(plan)),
     text: () => maintenanceText(cluster, plan),

@@ -5,7 +5,7 @@ import type { Cluster } from '../../model/cluster';
 import type { RunInput } from '../../run/input';
 import { simulate as run } from '../../simulation/simulate';
 import { Unusable, answer, json } from '../call';
-import type { Outcome, SimulateCall } from '../call';
+import type { CommandOutcome, SimulateCall } from '../call';
 import { readToRun } from '../design';
 import { readSource } from '../files';
 import { inputOfActions, inputOfName, refuseProblems } from '../scenario';
@@ -22,14 +22,14 @@ function inputOf({ scenario, at, file }: SimulateCall, cluster: Cluster): RunInp
   return input;
 }
 
-function refused(call: SimulateCall, name: string, input: RunInput, errors: readonly Diagnostic[]): Outcome {
+function refused(call: SimulateCall, name: string, input: RunInput, errors: readonly Diagnostic[]): CommandOutcome {
   if (call.format === 'json') return answer(json({ version: 1, scenario: input.scenario, events: [], errors }), false);
   const lines = [...diagnosticLines({ file: name, diagnostics: errors }), 'Not simulated: fix these errors first.', ''];
   return answer(lines.join('\n'), false);
 }
 
 /** `hacluster simulate`: one run, as a time line or as data. */
-export function simulate(call: SimulateCall, stdin: Uint8Array): Outcome {
+export function simulate(call: SimulateCall, stdin: Uint8Array): CommandOutcome {
   const { scenario, at, format, until, seed, file } = call;
   if (scenario === undefined && at.length === 0)
     throw new Unusable(`simulate needs a scenario or an action. ${usage}.`);

@@ -7,7 +7,7 @@ import type { FileResult, RefusedScenario, TestReport } from '../../interchange/
 import { scenarioResult } from '../../interchange/run-json';
 import type { ScenarioResult } from '../../interchange/run-json';
 import { answer, json, refusal } from '../call';
-import type { Outcome, TestCall } from '../call';
+import type { CommandOutcome, TestCall } from '../call';
 import { readToRun } from '../design';
 import { readSource } from '../files';
 import type { SourceFile } from '../files';
@@ -40,7 +40,7 @@ const printers: Readonly<Record<TestCall['format'], (report: TestReport, times: 
 };
 
 /** One line for all scenarios that could not be run. */
-function sayRefused(refused: readonly RefusedScenario[]): string {
+function reportRefused(refused: readonly RefusedScenario[]): string {
   const all = refused.map(({ name, file, message }) => `scenario '${name}' in ${file} cannot be simulated: ${message}`);
   return all.join(' ');
 }
@@ -49,12 +49,12 @@ function sayRefused(refused: readonly RefusedScenario[]): string {
  * `hacluster test`: runs every scenario of each file and checks its expectations. If a scenario cannot be run, the others still are, and the exit
  * status is that of an invalid call.
  */
-export function test({ files, format }: TestCall, stdin: Uint8Array): Outcome {
+export function test({ files, format }: TestCall, stdin: Uint8Array): CommandOutcome {
   const sources = files.map((file) => readSource(file, stdin));
   const times = new Map<ScenarioResult, number>();
   const report = testReport(sources.map((source) => resultOf(source, times)));
   const isFine = report.failed === 0 && report.files.every(({ errors }) => errors === undefined);
   const told = answer(printers[format](report, times), isFine);
   const refused = report.files.flatMap((file) => file.refused ?? []);
-  return refused.length === 0 ? told : { ...refusal(sayRefused(refused)), stdout: told.stdout };
+  return refused.length === 0 ? told : { ...refusal(reportRefused(refused)), stdout: told.stdout };
 }

@@ -8,11 +8,11 @@ import type { Verification } from '../../analysis/tolerance/verify';
 import { verificationText } from '../../presentation/tolerance/text';
 import { describeMissingSites, formatAction } from '../../presentation/verdict';
 import { answer, json } from '../call';
-import type { Outcome, Tell, VerifyCall } from '../call';
+import type { CommandOutcome, OnProgress, VerifyCall } from '../call';
 import { readToRun } from '../design';
 import { readSource } from '../files';
 import { notRun } from '../not-run';
-import { finish } from '../progress';
+import { runWithProgress } from '../progress';
 import { namedJson, untestedJson } from '../verdict-json';
 
 function verificationJson(
@@ -54,15 +54,15 @@ function verificationJson(
 }
 
 /** `hacluster verify`: lists the combinations of faults that the design does not survive, and the moves that fail. */
-export function verify(call: VerifyCall, stdin: Uint8Array, tell: Tell): Outcome {
+export function verify(call: VerifyCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
   if (errors.length > 0) return notRun(call.format, documents[0]?.file ?? call.file, errors);
   const { kinds, ordered } = call;
   const simulator = new FailureSimulator(cluster);
   const work = verifyDesign(simulator, { failures: call.failures ?? cluster.tolerates, kinds, ordered });
-  const found = finish(work, ordered ? 'sequences checked' : 'combinations checked', tell);
-  const moves = call.moves ? finish(tryMoves(cluster), 'moves tested', tell) : undefined;
+  const found = runWithProgress(work, ordered ? 'sequences checked' : 'combinations checked', onProgress);
+  const moves = call.moves ? runWithProgress(tryMoves(cluster), 'moves tested', onProgress) : undefined;
   const lacksNodes = cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0;
   const isFine =
     !lacksNodes && found.counterexamples.length === 0 && (moves ?? []).every(({ why }) => why === undefined);

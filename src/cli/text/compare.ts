@@ -6,7 +6,7 @@ import type { ComparedSide, Comparison, Difference, ShownValue, Verdict } from '
 import { countOf, someOf } from '../../model/words';
 
 /** Maximum number of lines in a section, and of names in a line. */
-const mostShown = { lines: 50, names: 5 } as const;
+const maxShown = { lines: 50, names: 5 } as const;
 
 function isAsBuilt([a, b]: readonly [ComparedSide, ComparedSide]): boolean {
   return a.snapshot === undefined && b.snapshot !== undefined;
@@ -30,7 +30,7 @@ function changeText({ a, b, verdict }: Difference): string {
 }
 
 function namesText(all: readonly string[]): string {
-  return someOf([...new Set(all)], mostShown.names);
+  return someOf([...new Set(all)], maxShown.names);
 }
 
 /** One line for all elements that differ in the same way. */
@@ -48,9 +48,9 @@ function linesOf(differences: readonly Difference[]): readonly string[] {
     lines.set(key, line);
   }
   const texts = [...lines.values()].map(({ names, say }) => `  ${say(namesText(names))}`);
-  const rest = texts.length - mostShown.lines;
+  const rest = texts.length - maxShown.lines;
   return rest > 0
-    ? [...texts.slice(0, mostShown.lines), `  … and ${countOf(rest, 'line')} more. --format json lists all.`]
+    ? [...texts.slice(0, maxShown.lines), `  … and ${countOf(rest, 'line')} more. --format json lists all.`]
     : texts;
 }
 

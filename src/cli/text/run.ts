@@ -1,9 +1,9 @@
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { Outage, TraceEvent, Run } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
 
 function eventLines(events: readonly TraceEvent[]): readonly string[] {
-  const times = events.map(({ time_ms }) => sayDuration(time_ms));
+  const times = events.map(({ time_ms }) => formatDuration(time_ms));
   const timeWidth = times.reduce((most, time) => Math.max(most, time.length), 0);
   const idWidth = String(events.at(-1)?.id ?? 0).length;
   return events.map(({ id, cause, text }, index) => {
@@ -14,8 +14,8 @@ function eventLines(events: readonly TraceEvent[]): readonly string[] {
 
 function outageLine({ subject, from_ms, to_ms, reason }: Outage): string {
   const name = `${subject.kind.replaceAll('_', ' ')} ${subject.name}${reason ? ', cut off from clients' : ''}`;
-  if (to_ms === null) return `  ${name}: from ${sayDuration(from_ms)} to the end`;
-  return `  ${name}: ${sayDuration(to_ms - from_ms)}, from ${sayDuration(from_ms)} to ${sayDuration(to_ms)}`;
+  if (to_ms === null) return `  ${name}: from ${formatDuration(from_ms)} to the end`;
+  return `  ${name}: ${formatDuration(to_ms - from_ms)}, from ${formatDuration(from_ms)} to ${formatDuration(to_ms)}`;
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {
@@ -31,7 +31,7 @@ export function runText(run: Run): string {
   return [
     input.scenario,
     ...eventLines(events),
-    `${sayDuration(end_ms)}: ${bounded ? 'stopped after too many events' : 'the run ends'}.`,
+    `${formatDuration(end_ms)}: ${bounded ? 'stopped after too many events' : 'the run ends'}.`,
     ...section('Outages:', outages.map(outageLine)),
     ...section(
       'Repeats indefinitely:',

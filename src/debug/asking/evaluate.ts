@@ -2,11 +2,11 @@ import type { Subject } from '../../run/trace';
 import { evaluate } from '../expression/evaluate';
 import { parseExpression } from '../expression/parse';
 import type { Expression } from '../expression/tree';
-import { sayValue } from '../expression/values';
-import type { Value } from '../expression/values';
+import { formatValue } from '../expression/values';
+import type { ExpressionValue } from '../expression/values';
 import { UserProblem } from '../launch';
 import type { Playback } from '../playback';
-import { thingVariable } from '../variables/things';
+import { elementVariable } from '../variables/things';
 import type { Lines } from '../variables/variable';
 
 /** The value of an expression as text, and the rows the user can expand. */
@@ -25,7 +25,7 @@ function isNameOf(expression: Expression, { kind, name }: Subject): boolean {
 }
 
 interface Evaluated {
-  readonly value: Value;
+  readonly value: ExpressionValue;
   readonly expression: Expression;
 }
 
@@ -39,10 +39,10 @@ function evaluated({ recording, step }: Playback, written: string, subject?: Sub
 
 function shown(playback: Playback, { value, expression }: Evaluated): Evaluation {
   const subject = value.kind === 'thing' ? value.subjects[0] : undefined;
-  if (!subject) return { result: sayValue(value), lines: undefined };
+  if (!subject) return { result: formatValue(value), lines: undefined };
   const isName = isNameOf(expression, subject);
-  const { value: summary, children } = thingVariable(playback.recording.observe(playback.step), subject);
-  return { result: isName ? summary : sayValue(value), lines: children };
+  const { value: summary, children } = elementVariable(playback.recording.observe(playback.step), subject);
+  return { result: isName ? summary : formatValue(value), lines: children };
 }
 
 /** Evaluates an expression at the current step. Throws a UserProblem if it is invalid. */
@@ -54,7 +54,7 @@ export function evaluation(playback: Playback, written: string, subject?: Subjec
  * Returns the element whose name is under the pointer in the editor. Throws a UserProblem for anything else, such as
  * keywords, so that no hover appears.
  */
-export function thingAsHovered(playback: Playback, written: string): Evaluation {
+export function hoveredElement(playback: Playback, written: string): Evaluation {
   const found = evaluated(playback, written);
   if (found.value.kind !== 'thing') throw new UserProblem(`The design has no element “${written}”.`);
   return shown(playback, found);

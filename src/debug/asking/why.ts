@@ -1,5 +1,5 @@
-import { sayMoment } from '../../model/duration';
-import { capitalised, sayState } from '../../model/words';
+import { formatTime } from '../../model/duration';
+import { capitalised, formatState } from '../../model/words';
 import type { WhyAnswer } from '../../protocol/sessions';
 import { candidatesOf } from '../../run/placements';
 import { causesOf, decisionIn, eventOf } from '../../run/trace';
@@ -7,8 +7,8 @@ import type { Subject, TraceEvent } from '../../run/trace';
 import { countUpTo } from '../../run/history';
 import { UserProblem } from '../launch';
 import type { Playback } from '../playback';
-import { sayCandidate } from '../variables/step';
-import { summaryOf } from '../variables/things';
+import { describeCandidate } from '../variables/step';
+import { elementSummary } from '../variables/things';
 
 /** The line that the question is about, from 0. */
 export interface Pointed {
@@ -18,15 +18,15 @@ export interface Pointed {
 
 function subjectNamed({ recording }: Playback, name: string): Subject {
   const match = /^\s*(?:([a-z_]+)\s+)?(?:"([^"]+)"|(.+?))\s*$/.exec(name);
-  const plain = recording.things.named(name.trim());
-  const found = plain ?? recording.things.named(match?.[2] ?? match?.[3] ?? '', match?.[1]);
+  const plain = recording.declarations.named(name.trim());
+  const found = plain ?? recording.declarations.named(match?.[2] ?? match?.[3] ?? '', match?.[1]);
   if (!found) throw new UserProblem(`The design has no element “${name}”.`);
   return found.subject;
 }
 
 function subjectAt({ recording }: Playback, { source, line }: Pointed): Subject | undefined {
   const spot = recording.design.spotAt(source, line);
-  return spot && recording.things.at(spot.declaration, spot.offset)?.subject;
+  return spot && recording.declarations.at(spot.declaration, spot.offset)?.subject;
 }
 
 /** Returns the last event up to the current step that changed the subject. */
@@ -40,7 +40,7 @@ function markdown(
   chain: readonly TraceEvent[],
   answer: Pick<WhyAnswer, 'decision' | 'candidates'>,
 ): string {
-  const causes = chain.map(({ time_ms, text }) => `- ${sayMoment(time_ms)}: ${text}`);
+  const causes = chain.map(({ time_ms, text }) => `- ${formatTime(time_ms)}: ${text}`);
   const nodes = answer.candidates.map(({ node, words }) => `- ${node}: ${words}`);
   const decided = answer.decision === null ? [] : ['', `**${answer.decision}**`, '', ...nodes];
   return [`**${head}**`, '', ...causes, ...decided].join('\n');
@@ -57,7 +57,7 @@ export function whyOf(playback: Playback, named: string | undefined, pointed: Po
   const moment = recording.observe(step);
   if (!event) {
     const text = subject
-      ? `${subject.name} has not changed since the start: it is ${summaryOf(moment, subject)}.`
+      ? `${subject.name} has not changed since the start: it is ${elementSummary(moment, subject)}.`
       : 'Nothing has happened yet.';
     return { text, event: null, chain: [], decision: null, candidates: [] };
   }
@@ -66,16 +66,16 @@ export function whyOf(playback: Playback, named: string | undefined, pointed: Po
   const candidates = (decided ? candidatesOf(decided) : []).map((candidate) => ({
     node: candidate.node,
     chosen: candidate.chosen,
-    words: sayCandidate(candidate),
+    words: describeCandidate(candidate),
   }));
   const decision = decided?.text ?? null;
   const head = subject
-    ? `${capitalised(sayState(subject.kind))} ${subject.name} is ${summaryOf(moment, subject)}`
+    ? `${capitalised(formatState(subject.kind))} ${subject.name} is ${elementSummary(moment, subject)}`
     : event.text;
   return {
     text: markdown(head, chain, { decision, candidates }),
     event: event.id,
-    chain: chain.map(({ id, time_ms, text }) => ({ id, when: sayMoment(time_ms), text })),
+    chain: chain.map(({ id, time_ms, text }) => ({ id, when: formatTime(time_ms), text })),
     decision,
     candidates,
   };

@@ -1,13 +1,13 @@
 import { countUpTo } from '../../run/history';
 import type { Recording } from '../recording';
-import { conditionSieve, hitSieve } from './conditions';
-import type { Sieve } from './conditions';
+import { conditionFilter, hitCountFilter } from './conditions';
+import type { StepFilter } from './conditions';
 import { dataPointOf } from './data';
 import { filterOf } from './filters';
 import { watchedAt } from './lines';
 import { logMessageOf } from './log-message';
 import type { LogMessage } from './log-message';
-import { sayWatched, stepsOf } from './watched';
+import { describeWatched, stepsOf } from './watched';
 import type { Watched } from './watched';
 
 /** Settings that every kind of breakpoint can have. */
@@ -68,13 +68,13 @@ function aimOf(recording: Recording, wanted: Wanted): Aimed {
     }
     case 'function': {
       const [, kind, quoted, bare] = functionForm.exec(wanted.name) ?? [];
-      const thing = recording.things.named(quoted ?? bare ?? wanted.name.trim(), kind);
-      if (!thing) return { problem: `The design has no element “${wanted.name}”. Enter a name such as group VM2.` };
-      return atWatched(recording, { kind: 'thing', subject: thing.subject, property: undefined });
+      const element = recording.declarations.named(quoted ?? bare ?? wanted.name.trim(), kind);
+      if (!element) return { problem: `The design has no element “${wanted.name}”. Enter a name such as group VM2.` };
+      return atWatched(recording, { kind: 'thing', subject: element.subject, property: undefined });
     }
     case 'data': {
       const point = dataPointOf(wanted.dataId);
-      if (!point || !recording.things.find(point.subject))
+      if (!point || !recording.declarations.find(point.subject))
         return { problem: 'This element is no longer declared in the design.' };
       return atWatched(recording, { kind: 'thing', ...point });
     }
@@ -97,7 +97,7 @@ const functionForm = /^\s*(?:([a-z_]+)\s+)?(?:"([^"]+)"|([A-Za-z_][A-Za-z0-9_-]*
 function remark(wanted: Wanted, { watched, line, steps }: Aim, left: readonly number[]): string | undefined {
   const moved =
     wanted.kind === 'line' && watched && line !== undefined && line !== wanted.line
-      ? [`Moved to the declaration of ${sayWatched(watched)}.`]
+      ? [`Moved to the declaration of ${describeWatched(watched)}.`]
       : [];
   const never =
     left.length > 0 ? [] : [steps.length > 0 ? 'This run does not reach it again.' : 'It does not change in this run.'];
@@ -121,14 +121,14 @@ export function bind(recording: Recording, wanted: Wanted, id: number): Bound {
   if ('problem' in aim) return unbound(aim.problem);
   const { condition, hitCondition, logMessage } = wanted;
   const subject = aim.watched?.kind === 'thing' ? aim.watched.subject : undefined;
-  const sieves: readonly Sieve[] = [
-    ...(condition === undefined ? [] : [conditionSieve(recording, condition, subject)]),
-    ...(hitCondition === undefined ? [] : [hitSieve(hitCondition)]),
+  const sieves: readonly StepFilter[] = [
+    ...(condition === undefined ? [] : [conditionFilter(recording, condition, subject)]),
+    ...(hitCondition === undefined ? [] : [hitCountFilter(hitCondition)]),
   ];
   let steps = aim.steps;
-  for (const sieve of sieves) {
-    if ('problem' in sieve) return unbound(sieve.problem);
-    steps = sieve(steps);
+  for (const filter of sieves) {
+    if ('problem' in filter) return unbound(filter.problem);
+    steps = filter(steps);
   }
   return {
     id,

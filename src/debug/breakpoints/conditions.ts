@@ -4,13 +4,13 @@ import { parseExpression } from '../expression/parse';
 import type { Recording } from '../recording';
 
 /** Filters the steps at which a breakpoint stops, or contains the error in its condition. */
-export type Sieve = ((steps: readonly number[]) => readonly number[]) | { readonly problem: string };
+export type StepFilter = ((steps: readonly number[]) => readonly number[]) | { readonly problem: string };
 
 /**
  * Parses a condition, which is evaluated on the state after each step. Properties without a name belong to `subject`.
  * Unknown names are reported immediately; otherwise the breakpoint would silently never stop.
  */
-export function conditionSieve(recording: Recording, text: string, subject: Subject | undefined): Sieve {
+export function conditionFilter(recording: Recording, text: string, subject: Subject | undefined): StepFilter {
   const parsed = parseExpression(text);
   if ('problem' in parsed) return parsed;
   const at = (step: number): ReturnType<typeof evaluate> =>
@@ -40,7 +40,7 @@ const counts: Readonly<Record<string, (hit: number, wanted: number) => boolean>>
  * Parses a hit count (`3`, `>= 3`, `% 2`). Hits are counted from the start of the run, so stepping back does not change
  * them.
  */
-export function hitSieve(text: string): Sieve {
+export function hitCountFilter(text: string): StepFilter {
   const match = hitForm.exec(text);
   const holds = match && counts[match[1] ?? '=='];
   if (!holds) return { problem: `“${text}” is not a valid hit count. Enter a number such as 3, >= 3 or % 2.` };

@@ -44,6 +44,6 @@ export function ownerPoint(cluster: Cluster, resource: string): DataPoint | unde
 }
 
 /** Describes a target, for example `owner of VM2`. */
-export function sayPoint({ subject: { name }, property }: DataPoint): string {
+export function describeDataBreakpoint({ subject: { name }, property }: DataPoint): string {
   return property === undefined ? name : `${property} of ${name}`;
 }

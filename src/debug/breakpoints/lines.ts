@@ -33,11 +33,11 @@ function inScenario(design: SimulatedDesign, source: string, line: number): Watc
  * Returns what a breakpoint in a line would watch: a statement of a scenario, the scenario itself, or the element that
  * is declared around the line.
  */
-export function watchedAt({ design, things }: Recording, source: string, line: number): WatchedPlace | undefined {
+export function watchedAt({ design, declarations }: Recording, source: string, line: number): WatchedPlace | undefined {
   const statement = inScenario(design, source, line);
   if (statement) return statement;
   const spot = design.spotAt(source, line);
-  const found = spot && things.at(spot.declaration, spot.offset);
+  const found = spot && declarations.at(spot.declaration, spot.offset);
   if (!found) return undefined;
   return { watched: { kind: 'thing', subject: found.subject, property: undefined }, place: headOf(found) };
 }

@@ -1,7 +1,7 @@
 import type { Subject } from '../../run/trace';
 import { evaluate } from '../expression/evaluate';
 import { parseExpression } from '../expression/parse';
-import { sayValue } from '../expression/values';
+import { formatValue } from '../expression/values';
 import type { Recording } from '../recording';
 
 /** Returns the message of a logpoint at a step. */
@@ -16,6 +16,6 @@ export function logMessageOf(recording: Recording, text: string, subject: Subjec
       const parsed = parseExpression(inner);
       if ('problem' in parsed) return written;
       const result = evaluate(recording.observe(step, subject), parsed.expression);
-      return 'value' in result ? sayValue(result.value) : written;
+      return 'value' in result ? formatValue(result.value) : written;
     });
 }

@@ -47,12 +47,12 @@ export function stepsOf(recording: Recording, watched: Watched): readonly number
 }
 
 /** Describes what is watched, for messages. */
-export function sayWatched(watched: Watched): string {
+export function describeWatched(watched: Watched): string {
   switch (watched.kind) {
     case 'thing': {
       const { kind, name } = watched.subject;
-      const thing = `${kind.replaceAll('_', ' ')} ${name}`;
-      return watched.property === undefined ? thing : `the ${watched.property} of ${thing}`;
+      const element = `${kind.replaceAll('_', ' ')} ${name}`;
+      return watched.property === undefined ? element : `the ${watched.property} of ${element}`;
     }
     case 'action':
       return 'this action';

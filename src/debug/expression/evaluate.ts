@@ -1,26 +1,26 @@
 import { nearest } from '../../model/words';
 import type { Subject } from '../../run/trace';
 import { kindOf } from './kinds';
-import type { ObservedMoment } from './moment';
-import { propertyNames, propertyOf } from './properties';
-import type { Comparison, Expression } from './tree';
-import { textOf, textValue } from './values';
-import type { Value } from './values';
+import type { ObservedStep } from './moment';
+import { expressionProperties, expressionPropertyOf } from './properties';
+import type { ComparisonOperator, Expression } from './tree';
+import { valueText, textValue } from './values';
+import type { ExpressionValue } from './values';
 import { isStateWord } from './words';
 
 /** The value of an expression, or an error message. */
-export type Evaluated = { readonly value: Value } | { readonly problem: string };
+export type Evaluated = { readonly value: ExpressionValue } | { readonly problem: string };
 
 function boolean(value: boolean): Evaluated {
   return { value: { kind: 'boolean', value } };
 }
 
-function clusterItself({ cluster }: ObservedMoment): Value {
+function clusterItself({ cluster }: ObservedStep): ExpressionValue {
   return { kind: 'thing', subjects: [{ kind: 'cluster', name: cluster.name }] };
 }
 
 /** Names with the same meaning in every design. */
-const constants: Readonly<Record<string, (moment: ObservedMoment) => Value>> = {
+const constants: Readonly<Record<string, (moment: ObservedStep) => ExpressionValue>> = {
   true: () => ({ kind: 'boolean', value: true }),
   false: () => ({ kind: 'boolean', value: false }),
   none: () => ({ kind: 'none' }),
@@ -28,9 +28,9 @@ const constants: Readonly<Record<string, (moment: ObservedMoment) => Value>> = {
   cluster: clusterItself,
 };
 
-function thingNamed(moment: ObservedMoment, name: string, of: string | undefined): Value | undefined {
-  const { cluster, things } = moment;
-  const found = things.allNamed(name, of).map(({ subject }) => subject);
+function elementNamed(moment: ObservedStep, name: string, of: string | undefined): ExpressionValue | undefined {
+  const { cluster, declarations } = moment;
+  const found = declarations.allNamed(name, of).map(({ subject }) => subject);
   if (found.length > 0) return { kind: 'thing', subjects: found };
   const isCluster = (of === undefined || of === 'cluster') && name.toLowerCase() === cluster.name.toLowerCase();
   return isCluster ? clusterItself(moment) : undefined;
@@ -38,53 +38,55 @@ function thingNamed(moment: ObservedMoment, name: string, of: string | undefined
 
 type Name = Extract<Expression, { readonly kind: 'name' }>;
 
-function nameValue(moment: ObservedMoment, { of, name, quoted }: Name): Evaluated {
-  const { subject, things } = moment;
+function nameValue(moment: ObservedStep, { of, name, quoted }: Name): Evaluated {
+  const { subject, declarations } = moment;
   if (of === undefined && !quoted) {
-    const own = subject && propertyOf(moment, subject, name);
+    const own = subject && expressionPropertyOf(moment, subject, name);
     if (own) return { value: own };
     if (Object.hasOwn(constants, name)) return { value: constants[name]?.(moment) ?? { kind: 'none' } };
   }
-  const found = thingNamed(moment, name, of);
+  const found = elementNamed(moment, name, of);
   if (found) return { value: found };
   if (of === undefined && (quoted || isStateWord(name))) return { value: textValue(name) };
   const kind = of === undefined ? 'element' : (kindOf(of) ?? of).replaceAll('_', ' ');
-  const like = nearest(name, things.names);
+  const like = nearest(name, declarations.names);
   const hint = like === undefined ? '' : ` Did you mean “${like}”?`;
   return { problem: `The design has no ${kind} “${name}”.${hint}` };
 }
 
-function propertyValue(moment: ObservedMoment, subjects: readonly Subject[], property: string): Evaluated {
-  let first: Value | undefined;
+function propertyValue(moment: ObservedStep, subjects: readonly Subject[], property: string): Evaluated {
+  let first: ExpressionValue | undefined;
   for (const subject of subjects) {
-    const value = propertyOf(moment, subject, property);
+    const value = expressionPropertyOf(moment, subject, property);
     if (value && value.kind !== 'none') return { value };
     first ??= value;
   }
   if (first) return { value: first };
-  const names = new Set(subjects.flatMap(({ kind }) => propertyNames(kind)));
+  const names = new Set(subjects.flatMap(({ kind }) => expressionProperties(kind)));
   return {
     problem: `“${property}” is not a property of ${subjects[0]?.name ?? 'this'}. Use one of ${[...names].join(', ')}.`,
   };
 }
 
 /** Converts a value to true or false. Missing values, `false` and 0 are false. */
-export function isTrue(value: Value): boolean {
+export function isTrue(value: ExpressionValue): boolean {
   if (value.kind === 'boolean') return value.value;
   if (value.kind === 'number') return value.value !== 0;
-  return textOf(value) !== '';
+  return valueText(value) !== '';
 }
 
-const orders: Readonly<Record<Exclude<Comparison, '==' | '!='>, (difference: number) => boolean>> = {
+const orders: Readonly<Record<Exclude<ComparisonOperator, '==' | '!='>, (difference: number) => boolean>> = {
   '<': (difference) => difference < 0,
   '<=': (difference) => difference <= 0,
   '>': (difference) => difference > 0,
   '>=': (difference) => difference >= 0,
 };
 
-function compare(sign: Comparison, left: Value, right: Value): Evaluated {
+function compare(sign: ComparisonOperator, left: ExpressionValue, right: ExpressionValue): Evaluated {
   const equal =
-    left.kind === 'number' && right.kind === 'number' ? left.value === right.value : textOf(left) === textOf(right);
+    left.kind === 'number' && right.kind === 'number'
+      ? left.value === right.value
+      : valueText(left) === valueText(right);
   if (sign === '==' || sign === '!=') return boolean(equal === (sign === '=='));
   if (left.kind !== 'number' || right.kind !== 'number')
     return { problem: `“${sign}” compares only numbers, sizes and times. Use == or != for names and states.` };
@@ -94,7 +96,7 @@ function compare(sign: Comparison, left: Value, right: Value): Evaluated {
 }
 
 /** Evaluates an expression at a step. Never throws. Only reads the states that the expression refers to. */
-export function evaluate(moment: ObservedMoment, expression: Expression): Evaluated {
+export function evaluate(moment: ObservedStep, expression: Expression): Evaluated {
   switch (expression.kind) {
     case 'name':
       return nameValue(moment, expression);

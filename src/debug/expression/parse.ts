@@ -2,9 +2,9 @@ import { bytesOf, millisecondsOf } from '../../language/schema/units';
 import { kindOf } from './kinds';
 import { tokensOf } from './tokens';
 import type { ExpressionToken } from './tokens';
-import type { Comparison, Expression, Parsed } from './tree';
+import type { ComparisonOperator, Expression, ParsedExpression } from './tree';
 
-const comparisons: Readonly<Record<string, Comparison>> = {
+const comparisons: Readonly<Record<string, ComparisonOperator>> = {
   '==': '==',
   '=': '==',
   '!=': '!=',
@@ -137,7 +137,7 @@ function readName(reader: Reader, text: string): Expression {
 }
 
 /** Parses an expression of the Watch view, the debug console or a breakpoint condition. Never throws. */
-export function parseExpression(text: string): Parsed {
+export function parseExpression(text: string): ParsedExpression {
   const cannot = `“${text.trim()}” cannot be read`;
   const tokens = tokensOf(text);
   if ('bad' in tokens) {

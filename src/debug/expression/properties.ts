@@ -2,9 +2,9 @@ import { findGroup } from '../../model/guest-clusters';
 import { bytesPerMb, machineMb, nodeMb } from '../../model/memory';
 import type { StateProperty, StateValue, Subject, SubjectKind } from '../../run/trace';
 import { freeMbOf } from './memory';
-import type { ObservedMoment } from './moment';
+import type { ObservedStep } from './moment';
 import { memoryValue, textValue } from './values';
-import type { Value } from './values';
+import type { ExpressionValue } from './values';
 
 /** The properties in the state of a run, by kind of element, in display order. */
 export const stateProperties: Readonly<Record<SubjectKind, readonly StateProperty[]>> = {
@@ -24,9 +24,9 @@ export const stateProperties: Readonly<Record<SubjectKind, readonly StatePropert
   rack: ['state'],
 };
 
-type Derived = (moment: ObservedMoment, subject: Subject) => Value | undefined;
+type Derived = (moment: ObservedStep, subject: Subject) => ExpressionValue | undefined;
 
-function groupOf({ cluster }: ObservedMoment, name: string): string | undefined {
+function groupOf({ cluster }: ObservedStep, name: string): string | undefined {
   return findGroup(cluster, cluster.resources.get(name.toLowerCase())?.group)?.name;
 }
 
@@ -64,16 +64,16 @@ const derived: Readonly<Partial<Record<SubjectKind, Readonly<Record<string, Deri
 };
 
 /** Converts a value of the state. The name of a node becomes the node itself. */
-function valueOf({ things }: ObservedMoment, value: StateValue): Value {
+function valueOf({ declarations }: ObservedStep, value: StateValue): ExpressionValue {
   if (value === null) return { kind: 'none' };
   if (typeof value === 'number') return { kind: 'number', value, unit: undefined };
   if (typeof value === 'boolean') return { kind: 'boolean', value };
-  const node = things.named(value, 'node');
+  const node = declarations.named(value, 'node');
   return node ? { kind: 'thing', subjects: [node.subject] } : textValue(value);
 }
 
 /** Returns the names of all properties of a kind. */
-export function propertyNames(kind: SubjectKind): readonly string[] {
+export function expressionProperties(kind: SubjectKind): readonly string[] {
   return [...stateProperties[kind], ...Object.keys(derived[kind] ?? {}), 'name'];
 }
 
@@ -83,7 +83,11 @@ export function isStateProperty(kind: SubjectKind, word: string): word is StateP
 }
 
 /** Returns the value of a property, or undefined if elements of this kind do not have it. */
-export function propertyOf(moment: ObservedMoment, subject: Subject, property: string): Value | undefined {
+export function expressionPropertyOf(
+  moment: ObservedStep,
+  subject: Subject,
+  property: string,
+): ExpressionValue | undefined {
   const { kind, name, cluster } = subject;
   const own = derived[kind];
   if (own && Object.hasOwn(own, property)) return own[property]?.(moment, subject) ?? { kind: 'none' };
@@ -93,7 +97,7 @@ export function propertyOf(moment: ObservedMoment, subject: Subject, property: s
   return property === 'owner' || property === 'on' ? valueOf(moment, value) : plain(value);
 }
 
-function plain(value: StateValue): Value {
+function plain(value: StateValue): ExpressionValue {
   if (value === null) return { kind: 'none' };
   if (typeof value === 'number') return { kind: 'number', value, unit: undefined };
   return typeof value === 'boolean' ? { kind: 'boolean', value } : textValue(value);

@@ -13,11 +13,11 @@ const otherStates = [
 ] as const;
 
 /** States that can be used in expressions without quotation marks. */
-export const stateWords: readonly string[] = [
+export const expressionStates: readonly string[] = [
   ...new Set([...expectedStates, ...otherStates, 'anti_affinity_conflict']),
 ];
 
-const known: ReadonlySet<string> = new Set(stateWords);
+const known: ReadonlySet<string> = new Set(expressionStates);
 
 /** Checks whether a word is a state. */
 export function isStateWord(word: string): boolean {

@@ -2,36 +2,36 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import { eventOf } from '../../run/trace';
 import { isAction } from '../asking/actions';
 import { completionsOf } from '../asking/complete';
-import type { Completion } from '../asking/complete';
-import { evaluation, thingAsHovered } from '../asking/evaluate';
+import type { ReplCompletion } from '../asking/complete';
+import { evaluation, hoveredElement } from '../asking/evaluate';
 import { whyOf } from '../asking/why';
 import { UserProblem } from '../launch';
 import { numberIn, offer, textIn } from '../wire';
-import type { Fields } from '../wire';
-import type { Desk, Handlers, Reply } from './answer';
+import type { RequestFields } from '../wire';
+import type { RequestContext, Handlers, DebugReply } from './answer';
 
-const sorts: Readonly<Record<Completion['sort'], DebugProtocol.CompletionItemType>> = {
+const sorts: Readonly<Record<ReplCompletion['sort'], DebugProtocol.CompletionItemType>> = {
   word: 'keyword',
   thing: 'reference',
   property: 'property',
 };
 
-function inject({ player }: Desk, action: string, reply: Reply, bodyOf: (text: string) => object): void {
+function inject({ player }: RequestContext, action: string, reply: DebugReply, bodyOf: (text: string) => object): void {
   player.inject(action, (answer) => {
     reply(() => ({ body: bodyOf(answer()) }));
   });
 }
 
-function evaluate(desk: Desk, fields: Fields, reply: Reply): void {
-  const { player, offered } = desk;
+function evaluate(context: RequestContext, fields: RequestFields, reply: DebugReply): void {
+  const { player, offered } = context;
   const written = textIn(fields, 'expression') ?? '';
   if (fields['context'] === 'repl' && isAction(written)) {
-    inject(desk, written, reply, (result) => ({ result, variablesReference: 0 }));
+    inject(context, written, reply, (result) => ({ result, variablesReference: 0 }));
     return;
   }
   if (fields['context'] === 'hover') {
     reply(() => {
-      const { result, lines } = thingAsHovered(player.playing(), written);
+      const { result, lines } = hoveredElement(player.playing(), written);
       return { body: { result, ...offer(offered, lines) } };
     });
     return;
@@ -46,21 +46,21 @@ function evaluate(desk: Desk, fields: Fields, reply: Reply): void {
 }
 
 /** Returns the line in the debug console up to the cursor. Columns count from 1. */
-function lineIn(fields: Fields): string {
+function lineIn(fields: RequestFields): string {
   const text = textIn(fields, 'text') ?? '';
   const line = text.split('\n')[Math.max(0, numberIn(fields, 'line') - 1)] ?? text;
   return line.slice(0, Math.max(0, numberIn(fields, 'column') - 1));
 }
 
 /** Handles requests about a run: evaluate expressions, explain states, and add actions. */
-export function askingHandlers(desk: Desk): Handlers {
-  const { player } = desk;
+export function replHandlers(context: RequestContext): Handlers {
+  const { player } = context;
   return {
     atOnce: {
       completions: (fields) => {
-        const { design, things } = player.playing().recording;
+        const { design, declarations } = player.playing().recording;
         const line = lineIn(fields);
-        const { start, items } = completionsOf(design.cluster, things, line);
+        const { start, items } = completionsOf(design.cluster, declarations, line);
         const targets = items.map(({ text, sort }): DebugProtocol.CompletionItem => {
           return { label: text, text, type: sorts[sort], start: start + 1, length: line.length - start };
         });
@@ -75,12 +75,12 @@ export function askingHandlers(desk: Desk): Handlers {
     },
     inTime: {
       evaluate: (fields, reply) => {
-        evaluate(desk, fields, reply);
+        evaluate(context, fields, reply);
       },
       inject: (fields, reply) => {
         const action = textIn(fields, 'action');
         if (action === undefined) throw new UserProblem('Enter an action, such as “fail node HostB”.');
-        inject(desk, action, reply, (text) => ({ text }));
+        inject(context, action, reply, (text) => ({ text }));
       },
     },
   };

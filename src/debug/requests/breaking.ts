@@ -1,6 +1,6 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { Bound, Wanted } from '../breakpoints/bound';
-import { dataIdOf, ownerPoint, sayPoint } from '../breakpoints/data';
+import { dataIdOf, ownerPoint, describeDataBreakpoint } from '../breakpoints/data';
 import type { DataPoint } from '../breakpoints/data';
 import { breakpointLines } from '../breakpoints/lines';
 import { parseExpression } from '../expression/parse';
@@ -9,35 +9,35 @@ import { UserProblem } from '../launch';
 import type { Recording } from '../recording';
 import { breakpointFor, listIn, numberIn, refinementIn, sourceIn, textIn } from '../wire';
 import { noLines } from '../variables/variable';
-import type { Fields } from '../wire';
-import type { Answer, Desk, Handlers } from './answer';
+import type { RequestFields } from '../wire';
+import type { DebugAnswer, RequestContext, Handlers } from './answer';
 
-function bodyOf(bound: readonly Bound[]): Answer {
+function bodyOf(bound: readonly Bound[]): DebugAnswer {
   return { body: { breakpoints: bound.map(breakpointFor) } };
 }
 
 /** Returns the target of a data breakpoint for a watched expression such as `VM2.owner`. */
-function pointNamed({ things, design }: Recording, text: string): DataPoint | undefined {
+function pointNamed({ declarations, design }: Recording, text: string): DataPoint | undefined {
   const parsed = parseExpression(text);
   if ('problem' in parsed) return undefined;
   const { expression } = parsed;
   const { of, property } = expression.kind === 'property' ? expression : { of: expression, property: undefined };
   if (of.kind !== 'name') return undefined;
-  for (const { subject } of things.allNamed(of.name, of.of)) {
+  for (const { subject } of declarations.allNamed(of.name, of.of)) {
     if (property === undefined || isStateProperty(subject.kind, property)) return { subject, property };
     if (property === 'owner' && subject.kind === 'resource') return ownerPoint(design.cluster, subject.name);
   }
   return undefined;
 }
 
-function pointIn({ player, offered }: Desk, fields: Fields): DataPoint | undefined {
+function pointIn({ player, offered }: RequestContext, fields: RequestFields): DataPoint | undefined {
   const name = textIn(fields, 'name') ?? '';
   const lines = offered.get(numberIn(fields, 'variablesReference'), noLines);
   const listed = lines.list(0, undefined).find((variable) => variable.name === name);
   return listed?.point ?? (listed ? undefined : pointNamed(player.playing().recording, name));
 }
 
-function filtersIn(fields: Fields): readonly Wanted[] {
+function filtersIn(fields: RequestFields): readonly Wanted[] {
   const given = fields['filters'];
   const plain = (Array.isArray(given) ? given : []).filter((one): one is string => typeof one === 'string');
   const none = refinementIn({});
@@ -50,9 +50,10 @@ function filtersIn(fields: Fields): readonly Wanted[] {
 }
 
 /** Handles the requests that set breakpoints. */
-export function breakingHandlers(desk: Desk): Handlers {
-  const { player } = desk;
-  const set = (group: string, wanted: readonly Wanted[]): Answer => bodyOf(player.breakpoints().set(group, wanted));
+export function breakingHandlers(context: RequestContext): Handlers {
+  const { player } = context;
+  const set = (group: string, wanted: readonly Wanted[]): DebugAnswer =>
+    bodyOf(player.breakpoints().set(group, wanted));
   return {
     atOnce: {
       setBreakpoints: (fields) => {
@@ -76,20 +77,20 @@ export function breakingHandlers(desk: Desk): Handlers {
       },
       setExceptionBreakpoints: (fields) => set('filters', filtersIn(fields)),
       dataBreakpointInfo: (fields) => {
-        const point = pointIn(desk, fields);
+        const point = pointIn(context, fields);
         if (!point) return { body: { dataId: null, description: 'This value does not change in a simulation.' } };
         const body = {
           dataId: dataIdOf(point),
-          description: sayPoint(point),
+          description: describeDataBreakpoint(point),
           accessTypes: ['write'],
           canPersist: true,
         };
         return { body };
       },
       exceptionInfo: () => {
-        const { standstill } = player;
-        if (standstill?.reason !== 'exception') throw new UserProblem('The simulation is not paused at a problem.');
-        const text = standstill.text ?? '';
+        const { standstill: stopInfo } = player;
+        if (stopInfo?.reason !== 'exception') throw new UserProblem('The simulation is not paused at a problem.');
+        const text = stopInfo.text ?? '';
         const [exceptionId = ''] = text.split(': ');
         const body: DebugProtocol.ExceptionInfoResponse['body'] = {
           exceptionId,

@@ -2,7 +2,7 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import { clusterThread } from '../../protocol/sessions';
 import { filters } from '../breakpoints/filters';
 import { textIn } from '../wire';
-import type { Desk, Handlers } from './answer';
+import type { RequestContext, Handlers } from './answer';
 
 const capabilities: DebugProtocol.Capabilities = {
   supportsConfigurationDoneRequest: true,
@@ -33,12 +33,12 @@ const capabilities: DebugProtocol.Capabilities = {
 };
 
 /** Handles the requests that start, restart and end a session. */
-export function lifeHandlers(desk: Desk): Handlers {
-  const { player, end } = desk;
+export function lifeHandlers(context: RequestContext): Handlers {
+  const { player, end } = context;
   return {
     atOnce: {
       initialize: (fields) => {
-        desk.initialize(fields);
+        context.initialize(fields);
         return { body: capabilities };
       },
       configurationDone: () => ({

@@ -1,17 +1,17 @@
 import { isRecord } from '../../protocol/parse';
 import { UserProblem } from '../launch';
-import type { Desk, Reply } from './answer';
-import { askingHandlers } from './asking';
+import type { RequestContext, DebugReply } from './answer';
+import { replHandlers } from './asking';
 import { breakingHandlers } from './breaking';
 import { lifeHandlers } from './life';
 import { movingHandlers } from './moving';
 import { showingHandlers } from './showing';
 
-const families = [lifeHandlers, movingHandlers, breakingHandlers, showingHandlers, askingHandlers] as const;
+const families = [lifeHandlers, movingHandlers, breakingHandlers, showingHandlers, replHandlers] as const;
 
 /** Creates the function that answers all requests. Errors contain the message for the user. */
-export function createAnswers(desk: Desk): (command: string, given: unknown, reply: Reply) => void {
-  const all = families.map((family) => family(desk));
+export function createAnswers(context: RequestContext): (command: string, given: unknown, reply: DebugReply) => void {
+  const all = families.map((family) => family(context));
   const atOnce = new Map(all.flatMap((handlers) => Object.entries(handlers.atOnce ?? {})));
   const inTime = new Map(all.flatMap((handlers) => Object.entries(handlers.inTime ?? {})));
   return (command, given, reply) => {

@@ -4,10 +4,10 @@ import type { TraceEvent } from '../../run/trace';
 import { scopesOf } from '../variables/scopes';
 import { noLines } from '../variables/variable';
 import { frameOf, numberIn, offer, page, variableFor } from '../wire';
-import type { Desk, Handlers } from './answer';
+import type { RequestContext, Handlers } from './answer';
 
 /** Handles the requests for the views of the debugger: call stack and variables. */
-export function showingHandlers({ player, offered }: Desk): Handlers {
+export function showingHandlers({ player, offered }: RequestContext): Handlers {
   return {
     atOnce: {
       stackTrace: (fields) => {

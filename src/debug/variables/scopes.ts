@@ -1,12 +1,12 @@
-import { capitalised, sayState } from '../../model/words';
+import { capitalised, formatState } from '../../model/words';
 import type { Subject, SubjectKind, TraceEvent } from '../../run/trace';
 import { groupAt } from '../at-hand';
-import type { ObservedMoment } from '../expression/moment';
+import type { ObservedStep } from '../expression/moment';
 import type { Recording } from '../recording';
 import { pendingLines } from './pending';
 import { stepLines } from './step';
-import { propertyVariables, thingVariable } from './things';
-import { fewLines, linesOf, noLines } from './variable';
+import { propertyVariables, elementVariable } from './things';
+import { fewLines, variableLines, noLines } from './variable';
 import type { Variable, VariableScope } from './variable';
 
 interface Named {
@@ -14,31 +14,28 @@ interface Named {
 }
 
 /** The lists of elements in the *Cluster* section. Empty lists are not shown. */
-const lists: readonly (readonly [
-  title: string,
-  kind: SubjectKind,
-  all: (moment: ObservedMoment) => readonly Named[],
-])[] = [
-  ['Nodes', 'node', ({ cluster }) => cluster.nodes.all],
-  ['Groups', 'group', ({ cluster }) => cluster.groups.all],
-  ['Disks', 'disk', ({ cluster }) => cluster.disks.all],
-  ['Storages', 'storage', ({ cluster }) => cluster.storages.all],
-  ['Networks', 'network', ({ cluster }) => cluster.networks.all],
-  ['Workloads', 'workload', ({ cluster }) => cluster.workloads.all],
-  ['Guest clusters', 'guest_cluster', ({ cluster }) => cluster.guestClusters.all],
-  ['NLB clusters', 'nlb_cluster', ({ cluster }) => cluster.nlbClusters.all],
-];
+const lists: readonly (readonly [title: string, kind: SubjectKind, all: (moment: ObservedStep) => readonly Named[]])[] =
+  [
+    ['Nodes', 'node', ({ cluster }) => cluster.nodes.all],
+    ['Groups', 'group', ({ cluster }) => cluster.groups.all],
+    ['Disks', 'disk', ({ cluster }) => cluster.disks.all],
+    ['Storages', 'storage', ({ cluster }) => cluster.storages.all],
+    ['Networks', 'network', ({ cluster }) => cluster.networks.all],
+    ['Workloads', 'workload', ({ cluster }) => cluster.workloads.all],
+    ['Guest clusters', 'guest_cluster', ({ cluster }) => cluster.guestClusters.all],
+    ['NLB clusters', 'nlb_cluster', ({ cluster }) => cluster.nlbClusters.all],
+  ];
 
-function clusterVariables(moment: ObservedMoment): readonly Variable[] {
+function clusterVariables(moment: ObservedStep): readonly Variable[] {
   return lists.flatMap(([name, kind, allOf]) => {
     const all = allOf(moment);
     if (all.length === 0) return [];
-    const children = linesOf(all, (one) => thingVariable(moment, { kind, name: one.name }));
+    const children = variableLines(all, (one) => elementVariable(moment, { kind, name: one.name }));
     return [{ name, value: String(all.length), children }];
   });
 }
 
-function votesOf(moment: ObservedMoment): readonly Variable[] {
+function votesOf(moment: ObservedStep): readonly Variable[] {
   const { cluster, state } = moment;
   const witness = cluster.quorum?.values.witness?.text;
   const voters: readonly Subject[] = [
@@ -58,7 +55,7 @@ function votesOf(moment: ObservedMoment): readonly Variable[] {
 
 /** Returns the node on which an event happens: the node in the event, or else the owner of the group. */
 function nodeAt(
-  { cluster, state }: ObservedMoment,
+  { cluster, state }: ObservedStep,
   { node, subject }: TraceEvent,
   group: Subject | undefined,
 ): Subject | undefined {
@@ -69,7 +66,7 @@ function nodeAt(
 }
 
 /** Returns a section for the subject of an event, its group and its node, without duplicates. */
-function sectionsOfEvent(moment: ObservedMoment, event: TraceEvent): readonly VariableScope[] {
+function sectionsOfEvent(moment: ObservedStep, event: TraceEvent): readonly VariableScope[] {
   const { subject } = event;
   const group = groupAt(moment.cluster, subject);
   const known = [subject, group, nodeAt(moment, event, group)].filter((one) => one !== undefined);
@@ -77,8 +74,8 @@ function sectionsOfEvent(moment: ObservedMoment, event: TraceEvent): readonly Va
   return known
     .filter((one) => byKind.get(one.kind) === one)
     .map((one) => {
-      const { children } = thingVariable(moment, one);
-      return { name: `${capitalised(sayState(one.kind))} ${one.name}`, lines: children ?? noLines };
+      const { children } = elementVariable(moment, one);
+      return { name: `${capitalised(formatState(one.kind))} ${one.name}`, lines: children ?? noLines };
     });
 }
 

@@ -26,10 +26,10 @@ export interface VariableScope {
 }
 
 /** Creates a list with one row for each item. Rows are created when they are shown. */
-export function linesOf<T>(things: readonly T[], make: (thing: T) => Variable): Lines {
+export function variableLines<T>(declarations: readonly T[], make: (element: T) => Variable): Lines {
   return {
-    count: things.length,
-    list: (start, count) => things.slice(start, count === undefined ? undefined : start + count).map(make),
+    count: declarations.length,
+    list: (start, count) => declarations.slice(start, count === undefined ? undefined : start + count).map(make),
   };
 }
 

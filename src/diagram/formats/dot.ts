@@ -2,12 +2,14 @@ import type { Scene, SceneEdge, SceneNode } from './scene/scene';
 import { shortNames } from './mermaid';
 
 /** Quotes a string of the DOT language, in which only quotes and backslashes have a special meaning. */
-function quoted(text: string): string {
+function dotString(text: string): string {
   return `"${text.replace(/[\r\n]+/g, ' ').replace(/["\\]/g, '\\$&')}"`;
 }
 
 function label({ kind, label: name, detail }: SceneNode): string {
-  return kind === 'gate' || detail === '' ? quoted(name) : quoted(name).slice(0, -1) + '\\n' + quoted(detail).slice(1);
+  return kind === 'gate' || detail === ''
+    ? dotString(name)
+    : dotString(name).slice(0, -1) + '\\n' + dotString(detail).slice(1);
 }
 
 const styles: Readonly<Partial<Record<SceneEdge['kind'], string>>> = {
@@ -48,5 +50,5 @@ export function toDot(scene: Scene): string {
     const style = missing ? ' [style=dotted, color=red, label="missing"]' : (styles[kind] ?? '');
     return [`  ${ends[0] ?? ''} -> ${ends[1] ?? ''}${style};`];
   });
-  return [`digraph ${quoted(scene.title)} {`, '  rankdir=LR;', ...nodes, ...edges, '}', ''].join('\n');
+  return [`digraph ${dotString(scene.title)} {`, '  rankdir=LR;', ...nodes, ...edges, '}', ''].join('\n');
 }

@@ -6,7 +6,7 @@ export function shortNames(nodes: readonly SceneNode[]): ReadonlyMap<string, str
 }
 
 /** Quotes a text for Mermaid. Characters with a special meaning inside quotes become numeric entities. */
-function quoted(text: string): string {
+function mermaidString(text: string): string {
   const safe = text
     .replace(/[\r\n]+/g, ' ')
     .replace(/[#"<>&`\\]/g, (character) => `#${character.codePointAt(0) ?? 32};`);
@@ -60,12 +60,12 @@ export function toMermaid(scene: Scene): string {
       const open = node.kind === 'gate' ? '{{' : '[';
       const close = node.kind === 'gate' ? '}}' : ']';
       return [
-        `${indent}${name}${open}${quoted(words(node))}${close}`,
+        `${indent}${name}${open}${mermaidString(words(node))}${close}`,
         ...inside.flatMap((child) => write(child, indent)),
       ];
     }
     const lines = inside.flatMap((child) => write(child, `${indent}  `));
-    return [`${indent}subgraph ${name}[${quoted(words(node))}]`, ...lines, `${indent}end`];
+    return [`${indent}subgraph ${name}[${mermaidString(words(node))}]`, ...lines, `${indent}end`];
   };
   const nodes = (children.get(undefined) ?? []).flatMap((node) => write(node, '  '));
   const edges = scene.edges.flatMap(({ from, to, kind, missing }) => {

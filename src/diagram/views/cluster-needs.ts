@@ -2,7 +2,7 @@
 
 import { carriesHeartbeats } from '../../model/networks';
 import { quorumSetup } from '../../model/quorum';
-import { formatCount, listOf } from '../../model/words';
+import { formatCount, formatList } from '../../model/words';
 import { ids } from '../ids';
 import { cardBlock, centered, stack, type Block } from '../layout/blocks';
 import type { Card } from '../layout/card';
@@ -55,7 +55,7 @@ export function clusterSection(canFold: boolean, input: ViewInput): Block | unde
   const toggle =
     canFold && !isPinned && options.unmerged !== true ? { id, unfolded: input.unfolded.has(id) } : undefined;
   const networks = cluster.networks.all.filter(carriesHeartbeats).map(({ name }) => name);
-  const choice = networks.length > 2 ? `one of ${networks.length} networks` : listOf(networks, 'or');
+  const choice = networks.length > 2 ? `one of ${networks.length} networks` : formatList(networks, 'or');
   const needs = `needs quorum${choice === '' ? '' : `, and ${choice}`}`;
   const isOpen = toggle?.unfolded !== false;
   const detail = isOpen ? 'every role needs it' : needs;

@@ -3,7 +3,7 @@
  * cluster itself needs. A selection marks everything that needs the element.
  */
 
-import { capitalised, formatCount, formatNumber, listOf, someOf } from '../../model/words';
+import { capitalised, formatCount, formatNumber, formatList, someOf } from '../../model/words';
 import { lostUnits, lostVertices } from '../filter/dependents';
 import type { Entry } from '../filter/merge';
 import { stack } from '../layout/blocks';
@@ -54,7 +54,7 @@ function countUsers(graph: DependencyGraph, { id }: Unit, input: ViewInput): num
 }
 
 /** Adds to each card what its arrows show, for screen readers. */
-function withSpokenNeeds(drawn: readonly Drawn[]): readonly Drawn[] {
+function withAccessibleNames(drawn: readonly Drawn[]): readonly Drawn[] {
   const byId = new Map(drawn.flatMap(({ vertices }) => vertices).map((vertex) => [vertex.id, vertex]));
   const describe = ({ needs, gate }: DrawnVertex): string => {
     const names = needs.flatMap(({ to, style }) => {
@@ -62,10 +62,10 @@ function withSpokenNeeds(drawn: readonly Drawn[]): readonly Drawn[] {
       return target ? [target.card?.name ?? `(${describe(target)})`] : [];
     });
     return gate === undefined || gate === 'AND'
-      ? listOf(names)
+      ? formatList(names)
       : gate === 'OR'
-        ? listOf(names, 'or')
-        : `${gate.toLowerCase()}: ${listOf(names)}`;
+        ? formatList(names, 'or')
+        : `${gate.toLowerCase()}: ${formatList(names)}`;
   };
   const spoken = (vertex: DrawnVertex): DrawnVertex => {
     const { card } = vertex;
@@ -121,7 +121,7 @@ function drawnOf(
     });
     return { entry, vertices, users };
   });
-  return withSpokenNeeds(drawn);
+  return withAccessibleNames(drawn);
 }
 
 function emphasisFor(selection: Selection | undefined, drawn: readonly Drawn[], input: ViewInput): Emphasis {

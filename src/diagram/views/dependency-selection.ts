@@ -1,6 +1,6 @@
 /** What a selection means in the Dependencies view: everything that needs the element, as a list and as a sentence. */
 
-import { formatCount, formatNumber, listOf } from '../../model/words';
+import { formatCount, formatNumber, formatList } from '../../model/words';
 import { frameOrCardId } from '../anchors';
 import type { Dependent, Diagram } from '../diagram';
 import { lostUnits, lostVertices } from '../filter/dependents';
@@ -79,7 +79,7 @@ export function describeSelection(
 ): View['sentence'] {
   const roles = others.filter(isRole);
   const named = (count: number, names: () => readonly string[]): string =>
-    count > maxNamed ? '.' : `: ${listOf(names())}.`;
+    count > maxNamed ? '.' : `: ${formatList(names())}.`;
   if (inside.length > 0) {
     const count = inside.length + roles.length;
     const names = () => [...inside.map((card) => card.name), ...roles.map((one) => nameOf(one, input))];

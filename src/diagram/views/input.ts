@@ -12,7 +12,7 @@ import { anchorsOf, findingCounts, frameOrCardId, isOneCard } from '../anchors';
 import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { parseId, resourceId, roleId } from '../ids';
 import type { Block } from '../layout/blocks';
-import { standingOf, type Standing } from '../standing';
+import { stateViewOf, type StateView } from '../standing';
 import { missingDependencies } from './missing-dependencies';
 
 export interface NodeStop {
@@ -49,10 +49,10 @@ export interface ViewInput {
   readonly options: DiagramOptions;
   /** The width without the margins, in px. */
   readonly width: number;
-  readonly standing: Standing;
+  readonly standing: StateView;
   /** Owners and states at the start and at the end of the run; undefined without a run. */
-  readonly former: Standing | undefined;
-  readonly eventual: Standing | undefined;
+  readonly former: StateView | undefined;
+  readonly eventual: StateView | undefined;
   readonly findings: ReadonlyMap<string, FindingCount>;
   /** Ids of the elements with errors. Outside a run such roles and disks are not shown as online: they may not start. */
   readonly invalid: ReadonlySet<string>;
@@ -158,9 +158,9 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     cluster,
     options,
     width: options.width - 2 * margins.side,
-    standing: standingOf(cluster, state),
-    former: run && standingOf(cluster, run.initial),
-    eventual: run && standingOf(cluster, run.final),
+    standing: stateViewOf(cluster, state),
+    former: run && stateViewOf(cluster, run.initial),
+    eventual: run && stateViewOf(cluster, run.final),
     findings: findingCounts(cluster, view, findings),
     invalid: new Set(findingCounts(cluster, 'overview', errors).keys()),
     selected,

@@ -14,7 +14,7 @@ import { moveArrows, type MoveEnd } from '../layout/moves';
 import { label, memoryBar } from '../paint/marks';
 import { worst } from '../paint/states';
 import { widthOf } from '../paint/text';
-import { formatRange, sayDuration, size } from '../words';
+import { formatRange, formatDuration, size } from '../words';
 import { elementCard } from './elements';
 import type { NodeStop, ViewInput } from './input';
 import { ghostCard, ghostOf, isGhost, memoryOf, roleCard, roleKey, stateDetail, type Role } from './roles';
@@ -100,7 +100,7 @@ function formatMemory(usedMb: number, totalMb: number): string {
 }
 
 function describeStop(stop: NodeStop | undefined): string | undefined {
-  return stop && (stop.byQuorum ? 'down: no quorum' : `down since ${sayDuration(stop.time_ms)}`);
+  return stop && (stop.byQuorum ? 'down: no quorum' : `down since ${formatDuration(stop.time_ms)}`);
 }
 
 /** Returns the line below the name of a node: its state if that is unusual, else its memory. */

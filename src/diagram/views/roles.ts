@@ -5,7 +5,7 @@ import { isDiskResource } from '../../model/elements';
 import type { Group, Resource, VirtualMachine } from '../../model/elements';
 import { machineMb } from '../../model/memory';
 import { machinesOf, shouldRun } from '../../model/owners';
-import { formatCount, formatNumber, listOf } from '../../model/words';
+import { formatCount, formatNumber, formatList } from '../../model/words';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import type { Entry } from '../filter/merge';
@@ -14,7 +14,7 @@ import type { Card } from '../layout/card';
 import { stateLook, worst } from '../paint/states';
 import type { Role as Color } from '../paint/theme';
 import type { ShapeKind } from '../diagram';
-import type { Standing } from '../standing';
+import type { StateView } from '../standing';
 import { line, size } from '../words';
 import { steadyCache, type ViewInput } from './input';
 
@@ -80,7 +80,12 @@ interface Placement {
   readonly state: string;
 }
 
-function placementOf(cluster: Cluster, state: ClusterState | undefined, standing: Standing, info: RoleInfo): Placement {
+function placementOf(
+  cluster: Cluster,
+  state: ClusterState | undefined,
+  standing: StateView,
+  info: RoleInfo,
+): Placement {
   const {
     group,
     machines: [machine],
@@ -207,7 +212,7 @@ function describe({ group, machines, kind }: RoleInfo, cluster: Cluster): string
   const areNamed = letters.length === disks.length && disks.length <= 3;
   return line(
     address,
-    areNamed ? `${disks.length === 1 ? 'disk' : 'disks'} ${listOf(letters)}` : formatCount(disks.length, 'disk'),
+    areNamed ? `${disks.length === 1 ? 'disk' : 'disks'} ${formatList(letters)}` : formatCount(disks.length, 'disk'),
   );
 }
 

@@ -1,7 +1,7 @@
 /** The Storage view: one matrix, in which nodes are columns and disks are rows inside their storage. */
 
 import type { ClusterNode, Storage } from '../../model/elements';
-import { formatCount, listOf } from '../../model/words';
+import { formatCount, formatList } from '../../model/words';
 import { locationKey, type Root } from '../files';
 import { groupBy } from '../filter/group-by';
 import { merge, type Entry } from '../filter/merge';
@@ -326,7 +326,7 @@ function summarize(disks: readonly OwnedDisk[], input: ViewInput): View['sentenc
   };
   const lead =
     owners.length <= 2
-      ? listOf(owners.map(([owner, some]) => `${owner} owns ${what(some)}`))
+      ? formatList(owners.map(([owner, some]) => `${owner} owns ${what(some)}`))
       : `${owners.length < nodes.all.length ? `${owners.length} of ` : ''}${nodes.all.length} nodes own ${countDisks(owned)}`;
   const used = new Set(owned.map(({ disk }) => storages.get(disk.values.storage?.key)));
   const failed = [...used].find((storage) => storage && input.observed('storage', storage.name) === 'failed');

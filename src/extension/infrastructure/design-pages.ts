@@ -5,12 +5,12 @@ import type { CommandId } from './commands';
 import { sameUri } from './designs';
 import type { DesignPanel } from './designs';
 import { createDisposables } from './disposables';
-import type { Ending } from './disposables';
+import type { Disposable } from './disposables';
 import { columnOfPages, pageOptions } from './page';
 import type { Services } from './services';
 
 /** A page about a design, shown next to its text. */
-export interface DesignPage extends DesignPanel, Ending {
+export interface DesignPage extends DesignPanel, Disposable {
   /** Brings the page to the front and updates its answers for the current text. */
   renew(): void;
 }
@@ -56,7 +56,7 @@ export interface PageKind {
 }
 
 /** Registers the command that opens pages of this type, and restores them when VS Code starts. */
-export function registerDesignPages({ designs, extensionUri, log }: Services, kind: PageKind): Ending {
+export function registerDesignPages({ designs, extensionUri, log }: Services, kind: PageKind): Disposable {
   const disposables = createDisposables();
   const pages = new Set<DesignPage>();
   const activity = designs.follow(pages);

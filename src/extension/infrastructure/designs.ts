@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { languageId, methods } from '../../protocol/server';
 import { UserError } from './boundary';
-import type { Ending } from './disposables';
+import type { Disposable } from './disposables';
 import type { DesignServer } from './server';
 
 /** A panel that shows a design. */
@@ -11,7 +11,7 @@ export interface DesignPanel {
 }
 
 /** Determines the design that a command refers to: the active one, in an editor or in a panel. */
-export interface Designs extends Ending {
+export interface Designs extends Disposable {
   /** Adds a set of panels, which can change later. Call the returned function whenever one of them becomes active. */
   follow(panels: ReadonlySet<DesignPanel>): () => void;
   /**

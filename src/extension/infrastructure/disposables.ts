@@ -1,17 +1,17 @@
 /** An object with resources that must be released. */
-export interface Ending {
+export interface Disposable {
   dispose(): unknown;
 }
 
 /** Disposes of several objects together, in reverse order. Objects that are added later are disposed of immediately. */
-export interface Disposables extends Ending {
-  add<T extends Ending>(item: T): T;
+export interface Disposables extends Disposable {
+  add<T extends Disposable>(item: T): T;
   dispose(): void;
 }
 
 /** Creates an empty collection. */
 export function createDisposables(): Disposables {
-  const items: Ending[] = [];
+  const items: Disposable[] = [];
   let ended = false;
   return {
     add: (item) => {

@@ -4,7 +4,7 @@ import { designPattern, fileLimits } from '../../protocol/files';
 import { methods } from '../../protocol/server';
 import type { FindFilesParams, FindFilesResult, ReadFileParams, ReadFileResult } from '../../protocol/files';
 import { messageOf } from './boundary';
-import type { Ending } from './disposables';
+import type { Disposable } from './disposables';
 
 /** Messages for common errors of file systems. */
 const reasons: Readonly<Record<string, string>> = {
@@ -46,6 +46,6 @@ async function findFiles({ folders, most }: FindFilesParams): Promise<FindFilesR
  * Answers the server's requests for files. The server may not have access itself, for example in a browser or a virtual
  * file system.
  */
-export function answerForFiles(client: BaseLanguageClient): readonly Ending[] {
+export function answerForFiles(client: BaseLanguageClient): readonly Disposable[] {
   return [client.onRequest(methods.readFile, readFile), client.onRequest(methods.findFiles, findFiles)];
 }

@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import { createDisposables } from './disposables';
-import type { Ending } from './disposables';
+import type { Disposable } from './disposables';
 
 /** Receives the events of a webview panel. */
 export interface PanelPageOwner {
@@ -20,7 +20,7 @@ export interface PanelPage<To> {
   /** Sends a message to the page, if it is loaded. */
   readonly post: (message: To) => void;
   /** Disposes of the item when the panel is closed. */
-  add<T extends Ending>(item: T): T;
+  add<T extends Disposable>(item: T): T;
 }
 
 /** Tracks whether the page of a panel is loaded, until the panel is closed. */

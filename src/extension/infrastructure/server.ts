@@ -5,11 +5,11 @@ import { languageId, methods } from '../../protocol/server';
 import type { ServerNotifications, ServerOptions, ServerRequests } from '../../protocol/server';
 import { UserError } from './boundary';
 import { createDisposables } from './disposables';
-import type { Ending } from './disposables';
+import type { Disposable } from './disposables';
 import { answerForFiles } from './files';
 
 /** The language server. It starts when the first design is opened or the first request is sent. */
-export interface DesignServer extends Ending {
+export interface DesignServer extends Disposable {
   /** Starts the server if it is not running, even if it has crashed too often to be restarted automatically. */
   start(): Promise<void>;
   /** Stops the server if it is running, and starts a new one. */
@@ -20,9 +20,9 @@ export interface DesignServer extends Ending {
     token?: vscode.CancellationToken,
   ): Promise<ServerRequests[M]['result']>;
   notify<M extends keyof ServerNotifications>(method: M, params: ServerNotifications[M]): Promise<void>;
-  on<M extends keyof ServerNotifications>(method: M, handler: (params: ServerNotifications[M]) => void): Ending;
+  on<M extends keyof ServerNotifications>(method: M, handler: (params: ServerNotifications[M]) => void): Disposable;
   /** Calls the handler when the server has stopped for any reason. All its simulations are then lost. */
-  onStopped(handler: () => void): Ending;
+  onStopped(handler: () => void): Disposable;
 }
 
 type Listener<M extends keyof ServerNotifications> = (params: ServerNotifications[M]) => void;

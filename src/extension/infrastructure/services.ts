@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import type { Designs } from './designs';
-import type { Ending } from './disposables';
+import type { Disposable } from './disposables';
 import type { DesignServer } from './server';
 
 /** Services for the features. */
@@ -16,4 +16,4 @@ export interface Services {
 }
 
 /** Registers a feature. The returned object is disposed of together with the extension. */
-export type Feature = (services: Services) => Ending;
+export type Feature = (services: Services) => Disposable;

@@ -118,7 +118,7 @@ export function pairsOf(left: readonly ComparedElement[], right: readonly Compar
   const without = (index: typeof all, known: typeof all): readonly ComparedElement[] =>
     [...index].flatMap(([id, one]) => (known.has(id) ? [] : [one]));
   const [own, renamed] = [bySign(without(all, others)), bySign(without(others, all))];
-  const likeness = (one: ComparedElement): ComparedElement | undefined => {
+  const similarity = (one: ComparedElement): ComparedElement | undefined => {
     const ids = signsOf(one).map((sign) => `${one.kind} ${sign}`);
     return ids.flatMap((id) => (own.get(id) === one ? (renamed.get(id) ?? []) : []))[0];
   };
@@ -131,7 +131,7 @@ export function pairsOf(left: readonly ComparedElement[], right: readonly Compar
     if (all.get(idOf(one)) !== one) return [];
     const known = certain.get(one);
     if (known) return [[one, known]];
-    const other = others.get(idOf(one)) ?? likeness(one);
+    const other = others.get(idOf(one)) ?? similarity(one);
     if (other === undefined || paired.has(other)) return [[one, undefined]];
     paired.add(other);
     return [[one, other]];

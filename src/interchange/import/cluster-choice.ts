@@ -1,4 +1,4 @@
-import { countOf, listOf } from '../../model/words';
+import { countOf, formatList } from '../../model/words';
 import { nodeKey } from './cluster-records';
 import { textOf } from './record';
 import type { Fields } from './record';
@@ -69,7 +69,7 @@ export function chooseCluster(files: readonly FileTables[], wanted: string | und
   const [only] = names.keys();
   const chosen = wanted === undefined ? (names.size > 1 ? undefined : only) : nodeKey(wanted);
   if (names.size > 0 && (chosen === undefined || !names.has(chosen))) {
-    const list = listOf([...names].map(([key, name]) => `${name} (${countOf(nodes.get(key)?.size ?? 0, 'node')})`));
+    const list = formatList([...names].map(([key, name]) => `${name} (${countOf(nodes.get(key)?.size ?? 0, 'node')})`));
     const unknown = wanted === undefined ? '' : `there is no cluster ${wanted}. `;
     throw new ImportError(
       `${unknown}The input has ${countOf(names.size, 'cluster')}: ${list}. Choose one, for example: --cluster "${[...names.values()][0] ?? ''}"`,

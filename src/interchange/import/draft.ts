@@ -1,5 +1,5 @@
 import { writeLines } from '../../language/format/format';
-import type { Line } from '../../language/format/line';
+import type { FormattedLine } from '../../language/format/line';
 import { step, widest } from '../../language/format/structure';
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { BlockName } from '../../language/schema/schema';
@@ -119,9 +119,9 @@ function isTall({ keyword, label, notes = [], blocks = [] }: Draft): boolean {
   );
 }
 
-type Row = Omit<Partial<Line>, 'text' | 'indent'>;
+type Row = Omit<Partial<FormattedLine>, 'text' | 'indent'>;
 
-function lineOf(text: string, indent: number, more: Row = {}): Line {
+function lineOf(text: string, indent: number, more: Row = {}): FormattedLine {
   return {
     text,
     indent,
@@ -135,7 +135,7 @@ function lineOf(text: string, indent: number, more: Row = {}): Line {
 }
 
 /** The lines of a block, before columns are aligned: a single one if it fits, unless it is a tall block. */
-function linesOf(draft: Draft, version: Version, indent = 0): readonly Line[] {
+function linesOf(draft: Draft, version: Version, indent = 0): readonly FormattedLine[] {
   const { keyword, label, notes = [], blocks = [] } = draft;
   const head = label === undefined ? keyword : `${keyword} ${quoted(label)}`;
   const attributes = attributesOf(draft, version);

@@ -1,4 +1,4 @@
-import { countOf, listOf } from '../../model/words';
+import { countOf, formatList } from '../../model/words';
 import { nodeKey } from './cluster-records';
 import type { Inventory, InventoryHost, InventoryMachine } from './inventory';
 import { ImportError } from './remark';
@@ -116,6 +116,8 @@ function listOfClusters(
     (name) => `${name} (${count(hostPlaces, name, 'host')}, ${count(machinePlaces, name, 'virtual machine')})`,
   );
   const others =
-    alone.length > 0 ? ` and ${countOf(alone.length, 'host')} outside a cluster (${listOf(alone.slice(0, 5))})` : '';
-  return `${countOf(names.length, 'cluster')}: ${listOf(sizes)}${others}`;
+    alone.length > 0
+      ? ` and ${countOf(alone.length, 'host')} outside a cluster (${formatList(alone.slice(0, 5))})`
+      : '';
+  return `${countOf(names.length, 'cluster')}: ${formatList(sizes)}${others}`;
 }

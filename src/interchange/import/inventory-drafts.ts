@@ -1,4 +1,4 @@
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import { plainText } from './draft';
 import type { Draft } from './draft';
 import type { NewHosts } from './hosts';
@@ -148,7 +148,7 @@ function volumeBlocks(inventory: Inventory, report: Report): readonly Draft[] {
     report.add(
       'missing',
       'datastores',
-      `The size of ${listOf(missing.map(([, name]) => name))} is not in the input. ${inventory.has('vinfo') ? 'The sheet vDatastore of RVTools has it.' : 'Add it to the design.'}`,
+      `The size of ${formatList(missing.map(([, name]) => name))} is not in the input. ${inventory.has('vinfo') ? 'The sheet vDatastore of RVTools has it.' : 'Add it to the design.'}`,
     );
   return datastores.map(({ name, size }): Draft => ({
     keyword: 'disk',

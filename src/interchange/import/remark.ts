@@ -1,4 +1,4 @@
-import { countOf, listOf } from '../../model/words';
+import { countOf, formatList } from '../../model/words';
 
 /** A line of the import report. */
 export interface Remark {
@@ -19,7 +19,7 @@ export class ImportError extends Error {
 }
 
 /** Names that are written out in one remark. */
-const mostNames = 5;
+const maxNames = 5;
 
 interface Collected extends Omit<Remark, 'subject' | 'text'> {
   readonly subjects: string[];
@@ -50,9 +50,9 @@ export class Report {
 
   remarks(): readonly Remark[] {
     return this.#entries.map(({ kind, subjects, sentence }) => {
-      const rest = subjects.length - mostNames;
-      const names = rest > 1 ? [...subjects.slice(0, mostNames), countOf(rest, 'other')] : subjects;
-      const subject = listOf(names);
+      const rest = subjects.length - maxNames;
+      const names = rest > 1 ? [...subjects.slice(0, maxNames), countOf(rest, 'other')] : subjects;
+      const subject = formatList(names);
       return { kind, subject, text: sentence(subject) };
     });
   }

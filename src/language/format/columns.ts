@@ -1,11 +1,11 @@
-import type { Line, Row } from './line';
+import type { FormattedLine, FormatRow } from './line';
 import { widest } from './structure';
 
 /** Finds runs of adjacent lines. `starts`: whether a line can begin a run; `joins`: whether it continues the run of the previous line. */
 function runsOf(
-  lines: readonly Line[],
-  belongs: (line: Line) => boolean,
-  joins: (before: Line, line: Line) => boolean,
+  lines: readonly FormattedLine[],
+  belongs: (line: FormattedLine) => boolean,
+  joins: (before: FormattedLine, line: FormattedLine) => boolean,
 ): readonly (readonly number[])[] {
   const runs: number[][] = [];
   let run: number[] = [];
@@ -22,10 +22,10 @@ function runsOf(
 
 /** Applies `change` to the lines of each run. */
 function changeRuns(
-  lines: readonly Line[],
+  lines: readonly FormattedLine[],
   runs: readonly (readonly number[])[],
-  change: (run: readonly Line[]) => readonly Line[],
-): readonly Line[] {
+  change: (run: readonly FormattedLine[]) => readonly FormattedLine[],
+): readonly FormattedLine[] {
   const result = [...lines];
   for (const run of runs) {
     const changed = change(run.flatMap((index) => lines[index] ?? []));
@@ -41,7 +41,7 @@ function widestOf(widths: readonly number[]): number {
   return widths.reduce((most, width) => Math.max(most, width), 0);
 }
 
-function alignEquals(run: readonly Line[]): readonly Line[] {
+function alignEquals(run: readonly FormattedLine[]): readonly FormattedLine[] {
   const column = widestOf(run.map((line) => line.equalsAt ?? 0));
   return run.map((line) => {
     const at = line.equalsAt ?? 0;
@@ -50,13 +50,13 @@ function alignEquals(run: readonly Line[]): readonly Line[] {
 }
 
 /** Counts how many cells at the beginning of two rows have the same names. */
-function sharedCells(a: Row, b: Row): number {
+function sharedCells(a: FormatRow, b: FormatRow): number {
   const different = a.cells.findIndex((cell, at) => cell.name !== b.cells[at]?.name);
   return different < 0 ? a.cells.length : different;
 }
 
 /** Pads the cells of each row to the widest cell of the adjacent rows in the same column. */
-function filledCells(rows: readonly Row[]): readonly (readonly string[])[] {
+function filledCells(rows: readonly FormatRow[]): readonly (readonly string[])[] {
   const filled = rows.map((row) => row.cells.map(({ text }) => text));
   const shared = rows.map((row, index) => {
     const before = rows[index - 1];
@@ -68,8 +68,8 @@ function filledCells(rows: readonly Row[]): readonly (readonly string[])[] {
       if (cell + 1 < cells.length) cells[cell] = cells[cell]?.padEnd(width) ?? '';
     }
   };
-  const mostCells = widestOf(rows.map(({ cells }) => cells.length));
-  for (let cell = 0; cell + 1 < mostCells; cell += 1) {
+  const maxCells = widestOf(rows.map(({ cells }) => cells.length));
+  for (let cell = 0; cell + 1 < maxCells; cell += 1) {
     let from = 0;
     for (let row = 1; row <= rows.length; row += 1) {
       // This cell and the next one must have the same names.
@@ -81,11 +81,11 @@ function filledCells(rows: readonly Row[]): readonly (readonly string[])[] {
   return filled;
 }
 
-function alignRows(run: readonly Line[]): readonly Line[] {
+function alignRows(run: readonly FormattedLine[]): readonly FormattedLine[] {
   const rows = run.flatMap((line) => line.row ?? []);
   const column = widestOf(rows.map((row) => row.head.length));
   const filled = filledCells(rows);
-  const aligned = run.map((line, index): Line => {
+  const aligned = run.map((line, index): FormattedLine => {
     const cells = filled[index] ?? [];
     const inside = cells.length === 0 ? '' : `${cells.join('  ')} `;
     return { ...line, text: `${(rows[index]?.head ?? '').padEnd(column)} { ${inside}}` };
@@ -95,7 +95,7 @@ function alignRows(run: readonly Line[]): readonly Line[] {
 
 const betweenTextAndComment = 2;
 
-function alignComments(run: readonly Line[]): readonly Line[] {
+function alignComments(run: readonly FormattedLine[]): readonly FormattedLine[] {
   const widths = run.map((line) => line.indent + line.text.length);
   const column = widestOf(widths);
   const fits = run.every((line) => column + betweenTextAndComment + (line.comment?.length ?? 0) <= widest);
@@ -110,9 +110,9 @@ function alignComments(run: readonly Line[]): readonly Line[] {
  * blocks of the same kind as a table, and comments at the ends of consecutive lines. Rows of a table must have the same
  * attributes in the same order and not become too wide. The result does not depend on the previous spacing.
  */
-export function lineUp(lines: readonly Line[]): readonly Line[] {
-  const isSingle = ({ text }: Line): boolean => !/[\r\n]/.test(text);
-  const sameIndent = (before: Line, line: Line): boolean =>
+export function lineUp(lines: readonly FormattedLine[]): readonly FormattedLine[] {
+  const isSingle = ({ text }: FormattedLine): boolean => !/[\r\n]/.test(text);
+  const sameIndent = (before: FormattedLine, line: FormattedLine): boolean =>
     before.indent === line.indent && isSingle(before) && isSingle(line);
   const attributes = runsOf(lines, (line) => line.equalsAt !== undefined, sameIndent);
   const withEquals = changeRuns(lines, attributes, alignEquals);

@@ -3,7 +3,7 @@ import type { Document } from '../document';
 import { lineUp } from './columns';
 import { layOut } from './layout';
 import type { Layout } from './layout';
-import type { Line } from './line';
+import type { FormattedLine } from './line';
 import { saysTheSame } from './meaning';
 
 const byteOrderMark = '\uFEFF';
@@ -17,14 +17,14 @@ function lineBreakOf(document: Document): string {
   return '\n';
 }
 
-function write(lines: readonly Line[], lineBreak: string): string {
+function write(lines: readonly FormattedLine[], lineBreak: string): string {
   return lines
     .map(({ indent, blankBefore, text }) => `${blankBefore ? lineBreak : ''}${' '.repeat(indent)}${text}${lineBreak}`)
     .join('');
 }
 
 /** Writes the lines of a generated design, with columns aligned. */
-export function writeLines(lines: readonly Line[]): string {
+export function writeLines(lines: readonly FormattedLine[]): string {
   return write(lineUp(lines), '\n');
 }
 

@@ -1,15 +1,15 @@
 import type { Declaration } from '../declaration';
 import type { Block } from '../tree';
-import type { Line, Row } from './line';
+import type { FormattedLine, FormatRow } from './line';
 import { isComment, piecesOf, spansLines } from './pieces';
 import type { Piece } from './pieces';
 import { inlineText, spacesBetween } from './spacing';
-import { indexPieces, rolesOf, step } from './structure';
-import type { PieceIndex, Role, Roles } from './structure';
+import { indexPieces, tokenRolesOf, step } from './structure';
+import type { PieceIndex, TokenRole, Roles } from './structure';
 
 /** A formatted declaration: its lines, and whether a blank line follows. */
 export interface Layout {
-  readonly lines: readonly Line[];
+  readonly lines: readonly FormattedLine[];
   readonly blankAfter: boolean;
 }
 
@@ -29,7 +29,7 @@ type Gap =
   | { readonly kind: 'space'; readonly width: number };
 
 /** A line that is being written. */
-type Draft = { -readonly [K in keyof Line]: Line[K] } & {
+type Draft = { -readonly [K in keyof FormattedLine]: FormattedLine[K] } & {
   hasToken: boolean;
   startsAttribute: boolean;
   /** Offset at which the block in `row` ends. */
@@ -42,7 +42,7 @@ const coversNextLine = 'hacluster-disable-next-line';
 /** Lays out a declaration without syntax errors. */
 export function layOut(declaration: Declaration): Layout {
   const index = indexPieces(piecesOf(declaration.text));
-  const roles = rolesOf(declaration.blocks, index);
+  const roles = tokenRolesOf(declaration.blocks, index);
   const lines: Draft[] = [];
   let place: Place = { depth: 0, itemDepth: 0, itemEnd: 0, open: 0 };
   let blankAfter = false;
@@ -70,7 +70,13 @@ function newLine({ indent, blank, continues }: Extract<Gap, { readonly kind: 'li
 }
 
 /** Checks whether a line break follows `piece`, so that `next` begins a new line. */
-function endsLine(next: Piece, piece: Piece, role: Role | undefined, place: Place, lines: readonly Draft[]): boolean {
+function endsLine(
+  next: Piece,
+  piece: Piece,
+  role: TokenRole | undefined,
+  place: Place,
+  lines: readonly Draft[],
+): boolean {
   return next.kind === 'end' || gapBefore(next, piece, role, place, lines).kind === 'line';
 }
 
@@ -78,7 +84,7 @@ function write(
   line: Draft,
   piece: Piece,
   gap: Gap,
-  role: Role | undefined,
+  role: TokenRole | undefined,
   isLast: boolean,
   index: PieceIndex,
   roles: Roles,
@@ -100,7 +106,7 @@ function write(
 }
 
 /** Returns a block as a row of a table; undefined if it has several lines, no body, or comments inside. */
-function rowOf(block: Block, index: PieceIndex, roles: Roles): Row | undefined {
+function rowOf(block: Block, index: PieceIndex, roles: Roles): FormatRow | undefined {
   const { body } = block;
   if (!body) return undefined;
   const open = roles.get(body.start);
@@ -119,7 +125,7 @@ function rowOf(block: Block, index: PieceIndex, roles: Roles): Row | undefined {
 function gapBefore(
   piece: Piece,
   previous: Piece | undefined,
-  role: Role | undefined,
+  role: TokenRole | undefined,
   place: Place,
   lines: readonly Draft[],
 ): Gap {
@@ -154,7 +160,7 @@ function staysOnLine(previous: Piece, depth: number, lines: readonly Draft[]): b
   return coversMore && above !== undefined && !above.hasToken && above.text.includes(coversNextLine);
 }
 
-function placeAfter(piece: Piece, role: Role | undefined, place: Place): Place {
+function placeAfter(piece: Piece, role: TokenRole | undefined, place: Place): Place {
   if (role?.kind === 'item') {
     const { item, depth } = role;
     const itemEnd = item.kind === 'block' ? (item.body?.start ?? item.span.end) : item.span.end;

@@ -1,5 +1,5 @@
 /** A one-line block as a row of a table. Consecutive blocks with the same keyword are aligned in columns. */
-export interface Row {
+export interface FormatRow {
   /** Blocks of the same family can be aligned with each other. */
   readonly family: string;
   /** Keyword and label. */
@@ -8,7 +8,7 @@ export interface Row {
 }
 
 /** A line of the layout, before columns are aligned. */
-export interface Line {
+export interface FormattedLine {
   /** Number of spaces before the text. */
   readonly indent: number;
   readonly blankBefore: boolean;
@@ -16,7 +16,7 @@ export interface Line {
   readonly text: string;
   /** If the line begins with an attribute: offset of ` =` in the text. */
   readonly equalsAt: number | undefined;
-  readonly row: Row | undefined;
+  readonly row: FormatRow | undefined;
   /** A comment at the end of the line. */
   readonly comment: string | undefined;
   /** Whether the line continues the item of the previous line. */

@@ -1,6 +1,6 @@
 import { isComment } from './pieces';
 import type { Piece } from './pieces';
-import type { Role, Roles } from './structure';
+import type { TokenRole, Roles } from './structure';
 
 /** Tokens without a space after them, and tokens without a space before them. */
 const tightAfter: ReadonlySet<string> = new Set(['[', '(']);
@@ -10,7 +10,7 @@ const tightBefore: ReadonlySet<string> = new Set([']', ')', ',']);
 const betweenItems = 2;
 
 /** Returns the number of spaces between two pieces on one line. */
-export function spacesBetween(previous: Piece, piece: Piece, role: Role | undefined): number {
+export function spacesBetween(previous: Piece, piece: Piece, role: TokenRole | undefined): number {
   if (role?.kind === 'item') return previous.kind === '{' || isComment(previous) ? 1 : betweenItems;
   if (role) return 1;
   return tightAfter.has(previous.kind) || tightBefore.has(piece.kind) ? 0 : 1;

@@ -9,14 +9,14 @@ export const step = 2;
 export const widest = 120;
 
 /** The function of a piece in the layout. Words inside a value have none. */
-export type Role =
+export type TokenRole =
   /** The first piece of an item. `inline`: its block is on one line. */
   | { readonly kind: 'item'; readonly item: Item; readonly depth: number; readonly inline: boolean }
   /** The `{` or `}` of a block. `inline`: the block is on one line. */
   | { readonly kind: 'open' | 'close'; readonly depth: number; readonly inline: boolean };
 
 /** Roles by the start offset of their piece. */
-export type Roles = ReadonlyMap<number, Role>;
+export type Roles = ReadonlyMap<number, TokenRole>;
 
 /** Finds the pieces of a declaration by offset. */
 export interface PieceIndex {
@@ -60,21 +60,27 @@ function staysOnOneLine(block: Block, body: NonNullable<Block['body']>, depth: n
 }
 
 function inlineRoles(block: Block): Roles {
-  const roles = new Map<number, Role>();
+  const roles = new Map<number, TokenRole>();
   addBlock(roles, block, 0, true, () => true);
   return roles;
 }
 
 type Fits = (block: Block, body: NonNullable<Block['body']>, depth: number) => boolean;
 
-function addItems(roles: Map<number, Role>, items: readonly Item[], depth: number, inline: boolean, fits: Fits): void {
+function addItems(
+  roles: Map<number, TokenRole>,
+  items: readonly Item[],
+  depth: number,
+  inline: boolean,
+  fits: Fits,
+): void {
   for (const item of items) {
     roles.set(item.span.start, { kind: 'item', item, depth, inline });
     if (item.kind === 'block') addBlock(roles, item, depth, inline, fits);
   }
 }
 
-function addBlock(roles: Map<number, Role>, block: Block, depth: number, inline: boolean, fits: Fits): void {
+function addBlock(roles: Map<number, TokenRole>, block: Block, depth: number, inline: boolean, fits: Fits): void {
   const { body } = block;
   if (!body) return;
   const inside = inline || fits(block, body, depth);
@@ -84,8 +90,8 @@ function addBlock(roles: Map<number, Role>, block: Block, depth: number, inline:
 }
 
 /** Returns the role of each piece in a declaration without syntax errors. */
-export function rolesOf(blocks: readonly Block[], index: PieceIndex): Roles {
-  const roles = new Map<number, Role>();
+export function tokenRolesOf(blocks: readonly Block[], index: PieceIndex): Roles {
+  const roles = new Map<number, TokenRole>();
   addItems(roles, blocks, 0, false, (block, body, depth) => staysOnOneLine(block, body, depth, index));
   return roles;
 }

@@ -3,7 +3,7 @@ import type { Token } from '../tokens';
 import type { ActionPhrase, Argument, Word } from '../tree';
 import { isWord, wordOf } from './cursor';
 import { fail, found } from './line';
-import type { Line } from './line';
+import type { ParsedLine } from './line';
 
 interface Attempt {
   readonly phrase: ActionPhrase | undefined;
@@ -13,7 +13,7 @@ interface Attempt {
 }
 
 /** Parses an action. Tries all forms; the error message comes from the one with the most matching tokens. */
-export function parseAction(line: Line): ActionPhrase | undefined {
+export function parseAction(line: ParsedLine): ActionPhrase | undefined {
   const attempts = actionForms.map((form) => attempt(line, form.id, form.pattern.split(' ')));
   const complete = attempts.filter((one) => one.phrase).sort((a, b) => b.reached - a.reached)[0];
   if (complete?.phrase) {
@@ -31,7 +31,7 @@ export function parseAction(line: Line): ActionPhrase | undefined {
   return fail(line, `Expected ${choice}, found ${found(line)}.`);
 }
 
-function attempt(line: Line, form: string, pattern: readonly string[]): Attempt {
+function attempt(line: ParsedLine, form: string, pattern: readonly string[]): Attempt {
   const start = line.at;
   let at = start;
   const args: Argument[] = [];
@@ -78,7 +78,7 @@ function nameOfSlot(slot: string): string {
   return slot === 'NODES' ? 'a list of nodes in brackets' : `the name of a ${wordsOf(slot)}`;
 }
 
-function takeArgument(line: Line, at: number, slot: string): { argument: Argument; next: number } | undefined {
+function takeArgument(line: ParsedLine, at: number, slot: string): { argument: Argument; next: number } | undefined {
   const token = line.tokens[at];
   if (!token) return undefined;
   if (slot !== 'NODES') {

@@ -2,8 +2,8 @@ import { expectedStates, subjectKinds } from '../schema/actions';
 import type { ExpectStatement, ExpectTerm, ExpectTime, SubjectPhrase } from '../tree';
 import { isWord, wordOf } from './cursor';
 import type { Cursor } from './cursor';
-import { fail, finish, found, peek, takeDuration, takeLine, takeName, takeWord } from './line';
-import type { Line } from './line';
+import { fail, finishLine, found, peek, takeDuration, takeLine, takeName, takeWord } from './line';
+import type { ParsedLine } from './line';
 
 /** Parses `expect …`, with the cursor at `expect`. */
 export function parseExpect(cursor: Cursor): ExpectStatement {
@@ -11,11 +11,11 @@ export function parseExpect(cursor: Cursor): ExpectStatement {
   const line = takeLine(cursor);
   const term = parseTerm(line);
   const time = term ? parseTime(line) : undefined;
-  if (term) finish(line);
+  if (term) finishLine(line);
   return { kind: 'expect', span: { start, end: cursor.lastEnd() }, term: line.failed ? undefined : term, time };
 }
 
-function parseTerm(line: Line): ExpectTerm | undefined {
+function parseTerm(line: ParsedLine): ExpectTerm | undefined {
   const next = line.tokens[line.at + 1];
   if (peek(line)?.text === 'outage' && next?.text === 'of') {
     line.at += 2;
@@ -39,7 +39,7 @@ function parseTerm(line: Line): ExpectTerm | undefined {
   return subject && parseState(line, subject);
 }
 
-function parseState(line: Line, subject: SubjectPhrase): ExpectTerm | undefined {
+function parseState(line: ParsedLine, subject: SubjectPhrase): ExpectTerm | undefined {
   if (takeWord(line, 'owned')) {
     if (!takeWord(line, 'by')) return fail(line, `Expected 'by', found ${found(line)}.`);
     const by = takeName(line, 'the name of a node');
@@ -54,7 +54,7 @@ function parseState(line: Line, subject: SubjectPhrase): ExpectTerm | undefined 
   return line.failed ? undefined : { kind: 'state', subject, state: wordOf(token), on };
 }
 
-function parseSubject(line: Line): SubjectPhrase | undefined {
+function parseSubject(line: ParsedLine): SubjectPhrase | undefined {
   const first = takeName(line, 'the name of an element');
   if (!first) return undefined;
   const token = peek(line);
@@ -69,7 +69,7 @@ function isStateWord(text: string): boolean {
   return text === 'owned' || text === 'below' || expectedStates.includes(text);
 }
 
-function parseTime(line: Line): ExpectTime | undefined {
+function parseTime(line: ParsedLine): ExpectTime | undefined {
   if (takeWord(line, 'always')) return { kind: 'always' };
   for (const kind of ['within', 'at'] as const) {
     if (takeWord(line, kind)) {

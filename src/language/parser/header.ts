@@ -30,7 +30,7 @@ export interface ForeignHeader {
 const closers: Readonly<Partial<Record<Token['kind'], Token['kind']>>> = { '(': ')', '[': ']' };
 
 /** Maximum number of tokens in a header. */
-const mostTokens = 12;
+const maxTokens = 12;
 
 /** A PowerShell parameter such as `-Name`. */
 const parameter = /^-[A-Za-z]+$/;
@@ -84,7 +84,7 @@ function opensInstead(cursor: Cursor, parent: string | undefined, at: number): b
 function headerTokens(cursor: Cursor, parent: string | undefined): readonly Token[] {
   const tokens: Token[] = [];
   let words = 0;
-  while (tokens.length < mostTokens) {
+  while (tokens.length < maxTokens) {
     const token = cursor.peek(tokens.length);
     const isFirst = tokens.length === 0;
     if (token.kind === '{') return isFirst ? [] : [...tokens, token];

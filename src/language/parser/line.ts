@@ -6,7 +6,7 @@ import type { Cursor } from './cursor';
 import { numberOf } from './values';
 
 /** The tokens of a statement. It ends at the end of the line, at `;` or at `}`. */
-export interface Line {
+export interface ParsedLine {
   readonly tokens: readonly Token[];
   at: number;
   readonly end: number;
@@ -15,7 +15,7 @@ export interface Line {
 }
 
 /** Reads the tokens of a statement. `begin`: include the next token even if it begins a line. */
-export function takeLine(cursor: Cursor, begin = false): Line {
+export function takeLine(cursor: Cursor, begin = false): ParsedLine {
   const tokens: Token[] = [];
   let depth = 0;
   for (;;) {
@@ -31,12 +31,12 @@ export function takeLine(cursor: Cursor, begin = false): Line {
 }
 
 /** Returns the next token of a line; undefined at its end. */
-export function peek(line: Line): Token | undefined {
+export function peek(line: ParsedLine): Token | undefined {
   return line.tokens[line.at];
 }
 
 /** Reports a problem at the current token. Only the first problem of a line is reported. */
-export function fail(line: Line, message: string): undefined {
+export function fail(line: ParsedLine, message: string): undefined {
   if (!line.failed) {
     const token = peek(line);
     line.report(message, token ? spanOf(token) : { start: line.end, end: line.end });
@@ -46,13 +46,13 @@ export function fail(line: Line, message: string): undefined {
 }
 
 /** Describes the current token for a message. */
-export function found(line: Line): string {
+export function found(line: ParsedLine): string {
   const token = peek(line);
   return token ? describe(token) : 'the end of the line';
 }
 
 /** Skips a keyword if it comes next. Returns whether it did. */
-export function takeWord(line: Line, word: string): boolean {
+export function takeWord(line: ParsedLine, word: string): boolean {
   const token = peek(line);
   if (token?.kind !== 'name' || token.text !== word) return false;
   line.at += 1;
@@ -60,7 +60,7 @@ export function takeWord(line: Line, word: string): boolean {
 }
 
 /** Reads a name. `what` describes it in the error message if it is missing. */
-export function takeName(line: Line, what: string): Word | undefined {
+export function takeName(line: ParsedLine, what: string): Word | undefined {
   const token = peek(line);
   if (!token || !isWord(token)) return fail(line, `Expected ${what}, found ${found(line)}.`);
   line.at += 1;
@@ -68,7 +68,7 @@ export function takeName(line: Line, what: string): Word | undefined {
 }
 
 /** Reads a time after the word `after`. */
-export function takeDuration(line: Line, after: string): NumberValue | undefined {
+export function takeDuration(line: ParsedLine, after: string): NumberValue | undefined {
   const token = peek(line);
   if (token?.kind !== 'number') {
     return fail(line, `Expected a duration such as 30s after '${after}', found ${found(line)}.`);
@@ -84,7 +84,7 @@ function isTime({ value, unit }: NumberValue): boolean {
   return factor !== undefined && value >= 0 && Number.isSafeInteger(Math.round(value * factor));
 }
 
-function rejectTime(line: Line, { value, unit, text, span }: NumberValue): undefined {
+function rejectTime(line: ParsedLine, { value, unit, text, span }: NumberValue): undefined {
   const why = whyNoTime(value, unit);
   const meant = unit === undefined && value === 0 ? 's' : meantUnit(unit ?? '');
   const time = `${value}${meant ?? ''}`;
@@ -103,7 +103,7 @@ function whyNoTime(value: number, unit: string | undefined): string {
 }
 
 /** Reports the remaining tokens of a statement. After a name, they are often the rest of it: `Cluster Network 1`. */
-export function finish(line: Line): void {
+export function finishLine(line: ParsedLine): void {
   const [last, token] = [line.tokens[line.at - 1], peek(line)];
   if (!token) return;
   const isRest = last?.kind === 'name' && (token.kind === 'number' || /^[A-Z]/.test(token.text));

@@ -2,7 +2,7 @@ import type { AtStatement } from '../tree';
 import { parseAction } from './actions';
 import { spanOf } from './cursor';
 import type { Cursor } from './cursor';
-import { finish, peek, takeDuration, takeLine, takeWord } from './line';
+import { finishLine, peek, takeDuration, takeLine, takeWord } from './line';
 
 /** Parses `at TIME ACTION`, with the cursor at `at`. */
 export function parseAt(cursor: Cursor): AtStatement {
@@ -10,7 +10,7 @@ export function parseAt(cursor: Cursor): AtStatement {
   const line = takeLine(cursor);
   const time = takeDuration(line, 'at');
   const action = line.failed ? undefined : parseAction(line);
-  if (action) finish(line);
+  if (action) finishLine(line);
   return { kind: 'at', span: { start, end: cursor.lastEnd() }, time, action };
 }
 
@@ -43,6 +43,6 @@ export function parseActionLine(cursor: Cursor): AtStatement {
   takeWord(line, 'at');
   const time = peek(line)?.kind === 'number' ? takeDuration(line, 'at') : undefined;
   const action = parseAction(line);
-  if (action) finish(line);
+  if (action) finishLine(line);
   return { kind: 'at', span: { start, end: line.end }, time, action };
 }

@@ -3,7 +3,7 @@ import type { AttributeSchema, RefKind } from '../../language/schema/types';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';
 import type { Dependency, PathValue, Ref, WitnessValue } from '../values';
-import { listOf, nearest } from '../words';
+import { formatList, nearest } from '../words';
 import { readNumber } from './read-number';
 import type { Reporter } from './report';
 import { alone } from './use';
@@ -94,7 +94,7 @@ function readKeyword(words: readonly string[], value: Value, context: ReadContex
   const text = isWordValue(value) || value.kind === 'number' ? value.text : undefined;
   const write = (word: string): string => (isBareName(word) ? word : writeString(word));
   if (text !== undefined && words.includes(text) && value.kind === (isBareName(text) ? 'name' : 'string')) return text;
-  const expected = `one of ${listOf(words.map(write), 'or')}`;
+  const expected = `one of ${formatList(words.map(write), 'or')}`;
   const meant =
     text === undefined
       ? undefined

@@ -1,6 +1,6 @@
 import { blockSchema, mayContain, topKeywords } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
-import { listOf, nearest } from '../words';
+import { formatList, nearest } from '../words';
 import type { Reporter } from './report';
 
 /**
@@ -53,7 +53,7 @@ function placeOf(keyword: string): string {
   );
   const places = [
     ...(mayContain(undefined, keyword) ? ['at the top of a file'] : []),
-    ...(parents.length > 0 ? [`inside a ${listOf(parents, 'or')}`] : []),
+    ...(parents.length > 0 ? [`inside a ${formatList(parents, 'or')}`] : []),
   ];
   return places.length === 0 ? '' : ` Put it ${places.join(' or ')}.`;
 }

@@ -10,7 +10,7 @@ import { planGroup } from './plan';
 import type { Claims, GroupPlan } from './plan';
 
 /** The declarations of a design, including the resources implied by virtual machines in the short form. */
-export interface Completion {
+export interface CompletedGroup {
   readonly bound: readonly BoundDeclaration[];
   readonly from: readonly BoundDeclaration[];
   readonly claimedDisks: ReadonlyMap<string, string>;
@@ -42,8 +42,8 @@ const known = new WeakMap<BoundDeclaration, Known>();
 export function complete(
   from: readonly BoundDeclaration[],
   written: Written,
-  before: Completion | undefined,
-): Completion {
+  before: CompletedGroup | undefined,
+): CompletedGroup {
   const ground = JSON.stringify([
     written.paths.deepest,
     written.quorum?.values.model,
@@ -77,7 +77,7 @@ export function complete(
     const { result, asked } = notes.during((design, claims) =>
       one.parts.groups.map((group) => planGroup(design, claims, group, shortMachinesOf(group))),
     );
-    const plan = JSON.stringify(result.map(sayPlan));
+    const plan = JSON.stringify(result.map(describePlan));
     const bound = last?.plan === plan ? last.bound : withPlans(one, result);
     known.set(one, { asked, needs: needsOf(one), plan, bound });
     return bound;
@@ -132,7 +132,7 @@ function withPlans(one: BoundDeclaration, plans: readonly GroupPlan[]): BoundDec
 }
 
 /** Returns a value that is equal for equal plans. */
-function sayPlan({ disks, machines }: GroupPlan): unknown {
+function describePlan({ disks, machines }: GroupPlan): unknown {
   return [
     disks.map(({ name, disk }) => [name, disk.name]),
     machines.map(({ configuration, providers }) => [

@@ -37,7 +37,7 @@ export function touchedBetween(old: readonly Statement[], fresh: readonly Statem
 }
 
 /** Runs a function on a design and records the keys of the facts it uses. */
-export interface Notes {
+export interface ImpliedNotes {
   during<T>(work: (written: Written, claims: Claims) => T): { readonly result: T; readonly asked: readonly string[] };
 }
 
@@ -46,7 +46,7 @@ interface LookUp<T> {
 }
 
 /** Creates the recorder for one version of a design. */
-export function createNotes(written: Written, claims: Claims): Notes {
+export function createNotes(written: Written, claims: Claims): ImpliedNotes {
   let asked = new Set<string>();
   const noted = <T>(table: string, from: LookUp<T>): LookUp<T> => ({
     get: (key) => {

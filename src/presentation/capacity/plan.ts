@@ -6,8 +6,8 @@ import type { Capacity, CapacityRequest } from '../../analysis/capacity/more-mac
 import type { AllStarted } from '../../analysis/capacity/stopped-machines';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb, mbPerGb, nodeMb, sayMemory } from '../../model/memory';
-import { formatCount, formatNumber, listOf } from '../../model/words';
+import { bytesPerMb, mbPerGb, nodeMb, formatMemory } from '../../model/memory';
+import { formatCount, formatNumber, formatList } from '../../model/words';
 import type { Verdict } from '../../protocol/interchange';
 import type { CapacityHosts, CapacityMore, CapacityReplaced, HostBar, PlanReason } from '../../protocol/plans';
 import { describeUncountedMemory } from '../verdict';
@@ -41,7 +41,7 @@ function whyNotMore(found: Capacity): PlanReason {
 function moreVerdict(cluster: Cluster, found: Capacity, { failures, vmMemory }: CapacityRequest): Verdict {
   const { survives, more, limit } = found;
   if (!survives && limit) return { state: 'failed', title: 'No more VMs', detail: `${describeFailure(limit)}.` };
-  const size = sayMemory(vmMemory / bytesPerMb);
+  const size = formatMemory(vmMemory / bytesPerMb);
   const survival = describeSurvival(cluster, failures);
   if (more === 0) return { state: 'pending', title: 'No more VMs', detail: `Not one of ${size} fits. ${survival}` };
   const detail = paragraph(`With ${size} each.`, survival, describePlacement(found));
@@ -69,15 +69,15 @@ function barOf({ node, usedMb, extraMb, freeMb }: MemoryUse, today: readonly Mem
   const all = Math.max(1, usedMb + extraMb + freeMb);
   const todayMb = today.find((one) => one.node.key === node.key)?.freeMb ?? freeMb;
   const why = paragraph(
-    `${sayMemory(nodeMb(node))} for VMs, of which ${sayMemory(usedMb + extraMb)} are in use.`,
-    `The node keeps ${sayMemory(node.values.memory_reserve / bytesPerMb)} for itself.`,
-    todayMb !== freeMb && `As the design is now, and without a failure, ${sayMemory(todayMb)} are free.`,
+    `${formatMemory(nodeMb(node))} for VMs, of which ${formatMemory(usedMb + extraMb)} are in use.`,
+    `The node keeps ${formatMemory(node.values.memory_reserve / bytesPerMb)} for itself.`,
+    todayMb !== freeMb && `As the design is now, and without a failure, ${formatMemory(todayMb)} are free.`,
   );
   return {
     host: node.name,
     used: usedMb / all,
     added: extraMb / all,
-    free: { text: `${sayMemory(freeMb)} free`, why },
+    free: { text: `${formatMemory(freeMb)} free`, why },
   };
 }
 
@@ -101,7 +101,7 @@ export function moreView(cluster: Cluster, answer: MoreAnswer): CapacityMore {
     .slice(0, maxShown.bars)
     .toSorted((one, other) => one.node.id - other.node.id);
   const lost = limit?.after.map(({ name }) => name) ?? [];
-  const when = lost.length === 0 ? 'without a failure' : `after the loss of ${listOf(lost)}`;
+  const when = lost.length === 0 ? 'without a failure' : `after the loss of ${formatList(lost)}`;
   return {
     part: 'more',
     about: `${cluster.name}, ${formatCount(cluster.nodes.all.length, 'node')}, ${formatCount(cluster.virtualMachines.all.length, 'VM')}`,
@@ -146,7 +146,7 @@ function replacedVerdict({ request, now, replaced: { node, found } }: ReplacedAn
     const isLimit = found.limit?.after.some(({ key }) => key === node.key) === true;
     return { state: 'pending', title, detail: `The new node changes nothing${isLimit ? ': it can fail itself' : ''}.` };
   }
-  const change = `${formatCount(Math.abs(gained), 'VM')} of ${sayMemory(request.vmMemory / bytesPerMb)} ${gained > 0 ? 'more' : 'fewer'}`;
+  const change = `${formatCount(Math.abs(gained), 'VM')} of ${formatMemory(request.vmMemory / bytesPerMb)} ${gained > 0 ? 'more' : 'fewer'}`;
   return { state: gained > 0 ? 'online' : 'failed', title, detail: `${change} than today.` };
 }
 
@@ -155,8 +155,8 @@ export function replacedView(cluster: Cluster, answer: ReplacedAnswer): Capacity
   const { now, replaced, added } = answer;
   const rows = [
     ['As it is', now],
-    [`${replaced.node.name} with ${sayMemory(replaced.memory / bytesPerMb)}`, replaced.found],
-    [`One more node with ${sayMemory(added.memory / bytesPerMb)}`, added.found],
+    [`${replaced.node.name} with ${formatMemory(replaced.memory / bytesPerMb)}`, replaced.found],
+    [`One more node with ${formatMemory(added.memory / bytesPerMb)}`, added.found],
   ] as const;
   return {
     part: 'replaced',
@@ -173,8 +173,8 @@ function hostsRow(totalMb: number, { count, failures, hostMb, usableMb }: HostsN
   const memory = hostMb / mbPerGb;
   if (count === undefined) return { memory, hosts: null, free: null };
   const left = count - failures;
-  const why = `${formatCount(left, 'remaining node')} ${left === 1 ? 'has' : 'have'} ${sayMemory(left * usableMb)} for VMs, and all running VMs need ${sayMemory(totalMb)}. Each node keeps ${sayMemory(hostMb - usableMb)} for itself.`;
-  return { memory, hosts: count, free: { text: sayMemory(Math.max(0, left * usableMb - totalMb)), why } };
+  const why = `${formatCount(left, 'remaining node')} ${left === 1 ? 'has' : 'have'} ${formatMemory(left * usableMb)} for VMs, and all running VMs need ${formatMemory(totalMb)}. Each node keeps ${formatMemory(hostMb - usableMb)} for itself.`;
+  return { memory, hosts: count, free: { text: formatMemory(Math.max(0, left * usableMb - totalMb)), why } };
 }
 
 /** How many equal nodes the design needs: with the chosen memory, and with each of `sizes`. */
@@ -189,7 +189,7 @@ export function hostsView(
   const holds = failures === 0 ? 'everything runs while no node fails' : `it survives ${formatLoss(failures)}`;
   const verdict: Verdict =
     count === undefined
-      ? { state: 'failed', title: `No number of nodes with ${sayMemory(hostMb)} is enough`, detail: demand }
+      ? { state: 'failed', title: `No number of nodes with ${formatMemory(hostMb)} is enough`, detail: demand }
       : {
           state: 'online',
           title: formatNodes(count, hostMb),

@@ -4,7 +4,7 @@ import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report
 import { reasons } from '../../analysis/failures/reasons';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb, machineMb, machineOverheadMb, nodeMb, sayMemory } from '../../model/memory';
+import { bytesPerMb, machineMb, machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
 import { sectionTitles } from '../report/document';
 import type { ReportFigure, ReportSection } from '../report/document';
 import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
@@ -53,7 +53,7 @@ export function capacitySection(cluster: Cluster, failures: ReportedFailures): R
   const cases: readonly MemoryCase[] = [failures, ...shown];
   const formatUsed = (node: ClusterNode, one: MemoryCase): string => {
     const mb = usedMb(failures, node, one);
-    return mb === undefined ? 'down' : `${sayMemory(mb)}${node.values.state === 'paused' ? ', paused' : ''}`;
+    return mb === undefined ? 'down' : `${formatMemory(mb)}${node.values.state === 'paused' ? ', paused' : ''}`;
   };
   const worstOn = (node: ClusterNode): readonly string[] => {
     const used = (one: MemoryCase): number => usedMb(failures, node, one) ?? -1;
@@ -66,7 +66,7 @@ export function capacitySection(cluster: Cluster, failures: ReportedFailures): R
   const sumRow = (label: string, first: string, mbOf: (one: MemoryCase) => number): readonly string[] => [
     label,
     first,
-    ...cases.map((one) => sayMemory(mbOf(one))),
+    ...cases.map((one) => formatMemory(mbOf(one))),
     ...worstHead.map(() => ''),
   ];
   const head = [
@@ -79,11 +79,11 @@ export function capacitySection(cluster: Cluster, failures: ReportedFailures): R
   const rows = [
     ...nodes.map((node) => [
       node.name,
-      sayMemory(nodeMb(node)),
+      formatMemory(nodeMb(node)),
       ...cases.map((one) => formatUsed(node, one)),
       ...worstOn(node),
     ]),
-    sumRow('All nodes', sayMemory(sum(nodes.map(nodeMb))), (one) =>
+    sumRow('All nodes', formatMemory(sum(nodes.map(nodeMb))), (one) =>
       sum(nodes.map((node) => usedMb(failures, node, one) ?? 0)),
     ),
     sumRow(nodes.every(({ values }) => values.state === 'up') ? 'Free' : 'Free on nodes that are up', '', freeMb),
@@ -98,7 +98,7 @@ export function capacitySection(cluster: Cluster, failures: ReportedFailures): R
     tables: [{ head, numbers: [...head.keys()].slice(1), rows, sums: 2 }],
     list: [
       'For virtual machines: the memory of the node, less what it keeps for itself (memory_reserve).',
-      `In use: the memory of each running virtual machine, plus ${sayMemory(machineOverheadMb)} for Hyper-V.`,
+      `In use: the memory of each running virtual machine, plus ${formatMemory(machineOverheadMb)} for Hyper-V.`,
     ],
   };
 }
@@ -109,9 +109,9 @@ export function memoryFigure(cluster: Cluster, failures: ReportedFailures): Repo
   const usable = sum(nodes.map(nodeMb));
   const installed = sum(nodes.map(({ values }) => (values.memory ?? 0) / bytesPerMb));
   return {
-    value: sayMemory(sum(nodes.map((node) => usedMb(failures, node, failures) ?? 0))),
-    label: `of ${sayMemory(usable)} in use`,
-    why: `The running virtual machines, plus ${sayMemory(machineOverheadMb)} for each. Of ${sayMemory(installed)} installed, the nodes keep ${sayMemory(installed - usable)}.`,
+    value: formatMemory(sum(nodes.map((node) => usedMb(failures, node, failures) ?? 0))),
+    label: `of ${formatMemory(usable)} in use`,
+    why: `The running virtual machines, plus ${formatMemory(machineOverheadMb)} for each. Of ${formatMemory(installed)} installed, the nodes keep ${formatMemory(installed - usable)}.`,
     section: sectionTitles.capacity,
   };
 }
@@ -134,9 +134,9 @@ export function reserveFigure({ nodes: losses }: ReportedFailures): ReportFigure
   const usableAfter = (loss: NodeLoss): number => sum(loss.free.map(({ node }) => nodeMb(node)));
   const [left, usable] = tightest ? [tightest.free.length, usableAfter(tightest)] : [0, 0];
   const others = left === 1 ? 'the remaining node has' : `the remaining ${left} have`;
-  const have = `${others} ${sayMemory(usable)}, and ${sayMemory(usable - free)} are in use`;
+  const have = `${others} ${formatMemory(usable)}, and ${formatMemory(usable - free)} are in use`;
   const isAny = areAlike(losses, freeMb) && areAlike(losses, usableAfter);
   const when = isAny ? 'Without any one node' : `Worst case: without ${tightest?.fault.name ?? ''}`;
   const why = tightest ? `${when}, ${left > 0 ? have : 'no node can take virtual machines'}.` : 'No node is up.';
-  return { value: sayMemory(free), label: 'free with one node lost', why, section: sectionTitles.capacity };
+  return { value: formatMemory(free), label: 'free with one node lost', why, section: sectionTitles.capacity };
 }

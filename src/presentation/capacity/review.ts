@@ -2,8 +2,8 @@
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import type { Limit } from '../../analysis/capacity/limit';
 import type { Cluster } from '../../model/cluster';
-import { sayMemory } from '../../model/memory';
-import { countOf, listOf } from '../../model/words';
+import { formatMemory } from '../../model/memory';
+import { countOf, formatList } from '../../model/words';
 import type { Verdict } from '../../protocol/interchange';
 import { describeDemand, describeFailure, describeLimit, describeSurvival, paragraph } from './sentences';
 
@@ -16,8 +16,8 @@ export function pendingReview(cluster: Cluster, incomplete: readonly string[]): 
     return pending('Choose the hosts', paragraph(demand, 'Enter the number of hosts and their memory.'));
   if (incomplete.length > 0)
     return pending(
-      `The memory of ${incomplete.length > 2 ? countOf(incomplete.length, 'element') : listOf(incomplete)} is missing`,
-      `Add it to the design to see what fits: ${listOf(incomplete.slice(0, 3))}${incomplete.length > 3 ? ' and others' : ''}.`,
+      `The memory of ${incomplete.length > 2 ? countOf(incomplete.length, 'element') : formatList(incomplete)} is missing`,
+      `Add it to the design to see what fits: ${formatList(incomplete.slice(0, 3))}${incomplete.length > 3 ? ' and others' : ''}.`,
     );
   return length === 1
     ? pending('One host cannot take over from another', paragraph(demand, 'Add a second host.'))
@@ -40,8 +40,8 @@ export function failedReview(cluster: Cluster, limit: Limit, { count, hostMb }: 
   const isShort = count !== undefined && count > length;
   const advice =
     count === undefined
-      ? `No number of hosts with ${sayMemory(hostMb)} is enough.`
-      : `${count} hosts with ${sayMemory(hostMb)} each are enough if the cluster places the virtual machines itself.`;
+      ? `No number of hosts with ${formatMemory(hostMb)} is enough.`
+      : `${count} hosts with ${formatMemory(hostMb)} each are enough if the cluster places the virtual machines itself.`;
   return {
     state: 'failed',
     title: isShort ? `You need ${count} hosts and have ${length}` : describeFailure(limit),

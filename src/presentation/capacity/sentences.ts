@@ -8,8 +8,8 @@ import type { AllStarted } from '../../analysis/capacity/stopped-machines';
 import { reasons } from '../../analysis/failures/reasons';
 import { exemptServices, runningMachines, servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
-import { machineOverheadMb, sayMemory } from '../../model/memory';
-import { formatCount, formatNumber, listOf } from '../../model/words';
+import { machineOverheadMb, formatMemory } from '../../model/memory';
+import { formatCount, formatNumber, formatList } from '../../model/words';
 import { afterSettling, describeUnprotected, serviceNouns } from '../verdict';
 
 /** What a virtual machine is called: in full on the command line, `VM` on pages. */
@@ -47,7 +47,7 @@ export function describeFailure({ after }: Limit): string {
 export function describeLimit(limit: Limit): string {
   const { after, actions, service, others, why, needsMb, largestFreeMb, nodes } = limit;
   const isLater = (actions[0]?.time_ms ?? 0) > 0;
-  const lost = listOf(after.map(({ name }) => name));
+  const lost = formatList(after.map(({ name }) => name));
   const when =
     after.length === 0
       ? 'Without any failure'
@@ -58,8 +58,8 @@ export function describeLimit(limit: Limit): string {
   const more = others > 0 && `${formatCount(others, 'other service')} would stay down too.`;
   if (why !== 'memory' || nodes?.length === 0 || largestFreeMb >= needsMb)
     return paragraph(`${when}, ${name} would not run: ${reasons[why]}.`, more);
-  const needs = `${name} would need ${sayMemory(needsMb - machineOverheadMb)}, and ${sayMemory(machineOverheadMb)} for Hyper-V`;
-  const free = sayMemory(largestFreeMb);
+  const needs = `${name} would need ${formatMemory(needsMb - machineOverheadMb)}, and ${formatMemory(machineOverheadMb)} for Hyper-V`;
+  const free = formatMemory(largestFreeMb);
   const available =
     nodes?.length === 1
       ? `${nodes[0]?.name ?? ''}, the only node that could take it, has ${free} free`
@@ -86,7 +86,7 @@ export function describePlacement(found: Capacity): string | undefined {
     withoutPlacement === 0
       ? 'none fits'
       : `${formatNumber(withoutPlacement)} ${withoutPlacement === 1 ? 'fits' : 'fit'}`;
-  return `This needs a certain placement: ${listOf(counts)}. If the cluster places them, ${without}.`;
+  return `This needs a certain placement: ${formatList(counts)}. If the cluster places them, ${without}.`;
 }
 
 /** Says whether the design would still survive with its stopped virtual machines running. */
@@ -102,13 +102,13 @@ export function describeAllStarted({ count, limit }: AllStarted, machine: Machin
 export function describeDemand(cluster: Cluster, machine: MachineWord): string | undefined {
   const { length } = runningMachines(cluster);
   if (length === 0) return undefined;
-  const overhead = `${sayMemory(machineOverheadMb)}${length === 1 ? '' : ' each'}`;
-  return `${formatCount(length, `running ${machine}`)} ${length === 1 ? 'needs' : 'need'} ${sayMemory(memoryInUse(cluster))}, including ${overhead} for Hyper-V.`;
+  const overhead = `${formatMemory(machineOverheadMb)}${length === 1 ? '' : ' each'}`;
+  return `${formatCount(length, `running ${machine}`)} ${length === 1 ? 'needs' : 'need'} ${formatMemory(memoryInUse(cluster))}, including ${overhead} for Hyper-V.`;
 }
 
 /** Returns `4 nodes with 64 GB`. */
 export function formatNodes(count: number, hostMb: number): string {
-  return `${formatCount(count, 'node')} with ${sayMemory(hostMb)}`;
+  return `${formatCount(count, 'node')} with ${formatMemory(hostMb)}`;
 }
 
 /** Says why a number of nodes is not enough. */
@@ -116,7 +116,7 @@ export function describeShortage(shortage: Shortage, { failures, usableMb }: Hos
   const remaining = formatCount(shortage.count - failures, failures === 0 ? 'node' : 'remaining node');
   switch (shortage.kind) {
     case 'memory':
-      return `${remaining} would have ${sayMemory(shortage.haveMb)} for virtual machines, and ${sayMemory(shortage.needsMb)} have to run there. A node has ${sayMemory(usableMb)} without its memory_reserve.`;
+      return `${remaining} would have ${formatMemory(shortage.haveMb)} for virtual machines, and ${formatMemory(shortage.needsMb)} have to run there. A node has ${formatMemory(usableMb)} without its memory_reserve.`;
     case 'volume':
       return `Disk ${shortage.disk} cannot be a ${shortage.resiliency}: ${shortage.reason}.`;
     case 'named':

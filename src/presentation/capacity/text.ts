@@ -3,7 +3,7 @@ import type { CapacityAnswers } from '../../analysis/capacity/answers';
 import type { Capacity, CapacityRequest } from '../../analysis/capacity/more-machines';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
-import { bytesPerMb, sayMemory } from '../../model/memory';
+import { bytesPerMb, formatMemory } from '../../model/memory';
 import { formatCount, formatNumber } from '../../model/words';
 import { describeDynamicMemory } from '../verdict';
 import {
@@ -29,7 +29,7 @@ const machine = 'virtual machine';
 
 function moreText(cluster: Cluster, found: Capacity, { vmMemory, failures }: CapacityRequest): string {
   const { more, survives, limit } = found;
-  const size = sayMemory(vmMemory / bytesPerMb);
+  const size = formatMemory(vmMemory / bytesPerMb);
   if (!survives && limit) return `No more virtual machines fit. ${describeFailure(limit)}. ${describeLimit(limit)}`;
   if (more === 0) return `No more virtual machines of ${size} fit. ${describeWhyNotMore(found)}`;
   const fit = `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}`;
@@ -44,7 +44,7 @@ function verdictText(cluster: Cluster, { now: { survives, limit }, request }: Ca
 
 /** Says how many nodes with the chosen memory are needed. */
 function neededText({ hosts: { count, hostMb } }: CapacityAnswers): string {
-  if (count === undefined) return `No number of nodes with ${sayMemory(hostMb)} is enough`;
+  if (count === undefined) return `No number of nodes with ${formatMemory(hostMb)} is enough`;
   return `You need ${formatNodes(count, hostMb)}`;
 }
 
@@ -91,7 +91,9 @@ export function capacityText(cluster: Cluster, answers: CapacityAnswers, topics:
         ? ['No more virtual machines fit.']
         : [],
     replaced: replaced
-      ? [`With ${sayMemory(replaced.memoryMb)} in ${replaced.host}: ${moreText(cluster, replaced.capacity, request)}`]
+      ? [
+          `With ${formatMemory(replaced.memoryMb)} in ${replaced.host}: ${moreText(cluster, replaced.capacity, request)}`,
+        ]
       : [],
     hosts: asksForHosts ? [`${neededText(answers)}, if the cluster places all groups itself.`, ...details] : [],
   };

@@ -4,7 +4,7 @@ import { timeWithoutReserve } from '../../analysis/maintenance/plan';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
 import type { Cluster } from '../../model/cluster';
-import { countOf, listOf } from '../../model/words';
+import { countOf, formatList } from '../../model/words';
 import type { Verdict } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/plans';
 import { paragraph } from '../capacity/sentences';
@@ -63,7 +63,7 @@ function stepTimes(
   const live = moves.filter(({ mode }) => mode === 'live');
   const saved = [...moves, ...atShutdown].filter(({ mode }) => mode === 'saved').map(({ machine }) => machine);
   const named = (label: string, all: readonly string[]): readonly string[] =>
-    all.length === 0 ? [] : [`${label}: ${all.length > 3 ? countOf(all.length, 'VM') : listOf(all)}.`];
+    all.length === 0 ? [] : [`${label}: ${all.length > 3 ? countOf(all.length, 'VM') : formatList(all)}.`];
   const whyDrain = [
     ...named(
       'Stopped first',
@@ -179,7 +179,7 @@ function interruptionRow(interruption: PlannedOutage): MaintenanceView['interrup
   const parts = during.map(({ host, ms }) => `${formatSeconds(ms)} during the maintenance of ${host}`);
   const explanation = staysDown
     ? `From the maintenance of ${during.at(-1)?.host ?? ''} on.`
-    : paragraph(`${listOf(parts)}.`, why === 'saved' && savedRate);
+    : paragraph(`${formatList(parts)}.`, why === 'saved' && savedRate);
   return { name: service.name, duration: { text: formatInterruption(interruption), why: explanation } };
 }
 

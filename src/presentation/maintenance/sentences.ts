@@ -7,10 +7,10 @@ import type { Risk } from '../../analysis/maintenance/second-failure';
 import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { fabricBlocks } from '../../language/schema/fabric';
 import type { Cluster } from '../../model/cluster';
-import { sayDuration } from '../../model/duration';
-import { bytesPerMb, mbPerGb, sayMemory } from '../../model/memory';
+import { formatDuration } from '../../model/duration';
+import { bytesPerMb, mbPerGb, formatMemory } from '../../model/memory';
 import { carriesHeartbeats } from '../../model/networks';
-import { formatCount, listOf, someOf } from '../../model/words';
+import { formatCount, formatList, someOf } from '../../model/words';
 import { timings } from '../../simulation/rules';
 import type { MachineWord } from '../capacity/sentences';
 
@@ -18,7 +18,7 @@ export const megabitsPerGigabit = 1000;
 
 /** Formats a duration in whole seconds: fractions come from calculated migration times. */
 export function formatSeconds(ms: number): string {
-  return sayDuration(Math.round(ms / 1000) * 1000);
+  return formatDuration(Math.round(ms / 1000) * 1000);
 }
 
 /** A statement about some names, in the singular and in the plural. */
@@ -135,7 +135,7 @@ export function formatInterruption({ ms, staysDown }: PlannedOutage): string {
 }
 
 function countServices(machines: number, others: number, machine: MachineWord): string {
-  return listOf([
+  return formatList([
     ...(machines > 0 ? [formatCount(machines, machine)] : []),
     ...(others > 0 ? [formatCount(others, machines > 0 ? 'other service' : 'service')] : []),
   ]);
@@ -158,7 +158,7 @@ const maxNamed = 3;
 export function describeRisk({ host, others, machines, groups, why }: Risk, machine: MachineWord): string {
   const stay = machines + groups === 1 ? 'stays' : 'stay';
   const more =
-    others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : listOf(others)} must not fail either` : '';
+    others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';
   return `if ${host} fails meanwhile, ${countServices(machines, groups, machine)} ${stay} down: ${reasons[why]}${more}`;
 }
 
@@ -182,7 +182,7 @@ export const savedRate = `Saving and restoring take ${formatRate(timings.saveRat
 /** Returns how much memory these moves transfer. */
 export function formatMoved({ virtualMachines }: Cluster, moves: readonly MaintenanceMove[]): string {
   const machines = moves.flatMap(({ machine }) => virtualMachines.get(machine.toLowerCase()) ?? []);
-  return sayMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
+  return formatMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
 }
 
 /** What leaves a node for one other. */
@@ -215,7 +215,7 @@ export function describeDisplaced({ displaced, isBalanced }: Maintenance): strin
   const rest = displaced.length - shown.length;
   const all = rest > 0 ? [...shown, `${formatCount(rest, 'other group')} on another node`] : shown;
   const advice = `move ${displaced.length === 1 ? 'it' : 'them'} back`;
-  return `Afterwards ${listOf(all)}: ${isBalanced ? 'the load balancer moves virtual machines too' : advice}.`;
+  return `Afterwards ${formatList(all)}: ${isBalanced ? 'the load balancer moves virtual machines too' : advice}.`;
 }
 
 /** Says which nodes are not in a plan, and why; undefined if all are. */
@@ -225,8 +225,8 @@ export function describeLeftOut({ nodes }: Cluster, { steps }: Maintenance): str
   const away = left
     .filter(({ values }) => values.state !== 'up')
     .map(({ name, values }) => `${name} is ${values.state}`);
-  const names = listOf(left.map(({ name }) => name));
-  return `Not in this plan: ${names}.${away.length > 0 ? ` ${listOf(away)}: resume or start it first.` : ''}`;
+  const names = formatList(left.map(({ name }) => name));
+  return `Not in this plan: ${names}.${away.length > 0 ? ` ${formatList(away)}: resume or start it first.` : ''}`;
 }
 
 /** Says what the time for all nodes consists of. */
@@ -240,5 +240,5 @@ export function describePhases({ steps }: Maintenance): string {
     ['for storage repairs', sum(({ returned_ms, to_ms }) => to_ms - returned_ms)],
   ];
   const parts = phases.filter(([, ms]) => ms >= 1000).map(([what, ms]) => `${formatSeconds(ms)} ${what}`);
-  return `One node at a time: ${listOf(parts)}.`;
+  return `One node at a time: ${formatList(parts)}.`;
 }

@@ -4,7 +4,7 @@ import { machineNames } from '../../analysis/maintenance/update-host';
 import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { writeSpeed } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
-import { formatCount, listOf } from '../../model/words';
+import { formatCount, formatList } from '../../model/words';
 import {
   describeDisplaced,
   describeInterruptions,
@@ -56,11 +56,11 @@ function stepLines(cluster: Cluster, { breakdowns }: Maintenance, step: Maintena
   return [
     `${host}: from ${formatSeconds(from_ms)} to ${formatSeconds(to_ms)}`,
     `  Drain, ${formatSeconds(drained_ms - from_ms)}: ${formatCount(moves.length, 'virtual machine')}${loadText(cluster, moves)}${roles}`,
-    stoppedFirst.length > 0 && `    Stop first, to free memory: ${listOf(stoppedFirst)}`,
+    stoppedFirst.length > 0 && `    Stop first, to free memory: ${formatList(stoppedFirst)}`,
     ...targetsOf(moves, roleMoves).map((target) => targetLine(target)),
     ...targetsOf(step.atShutdown, []).map((target) => targetLine(target, ` when ${host} shuts down`)),
-    preempted.length > 0 && `    Stopped to free memory for that: ${listOf(preempted)}`,
-    off.length > 0 && `    No other node can run ${listOf(off)}: off while ${host} restarts.`,
+    preempted.length > 0 && `    Stopped to free memory for that: ${formatList(preempted)}`,
+    off.length > 0 && `    No other node can run ${formatList(off)}: off while ${host} restarts.`,
     `  Update and restart, ${formatSeconds(resumed_ms - drained_ms)}${broken.length > 0 ? '' : warning(step.risk)}`,
     ...broken.map(({ text }) => `    ${text}.`),
     returned_ms > resumed_ms &&
@@ -74,7 +74,7 @@ function interruptedLines({ explanation, interruptions }: InterruptionGroup): re
   const names = interruptions.slice(0, maxListed).map((one) => `${one.service.name} (${formatInterruption(one)})`);
   const rest = interruptions.length - names.length;
   return [
-    `Interrupted: ${listOf(rest > 0 ? [...names, `${rest} more (--format json lists all)`] : names)}.`,
+    `Interrupted: ${formatList(rest > 0 ? [...names, `${rest} more (--format json lists all)`] : names)}.`,
     `  ${explanation}`,
   ];
 }

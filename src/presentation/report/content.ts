@@ -7,7 +7,7 @@ import { isOtherRole } from '../../model/elements';
 import { size } from '../../diagram/words';
 import { isConnected } from '../../model/networks';
 import { disksOfMachine } from '../../model/owners';
-import { countOf, formatNumber, listOf } from '../../model/words';
+import { countOf, formatNumber, formatList } from '../../model/words';
 import { capacitySection, memoryFigure, reserveFigure } from '../capacity/report';
 import { describeFailures, longestFailoverSections, singlePointsSection, testsSection } from '../tolerance/report';
 import { nodeVerdict } from '../tolerance/single-faults';
@@ -29,7 +29,7 @@ function describeStart({ nodes }: Cluster, { late }: ReportedFailures): readonly
         ]
       : []),
     ...(paused.length > 0
-      ? [`${listOf(paused)} ${is} paused and ${takes} no virtual machines until ${it} resumed.`]
+      ? [`${formatList(paused)} ${is} paused and ${takes} no virtual machines until ${it} resumed.`]
       : []),
   ];
 }
@@ -55,7 +55,7 @@ function findingsFigure(diagnostics: readonly Diagnostic[]): ReportFigure {
   const [errors, warnings] = [of('error'), of('warning')];
   const codes = [...new Set([...errors, ...warnings].map(({ code }) => code))];
   const notes = diagnostics.length - errors.length - warnings.length;
-  const rules = codes.length > 2 ? countOf(codes.length, 'rule') : listOf(codes);
+  const rules = codes.length > 2 ? countOf(codes.length, 'rule') : formatList(codes);
   const rest = notes > 0 ? ` ${countOf(notes, 'note')} ${notes === 1 ? 'is' : 'are'} not counted.` : '';
   return {
     value: countOf(errors.length, 'error'),

@@ -5,7 +5,7 @@ import { faultsOf } from '../../analysis/failures/faults';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { untestedAmong } from '../../analysis/failures/untested';
 import type { Cluster } from '../../model/cluster';
-import { capitalised, countOf, listOf, someOf } from '../../model/words';
+import { capitalised, countOf, formatList, someOf } from '../../model/words';
 import type { PhaseView } from '../../protocol/run';
 import { historyOf } from '../../run/history';
 import { isAvailable } from '../../run/outcome';
@@ -32,7 +32,7 @@ export function serviceNames(cluster: Cluster, outages: readonly Outage[]): read
 
 /** Returns `A stops`, `A and B stop` or `12 roles stop`. */
 export function withVerb(names: readonly string[], singular: string, plural: string): string {
-  const who = names.length > 2 ? countOf(names.length, 'role') : listOf(names);
+  const who = names.length > 2 ? countOf(names.length, 'role') : formatList(names);
   return `${who} ${names.length === 1 ? singular : plural}`;
 }
 
@@ -103,7 +103,7 @@ function describeRecovery(cluster: Cluster, events: readonly TraceEvent[], outag
   return {
     label: 'Available',
     state: 'online',
-    headline: `${names.length === 1 ? `${listOf(names)} is` : 'All roles are'} back after ${formatOutage(longest)}${isOnce ? '' : ' in total'}`,
+    headline: `${names.length === 1 ? `${formatList(names)} is` : 'All roles are'} back after ${formatOutage(longest)}${isOnce ? '' : ' in total'}`,
     sentence:
       period && waited_ms <= longest
         ? `For ${formatOutage(waited_ms)} of that, the cluster waited in case ${period.subject.name} came back.`

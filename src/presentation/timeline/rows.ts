@@ -7,7 +7,7 @@ import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine } from '../../model/elements';
 import type { Group } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
-import { countOf, sayState } from '../../model/words';
+import { countOf, formatState } from '../../model/words';
 import type { TimelineBar, TimelineRow } from '../../protocol/run';
 import { historyOf } from '../../run/history';
 import type { History } from '../../run/history';
@@ -123,7 +123,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const rowOf = (kind: Row['kind'], subject: Subject, outage_ms: number | undefined): Row => {
     const bars = barsOf(history, stepsOf(cluster, history, subject), (at) => {
       const state = observedState(cluster, at, subject) ?? 'offline';
-      return { state, text: barTexts[state] ?? sayState(state) };
+      return { state, text: barTexts[state] ?? formatState(state) };
     });
     return { kind, name: subject.name, bars, outage_ms };
   };

@@ -1,7 +1,7 @@
 /** Puts the phases of a run into words: a label for the stepper, a headline and one sentence. */
 
 import type { Cluster } from '../../model/cluster';
-import { capitalised, countOf, listOf, someOf } from '../../model/words';
+import { capitalised, countOf, formatList, someOf } from '../../model/words';
 import type { PhaseView } from '../../protocol/run';
 import type { Run, Subject, TraceEvent } from '../../run/trace';
 import { formatOutage } from '../verdict';
@@ -131,7 +131,7 @@ function describeDetection(context: Context): PhaseWords {
       ? `Quorum holds with ${present} of ${countOf(votes, 'vote')}.`
       : undefined,
     owners.length > 0 && owners.length <= 2
-      ? `${listOf(owners.map(({ node = '', subject }) => `${node} takes ${subject.name}`))}.`
+      ? `${formatList(owners.map(({ node = '', subject }) => `${node} takes ${subject.name}`))}.`
       : undefined,
     describeLosses(context),
   ];
@@ -169,7 +169,7 @@ function describeOwners(owners: ReadonlyMap<string, string>, verb: readonly [str
   if (one && other && owners.size === 2 && targets.length === 2) {
     return `${one[0]} ${verb[0]} to ${one[1]}, ${other[0]} to ${other[1]}`;
   }
-  const where = targets.length > 2 ? countOf(targets.length, 'node') : listOf(targets);
+  const where = targets.length > 2 ? countOf(targets.length, 'node') : formatList(targets);
   return `${withVerb([...owners.keys()], ...verb)} to ${where}`;
 }
 

@@ -10,8 +10,8 @@ import type { Effect, FailureEffects } from '../../analysis/tolerance/effects';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import { sayMemory } from '../../model/memory';
-import { capitalised, formatCount, listOf } from '../../model/words';
+import { formatMemory } from '../../model/memory';
+import { capitalised, formatCount, formatList } from '../../model/words';
 import type { ToleranceDetails } from '../../protocol/tolerance';
 import { candidatesOf } from '../../run/placements';
 import { endState } from '../../run/state';
@@ -40,8 +40,8 @@ function describeMemory({ events }: Run, { group }: Service): readonly string[] 
   const free = short
     .toSorted((one, other) => (other.free_mb ?? 0) - (one.free_mb ?? 0))
     .slice(0, maxShown.nodes)
-    .map(({ node, free_mb }) => `${node} ${sayMemory(Math.max(0, free_mb ?? 0))}`);
-  return [`It needs ${sayMemory(needed)}. Free memory: ${listOf(free)}.`];
+    .map(({ node, free_mb }) => `${node} ${formatMemory(Math.max(0, free_mb ?? 0))}`);
+  return [`It needs ${formatMemory(needed)}. Free memory: ${formatList(free)}.`];
 }
 
 function describeOutcome(
@@ -78,7 +78,7 @@ function scenarioOf(
   service: Service,
   effect: Effect | undefined,
 ): string {
-  const what = faults.length === 0 ? 'No failure' : `Loss of ${listOf(faults.map(({ name }) => name))}`;
+  const what = faults.length === 0 ? 'No failure' : `Loss of ${formatList(faults.map(({ name }) => name))}`;
   const title = `${what}: ${service.name}`;
   let name = title;
   for (let number = 2; scenarios.get(name.toLowerCase()); number += 1) name = `${title} (${number})`;
@@ -132,7 +132,7 @@ export function toleranceDetails(
   const start_ms = effect?.start_ms ?? 0;
   const outcome = simulator.failAt(faults, start_ms);
   const { run } = outcome;
-  const names = listOf(faults.map(({ name }) => name));
+  const names = formatList(faults.map(({ name }) => name));
   const what = faults.length === 0 ? 'Without a failure' : `${names} ${faults.length === 1 ? 'fails' : 'fail'}`;
   const untested = effect ? undefined : untestedIn(results).find((one) => includesAll(faults, one));
   const unaffected = `${service.name} ${untested ? 'was not tested' : 'is not affected'}`;

@@ -7,7 +7,7 @@ import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report
 import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
 import type { SingleFault } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
-import { capitalised, formatCount, formatNumber, listOf } from '../../model/words';
+import { capitalised, formatCount, formatNumber, formatList } from '../../model/words';
 import { describeRedundant } from '../availability';
 import { outageSteps } from '../outage-steps';
 import { sectionTitles } from '../report/document';
@@ -73,7 +73,7 @@ function describeOneNode({ nodes }: ReportedFailures): string {
 function describeTwoNodes(cluster: Cluster, { pairs }: ReportedFailures): readonly string[] {
   const [first] = pairs?.counterexamples ?? [];
   if (first) {
-    const names = listOf(first.faults.map(({ name }) => name));
+    const names = formatList(first.faults.map(({ name }) => name));
     const when = first.isAfterSettling ? ` ${afterSettling}` : '';
     return [
       `Two nodes at once are too many: if ${names} fail${when}, ${stayDown(first.lost.map(({ service }) => service))}.`,
@@ -151,7 +151,7 @@ function pairRows({ pairs }: ReportedFailures): readonly (readonly string[])[] {
   const [first] = pairs?.counterexamples ?? [];
   const why = first?.lost[0]?.why;
   if (first && why) {
-    const names = listOf(first.faults.map(({ name }) => name));
+    const names = formatList(first.faults.map(({ name }) => name));
     return [
       [
         `two nodes at once, such as ${names}`,

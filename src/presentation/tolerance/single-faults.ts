@@ -4,7 +4,7 @@ import type { Service } from '../../analysis/failures/services';
 import { longestInterruption } from '../../analysis/failures/simulator';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
-import { formatCount, formatNumber, listOf } from '../../model/words';
+import { formatCount, formatNumber, formatList } from '../../model/words';
 import type { SingleFaultRow } from '../../protocol/overview';
 import {
   afterSettling,
@@ -51,7 +51,7 @@ export function nodeVerdict(
   const some =
     failing.length > maxRowsAlike
       ? `${formatNumber(failing.length)} of its ${formatNumber(nodes.length)} nodes`
-      : listOf(
+      : formatList(
           failing.map(({ fault }) => fault.name),
           'or',
         );

@@ -6,8 +6,8 @@ import { includesAll } from '../../analysis/failures/untested';
 import { servicesDown } from '../../analysis/tolerance/effects';
 import type { Effect, EffectsPlan, FailureEffects } from '../../analysis/tolerance/effects';
 import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
-import { sayDuration } from '../../model/duration';
-import { bytesPerMb, sayMemory } from '../../model/memory';
+import { formatDuration } from '../../model/duration';
+import { bytesPerMb, formatMemory } from '../../model/memory';
 import { capitalised, formatCount, formatNumber } from '../../model/words';
 import type {
   ToleranceCell,
@@ -106,7 +106,7 @@ function columnOf(plan: EffectsPlan, positions: readonly number[]): ToleranceCol
   return {
     ...column,
     name,
-    detail: machine ? sayMemory((machine.values.memory ?? 0) / bytesPerMb) : serviceNouns[kind],
+    detail: machine ? formatMemory((machine.values.memory ?? 0) / bytesPerMb) : serviceNouns[kind],
   };
 }
 
@@ -190,7 +190,7 @@ function pointFacts(plan: EffectsPlan, points: readonly Point[]): readonly Toler
 /** Returns a downtime in whole minutes, or in seconds if it is short. */
 function formatDowntime(ms: number): string {
   const unit = ms < 60_000 ? 1000 : 60_000;
-  return sayDuration(Math.round(ms / unit) * unit);
+  return formatDuration(Math.round(ms / unit) * unit);
 }
 
 const downtimeNotes = {

@@ -5,7 +5,7 @@ import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import type { Counterexample, Verification } from '../../analysis/tolerance/verify';
-import { formatCount, formatNumber, listOf } from '../../model/words';
+import { formatCount, formatNumber, formatList } from '../../model/words';
 import {
   afterSettling,
   describeDownAtRest,
@@ -64,7 +64,7 @@ function counterexampleLines(
   file: string,
 ): readonly string[] {
   const faults = one.faults.map(formatFault);
-  const loss = `After the loss of ${ordered ? faults.join(', then ') : listOf(faults)}`;
+  const loss = `After the loss of ${ordered ? faults.join(', then ') : formatList(faults)}`;
   const heading = faults.length === 0 ? 'Without any fault' : one.isAfterSettling ? `${loss}, ${afterSettling}` : loss;
   const lost = one.lost.map(({ service, why }) => `${service.name}: ${reasons[why]}`);
   const actions = one.actions.map(formatAction);
@@ -94,7 +94,7 @@ function describeVerdict({ cluster, services }: FailureSimulator, verification: 
   if (services.length === 0) return `${cluster.name} runs no virtual machine or role, so it has nothing to lose.`;
   if (first?.faults.length === 0) return `${describeDownAtRest(first.lost.map(({ service }) => service))}.`;
   if (failures === 0) return 'No faults were simulated. Use --failures 1 to simulate each single fault.';
-  if (checked === 0) return `The design has no ${listOf(kinds, 'or')} that can fail.`;
+  if (checked === 0) return `The design has no ${formatList(kinds, 'or')} that can fail.`;
   const noun = kinds.length === 1 ? `${kinds.join()} failure` : 'fault';
   const sets = (count: number): string =>
     count === 1 ? `single ${noun}` : `${ordered ? 'sequence' : 'combination'} of ${count} ${noun}s`;

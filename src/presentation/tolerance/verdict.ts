@@ -8,7 +8,7 @@ import type { Downtimes } from '../../analysis/tolerance/downtimes';
 import { servicesDown } from '../../analysis/tolerance/effects';
 import type { EffectsPlan, FailureEffects } from '../../analysis/tolerance/effects';
 import type { Cluster } from '../../model/cluster';
-import { capitalised, formatCount, formatNumber, listOf } from '../../model/words';
+import { capitalised, formatCount, formatNumber, formatList } from '../../model/words';
 import type { ToleranceTable, ToleranceTone } from '../../protocol/tolerance';
 import type { WorkState } from '../../protocol/verification';
 import {
@@ -63,7 +63,7 @@ export function pluralOfKind(kind: Fault['kind']): string {
 /** Returns `HV-01`, `HV-01 or HV-02`, `5 of 64 nodes` or `any node`. */
 function formatFaults(faults: readonly Fault[], plan: EffectsPlan): string {
   if (faults.length <= 2)
-    return listOf(
+    return formatList(
       faults.map(({ name }) => name),
       'or',
     );
@@ -97,7 +97,7 @@ function describeTitle(
   }
   if (!smallest)
     return `Survives ${bySize[failures] ?? ''}${untestedIn(results).length > 0 ? ' that could be tested' : ''}${except}`;
-  const names = listOf(faultsIn(plan, smallest).map(({ name }) => name));
+  const names = formatList(faultsIn(plan, smallest).map(({ name }) => name));
   return `Survives ${bySize[smallest.faults.length - 1] ?? ''}, but not the loss of ${names} together`;
 }
 
@@ -108,7 +108,7 @@ function describeLongest({ plan, found }: ToleranceResults): readonly string[] {
   const { failure, effect } = cells.reduce((one, other) =>
     other.effect.outage_ms > one.effect.outage_ms ? other : one,
   );
-  const names = listOf(faultsIn(plan, failure).map(({ name }) => name));
+  const names = formatList(faultsIn(plan, failure).map(({ name }) => name));
   const service = plan.services[effect.service]?.name ?? '';
   return effect.outage_ms > 0
     ? [`The longest interruption takes ${formatOutage(effect.outage_ms)}: ${service} after the loss of ${names}.`]
@@ -126,7 +126,7 @@ function describeFailing({ plan, found }: ToleranceResults, failing: readonly Fa
   });
   const together = failing.filter(({ faults }) => faults.length > 1).length;
   const all = [...parts, ...(together > 0 ? [formatCount(together, 'combination')] : [])];
-  return all.length === 0 ? [] : [`${capitalised(serviceNoun(plan.services))}s stay down after ${listOf(all)}.`];
+  return all.length === 0 ? [] : [`${capitalised(serviceNoun(plan.services))}s stay down after ${formatList(all)}.`];
 }
 
 /** Returns the verdict, with what it is based on and what it leaves out. `points` are the single points of failure. */

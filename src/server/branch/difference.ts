@@ -1,7 +1,7 @@
 import { sharedSteps } from '../../debug/alike';
 import type { Cluster } from '../../model/cluster';
 import { allGroups } from '../../model/guest-clusters';
-import { sayState } from '../../model/words';
+import { formatState } from '../../model/words';
 import type {
   ComparedRun,
   ComparedState,
@@ -10,7 +10,7 @@ import type {
   DifferenceRow,
 } from '../../protocol/difference';
 import type { ClusterState } from '../../run/state';
-import { momentOf } from '../runs/moments';
+import { stepOf } from '../runs/moments';
 import type { RunningSimulation, Simulations } from '../runs/simulations';
 import { alignedStep } from './align';
 import { figuresOf, outagesThatDiffer } from './whole';
@@ -30,8 +30,8 @@ function comparedIn(state: ClusterState, kind: Kind, name: string): ComparedStat
   const owner = textIn(state, kind, name, 'owner');
   const status = textIn(state, kind, name, 'status');
   if (now === null) return { state: null, text: 'not in this run' };
-  const where = owner === null ? sayState(now) : `${sayState(now)} on ${owner}`;
-  return { state: now, text: status === null ? where : `${where}, ${sayState(status)}` };
+  const where = owner === null ? formatState(now) : `${formatState(now)} on ${owner}`;
+  return { state: now, text: status === null ? where : `${where}, ${formatState(status)}` };
 }
 
 /**
@@ -58,7 +58,7 @@ function simulationAt(running: RunningSimulation, step: number): RunningSimulati
 }
 
 function comparedRun(at: RunningSimulation, stands: number): ComparedRun {
-  return { session: at.session, moment: momentOf(at), stands };
+  return { session: at.session, moment: stepOf(at), stands };
 }
 
 /** Compares two simulations at the current time of the leading one, and both runs as a whole. */

@@ -1,4 +1,4 @@
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import { countOf } from '../../model/words';
 import type { ComparedFigure, ComparedOutage } from '../../protocol/difference';
 import type { Outage, Run } from '../../run/trace';
@@ -29,7 +29,7 @@ const none: readonly Outage[] = [];
 function totalOf(outages: readonly Outage[]): string {
   const lasting = lastingOf(outages);
   if (outages.length === 0) return 'none';
-  return lasting === Infinity ? 'to the end' : sayDuration(lasting);
+  return lasting === Infinity ? 'to the end' : formatDuration(lasting);
 }
 
 function machinesIn(outages: Outages): readonly (readonly Outage[])[] {
@@ -56,7 +56,7 @@ function expectationsIn({ verdicts }: Run): string {
 export function figuresOf(own: Run, other: Run): readonly ComparedFigure[] {
   const [ownMachines, otherMachines] = [machinesIn(outagesOf(own)), machinesIn(outagesOf(other))];
   const down = (machines: readonly (readonly Outage[])[]): string => String(machines.filter(isDown).length);
-  const ends = (run: Run): string => `${sayDuration(run.end_ms)}, ${countOf(run.events.length, 'event')}`;
+  const ends = (run: Run): string => `${formatDuration(run.end_ms)}, ${countOf(run.events.length, 'event')}`;
   const figures: readonly ComparedFigure[] = [
     { label: 'VMs with an outage', own: String(ownMachines.length), other: String(otherMachines.length) },
     { label: 'Longest outage', own: longestIn(ownMachines), other: longestIn(otherMachines) },

@@ -4,14 +4,14 @@ import type { FileReader, LoadedText } from '../files/files';
 import { keyOf } from './addresses';
 
 /** The content of a file, the reason why it is missing, or a note that it is being read for the first time. */
-export type Part = { readonly document: Document } | { readonly missing: string } | { readonly reading: true };
+export type DesignPart = { readonly document: Document } | { readonly missing: string } | { readonly reading: true };
 
 /** Files that belong to designs but are not open in an editor. */
-export interface Parts {
+export interface DesignParts {
   /** Returns a file. The first call starts to read it. */
-  get(uri: string): Part;
+  get(uri: string): DesignPart;
   /** Returns a file only if it was requested before. */
-  known(uri: string): Part | undefined;
+  known(uri: string): DesignPart | undefined;
   has(uri: string): boolean;
   /** Reads a file again and resolves when done. Until then, the old content remains available. */
   refresh(uri: string): Promise<void>;
@@ -26,14 +26,14 @@ export interface Parts {
 
 interface Entry {
   readonly uri: string;
-  part: Part;
+  part: DesignPart;
   /** Whether the file was decoded as Windows-1252. */
   isLegacy: boolean;
   /** The read in progress, if any. */
   reading: Promise<void> | undefined;
 }
 
-const reading: Part = { reading: true };
+const reading: DesignPart = { reading: true };
 
 /** Stores the content of a file. If it is unchanged, the document stays the same object, so it is not parsed again. */
 function take(entry: Entry, { text, isLegacy = false }: LoadedText): void {
@@ -42,12 +42,12 @@ function take(entry: Entry, { text, isLegacy = false }: LoadedText): void {
   entry.isLegacy = isLegacy;
 }
 
-function hasText(part: Part, text: string): boolean {
+function hasText(part: DesignPart, text: string): boolean {
   return 'document' in part && part.document.length === text.length && part.document.text() === text;
 }
 
 /** Starts without any file. */
-export function createParts(files: FileReader): Parts {
+export function createParts(files: FileReader): DesignParts {
   const entries = new Map<string, Entry>();
 
   const read = async (entry: Entry): Promise<void> => {

@@ -1,6 +1,6 @@
 import type { FileReader } from '../files/files';
 import { keyOf } from './addresses';
-import type { Parts } from './parts';
+import type { DesignParts } from './parts';
 
 /** Finds designs in the workspace that are not open but can include an open file. */
 export interface DesignSearch {
@@ -23,7 +23,7 @@ const atOnce = 8;
 /** Starts without any result. `isOpen`: whether an editor has the file open. */
 export function createSearch(
   files: FileReader,
-  parts: Parts,
+  parts: DesignParts,
   folders: () => readonly string[],
   isOpen: (uri: string) => boolean,
 ): DesignSearch {

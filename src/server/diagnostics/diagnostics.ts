@@ -78,7 +78,7 @@ export function diagnosticOf(
 }
 
 /** All findings in one document. */
-export function diagnosticsOf(
+export function lspDiagnosticsOf(
   { design, findings }: Analysis,
   document: Document,
   support: DiagnosticSupport,
@@ -98,10 +98,10 @@ export function diagnosticsOfAll(
   support: DiagnosticSupport,
 ): Diagnostic[] {
   const [first, ...others] = analyses;
-  const found = first ? diagnosticsOf(first, document, support) : [];
+  const found = first ? lspDiagnosticsOf(first, document, support) : [];
   for (const analysis of others) {
     const known = new Set(found.map(nameOf));
-    found.push(...diagnosticsOf(analysis, document, support).filter((one) => !known.has(nameOf(one))));
+    found.push(...lspDiagnosticsOf(analysis, document, support).filter((one) => !known.has(nameOf(one))));
   }
   return found;
 }

@@ -6,13 +6,13 @@ import type {
   DocumentDiagnosticReport,
   FullDocumentDiagnosticReport,
 } from 'vscode-languageserver';
-import type { Boundary } from '../boundary';
+import type { ErrorBoundary } from '../boundary';
 import { closedParts } from './closed-parts';
 import { diagnosticsOfAll } from './diagnostics';
 import type { DiagnosticSupport } from './diagnostics';
 import type { Analysis, OpenDesign, Workspace } from '../workspace';
 
-type Related = Record<string, FullDocumentDiagnosticReport>;
+type RelatedReports = Record<string, FullDocumentDiagnosticReport>;
 
 function full(items: Diagnostic[]): FullDocumentDiagnosticReport {
   return { kind: 'full', items };
@@ -22,16 +22,16 @@ function full(items: Diagnostic[]): FullDocumentDiagnosticReport {
 export function answerDiagnostics(
   connection: Connection,
   workspace: Workspace,
-  boundary: Boundary<{ readonly textDocument: { readonly uri: string } }>,
+  boundary: ErrorBoundary<{ readonly textDocument: { readonly uri: string } }>,
   client: () => ClientCapabilities,
   support: () => DiagnosticSupport,
 ): void {
   /** Closed parts that diagnostics were given for. */
   const given = new Set<string>();
 
-  const related = (own: readonly Analysis[]): Related => {
+  const related = (own: readonly Analysis[]): RelatedReports => {
     const closed = closedParts(workspace, workspace.all());
-    const reports: Related = {};
+    const reports: RelatedReports = {};
     for (const uri of given) {
       if (!closed.has(uri)) reports[uri] = full([]);
     }

@@ -24,7 +24,7 @@ function afterChanges(connection: Connection, workspace: Workspace, tell: (uris:
 }
 
 /** Names the files whose pictures may be others now although they were not edited: a part of their design was. */
-export function sayWhichChanged(connection: Connection, workspace: Workspace): void {
+export function notifyChangedFiles(connection: Connection, workspace: Workspace): void {
   afterChanges(connection, workspace, (uris) => connection.sendNotification(methods.designChanged, { uris }));
 }
 

@@ -24,7 +24,7 @@ import type {
 import { traceOf, type Log } from '../boundary';
 import { fileNameOf } from '../designs/addresses';
 import type { LayoutService } from '../layout/layout';
-import { momentOf } from '../runs/moments';
+import { stepOf } from '../runs/moments';
 import type { Simulations } from '../runs/simulations';
 import { newestFor } from '../work/newest';
 import type { Analysis, OpenDesign, Workspace } from '../workspace';
@@ -91,7 +91,7 @@ export function createDiagrams(
     const broken = anyway || running ? undefined : firstUnreadable(analysis);
     if (broken) return unreadable(broken, open);
     const { version } = running?.presentation.design ?? open;
-    const moment = running && momentOf(running, cluster !== running.presentation.design.cluster);
+    const moment = running && stepOf(running, cluster !== running.presentation.design.cluster);
     const diagram = await drawDiagram(sourceOf(uri, analysis, checking ? [] : analysis.findings), params, layout);
     return { kind: 'diagram', version, diagram, moment };
   };

@@ -11,11 +11,11 @@ import type {
   TextEdit,
 } from 'vscode-languageserver';
 import type { ServerOptions } from '../../protocol/server';
-import type { Boundary } from '../boundary';
+import type { ErrorBoundary } from '../boundary';
 import { codeActionKinds, createCodeActions } from './code-actions';
 import { isFixAllData } from './fix-all';
 import { formattingOf } from './formatting';
-import type { About } from '../own-requests';
+import type { RequestTask } from '../own-requests';
 import { symbolsOf } from './symbols';
 import type { Workspace } from '../workspace';
 
@@ -29,7 +29,7 @@ export const editingCapabilities: ServerCapabilities = {
 
 interface EditingServices {
   readonly connection: Connection;
-  readonly boundary: Boundary<About>;
+  readonly boundary: ErrorBoundary<RequestTask>;
   readonly workspace: Workspace;
   readonly client: () => ClientCapabilities;
   readonly options: () => ServerOptions;

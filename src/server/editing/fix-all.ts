@@ -1,7 +1,7 @@
 import { CodeActionKind } from 'vscode-languageserver';
 import type { CodeAction } from 'vscode-languageserver';
 import { checkDesign } from '../../checks/check';
-import { leavesUnclear } from '../../checks/codes';
+import { blocksSimulation } from '../../checks/codes';
 import { fixAll } from '../../checks/fix';
 import type { Document } from '../../language/document';
 import type { Finding } from '../../language/finding';
@@ -76,7 +76,7 @@ function hasNoNewErrors({ documents }: Design, fixed: ReadonlyMap<Document, Docu
   if (!documents.some((document) => fixed.has(document))) return true;
   const before = checkDesign(readDesign(documents));
   // A syntax error can hide other errors, which appear when it is fixed. They do not count as new.
-  if (before.some(({ code }) => leavesUnclear(code))) return true;
+  if (before.some(({ code }) => blocksSimulation(code))) return true;
   const after = checkDesign(readDesign(documents.map((document) => fixed.get(document) ?? document)));
   const old = errorsByCode(before);
   return [...errorsByCode(after)].every(([code, count]) => count <= (old.get(code) ?? 0));

@@ -1,7 +1,7 @@
 import { CodeActionKind } from 'vscode-languageserver';
 import type { CodeAction } from 'vscode-languageserver';
 import { planHighAvailability } from '../../checks/high-availability/plan';
-import { reportOf, summaryOf } from '../../checks/high-availability/report';
+import { reportOf, summarizePlan } from '../../checks/high-availability/report';
 import { checkedOf } from '../../checks/incremental/checked';
 import type { Position, Range } from '../../language/span';
 import type { VirtualMachine } from '../../model/elements';
@@ -60,7 +60,7 @@ function planOf(workspace: Workspace, { design }: Analysis, machine: VirtualMach
       const at = rangeIn(design.documents, place);
       return at ? [{ severity, message, ...at }] : [];
     }),
-    summary: summaryOf(plan),
+    summary: summarizePlan(plan),
     report: reportOf(plan),
     files: plannedFiles(edits, (uri) => workspace.get(uri)?.version ?? null),
   };

@@ -34,7 +34,7 @@ function asSnippet({ range, newText }: PlacedEdit): TextDocumentEdit['edits'][nu
   return { range, snippet: { kind: 'snippet', value: newText } };
 }
 
-function touches(one: Range, other: Range): boolean {
+function touchesRange(one: Range, other: Range): boolean {
   const before = (a: Range, b: Range): boolean =>
     a.end.line < b.start.line || (a.end.line === b.start.line && a.end.character < b.start.character);
   return !before(one, other) && !before(other, one);
@@ -69,7 +69,7 @@ function actionsFor(
 export function findingsAt(document: Document, { findings }: Analysis, range: Range): readonly Finding[] {
   return findings.filter(({ place }) => {
     const at = document.rangeOf(place);
-    return at !== undefined && touches(at, range);
+    return at !== undefined && touchesRange(at, range);
   });
 }
 

@@ -6,7 +6,7 @@ import type { PlacedEdit } from './workspace-edit';
  * Maximum number of changed lines for which small edits are searched, which takes about half a second. Beyond that, the
  * whole text is replaced.
  */
-const mostChangedLines = 2000;
+const maxChangedLines = 2000;
 
 /** `old` begins at the offset `start` and is replaced by `put`. */
 interface Replacement {
@@ -16,7 +16,7 @@ interface Replacement {
 }
 
 function replacements(text: string, newText: string): readonly Replacement[] {
-  const changes = diffLines(text, newText, { maxEditLength: mostChangedLines });
+  const changes = diffLines(text, newText, { maxEditLength: maxChangedLines });
   if (!changes) return [{ start: 0, old: text, put: newText }];
   const found: Replacement[] = [];
   let at = 0;

@@ -13,8 +13,8 @@ import type { Resource } from '../../model/elements';
 import type { Ref } from '../../model/values';
 import { symbolKindOf } from '../editing/symbols';
 import { locate, nameAt, whereIs } from './lookup';
-import type { Subject } from './lookup';
-import { sayKind } from './summary';
+import type { NamedSubject } from './lookup';
+import { describeKind } from './summary';
 
 function itemOf(design: Design, resource: Resource): CallHierarchyItem | undefined {
   const { block, declaration, key } = resource;
@@ -26,7 +26,7 @@ function itemOf(design: Design, resource: Resource): CallHierarchyItem | undefin
   return {
     name: disk?.name ?? resource.name,
     kind,
-    detail: sayKind(resource.kind),
+    detail: describeKind(resource.kind),
     uri: whole.uri,
     range: whole.range,
     selectionRange: label.range,
@@ -39,7 +39,7 @@ function rangesOf(design: Design, refs: readonly Ref[]): Range[] {
 }
 
 /** Returns the resource at a position. For a disk, returns its resource. */
-export function dependencyItemsAt(subject: Subject, position: Position): CallHierarchyItem[] {
+export function dependencyItemsAt(subject: NamedSubject, position: Position): CallHierarchyItem[] {
   const { design } = subject;
   const { cluster } = design;
   const name = nameAt(subject, whereIs(subject.document, position));
@@ -58,7 +58,7 @@ function keyOf({ data }: CallHierarchyItem): string {
 /**
  * Returns the resources on which a resource depends, with the references to them. VS Code shows them as outgoing calls.
  */
-export function dependenciesOf(design: Design, item: CallHierarchyItem): CallHierarchyOutgoingCall[] {
+export function dependencyCalls(design: Design, item: CallHierarchyItem): CallHierarchyOutgoingCall[] {
   const { resources } = design.cluster;
   const terms = termsOf(resources.get(keyOf(item))?.values.depends_on);
   return [...new Set(terms.map(({ key }) => key))].flatMap((key) => {

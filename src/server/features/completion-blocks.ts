@@ -5,7 +5,7 @@ import { plainInSnippet, writeName } from '../../language/tokens';
 import type { Cluster, Collection } from '../../model/cluster';
 import type { Disk } from '../../model/elements';
 import type { Proposal } from './completion-item';
-import { freeMemory } from './memory';
+import { freeMemoryOfNodes } from './memory';
 
 interface Named {
   readonly name: string;
@@ -66,7 +66,7 @@ function diskForMachine({ disks, diskResources, quorum }: Cluster): Disk | undef
 /** Returns a group with a virtual machine on an existing disk. Its owner is the host with the most free memory. */
 function machineGroup(cluster: Cluster): string {
   const name = nextName(cluster.virtualMachines, 'VM1');
-  const free = freeMemory(cluster);
+  const free = freeMemoryOfNodes(cluster);
   const [owner] = cluster.nodes.all.toSorted((one, other) => (free.get(other.key) ?? 0) - (free.get(one.key) ?? 0));
   const disk = diskForMachine(cluster);
   const path = disk?.volumes.find((volume) => volume.path)?.path?.text ?? 'G:';

@@ -1,13 +1,13 @@
-import { namesOf } from '../../checks/names/names';
+import { nameIndexOf } from '../../checks/names/names';
 import type { DeclaredName, Namespace } from '../../checks/names/names';
 import type { Design } from '../../model/design';
 import { nameProposal } from './completion-item';
 import type { Proposal } from './completion-item';
 import type { Typed } from './completion-place';
-import { factsOf, sayKind } from './summary';
+import { factsOf, describeKind } from './summary';
 
 /** Maximum number of names to propose. Typing more characters narrows them down. */
-export const mostNames = 200;
+export const maxNames = 200;
 
 /** Checks whether the typed letters occur in a name in the same order, which is how editors filter. */
 export function mayMean(name: string, prefix: string): boolean {
@@ -21,7 +21,7 @@ export function mayMean(name: string, prefix: string): boolean {
 function detailOf({ cluster }: Design, declared: DeclaredName): string {
   const facts = factsOf(cluster, declared);
   const free = declared.kind === 'node' ? facts.find((fact) => /(?:free|too little)$/.test(fact)) : undefined;
-  return free ?? [sayKind(declared.kind), ...facts].join(', ');
+  return free ?? [describeKind(declared.kind), ...facts].join(', ');
 }
 
 /** Proposes the names of a namespace that match the typed letters. `without`: names to leave out, in lower case. */
@@ -34,8 +34,8 @@ export function nameProposals(
 ): readonly Proposal[] {
   const seen = new Set(without);
   const chosen: DeclaredName[] = [];
-  for (const declared of namesOf(design).all(namespace)) {
-    if (chosen.length > mostNames) break;
+  for (const declared of nameIndexOf(design).all(namespace)) {
+    if (chosen.length > maxNames) break;
     if (seen.has(declared.key) || !mayMean(declared.name, typed.prefix) || !fits(declared)) continue;
     seen.add(declared.key);
     chosen.push(declared);

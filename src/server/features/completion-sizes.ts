@@ -2,11 +2,11 @@ import { CompletionItemKind } from 'vscode-languageserver';
 import { sizeUnits, writeSize } from '../../language/schema/units';
 import type { Design } from '../../model/design';
 import { machineMb, machineOverheadMb } from '../../model/memory';
-import { standingOf } from '../../diagram/standing';
+import { stateViewOf } from '../../diagram/standing';
 import { wordProposal } from './completion-item';
 import type { Proposal } from './completion-item';
 import type { Frame } from './completion-place';
-import { freeMemory, sayFree } from './memory';
+import { freeMemoryOfNodes, describeFreeMemory } from './memory';
 
 const { MB, GB, TB } = sizeUnits;
 
@@ -35,8 +35,8 @@ function hostOf({ cluster }: Design, frames: readonly Frame[]): Host | undefined
     frames.findLast((frame) => frame.keyword === keyword)?.label?.toLowerCase();
   const group = cluster.groups.get(label('group'));
   const machine = cluster.virtualMachines.get(label('virtual_machine'));
-  const owner = group ? standingOf(cluster, undefined).ownerOf(group) : machine?.values.host?.name;
-  const free = freeMemory(cluster);
+  const owner = group ? stateViewOf(cluster, undefined).ownerOf(group) : machine?.values.host?.name;
+  const free = freeMemoryOfNodes(cluster);
   const hosts = cluster.nodes.all
     .filter(({ values }) => values.memory !== undefined)
     .map(({ name, key }) => ({ name, key, free: free.get(key) ?? 0 }));
@@ -66,5 +66,5 @@ export function sizeProposals(attribute: string, design: Design, frames: readonl
   const fitting = machineSizes.filter((size) => size <= host.free * MB);
   const all = Math.floor(host.free / 1024) * GB;
   const rest = all > 0 && !fitting.includes(all) ? proposalsOf([all], `all free memory of ${host.name}`) : [];
-  return [...proposalsOf(fitting, `${host.name}: ${sayFree(host.free)}`), ...rest];
+  return [...proposalsOf(fitting, `${host.name}: ${describeFreeMemory(host.free)}`), ...rest];
 }

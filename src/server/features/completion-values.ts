@@ -1,5 +1,5 @@
 import { CompletionItemKind } from 'vscode-languageserver';
-import { namesOf } from '../../checks/names/names';
+import { nameIndexOf } from '../../checks/names/names';
 import type { DeclaredName } from '../../checks/names/names';
 import { defaultIn } from '../../language/reference/describe';
 import { quorumModels } from '../../language/schema/cluster';
@@ -235,7 +235,7 @@ function stringProposals(attribute: string, { design, typed, listed, frames }: V
 
 /** Proposes the nodes for which an attribute with a key can be set. */
 export function keyProposals(schema: AttributeSchema, { design, typed }: ValueQuestion): readonly Proposal[] {
-  return schema.keyed === undefined || namesOf(design).all(schema.keyed).length === 0
+  return schema.keyed === undefined || nameIndexOf(design).all(schema.keyed).length === 0
     ? []
     : nameProposals(design, schema.keyed, typed, new Set());
 }

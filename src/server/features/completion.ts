@@ -5,13 +5,13 @@ import type { Design } from '../../model/design';
 import { itemOf, wordProposal } from './completion-item';
 import type { Proposal } from './completion-item';
 import { itemProposals } from './completion-items';
-import { mostNames } from './completion-names';
+import { maxNames } from './completion-names';
 import { completionPlaceAt } from './completion-place';
 import type { CompletionPlace, Typed } from './completion-place';
 import { statementProposals } from './completion-statements';
 import { diskProposals, keyProposals, pathProposals, valueProposals } from './completion-values';
 import { schemaOf } from './lookup';
-import type { Subject } from './lookup';
+import type { NamedSubject } from './lookup';
 
 function labelProposals(design: Design, keyword: string, { frames, typed }: CompletionPlace): readonly Proposal[] {
   const label = blockSchema(keyword)?.label;
@@ -60,7 +60,11 @@ function withoutPlaceholders(proposal: Proposal): Proposal {
 }
 
 /** Returns the proposals at a position. `snippets`: whether the client supports placeholders. */
-export function completionAt({ document, design }: Subject, position: Position, snippets: boolean): CompletionList {
+export function completionAt(
+  { document, design }: NamedSubject,
+  position: Position,
+  snippets: boolean,
+): CompletionList {
   const spot = document.spotAt(position);
   const place = completionPlaceAt(spot);
   if (!place) return { isIncomplete: false, items: [] };
@@ -70,5 +74,5 @@ export function completionAt({ document, design }: Subject, position: Position, 
     const range = document.rangeOf({ declaration: spot.declaration, span });
     return range ? [itemOf(snippets ? proposal : withoutPlaceholders(proposal), range, index)] : [];
   });
-  return { isIncomplete: proposals.length >= mostNames, items };
+  return { isIncomplete: proposals.length >= maxNames, items };
 }

@@ -3,7 +3,7 @@ import type { FoldingRange } from 'vscode-languageserver';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Span } from '../../language/span';
-import { itemsOf, valuesOf } from './walk';
+import { syntaxItemsOf, syntaxValuesOf } from './walk';
 
 /** Returns the line of an offset, from 0 at the start of the declaration. */
 function lineAt({ lineStarts }: Declaration, offset: number): number {
@@ -46,10 +46,10 @@ function commentRuns(declaration: Declaration): FoldingRange[] {
 
 function rangesIn(declaration: Declaration): FoldingRange[] {
   const ranges = commentRuns(declaration);
-  for (const item of itemsOf(declaration.blocks)) {
+  for (const item of syntaxItemsOf(declaration.blocks)) {
     if (item.kind === 'block' && item.body) ranges.push(bracketed(declaration, item.keyword.span.start, item.body));
     if (item.kind !== 'attribute') continue;
-    for (const value of valuesOf(item.value)) {
+    for (const value of syntaxValuesOf(item.value)) {
       if (value.kind === 'list') ranges.push(bracketed(declaration, value.span.start, value.span));
     }
   }

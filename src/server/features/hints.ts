@@ -1,17 +1,17 @@
 import { InlayHintKind } from 'vscode-languageserver';
 import type { InlayHint } from 'vscode-languageserver';
-import { standingOf } from '../../diagram/standing';
+import { stateViewOf } from '../../diagram/standing';
 import type { Declaration } from '../../language/declaration';
 import type { Range, Span } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
-import { sayMemory } from '../../model/memory';
+import { formatMemory } from '../../model/memory';
 import { possibleOwners } from '../../model/owners';
-import { countOf, listOf } from '../../model/words';
+import { countOf, formatList } from '../../model/words';
 import { countVotes, quorumSetup } from '../../model/quorum';
 import type { Votes } from '../../model/quorum';
-import type { Subject } from './lookup';
-import { afterFailures, sayFree } from './memory';
+import type { NamedSubject } from './lookup';
+import { afterFailures, describeFreeMemory } from './memory';
 import type { AfterFailure } from './memory';
 
 /** A value that follows from the design, and the explanation. */
@@ -37,7 +37,8 @@ function ofGroup(cluster: Cluster, group: Group, owner: string | undefined): rea
     ...(narrowed
       ? [
           {
-            label: possible.length === 0 ? 'no possible owner' : `only on ${listOf(possible.map(({ name }) => name))}`,
+            label:
+              possible.length === 0 ? 'no possible owner' : `only on ${formatList(possible.map(({ name }) => name))}`,
             because: 'Nodes that are possible owners of every resource in the group.',
           },
         ]
@@ -69,8 +70,8 @@ function ofFailure(after: AfterFailure | undefined): readonly Following[] {
   const { needed, free } = after;
   return [
     {
-      label: `if it fails: ${sayFree(free - needed)}`,
-      because: `The virtual machines of its groups need ${sayMemory(needed)}; the other nodes that are up have ${sayMemory(free)} of free memory in total.`,
+      label: `if it fails: ${describeFreeMemory(free - needed)}`,
+      because: `The virtual machines of its groups need ${formatMemory(needed)}; the other nodes that are up have ${formatMemory(free)} of free memory in total.`,
     },
   ];
 }
@@ -82,7 +83,7 @@ interface Noted {
   readonly facts: readonly Following[];
 }
 
-function notesIn({ document, design }: Subject, range: Range): readonly Noted[] {
+function notesIn({ document, design }: NamedSubject, range: Range): readonly Noted[] {
   const { cluster } = design;
   const shown = new Set(
     document.declarations.filter((declaration) => {
@@ -93,7 +94,7 @@ function notesIn({ document, design }: Subject, range: Range): readonly Noted[] 
   const isShown = ({ declaration }: { readonly declaration: Declaration }): boolean => shown.has(declaration);
   const groups = cluster.groups.all.filter(isShown);
   const nodes = cluster.nodes.all.filter(isShown);
-  const standing = standingOf(cluster, undefined);
+  const standing = stateViewOf(cluster, undefined);
   const votes = nodes.length > 0 ? votesOf(cluster) : undefined;
   const failures = nodes.length > 0 ? afterFailures(cluster) : undefined;
   const { settings } = cluster;
@@ -122,7 +123,7 @@ function versionOf({ version }: Cluster): Following {
  * Returns the hints after block headers in a range: owners, possible owners, votes, free memory after a failure, and
  * the default version.
  */
-export function hintsIn(subject: Subject, range: Range): InlayHint[] {
+export function hintsIn(subject: NamedSubject, range: Range): InlayHint[] {
   return notesIn(subject, range).flatMap(({ declaration, header, facts }) => {
     const at = subject.document.rangeOf({ declaration, span: header })?.end;
     if (!at || at.line < range.start.line || at.line > range.end.line) return [];

@@ -8,15 +8,15 @@ import { touches } from '../../language/span';
 import type { Position, Span } from '../../language/span';
 import type { NumberValue, Value } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import { groupOfDisk } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import { describeAction, describeAttribute, describeBlock } from './hover-schema';
 import { nameAt, schemaOf, whereIs } from './lookup';
-import type { Subject, Where } from './lookup';
+import type { NamedSubject, Where } from './lookup';
 import { pathAt } from './paths';
-import { factsOf, sayKind } from './summary';
+import { factsOf, describeKind } from './summary';
 
 /** The hover text for a range. */
 interface Said {
@@ -35,12 +35,15 @@ function escape(text: string): string {
   return text.replace(special, String.raw`\$&`);
 }
 
-function ofName(subject: Subject, where: Where): Said | undefined {
+function ofName(subject: NamedSubject, where: Where): Said | undefined {
   const found = nameAt(subject, where);
   if (!found) return undefined;
   const { declared, span } = found;
   const facts = factsOf(subject.design.cluster, declared).map((fact) => `- ${escape(fact)}`);
-  return { span, markdown: `**${escape(declared.name)}**: ${sayKind(declared.kind)}\n\n${facts.join('\n')}`.trim() };
+  return {
+    span,
+    markdown: `**${escape(declared.name)}**: ${describeKind(declared.kind)}\n\n${facts.join('\n')}`.trim(),
+  };
 }
 
 function whereTo(cluster: Cluster, path: string): string {
@@ -54,7 +57,7 @@ function whereTo(cluster: Cluster, path: string): string {
     }
     case 'local': {
       const names = found.nodes.map((key) => cluster.nodes.get(key)?.name ?? key);
-      return `On local drive ${found.drive} of ${listOf(names)}.`;
+      return `On local drive ${found.drive} of ${formatList(names)}.`;
     }
     case 'share':
       return `On the share ${found.share} of ${found.server}.`;
@@ -63,7 +66,7 @@ function whereTo(cluster: Cluster, path: string): string {
   }
 }
 
-function ofPath({ design }: Subject, where: Where): Said | undefined {
+function ofPath({ design }: NamedSubject, where: Where): Said | undefined {
   const path = pathAt(where);
   return path && { span: path.span, markdown: escape(whereTo(design.cluster, path.text)) };
 }
@@ -81,7 +84,7 @@ function numberInWords({ value, unit }: NumberValue): string | undefined {
   if (bytes !== undefined) return `${size(value * bytes)}, ${(value * bytes).toLocaleString('en-US')} bytes`;
   const milliseconds = millisecondsOf(unit);
   if (milliseconds === undefined) return undefined;
-  return `${sayDuration(value * milliseconds)}, ${(value * milliseconds).toLocaleString('en-US')} ms`;
+  return `${formatDuration(value * milliseconds)}, ${(value * milliseconds).toLocaleString('en-US')} ms`;
 }
 
 function innermost(value: Value, offset: number): Value {
@@ -98,7 +101,7 @@ function ofValue(name: string, value: Value, schema: AttributeSchema, offset: nu
   return { span: exact.span, markdown: number === undefined ? meaning : `${number}\n\n${meaning}` };
 }
 
-function ofItem({ design }: Subject, { blocks, item, offset }: Where): Said | undefined {
+function ofItem({ design }: NamedSubject, { blocks, item, offset }: Where): Said | undefined {
   if (item?.kind === 'at') {
     const { time, action } = item;
     if (time && touches(time.span, offset)) return { span: time.span, markdown: numberInWords(time) ?? time.text };
@@ -121,7 +124,7 @@ function ofItem({ design }: Subject, { blocks, item, offset }: Where): Said | un
  * Returns the hover for a position: details of the named element, the disk of a path, or the description of a block,
  * attribute or action.
  */
-export function hoverAt(subject: Subject, position: Position): Hover | null {
+export function hoverAt(subject: NamedSubject, position: Position): Hover | null {
   const where = whereIs(subject.document, position);
   const said = ofName(subject, where) ?? ofPath(subject, where) ?? ofKeyword(where) ?? ofItem(subject, where);
   if (!said) return null;

@@ -52,7 +52,7 @@ export type VerdictOf = (document: Document, name: string) => string | undefined
  * The editor reserves space for every line with a lens, even outside the visible part. With more groups than this, it
  * would freeze for seconds.
  */
-const mostGroups = 1000;
+const maxGroups = 1000;
 
 const isGroup = ({ keyword }: Block): boolean => keyword.text === 'group';
 
@@ -64,7 +64,7 @@ export function lensesOf(document: Document, verdictOf: VerdictOf): CodeLens[] {
   const groups = document.declarations.filter(({ blocks }) => blocks.some(isGroup)).length;
   return document.declarations.flatMap((declaration) =>
     declaration.blocks.flatMap((block) => {
-      if (groups > mostGroups && isGroup(block)) return [];
+      if (groups > maxGroups && isGroup(block)) return [];
       const data = dataOf(document.file, block);
       const range = data.length > 0 ? document.rangeOf({ declaration, span: block.header }) : undefined;
       if (!range) return [];

@@ -3,7 +3,7 @@ import type { Document } from '../../language/document';
 import { addressOf } from '../designs/addresses';
 
 /** Returns links to the included files. */
-export function linksOf(document: Document): DocumentLink[] {
+export function documentLinksOf(document: Document): DocumentLink[] {
   return document.declarations.flatMap((declaration) =>
     declaration.blocks.flatMap(({ keyword, label }): DocumentLink[] => {
       if (keyword.text !== 'include' || !label || label.text === '') return [];

@@ -1,6 +1,6 @@
 import type { Location } from 'vscode-languageserver';
-import { namesOf } from '../../checks/names/names';
-import type { DeclaredName, Names, Namespace } from '../../checks/names/names';
+import { nameIndexOf } from '../../checks/names/names';
+import type { DeclaredName, NameIndex, Namespace } from '../../checks/names/names';
 import { meaningOf, referencesOf } from '../../checks/names/references';
 import type { Reference } from '../../checks/names/references';
 import type { Declaration } from '../../language/declaration';
@@ -15,7 +15,7 @@ import type { Block, Item } from '../../language/tree';
 import type { Design } from '../../model/design';
 
 /** A document in its current version, and the design it belongs to. */
-export interface Subject {
+export interface NamedSubject {
   readonly document: Document;
   readonly design: Design;
 }
@@ -73,7 +73,7 @@ const diskResources: ReadonlySet<string> = new Set(['physical_disk', 'storage_cl
 /**
  * Returns the element that has the name. For the resource of a declared disk, that is the disk: both share one name.
  */
-function bearerOf(names: Names, declared: DeclaredName): DeclaredName {
+function bearerOf(names: NameIndex, declared: DeclaredName): DeclaredName {
   return diskResources.has(declared.kind) ? (names.find('disk', declared.key) ?? declared) : declared;
 }
 
@@ -126,8 +126,8 @@ function namespacesOfBlock(keyword: string): readonly Namespace[] {
  * Returns the name at a position, in a reference or a declaration, or undefined if there is no name or it is
  * undeclared.
  */
-export function nameAt({ design }: Subject, { declaration, offset, blocks }: Where): NameAt | undefined {
-  const names = namesOf(design);
+export function nameAt({ design }: NamedSubject, { declaration, offset, blocks }: Where): NameAt | undefined {
+  const names = nameIndexOf(design);
   const reference = referencesIn(design, declaration).find(({ ref }) => touches(ref.place.span, offset));
   const meaning = reference && meaningOf(names, reference);
   if (reference && meaning) return { span: reference.ref.place.span, declared: meaning };
@@ -155,7 +155,7 @@ export interface Named {
  * share a name.
  */
 export function named(design: Design, declared: DeclaredName): Named {
-  const names = namesOf(design);
+  const names = nameIndexOf(design);
   const bearer = bearerOf(names, declared);
   const means = (reference: Reference): boolean => {
     const found = meaningOf(names, reference);
@@ -170,7 +170,7 @@ export function named(design: Design, declared: DeclaredName): Named {
  * disk can have a resource.
  */
 export function namespacesOf(design: Design, { declared }: Named): readonly Namespace[] {
-  const names = namesOf(design);
+  const names = nameIndexOf(design);
   return namespaces.filter((namespace) =>
     names.all(namespace).some((one) => one.key === declared.key && isSame(bearerOf(names, one), declared)),
   );

@@ -1,8 +1,8 @@
-import { standingOf } from '../../diagram/standing';
+import { stateViewOf } from '../../diagram/standing';
 import { changedBetween } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
 import type { Group, VirtualMachine } from '../../model/elements';
-import { machineMb, nodeMb, sayMemory } from '../../model/memory';
+import { machineMb, nodeMb, formatMemory } from '../../model/memory';
 import { machinesOf, shouldRun } from '../../model/owners';
 
 /**
@@ -43,7 +43,7 @@ function bookedIn(cluster: Cluster, before: Booked): Booked {
     const left = key === undefined ? undefined : free.get(key);
     if (key !== undefined && left !== undefined) free.set(key, left + mb);
   };
-  const standing = standingOf(cluster, undefined);
+  const standing = stateViewOf(cluster, undefined);
   const count = (sign: number, some: readonly Group[], others: readonly VirtualMachine[]): void => {
     for (const group of some) {
       if (!shouldRun(group)) continue;
@@ -67,7 +67,7 @@ function bookedIn(cluster: Cluster, before: Booked): Booked {
  * Returns the free memory of each node in MB at the start of a run, by node key: its memory without the reserve and
  * without running virtual machines, in its groups and outside groups. Negative if they do not fit.
  */
-export function freeMemory(cluster: Cluster): ReadonlyMap<string, number> {
+export function freeMemoryOfNodes(cluster: Cluster): ReadonlyMap<string, number> {
   return book(cluster).free;
 }
 
@@ -101,6 +101,6 @@ export function afterFailures(cluster: Cluster): ReadonlyMap<string, AfterFailur
 }
 
 /** Formats free memory: `12 GB free`, or by how much it is exceeded. */
-export function sayFree(mb: number): string {
-  return mb < 0 ? `${sayMemory(-mb)} short` : `${sayMemory(mb)} free`;
+export function describeFreeMemory(mb: number): string {
+  return mb < 0 ? `${formatMemory(-mb)} short` : `${formatMemory(mb)} free`;
 }

@@ -4,7 +4,7 @@ import type { Place } from '../../language/finding';
 import type { Position } from '../../language/span';
 import { resolvePath } from '../../model/paths';
 import { locate, nameAt, named, placesOf, whereIs } from './lookup';
-import type { Subject, Where } from './lookup';
+import type { NamedSubject, Where } from './lookup';
 import { pathAt } from './paths';
 
 /** A declaration, and the text that refers to it. */
@@ -13,7 +13,7 @@ interface Target {
   readonly to: Place;
 }
 
-function targetOf(subject: Subject, where: Where): Target | undefined {
+function targetOf(subject: NamedSubject, where: Where): Target | undefined {
   const { declaration } = where;
   const name = nameAt(subject, where);
   if (name) return { from: { declaration, span: name.span }, to: name.declared.place };
@@ -38,7 +38,7 @@ function blockAround({ declaration, span }: Place): Place {
 }
 
 /** Returns the declaration of the name at a position. For a file path, that is the volume that contains the file. */
-export function definitionAt(subject: Subject, position: Position): LocationLink[] {
+export function definitionAt(subject: NamedSubject, position: Position): LocationLink[] {
   const target = targetOf(subject, whereIs(subject.document, position));
   if (!target) return [];
   const selection = locate(subject.design, target.to);
@@ -56,7 +56,7 @@ export function definitionAt(subject: Subject, position: Position): LocationLink
 }
 
 /** Returns all references to the element at a position, in all files of the design. */
-export function referencesAt(subject: Subject, position: Position, withDeclaration: boolean): Location[] {
+export function referencesAt(subject: NamedSubject, position: Position, withDeclaration: boolean): Location[] {
   const name = nameAt(subject, whereIs(subject.document, position));
   if (!name) return [];
   const [declaration, ...others] = placesOf(named(subject.design, name.declared));
@@ -68,7 +68,7 @@ export function referencesAt(subject: Subject, position: Position, withDeclarati
  * Returns all places in this document that name the element at a position. The declaration is highlighted as written,
  * references as read.
  */
-export function highlightsAt(subject: Subject, position: Position): DocumentHighlight[] {
+export function highlightsAt(subject: NamedSubject, position: Position): DocumentHighlight[] {
   const name = nameAt(subject, whereIs(subject.document, position));
   if (!name) return [];
   return placesOf(named(subject.design, name.declared)).flatMap((place, index) => {

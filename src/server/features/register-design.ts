@@ -14,7 +14,7 @@ import type {
 import type { Range } from '../../language/span';
 import { unique } from '../unique';
 import { workspaceEditOf } from '../editing/workspace-edit';
-import { dependenciesOf, dependencyItemsAt, dependentsOf } from './call-hierarchy';
+import { dependencyCalls, dependencyItemsAt, dependentsOf } from './call-hierarchy';
 import { completionAt } from './completion';
 import { hintsIn } from './hints';
 import { hoverAt } from './hover';
@@ -123,7 +123,7 @@ export function registerCallHierarchy({ connection, boundary }: FeatureServices,
   );
   const outgoing = boundary.orElse<OfItem, CallHierarchyOutgoingCall[]>('Depends on', [], async ({ uri, item }) => {
     const subject = await subjectOf(uri);
-    return subject ? dependenciesOf(subject.design, item) : [];
+    return subject ? dependencyCalls(subject.design, item) : [];
   });
   const incoming = boundary.orElse<OfItem, CallHierarchyIncomingCall[]>('Required by', [], async ({ uri, item }) => {
     const subject = await subjectOf(uri);

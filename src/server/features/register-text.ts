@@ -12,7 +12,7 @@ import type {
 import type { Position } from '../../language/span';
 import { foldingOf } from './folding';
 import { lensesOf, resolveLens } from './lenses';
-import { linksOf } from './links';
+import { documentLinksOf } from './links';
 import { selectionRangesAt } from './selection';
 import { semanticTokensOf, tokenEdits } from './semantic-tokens';
 import type { FeatureServices, InRange, OfDocument, OfUri } from './services';
@@ -57,7 +57,7 @@ export function registerStructure({ connection, boundary, workspace, options, ve
   connection.onDocumentLinks(
     boundary.orElse<OfDocument, DocumentLink[]>('Links', [], ({ textDocument }) => {
       const open = workspace.get(textDocument.uri);
-      return open ? linksOf(open.document) : [];
+      return open ? documentLinksOf(open.document) : [];
     }),
   );
   const symbols = boundary.orElse<OfUri & { readonly query: string }, SymbolInformation[]>('Symbols', [], ({ query }) =>

@@ -1,8 +1,8 @@
 import type { ServerCapabilities } from 'vscode-languageserver';
-import type { Subject } from './lookup';
+import type { NamedSubject } from './lookup';
 import { registerCallHierarchy, registerNavigation, registerRename, registerWriting } from './register-design';
 import { registerStructure, registerTokens } from './register-text';
-import { legend } from './semantic-tokens';
+import { semanticTokenLegend } from './semantic-tokens';
 import type { FeatureServices } from './services';
 import { layoutTriggers } from './typing';
 
@@ -17,7 +17,7 @@ export const featureCapabilities: ServerCapabilities = {
   workspaceSymbolProvider: true,
   foldingRangeProvider: true,
   selectionRangeProvider: true,
-  semanticTokensProvider: { legend, full: { delta: true }, range: true },
+  semanticTokensProvider: { legend: semanticTokenLegend, full: { delta: true }, range: true },
   callHierarchyProvider: true,
   documentLinkProvider: {},
   codeLensProvider: { resolveProvider: true },
@@ -31,12 +31,12 @@ export const featureCapabilities: ServerCapabilities = {
 /** Registers the language features. All of them use the current version of the document. */
 export function registerFeatures(services: FeatureServices): void {
   const { workspace } = services;
-  const subjectOf = async (uri: string): Promise<Subject | undefined> => {
+  const subjectOf = async (uri: string): Promise<NamedSubject | undefined> => {
     await workspace.ready(uri);
     const open = workspace.get(uri);
     return open && { document: open.document, design: workspace.analyse(open).design };
   };
-  const subjectsOf = async (uri: string): Promise<readonly Subject[]> => {
+  const subjectsOf = async (uri: string): Promise<readonly NamedSubject[]> => {
     await workspace.ready(uri);
     const open = workspace.get(uri);
     return open ? workspace.analyses(open).map(({ design }) => ({ document: open.document, design })) : [];

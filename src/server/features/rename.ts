@@ -1,6 +1,6 @@
 import type { Location, Range } from 'vscode-languageserver';
 import { writeTerm } from '../../checks/edits/dependency';
-import { nameOf, namesOf } from '../../checks/names/names';
+import { nameOf, nameIndexOf } from '../../checks/names/names';
 import type { DeclaredName } from '../../checks/names/names';
 import { meaningOf, referencesOf } from '../../checks/names/references';
 import type { Reference } from '../../checks/names/references';
@@ -14,14 +14,17 @@ import { fileNameOf } from '../designs/addresses';
 import { unique } from '../unique';
 import type { PlacedEdit } from '../editing/workspace-edit';
 import { locate, nameAt, named, namespacesOf, placesOf, whereIs } from './lookup';
-import type { Named, Subject } from './lookup';
-import { sayKind } from './summary';
+import type { Named, NamedSubject } from './lookup';
+import { describeKind } from './summary';
 
 /** The edits that rename an element, or the reason why it cannot be renamed. */
 export type Renaming = { readonly edits: readonly PlacedEdit[] } | { readonly refused: string };
 
 /** Returns the range and the current name at a position, or undefined if nothing there can be renamed. */
-export function renameRangeAt(subject: Subject, position: Position): { range: Range; placeholder: string } | undefined {
+export function renameRangeAt(
+  subject: NamedSubject,
+  position: Position,
+): { range: Range; placeholder: string } | undefined {
   const where = whereIs(subject.document, position);
   const name = nameAt(subject, where);
   const range = name && subject.document.rangeOf({ declaration: where.declaration, span: name.span });
@@ -43,25 +46,25 @@ function written(name: string, { declaration, span }: Place, inStatement: boolea
 }
 
 /** Formats a position for messages. The file name is included if the design has several files. */
-function sayWhere({ documents }: Design, { uri, range }: Location): string {
+function describePlace({ documents }: Design, { uri, range }: Location): string {
   const line = `line ${range.start.line + 1}`;
   return documents.length > 1 ? `${line} of ${fileNameOf(uri)}` : line;
 }
 
 function line(design: Design, { place }: DeclaredName): string {
   const found = locate(design, place);
-  return found ? ` in ${sayWhere(design, found)}` : '';
+  return found ? ` in ${describePlace(design, found)}` : '';
 }
 
 /** Returns an error message if another element in the same namespace already has the new name. */
 function collision(design: Design, element: Named, name: string): string | undefined {
-  const names = namesOf(design);
+  const names = nameIndexOf(design);
   const key = name.toLowerCase();
   if (key === element.declared.key) return undefined;
   for (const namespace of namespacesOf(design, element)) {
     const other = names.find(namespace, key);
     if (other) {
-      return `A ${sayKind(other.kind)} named ${other.name} already exists${line(design, other)}. Use another name.`;
+      return `A ${describeKind(other.kind)} named ${other.name} already exists${line(design, other)}. Use another name.`;
     }
   }
   return undefined;
@@ -69,7 +72,7 @@ function collision(design: Design, element: Named, name: string): string | undef
 
 /** Returns an error message if a name in an expectation would refer to another element after renaming. */
 function confusion(design: Design, element: Named, name: string): string | undefined {
-  const names = namesOf(design);
+  const names = nameIndexOf(design);
   const key = name.toLowerCase();
   if (key === element.declared.key) return undefined;
   const rank = (reference: Reference, one: (namespace: Reference['namespaces'][number]) => boolean): number => {
@@ -88,7 +91,7 @@ function confusion(design: Design, element: Named, name: string): string | undef
   const changed = lost ?? taken;
   const at = changed && locate(design, changed.ref.place);
   if (!at) return undefined;
-  return `${name} in ${sayWhere(design, at)} would then refer to another element. Write its kind before the name, or use another name.`;
+  return `${name} in ${describePlace(design, at)} would then refer to another element. Write its kind before the name, or use another name.`;
 }
 
 function refusal(design: Design, element: Named, name: string): string | undefined {
@@ -122,7 +125,7 @@ function unquoted(text: string): string {
  * Renames the element at a position, with all references to it. Refuses names that would change the meaning of other
  * references.
  */
-export function renameAt(subject: Subject, position: Position, newName: string): Renaming {
+export function renameAt(subject: NamedSubject, position: Position, newName: string): Renaming {
   const { design } = subject;
   const found = nameAt(subject, whereIs(subject.document, position));
   if (!found) return { refused: 'Select the name of an element to rename it.' };
@@ -141,7 +144,7 @@ export function renameAt(subject: Subject, position: Position, newName: string):
 }
 
 /** Renames in every design that contains the file. If one of them refuses, nothing is renamed. */
-export function renameInAll(subjects: readonly Subject[], position: Position, newName: string): Renaming {
+export function renameInAll(subjects: readonly NamedSubject[], position: Position, newName: string): Renaming {
   const all = subjects.map((subject) => renameAt(subject, position, newName));
   const refused = all.find((one) => 'refused' in one);
   if (refused) return refused;

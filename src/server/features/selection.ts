@@ -4,7 +4,7 @@ import { touches } from '../../language/span';
 import type { Position, Range, Span } from '../../language/span';
 import type { Item } from '../../language/tree';
 import { whereIs } from './lookup';
-import { valuesOf } from './walk';
+import { syntaxValuesOf } from './walk';
 
 /** Returns the parts of an item that can be selected separately. */
 function partsOf(item: Item): readonly Span[] {
@@ -16,7 +16,7 @@ function partsOf(item: Item): readonly Span[] {
     }
     case 'attribute': {
       const { name, key, value, span } = item;
-      return [name.span, ...(key ? [key.span] : []), ...[...valuesOf(value)].map((one) => one.span), span];
+      return [name.span, ...(key ? [key.span] : []), ...[...syntaxValuesOf(value)].map((one) => one.span), span];
     }
     case 'at': {
       const { span, time, action } = item;

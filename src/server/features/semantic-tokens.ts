@@ -7,7 +7,7 @@ import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
 import type { Range, Span } from '../../language/span';
 import type { AtStatement, Attribute, Block, ExpectStatement } from '../../language/tree';
 import { changedBetween } from '../../language/row';
-import { itemsOf, valuesOf } from './walk';
+import { syntaxItemsOf, syntaxValuesOf } from './walk';
 
 /** Token types by keyword or namespace. All resources are variables. */
 const tokenTypesByKeyword: Readonly<Record<string, SemanticTokenTypes>> = {
@@ -30,7 +30,7 @@ const tokenTypesByKeyword: Readonly<Record<string, SemanticTokenTypes>> = {
 const { keyword, property, enumMember, variable } = SemanticTokenTypes;
 
 /** The token types. The protocol refers to them by index. */
-export const legend: SemanticTokensLegend = {
+export const semanticTokenLegend: SemanticTokensLegend = {
   tokenTypes: [...new Set([keyword, property, enumMember, variable, ...Object.values(tokenTypesByKeyword)])],
   tokenModifiers: [SemanticTokenModifiers.declaration],
 };
@@ -73,7 +73,7 @@ function typeInValue(schema: AttributeSchema): SemanticTokenTypes | undefined {
 function inAttribute({ name, key, value }: Attribute, schema: AttributeSchema): readonly Coloured[] {
   const type = typeInValue(schema);
   const words =
-    type === undefined ? [] : [...valuesOf(value)].filter((one) => one.kind === 'name' || one.kind === 'string');
+    type === undefined ? [] : [...syntaxValuesOf(value)].filter((one) => one.kind === 'name' || one.kind === 'string');
   return [
     { span: name.span, type: property },
     ...(key ? [{ span: key.span, type: typeOf(schema.keyed ?? '') }] : []),
@@ -100,7 +100,7 @@ function inExpectation({ term }: ExpectStatement): readonly Coloured[] {
 function colouredIn({ blocks }: Declaration): readonly Coloured[] {
   const found: Coloured[] = [];
   const parents = new Map<Attribute, BlockSchema>();
-  for (const item of itemsOf(blocks)) {
+  for (const item of syntaxItemsOf(blocks)) {
     if (item.kind === 'block') {
       const schema = blockSchema(item.keyword.text);
       if (!schema) continue;
@@ -137,7 +137,7 @@ function tokensOf(declaration: Declaration): readonly Token[] {
       line,
       character: span.start - (lineStarts[line] ?? 0),
       length: span.end - span.start,
-      type: legend.tokenTypes.indexOf(type),
+      type: semanticTokenLegend.tokenTypes.indexOf(type),
       modifiers: declares ? declarationBit : 0,
     };
   });

@@ -1,10 +1,10 @@
 import type { CallHierarchyItem, ClientCapabilities, Connection } from 'vscode-languageserver';
 import type { Position, Range } from '../../language/span';
 import type { ServerOptions } from '../../protocol/server';
-import type { Boundary } from '../boundary';
+import type { ErrorBoundary } from '../boundary';
 import type { Workspace } from '../workspace';
 import type { VerdictOf } from './lenses';
-import type { Subject } from './lookup';
+import type { NamedSubject } from './lookup';
 
 export interface OfDocument {
   readonly textDocument: { readonly uri: string };
@@ -30,7 +30,7 @@ export interface OfItem extends OfUri {
 export interface FeatureServices {
   readonly connection: Connection;
   readonly workspace: Workspace;
-  readonly boundary: Boundary<OfDocument | OfUri>;
+  readonly boundary: ErrorBoundary<OfDocument | OfUri>;
   /** Capabilities of the client. Available after initialization. */
   readonly client: () => ClientCapabilities;
   /** Which of our own methods and commands the client supports. */
@@ -40,7 +40,7 @@ export interface FeatureServices {
 }
 
 /** Returns the current design of a file after all included files have been read. */
-export type SubjectOf = (uri: string) => Promise<Subject | undefined>;
+export type SubjectOf = (uri: string) => Promise<NamedSubject | undefined>;
 
 /** Like `SubjectOf`, for every design that contains the file. */
-export type SubjectsOf = (uri: string) => Promise<readonly Subject[]>;
+export type SubjectsOf = (uri: string) => Promise<readonly NamedSubject[]>;

@@ -1,13 +1,13 @@
 import type { DeclaredName } from '../../checks/names/names';
-import { standingOf } from '../../diagram/standing';
+import { stateViewOf } from '../../diagram/standing';
 import { size } from '../../diagram/words';
 import type { Cluster } from '../../model/cluster';
 import { groupOfDisk, machinesOf } from '../../model/owners';
-import { countOf, listOf } from '../../model/words';
-import { freeMemory, sayFree } from './memory';
+import { countOf, formatList } from '../../model/words';
+import { freeMemoryOfNodes, describeFreeMemory } from './memory';
 
 /** Formats the kind of an element for display, for example `virtual machine`. */
-export function sayKind(kind: string): string {
+export function describeKind(kind: string): string {
   return kind.replaceAll('_', ' ');
 }
 
@@ -26,7 +26,7 @@ const ofDisk: Facts = (cluster, key) => {
   return [
     withSize(size, 'in size'),
     storage && `on ${storage.name}${lun === undefined ? '' : `, LUN ${lun}`}`,
-    paths.length > 0 ? `holds ${listOf(paths)}` : undefined,
+    paths.length > 0 ? `holds ${formatList(paths)}` : undefined,
     group ? `in group ${group.name}` : shared ? 'Cluster Shared Volume' : clustered ? 'in no group' : 'not clustered',
   ];
 };
@@ -47,22 +47,22 @@ const ofMachine: Facts = (cluster, key) => {
 const facts: Readonly<Record<string, Facts>> = {
   node: (cluster, key) => {
     const node = cluster.nodes.get(key);
-    const free = freeMemory(cluster).get(key);
+    const free = freeMemoryOfNodes(cluster).get(key);
     return [
       withSize(node?.values.memory, 'memory'),
-      node?.values.memory === undefined || free === undefined ? undefined : sayFree(free),
+      node?.values.memory === undefined || free === undefined ? undefined : describeFreeMemory(free),
       node?.values.processors === undefined ? undefined : countOf(node.values.processors, 'processor'),
       node && node.values.state !== 'up' ? node.values.state : undefined,
     ];
   },
   network: (cluster, key) => {
     const network = cluster.networks.get(key);
-    return [network?.values.subnet, network && `carries ${sayKind(network.values.role)} traffic`];
+    return [network?.values.subnet, network && `carries ${describeKind(network.values.role)} traffic`];
   },
   storage: (cluster, key) => {
     const count = cluster.disks.all.filter(({ values }) => values.storage?.key === key).length;
     const kind = cluster.storages.get(key)?.values.kind;
-    return [kind && sayKind(kind), countOf(count, 'disk')];
+    return [kind && describeKind(kind), countOf(count, 'disk')];
   },
   disk: ofDisk,
   physical_disk: ofDisk,
@@ -70,7 +70,7 @@ const facts: Readonly<Record<string, Facts>> = {
   virtual_machine: ofMachine,
   group: (cluster, key) => {
     const group = cluster.groups.get(key);
-    const owner = group && standingOf(cluster, undefined).ownerOf(group);
+    const owner = group && stateViewOf(cluster, undefined).ownerOf(group);
     return [
       owner === undefined ? undefined : `owned by ${owner}`,
       group && countOf(machinesOf(group).length, 'virtual machine'),
@@ -80,8 +80,8 @@ const facts: Readonly<Record<string, Facts>> = {
   affinity_rule: (cluster, key) => {
     const rule = cluster.affinityRules.get(key);
     return [
-      rule?.values.kind && sayKind(rule.values.kind),
-      rule?.values.groups && `groups ${listOf(rule.values.groups.map(({ name }) => name))}`,
+      rule?.values.kind && describeKind(rule.values.kind),
+      rule?.values.groups && `groups ${formatList(rule.values.groups.map(({ name }) => name))}`,
     ];
   },
   workload: (cluster, key) => {
@@ -91,11 +91,11 @@ const facts: Readonly<Record<string, Facts>> = {
   },
   guest_cluster: (cluster, key) => {
     const guest = cluster.guestClusters.get(key);
-    return [guest?.values.members && `members ${listOf(guest.values.members.map(({ name }) => name))}`];
+    return [guest?.values.members && `members ${formatList(guest.values.members.map(({ name }) => name))}`];
   },
   nlb_cluster: (cluster, key) => {
     const farm = cluster.nlbClusters.get(key);
-    return [farm?.values.members && `members ${listOf(farm.values.members.map(({ name }) => name))}`];
+    return [farm?.values.members && `members ${formatList(farm.values.members.map(({ name }) => name))}`];
   },
   scenario: (cluster, key) => {
     const scenario = cluster.scenarios.get(key);

@@ -1,7 +1,7 @@
 import type { TextEdit } from 'vscode-languageserver';
 import { createDocument } from '../../language/document';
 import type { Document } from '../../language/document';
-import type { Position, Range } from '../../language/span';
+import type { Position, Range } from 'vscode-languageserver';
 import type { Block } from '../../language/tree';
 import { formattingOf } from '../editing/formatting';
 import { whereIs } from './lookup';

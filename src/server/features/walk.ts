@@ -1,17 +1,17 @@
 import type { Item, Value } from '../../language/tree';
 
 /** Yields every item of a syntax tree. Outer items come first. */
-export function* itemsOf(items: readonly Item[]): Generator<Item> {
+export function* syntaxItemsOf(items: readonly Item[]): Generator<Item> {
   for (const item of items) {
     yield item;
-    if (item.kind === 'block') yield* itemsOf(item.items);
+    if (item.kind === 'block') yield* syntaxItemsOf(item.items);
   }
 }
 
 /** Yields a value and all values inside it. Outer values come first. */
-export function* valuesOf(value: Value | undefined): Generator<Value> {
+export function* syntaxValuesOf(value: Value | undefined): Generator<Value> {
   if (!value) return;
   yield value;
   const inside = value.kind === 'list' ? value.items : 'operands' in value ? value.operands : [];
-  for (const one of inside) yield* valuesOf(one);
+  for (const one of inside) yield* syntaxValuesOf(one);
 }

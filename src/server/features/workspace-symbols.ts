@@ -5,7 +5,7 @@ import { symbolKindOf } from '../editing/symbols';
 import { mayMean } from './completion-names';
 
 /** Maximum number of symbols in an answer. Typing more characters narrows them down. */
-const mostSymbols = 500;
+const maxSymbols = 500;
 
 interface Found {
   readonly block: Block;
@@ -40,7 +40,7 @@ export function workspaceSymbols(documents: readonly Document[], query: string):
         const containerName = container === undefined ? {} : { containerName: container };
         const location = { uri: document.file, range };
         found.push({ name: nameOf(block), kind: symbolKindOf(block.keyword.text), location, ...containerName });
-        if (found.length >= mostSymbols) return found;
+        if (found.length >= maxSymbols) return found;
       }
     }
   }

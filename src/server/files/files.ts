@@ -23,7 +23,7 @@ export const searchLimits = {
 } as const;
 
 /** Extension of the files to search for. */
-export const designEnding = '.hacluster';
+export const designExtension = '.hacluster';
 
 /** For clients that do not support reading files. */
 export const noFiles: FileReader = {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { legacyEncoding } from '../../language/file-problems';
 import { fileLimits } from '../../protocol/files';
-import { designEnding, searchLimits } from './files';
+import { designExtension, searchLimits } from './files';
 import type { FileReader, FileText } from './files';
 import { decode, notAFile, reasonOf, tooLarge } from './text';
 
@@ -57,7 +57,7 @@ async function search(folder: string, depth: number, found: string[]): Promise<v
     const inside = path.join(folder, entry.name);
     if (entry.isDirectory()) {
       if (!entry.name.startsWith('.') && !skippedFolders.has(entry.name)) await search(inside, depth + 1, found);
-    } else if (entry.name.endsWith(designEnding)) found.push(pathToFileURL(inside).href);
+    } else if (entry.name.endsWith(designExtension)) found.push(pathToFileURL(inside).href);
   }
 }
 

@@ -10,8 +10,8 @@ import { writeName } from '../../language/tokens';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
-import { sayDuration } from '../../model/duration';
-import { finished } from '../../model/slices';
+import { formatDuration } from '../../model/duration';
+import { runToEnd } from '../../model/slices';
 import { capitalised, countOf } from '../../model/words';
 import type {
   CompareParams,
@@ -101,7 +101,7 @@ function outcomeOf({ service }: ServiceOutage, failure: NodeFailure | undefined)
   const outage = failure.outages.get(serviceKey(service));
   if (!outage) return { state: 'online', text: `${name} keeps running` };
   if (outage.duration_ms === undefined) return { state: 'failed', text: `${name} stays down` };
-  return { state: 'pending', text: `${name} back after ${sayDuration(outage.duration_ms)}` };
+  return { state: 'pending', text: `${name} back after ${formatDuration(outage.duration_ms)}` };
 }
 
 function failuresView(
@@ -171,7 +171,7 @@ export function compareDesign(cluster: Cluster, documents: readonly Document[], 
     const { same, differences, state } = result;
     const clusters = [cluster, b.simulated(cluster)] as const;
     const incomplete = clusters.flatMap(withoutMemory);
-    const [all = [], others = []] = incomplete.length > 0 ? [] : clusters.map((one) => finished(nodeFailures(one)));
+    const [all = [], others = []] = incomplete.length > 0 ? [] : clusters.map((one) => runToEnd(nodeFailures(one)));
     const consequences = consequencesOf(all, others);
     const isImport = b.snapshot !== undefined;
     const names = isImport

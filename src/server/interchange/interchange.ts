@@ -1,4 +1,4 @@
-import { leavesUnclear } from '../../checks/codes';
+import { blocksSimulation } from '../../checks/codes';
 import { designToJson } from '../../interchange/export/design';
 import { buildScript } from '../../interchange/export/powershell/script';
 import type {
@@ -22,7 +22,7 @@ export interface Interchange {
 /** Errors that leave the meaning of a design unclear. A missing value does not. */
 function problemOf({ design, findings }: Analysis): string | undefined {
   if (!design.cluster.settings) return 'This file is not a complete design: it has no cluster block.';
-  const error = findings.find(({ code }) => leavesUnclear(code) && code !== 'language/missing-attribute');
+  const error = findings.find(({ code }) => blocksSimulation(code) && code !== 'language/missing-attribute');
   return error && `Fix the errors in the design first: ${error.message}`;
 }
 

@@ -11,7 +11,7 @@ import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
 import { bytesPerMb } from '../../model/memory';
-import { finished } from '../../model/slices';
+import { runToEnd } from '../../model/slices';
 import { failedReview, pendingReview, survivedReview } from '../../presentation/capacity/review';
 import type {
   HostChoice,
@@ -58,10 +58,10 @@ function newHosts({ count, memory, reserve, processors, first }: HostChoice): Ne
 function reviewVerdict(cluster: Cluster): Verdict {
   const pending = pendingReview(cluster, withoutMemory(cluster));
   if (pending) return pending;
-  const limit = finished(createLimitFinder(1)(cluster));
+  const limit = runToEnd(createLimitFinder(1)(cluster));
   if (!limit) return survivedReview(cluster);
   const hostMb = (largestNode(cluster.nodes.all)?.values.memory ?? 0) / bytesPerMb;
-  return failedReview(cluster, limit, finished(hostsNeeded(cluster, hostMb, 1)));
+  return failedReview(cluster, limit, runToEnd(hostsNeeded(cluster, hostMb, 1)));
 }
 
 /** Converts the files and says what was found, what is missing, and whether one host may fail. */

@@ -16,10 +16,10 @@ export function threadInterchange(script: string): InterchangeWork {
       running.get(key)?.();
       const worker = new Worker(script);
       const end = (): void => {
-        if (running.get(key) === giveUp) running.delete(key);
+        if (running.get(key) === cancel) running.delete(key);
         void worker.terminate();
       };
-      const giveUp = (): void => {
+      const cancel = (): void => {
         end();
         resolve({ refused: 'A newer request has replaced this one.' });
       };
@@ -27,7 +27,7 @@ export function threadInterchange(script: string): InterchangeWork {
         end();
         reject(error);
       };
-      running.set(key, giveUp);
+      running.set(key, cancel);
       worker.on('message', (response: InterchangeResponse) => {
         if ('problem' in response) {
           fail(new Error(response.problem));

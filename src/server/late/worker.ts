@@ -2,14 +2,14 @@ import { parentPort } from 'node:worker_threads';
 import { simulationFindings } from '../../analysis/rules/rules';
 import { createDocument } from '../../language/document';
 import { readDesign } from '../../model/design';
-import { finished } from '../../model/slices';
+import { runToEnd } from '../../model/slices';
 import { toWire } from './wire';
 import type { LateRequest, LateResponse } from './wire';
 
 function answer({ id, files }: LateRequest): LateResponse {
   try {
     const design = readDesign(files.map(({ file, text }) => createDocument(file, text)));
-    return { id, findings: finished(simulationFindings(design)).map((finding) => toWire(design, finding)) };
+    return { id, findings: runToEnd(simulationFindings(design)).map((finding) => toWire(design, finding)) };
   } catch (error) {
     return { id, problem: error instanceof Error ? error.message : String(error) };
   }

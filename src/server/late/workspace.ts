@@ -1,4 +1,4 @@
-import { leavesUnclear } from '../../checks/codes';
+import { blocksSimulation } from '../../checks/codes';
 import type { Analysis, OpenDesign, Workspace, WorkspaceChange } from '../workspace';
 import type { LateService, LateWork } from './late';
 
@@ -35,7 +35,7 @@ export function withLateFindings(
 
   const whole = (analysis: Analysis): Analysis => grown.get(analysis) ?? analysis;
   const look = async (analysis: Analysis): Promise<boolean> => {
-    if (analysis.findings.some(({ code }) => leavesUnclear(code))) return true;
+    if (analysis.findings.some(({ code }) => blocksSimulation(code))) return true;
     current = late.begin(analysis.design);
     const findings = await current.findings;
     if (!findings) return false;
@@ -68,14 +68,14 @@ export function withLateFindings(
       tell(analysis);
     }
   };
-  const giveUp = (): void => {
+  const cancel = (): void => {
     round += 1;
     clearTimeout(timer);
     current?.cancel();
     current = undefined;
   };
   workspace.onDidChange(() => {
-    giveUp();
+    cancel();
     const own = round;
     timer = setTimeout(() => {
       begin(own).catch(report);
@@ -96,7 +96,7 @@ export function withLateFindings(
       },
     },
     dispose: () => {
-      giveUp();
+      cancel();
       late.dispose();
     },
   };

@@ -1,12 +1,12 @@
 import { declaredKeys } from '../../analysis/scenarios';
 import { countUpTo } from '../../run/history';
 import type { History } from '../../run/history';
-import { sayMoment } from '../../model/duration';
+import { formatTime } from '../../model/duration';
 import { causesOf } from '../../run/trace';
 import type { Subject, TraceEvent, Run } from '../../run/trace';
 
 /** Maximum number of causes in a hover. From a longer chain, the latest causes and the first one are shown. */
-const mostCauses = 8;
+const maxCauses = 8;
 
 /** Returns the keys of the elements that an event changed. */
 export function changedBy({ changes }: TraceEvent): ReadonlySet<string> {
@@ -14,8 +14,8 @@ export function changedBy({ changes }: TraceEvent): ReadonlySet<string> {
 }
 
 function causeLines(events: readonly TraceEvent[], event: TraceEvent): readonly string[] {
-  const chain = causesOf(events, event).map(({ time_ms, text }) => `${sayMoment(time_ms)}  ${text}`);
-  return chain.length <= mostCauses ? chain : [...chain.slice(0, mostCauses - 1), '…', ...chain.slice(-1)];
+  const chain = causesOf(events, event).map(({ time_ms, text }) => `${formatTime(time_ms)}  ${text}`);
+  return chain.length <= maxCauses ? chain : [...chain.slice(0, maxCauses - 1), '…', ...chain.slice(-1)];
 }
 
 /** Returns the last event up to a step that changed one of these subjects, and its causes. Empty if there is none. */

@@ -1,12 +1,12 @@
 import type { Declared } from '../../analysis/scenarios';
 import type { Cluster } from '../../model/cluster';
-import { sayState } from '../../model/words';
+import { formatState } from '../../model/words';
 import type { StateTone } from '../../protocol/line-states';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { freeMemory } from '../../run/subjects';
 import type { StateProperty } from '../../run/trace';
-import { sayFree } from '../features/memory';
+import { describeFreeMemory } from '../features/memory';
 
 /** The state of an element, shown at the end of its line. */
 export interface StateWords {
@@ -48,11 +48,11 @@ export function stateWords(cluster: Cluster, state: ClusterState): (one: Declare
     const node = kind === 'node' && now !== 'down' ? cluster.nodes.get(name.toLowerCase()) : undefined;
     const left = node?.values.memory === undefined ? undefined : free?.get(node.key);
     const parts = [
-      place === undefined ? sayState(now) : `${sayState(now)} on ${place}`,
+      place === undefined ? formatState(now) : `${formatState(now)} on ${place}`,
       word('status') === now ? undefined : word('status'),
       votes === undefined ? undefined : `${votes} of ${word('votes') ?? '0'} votes, ${word('needed') ?? '0'} needed`,
-      left === undefined ? undefined : sayFree(left),
+      left === undefined ? undefined : describeFreeMemory(left),
     ];
-    return { text: parts.flatMap((part) => (part ? [sayState(part)] : [])).join(' · '), tone: tones[now] ?? 'out' };
+    return { text: parts.flatMap((part) => (part ? [formatState(part)] : [])).join(' · '), tone: tones[now] ?? 'out' };
   };
 }

@@ -21,7 +21,7 @@ const maxFindings = 10;
 const severities: readonly Finding['severity'][] = ['error', 'warning', 'info'];
 
 /** Returns the most severe findings of a design, without hints. */
-export async function listFindings(workspace: Workspace, { uri }: DesignParams): Promise<FindingsView | null> {
+export async function summarizeFindings(workspace: Workspace, { uri }: DesignParams): Promise<FindingsView | null> {
   await workspace.ready(uri);
   await workspace.checked(uri);
   const open = workspace.get(uri);

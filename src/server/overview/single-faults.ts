@@ -5,14 +5,14 @@ import { FailureSimulator } from '../../analysis/failures/simulator';
 import { listSingleFaults } from '../../analysis/tolerance/single-faults';
 import type { SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
-import { listOf, someOf } from '../../model/words';
+import { formatList, someOf } from '../../model/words';
 import { presentSingleFaults } from '../../presentation/tolerance/single-faults';
 import { describeMissingSites } from '../../presentation/verdict';
 import type { SingleFaultsView } from '../../protocol/overview';
 
 function notesOf(cluster: Cluster, { results, redundant, skipped }: SingleFaults): readonly string[] {
   const names = someOf(redundant.map(({ name }) => name));
-  const kinds = listOf(skipped.map((kind) => `${kind}s`));
+  const kinds = formatList(skipped.map((kind) => `${kind}s`));
   return [
     ...(results.some(({ fault }) => fault.kind === 'site') ? describeMissingSites(cluster) : []),
     ...(redundant.length > 0 ? [`Not listed, because the data is in several places: ${names}.`] : []),

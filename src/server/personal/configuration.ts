@@ -3,15 +3,15 @@ import { DidChangeConfigurationNotification } from 'vscode-languageserver';
 import type { ClientCapabilities } from 'vscode-languageserver';
 import { traceOf } from '../boundary';
 import { readSetting, settingName } from './setting';
-import type { PersonalRules } from './setting';
+import type { UserSeverities } from './setting';
 
 /**
  * The severities in the user settings. They can differ between the folders of a workspace, so they are read for each
  * file.
  */
-export interface PersonalSettings {
+export interface UserSettings {
   /** Returns the setting for a file as last read, or an empty one. Files with equal settings share one object. */
-  of(uri: string): PersonalRules;
+  of(uri: string): UserSeverities;
   /** Resolves when the setting for a file has been read; undefined if it has been already. */
   ready(uri: string): Promise<void> | undefined;
   /** Deletes the setting of a file. */
@@ -23,21 +23,21 @@ export interface PersonalSettings {
 }
 
 interface Entry {
-  rules: PersonalRules;
+  rules: UserSeverities;
   /** The request in progress, if any. */
   reading: Promise<void> | undefined;
 }
 
-const none: PersonalRules = new Map();
+const none: UserSeverities = new Map();
 
 /** Reads the settings from the client. Invalid entries are logged once. */
-export function clientSettings(connection: Connection, client: () => ClientCapabilities): PersonalSettings {
+export function clientSettings(connection: Connection, client: () => ClientCapabilities): UserSettings {
   const entries = new Map<string, Entry>();
-  const known = new Map<string, PersonalRules>();
+  const known = new Map<string, UserSeverities>();
   const said = new Set<string>();
   const listeners: (() => void)[] = [];
 
-  const rulesOf = (value: unknown): PersonalRules => {
+  const rulesOf = (value: unknown): UserSeverities => {
     const { rules, problems } = readSetting(value);
     for (const problem of problems.filter((one) => !said.has(one))) {
       said.add(problem);
@@ -49,7 +49,7 @@ export function clientSettings(connection: Connection, client: () => ClientCapab
     known.set(name, same);
     return same;
   };
-  const ask = async (uri: string): Promise<PersonalRules | undefined> => {
+  const ask = async (uri: string): Promise<UserSeverities | undefined> => {
     try {
       return rulesOf(await connection.workspace.getConfiguration({ scopeUri: uri, section: settingName }));
     } catch (error) {

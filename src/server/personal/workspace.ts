@@ -2,14 +2,14 @@ import { settingsIn } from '../../checks/shown/severities';
 import type { Finding } from '../../language/finding';
 import { lazyAnalysis } from '../designs/analyses';
 import type { Analysis, OpenDesign, Workspace } from '../workspace';
-import type { PersonalSettings } from './configuration';
-import type { PersonalRules } from './setting';
+import type { UserSettings } from './configuration';
+import type { UserSeverities } from './setting';
 
 /**
  * Applies the user's severities to an analysis. Severities in the design take precedence, so that editor and CI report
  * the same.
  */
-function shown(analysis: Analysis, rules: PersonalRules, id: number): Analysis {
+function shown(analysis: Analysis, rules: UserSeverities, id: number): Analysis {
   const { design } = analysis;
   const ofDesign = settingsIn(design.cluster.rules);
   const own = new Map([...rules].filter(([code]) => !ofDesign.has(code)));
@@ -24,14 +24,14 @@ function shown(analysis: Analysis, rules: PersonalRules, id: number): Analysis {
 }
 
 /** Wraps a workspace to apply the user's severities. If a file has none, its analysis is returned unchanged. */
-export function withPersonalRules(workspace: Workspace, settings: PersonalSettings): Workspace {
-  const made = new WeakMap<Analysis, Map<PersonalRules, Analysis>>();
+export function withPersonalRules(workspace: Workspace, settings: UserSettings): Workspace {
+  const made = new WeakMap<Analysis, Map<UserSeverities, Analysis>>();
   let lastId = 0;
 
   const personal = (analysis: Analysis, uri: string): Analysis => {
     const rules = settings.of(uri);
     if (rules.size === 0) return analysis;
-    const byRules = made.get(analysis) ?? new Map<PersonalRules, Analysis>();
+    const byRules = made.get(analysis) ?? new Map<UserSeverities, Analysis>();
     made.set(analysis, byRules);
     // Other analyses have positive numbers, so negative ones are unique.
     const applied = byRules.get(rules) ?? shown(analysis, rules, (lastId -= 1));

@@ -1,14 +1,14 @@
 import type { Cluster } from '../../model/cluster';
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
-import { bytesPerMb, sayMemory } from '../../model/memory';
+import { bytesPerMb, formatMemory } from '../../model/memory';
 import type { ResultOutage } from '../../protocol/result';
 import type { Outage, Run } from '../../run/trace';
-import { groupStories, partsOf } from './waits';
+import { groupStories, outagePartsOf } from './waits';
 import type { GroupStory, Wait } from './waits';
 
 /** Maximum number of rows to list. The rest is only counted. */
-const mostRows = 200;
+const maxRows = 200;
 
 type Kind = ResultOutage['kind'];
 
@@ -38,7 +38,7 @@ function whyOf(story: GroupStory | undefined, outages: readonly Outage[]): strin
   const last = outages.at(-1);
   if (last?.reason) return 'cut off from clients';
   if (!last || !story) return last?.to_ms === null ? 'is still down' : 'recovered';
-  const hasWaited = partsOf(last, story.waits).some(({ waiting }) => waiting);
+  const hasWaited = outagePartsOf(last, story.waits).some(({ waiting }) => waiting);
   if (last.to_ms === null) return hasWaited ? 'no node has enough memory' : 'is still down';
   const owner = ownerAt(story, last.to_ms);
   const moved = story.owners.some(({ time_ms }) => time_ms >= last.from_ms && time_ms <= (last.to_ms ?? 0));
@@ -86,7 +86,7 @@ export interface OutageTable {
 
 function memoryOf(machine: VirtualMachine | undefined): string {
   const bytes = machine?.values.memory;
-  return bytes === undefined ? '' : sayMemory(bytes / bytesPerMb);
+  return bytes === undefined ? '' : formatMemory(bytes / bytesPerMb);
 }
 
 /** Returns the outages of all elements, the longest first. */
@@ -109,8 +109,8 @@ export function outageTable(cluster: Cluster, run: Run): OutageTable {
       kind: subject.kind,
       name: subject.name,
       memory: memoryOf(machine),
-      bars: outages.flatMap((outage) => partsOf(outage, story?.waits ?? [])),
-      total: lasting === Infinity ? 'until the end' : sayDuration(lasting),
+      bars: outages.flatMap((outage) => outagePartsOf(outage, story?.waits ?? [])),
+      total: lasting === Infinity ? 'until the end' : formatDuration(lasting),
       why: machine || subject.kind === 'group' ? whyOf(story, outages) : reasonOf(subject.kind, subject.name),
     };
     return [{ row, lasting }];
@@ -127,8 +127,8 @@ export function outageTable(cluster: Cluster, run: Run): OutageTable {
   const isInside = ({ kind, name }: ResultOutage): boolean =>
     kind === 'workload' && downKeys.has(cluster.workloads.get(name.toLowerCase())?.machine ?? '');
   return {
-    rows: sorted.slice(0, mostRows).map(({ row }) => row),
-    unlisted: Math.max(0, sorted.length - mostRows),
+    rows: sorted.slice(0, maxRows).map(({ row }) => row),
+    unlisted: Math.max(0, sorted.length - maxRows),
     harmed: machines.length,
     unharmed: cluster.virtualMachines.all.length - machines.length,
     down: down.filter((row) => !isInside(row)),

@@ -1,14 +1,14 @@
 import type { ReportDocument, ReportSection, ReportTable } from '../../presentation/report/document';
 import { htmlReport, markdownReport } from '../../presentation/report/render';
 import type { ReportOptions } from '../../protocol/report';
-import type { ResultView, SavingRow } from '../../protocol/result';
+import type { ResultView, RemedyRow } from '../../protocol/result';
 
 /** A section with one table; none if it has no rows. */
 function section(title: string, table: ReportTable, list: readonly string[] = []): readonly ReportSection[] {
   return table.rows.length > 0 ? [{ title, lead: '', tables: [table], list }] : [];
 }
 
-function sectionsOf(result: ResultView, savings: readonly SavingRow[]): readonly ReportSection[] {
+function sectionsOf(result: ResultView, savings: readonly RemedyRow[]): readonly ReportSection[] {
   const { outages, unlisted, expectations, wait, assumptions } = result;
   const assumed = assumptions.map(({ text, page }) => `${text} (manual: ${page})`);
   return [
@@ -43,7 +43,7 @@ function sectionsOf(result: ResultView, savings: readonly SavingRow[]): readonly
 /** Writes the result of a run like the report of a design. `savings` is undefined if no suggestions were computed. */
 export function resultReport(
   result: ResultView,
-  savings: readonly SavingRow[] | undefined,
+  savings: readonly RemedyRow[] | undefined,
   { format, origin }: ReportOptions,
 ): string {
   const { scenario, subtitle, verdict, figures } = result;

@@ -1,7 +1,7 @@
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Place } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';
-import { sayMoment } from '../../model/duration';
+import { formatTime } from '../../model/duration';
 import { countOf, formatNumber } from '../../model/words';
 import { formatServiceCount, formatServiceNames, serviceNoun } from '../../presentation/verdict';
 import type { ResultView } from '../../protocol/result';
@@ -16,7 +16,7 @@ import { expectationsAt } from '../run-view/expectations';
 import { foldsOf } from '../run-view/folds';
 import { outageTable } from './outages';
 import type { OutageTable } from './outages';
-import { verdictOf } from './verdict';
+import { runVerdict } from './verdict';
 
 /** Kinds of events that show that the cluster reacts to a failure. */
 const reactions: ReadonlySet<TraceEvent['kind']> = new Set(['membership', 'quorum', 'placement']);
@@ -36,7 +36,7 @@ function reactionFigure({ events }: Run): ResultView['figures'][number] {
     !isInGuests(event) && causesOf(events, event).at(-1)?.time_ms === action.time_ms;
   const first = all.find(isOfHosts) ?? all[0];
   if (!first) return { value: '–', label, why: 'No membership changed, and no group was placed.' };
-  return { value: sayMoment(first.time_ms - action.time_ms), label, why: `${first.text}.` };
+  return { value: formatTime(first.time_ms - action.time_ms), label, why: `${first.text}.` };
 }
 
 function figuresOf(cluster: Cluster, run: Run, table: OutageTable): ResultView['figures'] {
@@ -109,8 +109,8 @@ export function resultOf(
   return {
     ...identity,
     scenario: input.scenario,
-    subtitle: `${cluster.name}, simulated to ${sayMoment(end_ms)}, ${countOf(events.length, 'event')}`,
-    verdict: verdictOf(run, table, isRunningAtEnd(cluster, run)),
+    subtitle: `${cluster.name}, simulated to ${formatTime(end_ms)}, ${countOf(events.length, 'event')}`,
+    verdict: runVerdict(run, table, isRunningAtEnd(cluster, run)),
     figures: figuresOf(cluster, run, table),
     end_ms,
     folds: foldsOf(

@@ -1,6 +1,6 @@
 import type { TestedRemedy } from '../../analysis/remedies/remedies';
-import { sayDuration } from '../../model/duration';
-import type { SavingRow } from '../../protocol/result';
+import { formatDuration } from '../../model/duration';
+import type { RemedyRow } from '../../protocol/result';
 
 const costs: Readonly<Record<TestedRemedy['remedy']['cost'], string>> = {
   none: 'no cost',
@@ -15,8 +15,8 @@ export function costWords({ cost }: Pick<TestedRemedy['remedy'], 'cost'>): strin
 }
 
 /** Converts a suggested change to a row of the result page. */
-export function savingRow({ remedy, longest_ms, passed, expectations }: TestedRemedy): SavingRow {
-  const out = longest_ms === 0 ? 'no outage' : `down for ${sayDuration(longest_ms)}`;
+export function remedyRow({ remedy, longest_ms, passed, expectations }: TestedRemedy): RemedyRow {
+  const out = longest_ms === 0 ? 'no outage' : `down for ${formatDuration(longest_ms)}`;
   const met = expectations === 0 ? '' : `, ${passed} of ${expectations} pass`;
   return { title: remedy.title, line: remedy.line ?? null, cost: costWords(remedy), outcome: out + met };
 }

@@ -7,10 +7,10 @@ import type {
   ResultReportResult,
   ResultResult,
   ResultView,
-  SavingChangeParams,
-  SavingChangeResult,
-  SavingsParams,
-  SavingsResult,
+  RemedyEditParams,
+  RemedyEditResult,
+  RemediesParams,
+  RemediesResult,
 } from '../../protocol/result';
 import type { ExpectationRow, RunParams } from '../../protocol/run';
 import type { Run } from '../../run/trace';
@@ -19,14 +19,14 @@ import type { RunningSimulation, Simulations } from '../runs/simulations';
 import { inSlices } from '../work/in-slices';
 import { resultReport } from './report';
 import { resultOf } from './result';
-import { savingRow } from './saving';
+import { remedyRow } from './saving';
 
 /** Answers the requests of the result page. The answer is null if the run is no longer shown. */
 export interface Results {
   result(params: ResultParams): ResultResult;
-  savings(params: SavingsParams): Promise<SavingsResult>;
+  savings(params: RemediesParams): Promise<RemediesResult>;
   report(params: ResultReportParams): Promise<ResultReportResult>;
-  change(params: SavingChangeParams): Promise<SavingChangeResult>;
+  change(params: RemedyEditParams): Promise<RemedyEditResult>;
 }
 
 /** Returns changes that would have prevented the outages, then changes that would have shortened them. */
@@ -42,7 +42,7 @@ export function createResults(simulations: Simulations): Results {
     const running = simulations.presentationOf(uri);
     return running?.run === run ? running : undefined;
   };
-  const savingsOf = async ({
+  const remediesOf = async ({
     session,
     presentation,
   }: RunningSimulation): Promise<readonly TestedRemedy[] | undefined> => {
@@ -71,17 +71,17 @@ export function createResults(simulations: Simulations): Results {
     report: async (params) => {
       const running = shown(params);
       if (!running) return null;
-      const found = await savingsOf(running);
-      return resultReport(viewOf(running), found?.map(savingRow), params);
+      const found = await remediesOf(running);
+      return resultReport(viewOf(running), found?.map(remedyRow), params);
     },
     savings: async (params) => {
       const running = shown(params);
-      const found = running && (await savingsOf(running));
-      return found?.map(savingRow) ?? null;
+      const found = running && (await remediesOf(running));
+      return found?.map(remedyRow) ?? null;
     },
     change: async (params) => {
       const running = shown(params);
-      const saving = running && (await savingsOf(running))?.[params.saving];
+      const saving = running && (await remediesOf(running))?.[params.saving];
       if (!saving) return null;
       return changedFiles(running.presentation.design.documents, saving.remedy.edits);
     },

@@ -1,10 +1,10 @@
-import { countOf, listOf } from '../../model/words';
+import { countOf, formatList } from '../../model/words';
 import type { ResultOutage, ResultView } from '../../protocol/result';
 import type { Run } from '../../run/trace';
 import type { OutageTable } from './outages';
 
 /** Maximum number of names in a sentence. More elements are only counted. */
-const mostNames = 3;
+const maxNames = 3;
 
 /** Titles for one or two expectations that all passed. */
 const met: Readonly<Partial<Record<number, string>>> = {
@@ -27,11 +27,11 @@ function countsOf(things: Things): string {
   const counts = Object.entries(nouns).map(
     ([kind, noun]) => [things.filter((one) => one.kind === kind).length, noun] as const,
   );
-  return listOf(counts.filter(([count]) => count > 0).map(([count, noun]) => countOf(count, noun)));
+  return formatList(counts.filter(([count]) => count > 0).map(([count, noun]) => countOf(count, noun)));
 }
 
 function whoOf(things: Things): string {
-  return things.length <= mostNames ? listOf(things.map(({ name }) => name)) : countsOf(things);
+  return things.length <= maxNames ? formatList(things.map(({ name }) => name)) : countsOf(things);
 }
 
 /**
@@ -74,7 +74,7 @@ function titleOf({ verdicts }: Run, table: OutageTable, isRunning: boolean): str
  * or NLB cluster that stopped counts as a failure even if it came back, because it exists to survive the loss of a
  * virtual machine.
  */
-export function verdictOf(run: Run, table: OutageTable, isRunning: boolean): ResultView['verdict'] {
+export function runVerdict(run: Run, table: OutageTable, isRunning: boolean): ResultView['verdict'] {
   const isMet = run.verdicts.every(({ passed }) => passed);
   const isWhole = isRunning && table.down.length === 0 && !table.hasStopped;
   return {

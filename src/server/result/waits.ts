@@ -43,7 +43,7 @@ export function groupStories({ events }: Pick<Run, 'events'>): ReadonlyMap<strin
  * Splits an outage into intervals in which the group was waiting for a node, and intervals in which it was failing
  * over.
  */
-export function partsOf(outage: Wait, waits: readonly Wait[]): readonly (Wait & { readonly waiting: boolean })[] {
+export function outagePartsOf(outage: Wait, waits: readonly Wait[]): readonly (Wait & { readonly waiting: boolean })[] {
   const parts: (Wait & { readonly waiting: boolean })[] = [];
   const end = outage.to_ms ?? Infinity;
   const add = (from_ms: number, to: number, waiting: boolean): void => {

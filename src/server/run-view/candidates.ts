@@ -1,6 +1,6 @@
 import type { Cluster } from '../../model/cluster';
 import { findGroup } from '../../model/guest-clusters';
-import { sayMemory } from '../../model/memory';
+import { formatMemory } from '../../model/memory';
 import type { CandidateRow } from '../../protocol/run';
 import { candidatesOf } from '../../run/placements';
 import type { Candidate, Rejection, TraceEvent } from '../../run/trace';
@@ -39,7 +39,7 @@ function preference(cluster: Cluster, { subject }: TraceEvent, node: string): nu
 function whyNot({ rejected_by, free_mb, needed_mb }: Candidate): string {
   if (rejected_by === undefined) return '';
   const short = rejected_by === 'memory' ? (needed_mb ?? 0) - (free_mb ?? 0) : 0;
-  return short > 0 ? `rejected: memory, ${sayMemory(short)} short` : rejections[rejected_by];
+  return short > 0 ? `rejected: memory, ${formatMemory(short)} short` : rejections[rejected_by];
 }
 
 function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): CandidateRow {
@@ -50,8 +50,8 @@ function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): Candi
     node,
     chosen,
     rule: chosen ? taken : whyNot(candidate),
-    free: free_mb === undefined ? null : sayMemory(free_mb),
-    needs: needed_mb === undefined || needed_mb === 0 ? null : sayMemory(needed_mb),
+    free: free_mb === undefined ? null : formatMemory(free_mb),
+    needs: needed_mb === undefined || needed_mb === 0 ? null : formatMemory(needed_mb),
   };
 }
 

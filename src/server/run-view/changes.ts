@@ -1,4 +1,4 @@
-import { sayState } from '../../model/words';
+import { formatState } from '../../model/words';
 import type { EventDetails } from '../../protocol/run';
 import type { Change, StateValue } from '../../run/trace';
 
@@ -8,7 +8,7 @@ const most = 40;
 function said(value: StateValue): string {
   if (value === null || value === '') return 'none';
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
-  return sayState(String(value));
+  return formatState(String(value));
 }
 
 /** Returns names shared by elements of different kinds that changed differently. Their lines must include the kind. */
@@ -33,7 +33,7 @@ export function changesOf(changes: readonly Change[]): Pick<EventDetails, 'chang
   const lines = new Map<string, EventDetails['changes'][number]>();
   for (const { subject, property, before, after } of changes) {
     const key = `${subject.name} ${property}`;
-    const name = shared.has(key) ? `${sayState(subject.kind)} ${key}` : key;
+    const name = shared.has(key) ? `${formatState(subject.kind)} ${key}` : key;
     lines.set(name, { name, before: said(before), after: said(after) });
   }
   const all = [...lines.values()];

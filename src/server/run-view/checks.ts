@@ -1,14 +1,14 @@
 import type { Cluster } from '../../model/cluster';
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import { isDiskResource } from '../../model/elements';
 import type { Group } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
-import { sayMemory } from '../../model/memory';
-import { listOf } from '../../model/words';
+import { formatMemory } from '../../model/memory';
+import { formatList } from '../../model/words';
 import { candidatesOf } from '../../run/placements';
 import type { TraceEvent } from '../../run/trace';
 import { timings } from '../../simulation/rules';
-import type { Links } from './links';
+import type { EventLinks } from './links';
 
 /** Reasons of decisions that count as a failover. */
 const failovers: ReadonlySet<string> = new Set(['node failure', 'resource failure']);
@@ -18,11 +18,11 @@ function pathCheck(cluster: Cluster, group: Group): readonly string[] {
   const known = disks.filter((disk) => disk !== undefined);
   const storages = [...new Set(known.map(({ values }) => values.storage?.name ?? ''))].filter((name) => name !== '');
   if (storages.length === 0) return [];
-  return [`Path to ${listOf(storages)}, which holds ${listOf(known.map(({ name }) => name))}`];
+  return [`Path to ${formatList(storages)}, which holds ${formatList(known.map(({ name }) => name))}`];
 }
 
 /** Counts the failovers of the group in the current period, including this one. */
-function failoverCheck(cluster: Cluster, group: Group, decision: TraceEvent, links: Links): readonly string[] {
+function failoverCheck(cluster: Cluster, group: Group, decision: TraceEvent, links: EventLinks): readonly string[] {
   if (!failovers.has(decision.placement?.trigger ?? '')) return [];
   const { failover_threshold, failover_period } = group.values;
   const unset = failover_threshold === undefined || failover_threshold >= timings.never;
@@ -34,7 +34,7 @@ function failoverCheck(cluster: Cluster, group: Group, decision: TraceEvent, lin
       ({ id, node, placement, time_ms }) =>
         id <= decision.id && node !== undefined && time_ms > since && failovers.has(placement?.trigger ?? ''),
     ).length;
-  return [`Failover ${counted} of ${allowed} allowed within ${sayDuration(failover_period)}`];
+  return [`Failover ${counted} of ${allowed} allowed within ${formatDuration(failover_period)}`];
 }
 
 function ownedWords(resources: number): string {
@@ -43,7 +43,7 @@ function ownedWords(resources: number): string {
 }
 
 /** Returns the requirements that the chosen node meets; empty if no node was chosen. */
-export function checksOf(cluster: Cluster, decision: TraceEvent, links: Links): readonly string[] {
+export function checksOf(cluster: Cluster, decision: TraceEvent, links: EventLinks): readonly string[] {
   const chosen = candidatesOf(decision).find((candidate) => candidate.chosen);
   const group = findGroup(cluster, decision.subject.name.toLowerCase());
   if (!chosen || !group) return [];
@@ -52,7 +52,7 @@ export function checksOf(cluster: Cluster, decision: TraceEvent, links: Links): 
   const memory =
     needed_mb === undefined || free_mb === undefined
       ? []
-      : [`${sayMemory(free_mb)} free, ${sayMemory(needed_mb)} needed`];
+      : [`${formatMemory(free_mb)} free, ${formatMemory(needed_mb)} needed`];
   const path = group.guestCluster === undefined ? pathCheck(cluster, group) : [];
   return [owner, ...path, 'Up, not paused', ...memory, ...failoverCheck(cluster, group, decision, links)];
 }

@@ -1,7 +1,7 @@
 import type { Place } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';
-import { finished } from '../../model/slices';
-import { sayState } from '../../model/words';
+import { runToEnd } from '../../model/slices';
+import { formatState } from '../../model/words';
 import type { EventDetails, EventLink } from '../../protocol/run';
 import { causesOf, decisionIn } from '../../run/trace';
 import type { TraceEvent, Run } from '../../run/trace';
@@ -14,7 +14,7 @@ import { linksInSlices } from './links';
 import { questionOf } from './question';
 
 /** Maximum number of consequences to list. The rest is only counted. */
-const mostConsequences = 5;
+const maxConsequences = 5;
 
 /** Details that the panel shows elsewhere. */
 const shownElsewhere: ReadonlySet<string> = new Set(['rule', 'candidates']);
@@ -22,7 +22,7 @@ const shownElsewhere: ReadonlySet<string> = new Set(['rule', 'candidates']);
 type Line = EventLink['place'];
 
 /** Finds the declaration of an event's subject, or the line of a place. */
-export interface Whereabouts {
+export interface EventLocator {
   readonly event: (event: TraceEvent) => Line;
   readonly place: (place: Place) => Line;
 }
@@ -37,7 +37,7 @@ function factsOf(event: TraceEvent | undefined): EventDetails['facts'] {
   const others = Object.entries(event?.details ?? {}).flatMap(([name, value]): EventDetails['facts'] => {
     if (shownElsewhere.has(name) || value === null) return [];
     const shown = typeof value === 'object' ? value.filter((one) => typeof one === 'string').join(', ') : String(value);
-    return shown === '' ? [] : [[sayState(name), sayState(shown)]];
+    return shown === '' ? [] : [[formatState(name), formatState(shown)]];
   });
   return [...trigger, ...others];
 }
@@ -50,7 +50,7 @@ export function eventDetails(
   cluster: Cluster,
   run: Run,
   step: number,
-  whereabouts: Whereabouts,
+  locator: EventLocator,
 ): Omit<EventDetails, 'run'> {
   const { events } = run;
   const event = events[step - 1];
@@ -58,10 +58,10 @@ export function eventDetails(
   const decision = decisionIn(chain);
   const link = (one: TraceEvent): EventLink => {
     const { id, time_ms, text } = one;
-    return { id, time_ms, text, place: whereabouts.event(one) };
+    return { id, time_ms, text, place: locator.event(one) };
   };
-  const links = finished(linksInSlices(run));
-  const following = links.consequencesOf(step, mostConsequences);
+  const links = runToEnd(linksInSlices(run));
+  const following = links.consequencesOf(step, maxConsequences);
   return {
     step,
     question: questionOf(chain),
@@ -72,7 +72,7 @@ export function eventDetails(
     chain: chain.map(link),
     consequences: following.first.map(link),
     consequenceCount: following.count,
-    expectations: expectationsAt(run, step, whereabouts.place),
+    expectations: expectationsAt(run, step, locator.place),
     ...changesOf(event?.changes ?? []),
   };
 }

@@ -1,4 +1,4 @@
-import { finished } from '../../model/slices';
+import { runToEnd } from '../../model/slices';
 import type { EventPage, EventRow } from '../../protocol/run';
 import type { TraceEvent, Run } from '../../run/trace';
 import { eventsInSlices } from './links';
@@ -42,7 +42,7 @@ function filtered(run: Run, words: string): readonly TraceEvent[] {
   if (wanted.length === 0) return run.events;
   const last = lastLists.get(run);
   if (last?.words === words) return last.events;
-  const texts = finished(textsInSlices(run));
+  const texts = runToEnd(textsInSlices(run));
   const events = run.events.filter((_, index) => wanted.every((word) => texts[index]?.includes(word)));
   lastLists.set(run, { words, events });
   return events;

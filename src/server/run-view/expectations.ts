@@ -1,5 +1,5 @@
 import type { Place } from '../../language/finding';
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { ExpectationRow } from '../../protocol/run';
 import type { TimedExpectation } from '../../run/input';
 import type { Run } from '../../run/trace';
@@ -32,6 +32,6 @@ export function expectationsAt(run: Run, step: number, where: Where): readonly E
     if (over || settled_ms <= settled) return { text, state: passed ? 'passed' : 'failed', detail, place: line };
     const expectation = run.input.expectations[index];
     const out = expectation && outSoFar(run, expectation, now);
-    return { text, state: 'open', detail: out === undefined ? '' : `${sayDuration(out)} so far`, place: line };
+    return { text, state: 'open', detail: out === undefined ? '' : `${formatDuration(out)} so far`, place: line };
   });
 }

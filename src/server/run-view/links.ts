@@ -1,7 +1,7 @@
 import type { TraceEvent, Run } from '../../run/trace';
 
 /** The consequences of each event, and the placement decisions for each group. */
-export interface Links {
+export interface EventLinks {
   /** Returns the number of direct consequences of an event, and the first `most` of them in order. */
   consequencesOf(id: number, most: number): { readonly count: number; readonly first: readonly TraceEvent[] };
   /** Returns the placement decisions for a group, in order. */
@@ -22,9 +22,9 @@ export function* eventsInSlices(
   }
 }
 
-const known = new WeakMap<Run, Links>();
+const known = new WeakMap<Run, EventLinks>();
 
-function* computeLinks(run: Run): Generator<undefined, Links, undefined> {
+function* computeLinks(run: Run): Generator<undefined, EventLinks, undefined> {
   const { events } = run;
   // The ids of all consequences are in one array, grouped by cause. `places` contains the index at which each group
   // begins.
@@ -59,7 +59,7 @@ function* computeLinks(run: Run): Generator<undefined, Links, undefined> {
 }
 
 /** Computes the links of a run in slices, once for each run. Takes time proportional to the number of events. */
-export function* linksInSlices(run: Run): Generator<undefined, Links, undefined> {
+export function* linksInSlices(run: Run): Generator<undefined, EventLinks, undefined> {
   const links = known.get(run) ?? (yield* computeLinks(run));
   known.set(run, links);
   return links;

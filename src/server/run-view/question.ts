@@ -1,4 +1,4 @@
-import { countOf, listOf } from '../../model/words';
+import { countOf, formatList } from '../../model/words';
 import type { EventDetails } from '../../protocol/run';
 import { candidatesOf } from '../../run/placements';
 import { decisionIn } from '../../run/trace';
@@ -23,16 +23,16 @@ const reasons: Readonly<Record<Rejection, readonly [one: string, several: string
   ranked_lower: ['ranks lower', 'rank lower'],
 };
 
-function whyNot(candidates: readonly Candidate[]): string {
+function whyNotChosen(candidates: readonly Candidate[]): string {
   const nodes = new Map<Rejection, string[]>();
   for (const { node, rejected_by } of candidates) {
     if (rejected_by !== undefined) nodes.set(rejected_by, [...(nodes.get(rejected_by) ?? []), node]);
   }
   const parts = [...nodes].map(([reason, names]) => {
-    const who = names.length <= 2 ? listOf(names) : countOf(names.length, 'node');
+    const who = names.length <= 2 ? formatList(names) : countOf(names.length, 'node');
     return `${who} ${reasons[reason][names.length === 1 ? 0 : 1]}`;
   });
-  return listOf(parts);
+  return formatList(parts);
 }
 
 function ofDecision(decision: TraceEvent): Question {
@@ -41,9 +41,9 @@ function ofDecision(decision: TraceEvent): Question {
   const chosen = candidates.find((candidate) => candidate.chosen);
   const others = candidates.filter((candidate) => !candidate.chosen);
   const about = { event: id, time_ms };
-  if (!chosen) return { ...about, title: 'No node found', sentence: `${text}. ${whyNot(candidates)}.` };
+  if (!chosen) return { ...about, title: 'No node found', sentence: `${text}. ${whyNotChosen(candidates)}.` };
   const rivals = others.filter(({ rejected_by }) => rejected_by === 'ranked_lower');
-  const because = whyNot(others.filter(({ rejected_by }) => rejected_by !== 'ranked_lower'));
+  const because = whyNotChosen(others.filter(({ rejected_by }) => rejected_by !== 'ranked_lower'));
   const rest = because === '' ? '' : `: ${because}`;
   const sentence =
     rivals.length === 0

@@ -1,7 +1,7 @@
 /** Assembles what the panel gets once for each run: its phases with their decisions, and the time line. */
 
 import type { Cluster } from '../../model/cluster';
-import { finished } from '../../model/slices';
+import { runToEnd } from '../../model/slices';
 import { timelineRows } from '../../presentation/timeline/rows';
 import { describePhases, describeRun } from '../../presentation/timeline/story';
 import type { DecisionView, RunView } from '../../protocol/run';
@@ -42,5 +42,5 @@ export function* timelineInSlices(
 
 /** Computes the view without interruption and adds the ids. */
 export function runViewOf(cluster: Cluster, run: Run, identity: Pick<RunView, 'run' | 'session'>): RunView {
-  return { ...identity, ...finished(timelineInSlices(cluster, run)) };
+  return { ...identity, ...runToEnd(timelineInSlices(cluster, run)) };
 }

@@ -10,10 +10,10 @@ import type { FaultChoice } from '../../protocol/actions';
 import type { Scope } from './fault-scope';
 
 /** Number of names in a text before the rest is only counted. */
-const mostNames = 3;
+const maxNames = 3;
 
 export function naming(names: readonly string[]): string {
-  return shortListOf(names, mostNames);
+  return shortListOf(names, maxNames);
 }
 
 /**

@@ -55,7 +55,7 @@ function networksOf(cluster: Cluster, { resources }: Group): readonly Network[] 
 }
 
 /** The owner of a group, its disks with their storage, its networks, and its resources. */
-export function neededBy(cluster: Cluster, group: Group, owner: string | undefined): Scope {
+export function elementsNeededBy(cluster: Cluster, group: Group, owner: string | undefined): Scope {
   const disks = cluster.disks.all.filter(({ key }) => cluster.diskResources.get(key)?.group === group.key);
   const storages = new Set(disks.map(({ values }) => values.storage?.key));
   return {

@@ -1,5 +1,5 @@
-import { standingOf } from '../../diagram/standing';
-import type { Standing } from '../../diagram/standing';
+import { stateViewOf } from '../../diagram/standing';
+import type { StateView } from '../../diagram/standing';
 import { writeName } from '../../language/tokens';
 import type { ActionPhrase } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
@@ -13,11 +13,11 @@ import type { StateValue, SubjectKind } from '../../run/trace';
 import { isolationChoices, lastOf, linkChoices, naming, partitionChoices, pathChoices } from './connection-choices';
 import { actionsOn, maintenanceOf } from './element-actions';
 import type { ActionChoice } from './element-actions';
-import { neededBy, wholeDesign } from './fault-scope';
+import { elementsNeededBy, wholeDesign } from './fault-scope';
 import type { Scope } from './fault-scope';
 
 /** Maximum number of choices of one kind. Nobody reads thousands, and any other action can be typed. */
-const mostOfAKind = 200;
+const maxOfAKind = 200;
 
 /** The current step of a simulation: the state, and the actions up to then. */
 export interface Step {
@@ -28,7 +28,7 @@ export interface Step {
 /** A design at the time of the action. */
 interface Scene {
   readonly cluster: Cluster;
-  readonly standing: Standing;
+  readonly standing: StateView;
   /** Names of the nodes that own the groups of the host cluster at that time. */
   readonly owners: ReadonlyMap<Group, string>;
   readonly performed: readonly ActionPhrase[];
@@ -123,14 +123,14 @@ function ofDomains({ cluster, standing }: Scene, { sites, racks }: Scope): reado
 
 function ofMachines({ standing }: Scene, { machines }: Scope): readonly FaultChoice[] {
   return machines
-    .slice(0, mostOfAKind)
+    .slice(0, maxOfAKind)
     .flatMap((one) => described(actionsOn('virtual_machine', one.name, standing.machineState(one)), 'virtual_machine'));
 }
 
 function ofWorkloads({ stateOf }: Scene, { machines }: Scope): readonly FaultChoice[] {
   const all = machines.flatMap((machine) => machine.workloads.map(({ name }) => ({ name, machine: machine.name })));
   return all
-    .slice(0, mostOfAKind)
+    .slice(0, maxOfAKind)
     .flatMap(({ name, machine }) =>
       described(actionsOn('workload', name, stateOf('workload', name)), 'virtual_machine', `in ${machine}`),
     );
@@ -167,7 +167,7 @@ function ofNlbClusters(_: Scene, { nlbClusters }: Scope): readonly FaultChoice[]
 }
 
 function ofMoves({ cluster, owners }: Scene, { groups }: Scope): readonly FaultChoice[] {
-  return groups.slice(0, mostOfAKind).flatMap((group) => {
+  return groups.slice(0, maxOfAKind).flatMap((group) => {
     const owner = owners.get(group);
     const others = owner === undefined ? [] : cluster.nodes.all.filter(({ name }) => name !== owner);
     return others.map(({ name }): FaultChoice => ({
@@ -181,12 +181,12 @@ function ofMoves({ cluster, owners }: Scene, { groups }: Scope): readonly FaultC
 
 function ofGroups({ standing }: Scene, { groups }: Scope): readonly FaultChoice[] {
   return groups
-    .slice(0, mostOfAKind)
+    .slice(0, maxOfAKind)
     .flatMap((group) => described(actionsOn('group', group.name, standing.groupState(group)), 'resource'));
 }
 
 function ofResources({ standing, performed }: Scene, { resources }: Scope): readonly FaultChoice[] {
-  return resources.slice(0, mostOfAKind).flatMap((resource) => {
+  return resources.slice(0, maxOfAKind).flatMap((resource) => {
     const { name } = resource;
     const fails = 'fail resource permanently';
     const repair = { action: `repair resource ${writeName(name)}`, label: `Resource ${name} is repaired` };
@@ -217,11 +217,11 @@ const kinds: readonly ((scene: Scene, scope: Scope) => readonly FaultChoice[])[]
 ];
 
 function choicesIn(scene: Scene, scope: Scope): readonly FaultChoice[] {
-  return kinds.flatMap((choices) => choices(scene, scope).slice(0, mostOfAKind));
+  return kinds.flatMap((choices) => choices(scene, scope).slice(0, maxOfAKind));
 }
 
 function scenarios(cluster: Cluster): readonly FaultChoice[] {
-  return cluster.scenarios.all.slice(0, mostOfAKind).map(({ name, statements }) => {
+  return cluster.scenarios.all.slice(0, maxOfAKind).map(({ name, statements }) => {
     const expectations = statements.filter(({ kind }) => kind === 'expect').length;
     return { action: name, label: name, description: countOf(expectations, 'expectation'), group: 'scenario' };
   });
@@ -232,8 +232,8 @@ function scenarios(cluster: Cluster): readonly FaultChoice[] {
  * with VMs, and so on. `step`: it happens at this step of a simulation, not at the start of one. `group` is the name of
  * a group: the elements that it needs come before all others.
  */
-export function faultsOf(cluster: Cluster, step?: Step, group?: string): readonly FaultChoice[] {
-  const standing = standingOf(cluster, step?.state);
+export function faultChoices(cluster: Cluster, step?: Step, group?: string): readonly FaultChoice[] {
+  const standing = stateViewOf(cluster, step?.state);
   const owned = cluster.groups.all.flatMap((one): [Group, string][] => {
     const owner = standing.ownerOf(one);
     return owner === undefined ? [] : [[one, owner]];
@@ -243,7 +243,7 @@ export function faultsOf(cluster: Cluster, step?: Step, group?: string): readonl
     stateOf: (kind, name) => step?.state.get(kind, name, 'state'),
   };
   const asked = cluster.groups.get(group?.toLowerCase());
-  const needed = asked ? choicesIn(scene, neededBy(cluster, asked, scene.owners.get(asked))) : [];
+  const needed = asked ? choicesIn(scene, elementsNeededBy(cluster, asked, scene.owners.get(asked))) : [];
   const near = needed.map((one): FaultChoice => ({ ...one, near: true }));
   const first = new Set(near.map(({ action }) => action));
   const others = choicesIn(scene, wholeDesign(cluster)).filter(({ action }) => !first.has(action));

@@ -1,4 +1,4 @@
-import { standingOf } from '../../diagram/standing';
+import { stateViewOf } from '../../diagram/standing';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { possibleOwners } from '../../model/owners';
@@ -32,7 +32,7 @@ export function createMoves(workspace: Workspace, simulations: Simulations): Mov
     groups: async ({ uri }) => {
       const seen = await see(uri);
       if (!seen) return [];
-      const standing = standingOf(seen.cluster, seen.state);
+      const standing = stateViewOf(seen.cluster, seen.state);
       return seen.cluster.groups.all.map((group) => {
         return { group: group.name, written: writeName(group.name), owner: standing.ownerOf(group) ?? null };
       });
@@ -42,7 +42,7 @@ export function createMoves(workspace: Workspace, simulations: Simulations): Mov
       const group = seen?.cluster.groups.get(name.toLowerCase());
       if (!seen || !group) return [];
       const { cluster } = seen;
-      const standing = standingOf(cluster, seen.state);
+      const standing = stateViewOf(cluster, seen.state);
       const owners = new Set(possibleOwners(cluster, group));
       const others = cluster.nodes.all.filter((node) => node.name !== standing.ownerOf(group));
       const targets = others.map((node) => ({

@@ -1,4 +1,4 @@
-import type { Location } from '../../debug/host';
+import type { SourceLocation } from '../../debug/host';
 import type { Place } from '../../language/finding';
 import type {
   EventLink,
@@ -18,7 +18,7 @@ import { runWork } from './run-work';
 import type { RunningSimulation, Simulations } from './simulations';
 
 /** Maximum number of events in one page. */
-const mostEvents = 500;
+const maxEvents = 500;
 
 /** Answers the requests of panels about the run they show. */
 export interface Runs {
@@ -27,7 +27,7 @@ export interface Runs {
   event(params: RunEventParams): Promise<RunEventResult>;
 }
 
-function lineOf(location: Location | undefined): EventLink['place'] {
+function lineOf(location: SourceLocation | undefined): EventLink['place'] {
   return location ? { uri: location.uri, line: location.range.start.line } : null;
 }
 
@@ -57,7 +57,7 @@ export function createRuns(simulations: Simulations): Runs {
       if (!running) return null;
       const { run } = running.presentation;
       if (!leavesAll(params.words) && !(await textsOf(running.presentation))) return null;
-      const count = Math.min(mostEvents, params.count);
+      const count = Math.min(maxEvents, params.count);
       return { run: running.run, ...eventPage(run, params.words, params.first, count) };
     },
     event: async (params) => {

@@ -1,15 +1,15 @@
-import { leavesUnclear } from '../../checks/codes';
+import { blocksSimulation } from '../../checks/codes';
 import type { Presentation, SessionHost, SimulatedDesign } from '../../debug/host';
 import { SimulationSession } from '../../debug/session';
 import { sameAddress } from '../../debug/sources';
 import { isRecord } from '../../protocol/parse';
-import type { DebugEndParams, DebugMessageParams, MomentParams } from '../../protocol/sessions';
+import type { DebugEndParams, DebugMessageParams, StepParams } from '../../protocol/sessions';
 import type { Run } from '../../run/trace';
 import { traceOf } from '../boundary';
 import type { Log } from '../boundary';
 import { fileNameOf } from '../designs/addresses';
 import type { OpenDesign, Workspace, WorkspaceChange } from '../workspace';
-import { momentOf } from './moments';
+import { stepOf } from './moments';
 
 /** A simulation and its current step. */
 export interface RunningSimulation {
@@ -22,7 +22,7 @@ export interface RunningSimulation {
 /** Receives the messages of the sessions. */
 export interface SimulationClient {
   readonly message: (params: DebugMessageParams) => void;
-  readonly moment: (params: MomentParams) => void;
+  readonly moment: (params: StepParams) => void;
 }
 
 /** The running simulations. Each belongs to a debug session. */
@@ -42,9 +42,9 @@ export interface Simulations {
 }
 
 /** Returns the errors that prevent a simulation. */
-function unclearParts({ document }: OpenDesign, analysis: ReturnType<Workspace['analyse']>): readonly string[] {
+function invalidParts({ document }: OpenDesign, analysis: ReturnType<Workspace['analyse']>): readonly string[] {
   return analysis.findings
-    .filter(({ code }) => leavesUnclear(code))
+    .filter(({ code }) => blocksSimulation(code))
     .map(({ place, message }) => {
       const line = document.rangeOf(place)?.start.line;
       return `${line === undefined ? fileNameOf(place.declaration.file) : `Line ${line + 1}`}: ${message}`;
@@ -64,7 +64,7 @@ function simulatedDesign(workspace: Workspace, open: OpenDesign): SimulatedDesig
     cluster: analysis.design.cluster,
     documents: analysis.design.documents,
     findings: analysis.findings,
-    unclear: unclearParts(open, analysis),
+    unclear: invalidParts(open, analysis),
     locate: (place) => {
       for (const document of [...workspace.files(newest()), ...analysis.design.documents]) {
         const range = document.rangeOf(place);
@@ -122,7 +122,7 @@ export function createSimulations(
     if (presentation) {
       const moved = { session, run: runIdOf(session, before, presentation), presentation };
       running.set(session, moved);
-      client.moment({ uri: presentation.design.uri, session, moment: momentOf(moved) });
+      client.moment({ uri: presentation.design.uri, session, moment: stepOf(moved) });
     } else if (before) {
       client.moment({ uri: before.presentation.design.uri, session, moment: null });
     }

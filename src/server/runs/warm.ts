@@ -1,4 +1,4 @@
-import { leavesUnclear } from '../../checks/codes';
+import { blocksSimulation } from '../../checks/codes';
 import type { Cluster } from '../../model/cluster';
 import { simulateInSlices } from '../../simulation/simulate';
 import { inSlices } from '../work/in-slices';
@@ -26,7 +26,7 @@ export function* warmUp({
   design,
   findings,
 }: Pick<Analysis, 'design' | 'findings'>): Generator<unknown, boolean, undefined> {
-  if (findings.some(({ code }) => leavesUnclear(code))) return false;
+  if (findings.some(({ code }) => blocksSimulation(code))) return false;
   const nothing = { scenario: '', seed: 1, actions: [], expectations: [], until_ms: 0 };
   yield* simulateInSlices(design.cluster, nothing);
   return true;

@@ -1,11 +1,11 @@
-import { judgeInSlices } from './judge';
-import type { Trial, TrialResult } from './judge';
+import { testScenario } from './judge';
+import type { ScenarioRun, ScenarioRunResult } from './judge';
 import type { TrialService } from './trials';
 
 /** Runs a scenario in slices, so that other requests can run, until it is finished or canceled. */
-function inTurns(trial: Trial, isCancelled: () => boolean): Promise<TrialResult | 'cancelled'> {
+function inTurns(trial: ScenarioRun, isCancelled: () => boolean): Promise<ScenarioRunResult | 'cancelled'> {
   return new Promise((resolve, reject) => {
-    const work = judgeInSlices(trial);
+    const work = testScenario(trial);
     const slice = (): void => {
       if (isCancelled()) {
         resolve('cancelled');
@@ -29,7 +29,7 @@ export function inlineTrials(): TrialService {
   return {
     begin: (trial) => {
       let isCancelled = false;
-      const turn = (): Promise<TrialResult | 'cancelled'> => inTurns(trial, () => isCancelled);
+      const turn = (): Promise<ScenarioRunResult | 'cancelled'> => inTurns(trial, () => isCancelled);
       const result = last.then(turn);
       last = result.catch(() => undefined);
       return {

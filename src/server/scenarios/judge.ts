@@ -3,10 +3,10 @@ import { actionPlaces } from '../../debug/action-places';
 import type { Place } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import { sayDuration, sayMoment } from '../../model/duration';
-import { sayState } from '../../model/words';
+import { formatDuration, formatTime } from '../../model/duration';
+import { formatState } from '../../model/words';
 import type {
-  DeclaredThing,
+  DeclaredElementName,
   JudgedScenario,
   RefusedScenario,
   ScenarioVerdict,
@@ -17,17 +17,17 @@ import type { TraceEvent, Run } from '../../run/trace';
 import { rangeIn } from '../placed';
 
 /** A request to run one scenario of a design. */
-export interface Trial {
+export interface ScenarioRun {
   readonly design: Design;
   readonly name: string;
   readonly coverage: boolean;
 }
 
 /** The result; undefined if the design does not have this scenario. */
-export type TrialResult = JudgedScenario | RefusedScenario | undefined;
+export type ScenarioRunResult = JudgedScenario | RefusedScenario | undefined;
 
 /** Maximum number of causes for a failed expectation. The origin is mostly closer. */
-const mostCauses = 30;
+const maxCauses = 30;
 
 const nowhere = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
 
@@ -43,32 +43,32 @@ function placesOf(cluster: Cluster, run: Run): (event: TraceEvent) => Place | un
   };
 }
 
-function judged({ design, coverage }: Trial, run: Run): JudgedScenario {
+function judged({ design, coverage }: ScenarioRun, run: Run): JudgedScenario {
   const { cluster, documents } = design;
   const placeOf = placesOf(cluster, run);
   const causeOf = (event: TraceEvent): VerdictCause => {
     const place = placeOf(event);
     const at = place && rangeIn(documents, place);
-    const text = `${sayMoment(event.time_ms)}  ${event.text}`;
+    const text = `${formatTime(event.time_ms)}  ${event.text}`;
     return { text, time_ms: event.time_ms, uri: at?.uri ?? null, range: at?.range ?? null };
   };
   const expectationOf = ({ text, place, passed, detail }: Verdict, index: number): ScenarioVerdict => {
     const { uri, range } = rangeIn(documents, place) ?? { uri: place.declaration.file, range: nowhere };
-    const behind = passed ? [] : behindVerdict(cluster, run, index).slice(0, mostCauses);
+    const behind = passed ? [] : behindVerdict(cluster, run, index).slice(0, maxCauses);
     return { text, uri, range, passed, detail, causes: behind.map(causeOf) };
   };
   return {
     kind: 'judged',
     passed: run.verdicts.every(({ passed }) => passed),
     duration_ms: run.end_ms,
-    simulated: sayDuration(run.end_ms),
+    simulated: formatDuration(run.end_ms),
     expectations: run.verdicts.map(expectationOf),
     exercised: coverage ? exercisedBy(cluster, run) : [],
   };
 }
 
 /** Runs a scenario in slices. The result contains no references to the design, so it can be sent to another thread. */
-export function* judgeInSlices(trial: Trial): Generator<unknown, TrialResult, undefined> {
+export function* testScenario(trial: ScenarioRun): Generator<unknown, ScenarioRunResult, undefined> {
   const { cluster, documents } = trial.design;
   const scenario = cluster.scenarios.get(trial.name.toLowerCase());
   if (!scenario) return undefined;
@@ -80,10 +80,10 @@ export function* judgeInSlices(trial: Trial): Generator<unknown, TrialResult, un
 }
 
 /** Returns the declarations that a run can exercise, in the order that `exercised` refers to. */
-export function declaredThings({ cluster, documents }: Design): readonly DeclaredThing[] {
+export function declaredElements({ cluster, documents }: Design): readonly DeclaredElementName[] {
   return declaredOf(cluster).map(({ subject, declaration, block }) => {
     const at = rangeIn(documents, { declaration, span: block.header });
-    const name = `${sayState(subject.kind)} ${subject.name}`;
+    const name = `${formatState(subject.kind)} ${subject.name}`;
     return { name, uri: at?.uri ?? declaration.file, range: at?.range ?? nowhere };
   });
 }

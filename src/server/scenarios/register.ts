@@ -4,7 +4,7 @@ import type { DeclaredParams, RunScenarioParams, ScenariosParams } from '../../p
 import { methods } from '../../protocol/server';
 import type { ServerOptions } from '../../protocol/server';
 import { traceOf } from '../boundary';
-import type { Boundary } from '../boundary';
+import type { ErrorBoundary } from '../boundary';
 import type { Workspace } from '../workspace';
 import type { Scenarios } from './scenarios';
 
@@ -20,7 +20,7 @@ export interface ScenarioServices {
   readonly connection: Connection;
   readonly workspace: Workspace;
   readonly scenarios: Scenarios;
-  readonly boundary: Boundary<OfUri>;
+  readonly boundary: ErrorBoundary<OfUri>;
   readonly client: () => ClientCapabilities;
   readonly options: () => ServerOptions;
 }
@@ -60,7 +60,7 @@ export function registerScenarios(services: ScenarioServices): void {
   );
 
   const changed = new Set<string>();
-  const sayChanged = debounced(async () => {
+  const notifyChanged = debounced(async () => {
     const uris = [...changed];
     changed.clear();
     await connection.sendNotification(methods.scenariosChanged, { uris });
@@ -70,7 +70,7 @@ export function registerScenarios(services: ScenarioServices): void {
     const open = workspace.get(uri);
     const files = open ? workspace.files(open).map(({ file }) => file) : [];
     for (const one of [uri, ...others, ...files]) changed.add(one);
-    sayChanged();
+    notifyChanged();
   });
   const refreshLenses = debounced(() => connection.sendRequest(CodeLensRefreshRequest.type), report);
   scenarios.onDidJudge(() => {

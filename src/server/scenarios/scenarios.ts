@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { leavesUnclear } from '../../checks/codes';
+import { blocksSimulation } from '../../checks/codes';
 import type { Document } from '../../language/document';
 import type { Design } from '../../model/design';
 import type {
@@ -14,8 +14,8 @@ import type {
 import type { FileReader } from '../files/files';
 import { rangeIn } from '../placed';
 import type { Analysis, OpenDesign, Workspace } from '../workspace';
-import { declaredThings } from './judge';
-import type { Trial, TrialResult } from './judge';
+import { declaredElements } from './judge';
+import type { ScenarioRun, ScenarioRunResult } from './judge';
 import { createScenarioList } from './list';
 import type { TrialService } from './trials';
 import { createVerdicts } from './verdicts';
@@ -37,7 +37,7 @@ const onlyAPart =
 
 /** Returns the error that prevents all scenarios of a design from running, as in `hacluster test`. */
 function obstacleOf(open: OpenDesign, { design, findings }: Analysis): RefusedScenario | undefined {
-  const found = findings.find(({ code }) => leavesUnclear(code));
+  const found = findings.find(({ code }) => blocksSimulation(code));
   if (found) {
     const at = rangeIn(design.documents, found.place);
     const message = `Fix this error before you simulate the design: ${found.message}`;
@@ -59,7 +59,7 @@ export function createScenarios(workspace: Workspace, files: FileReader, trials:
     numbers.set(design, number);
     return number;
   };
-  const tried = async (trial: Trial, token: CancellationToken): Promise<TrialResult | 'cancelled'> => {
+  const tried = async (trial: ScenarioRun, token: CancellationToken): Promise<ScenarioRunResult | 'cancelled'> => {
     const work = trials.begin(trial);
     if (token.isCancellationRequested) work.cancel();
     const listening = token.onCancellationRequested(() => {
@@ -92,7 +92,7 @@ export function createScenarios(workspace: Workspace, files: FileReader, trials:
       const open = await openAt(uri);
       if (!open) return null;
       const { design } = workspace.analyse(open);
-      return { design: numberOf(design), things: declaredThings(design) };
+      return { design: numberOf(design), things: declaredElements(design) };
     },
     verdictOf: (document, name) => {
       const open = workspace.get(document.file);

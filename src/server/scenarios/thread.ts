@@ -1,12 +1,12 @@
 import { Worker } from 'node:worker_threads';
 import type { Design } from '../../model/design';
-import type { Trial, TrialResult } from './judge';
+import type { ScenarioRun, ScenarioRunResult } from './judge';
 import type { TrialService } from './trials';
 import type { TrialRequest, TrialResponse } from './wire';
 
 interface Waiting {
-  readonly trial: Trial;
-  readonly resolve: (result: TrialResult | 'cancelled') => void;
+  readonly trial: ScenarioRun;
+  readonly resolve: (result: ScenarioRunResult | 'cancelled') => void;
   readonly reject: (error: Error) => void;
 }
 
@@ -69,7 +69,7 @@ export function threadTrials(script: string): TrialService {
   return {
     begin: (trial) => {
       let own: Waiting | undefined;
-      const result = new Promise<TrialResult | 'cancelled'>((resolve, reject) => {
+      const result = new Promise<ScenarioRunResult | 'cancelled'>((resolve, reject) => {
         own = { trial, resolve, reject };
         waiting.push(own);
       });

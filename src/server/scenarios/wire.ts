@@ -1,4 +1,4 @@
-import type { TrialResult } from './judge';
+import type { ScenarioRunResult } from './judge';
 
 /**
  * A request to the worker thread: run a scenario of the design in `files`. undefined: of the design that the thread
@@ -10,4 +10,4 @@ export interface TrialRequest {
   readonly coverage: boolean;
 }
 
-export type TrialResponse = { readonly result: TrialResult } | { readonly problem: string };
+export type TrialResponse = { readonly result: ScenarioRunResult } | { readonly problem: string };

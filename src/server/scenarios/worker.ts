@@ -2,8 +2,8 @@ import { parentPort } from 'node:worker_threads';
 import { createDocument } from '../../language/document';
 import { readDesign } from '../../model/design';
 import type { Design } from '../../model/design';
-import { finished } from '../../model/slices';
-import { judgeInSlices } from './judge';
+import { runToEnd } from '../../model/slices';
+import { testScenario } from './judge';
 import type { TrialRequest, TrialResponse } from './wire';
 
 let design: Design | undefined;
@@ -12,7 +12,7 @@ function answer({ files, name, coverage }: TrialRequest): TrialResponse {
   try {
     if (files) design = readDesign(files.map(({ file, text }) => createDocument(file, text)));
     if (!design) return { problem: 'The thread of the simulation has no design.' };
-    return { result: finished(judgeInSlices({ design, name, coverage })) };
+    return { result: runToEnd(testScenario({ design, name, coverage })) };
   } catch (error) {
     return { problem: error instanceof Error ? error.message : String(error) };
   }

@@ -1,4 +1,4 @@
-import { leavesUnclear } from '../../checks/codes';
+import { blocksSimulation } from '../../checks/codes';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Place } from '../../language/finding';
@@ -11,7 +11,7 @@ import type { Job, JobTypes } from './jobs';
 import type { Running, VerificationService } from './service';
 
 /** Work on a design as it was when the work began, and what has come of it. */
-export interface Begun<T> {
+export interface TableJob<T> {
   readonly id: number;
   readonly uri: string;
   readonly analysis: Analysis;
@@ -19,29 +19,29 @@ export interface Begun<T> {
   readonly lineOf: LineOf;
 }
 
-interface Kept<T> extends Begun<T> {
+interface Kept<T> extends TableJob<T> {
   running: Running | undefined;
   isStopped: boolean;
   isOutdated: boolean;
 }
 
 /** The work for pages that show its results, by number. */
-export interface BegunWork<T> {
+export interface TableJobs<T> {
   /** Takes a design as it is now, and gives up what was begun for it before. */
   begin(
     uri: string,
     resultsOf: (analysis: Analysis) => T,
   ): Promise<
-    Begun<T> | { readonly kind: 'refused'; readonly problems: readonly Refusal[] } | { readonly kind: 'unknown' }
+    TableJob<T> | { readonly kind: 'refused'; readonly problems: readonly Refusal[] } | { readonly kind: 'unknown' }
   >;
   /** Does work on it when the caller has answered. */
   run<K extends keyof JobTypes>(
-    begun: Begun<T>,
+    begun: TableJob<T>,
     job: Job<K>,
-    hear: (parts: readonly JobTypes[K]['part'][]) => void,
+    onResult: (parts: readonly JobTypes[K]['part'][]) => void,
     ended: (state: WorkState) => void,
   ): void;
-  get(id: number): Begun<T> | undefined;
+  get(id: number): TableJob<T> | undefined;
   readonly stop: (params: StopParams) => void;
   readonly dispose: () => void;
 }
@@ -61,12 +61,12 @@ function isEquivalent(before: Document, after: Document | undefined): boolean {
 }
 
 /** No work yet. `outdated` is called once for work whose text has changed. */
-export function createBegunWork<T>(
+export function createTableJobs<T>(
   workspace: Workspace,
   service: VerificationService,
   outdated: (id: number) => void,
   log: Log,
-): BegunWork<T> {
+): TableJobs<T> {
   const all = new Map<number, Kept<T>>();
   let lastId = 0;
 
@@ -83,7 +83,7 @@ export function createBegunWork<T>(
     };
   const problemsOf = (open: OpenDesign, analysis: Analysis): readonly Refusal[] =>
     analysis.findings
-      .filter(({ code }) => leavesUnclear(code))
+      .filter(({ code }) => blocksSimulation(code))
       .map(({ place, message }) => ({ message, place: linesOf(open.uri, analysis)(place) ?? null }));
   const forget = (id: number): void => {
     all.get(id)?.running?.stop();
@@ -120,7 +120,7 @@ export function createBegunWork<T>(
       all.set(id, begun);
       return begun;
     },
-    run: ({ id }, job, hear, ended) => {
+    run: ({ id }, job, onResult, ended) => {
       // The page is there before its first results are.
       setTimeout(() => {
         const begun = all.get(id);
@@ -133,7 +133,7 @@ export function createBegunWork<T>(
           return;
         }
         const running = service.begin(begun.analysis.design, job, (parts) => {
-          if (all.has(id)) hear(parts);
+          if (all.has(id)) onResult(parts);
         });
         begun.running = running;
         running.end.then(end, (error: unknown) => {

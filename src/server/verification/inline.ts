@@ -5,11 +5,11 @@ import type { VerificationService } from './service';
 /** Does the work in this thread, with a turn for others after each part. */
 export function inlineVerification(): VerificationService {
   return {
-    begin: (design, job, hear) => {
+    begin: (design, job, onResult) => {
       let isWanted = true;
       return {
         end: inSlices(
-          () => workOn(design, job, hear),
+          () => workOn(design, job, onResult),
           () => isWanted,
         ).then((end) => end ?? 'stopped'),
         stop: () => {

@@ -13,6 +13,6 @@ export interface VerificationService {
   begin<K extends keyof JobTypes>(
     design: Design,
     job: Job<K>,
-    hear: (parts: readonly JobTypes[K]['part'][]) => void,
+    onResult: (parts: readonly JobTypes[K]['part'][]) => void,
   ): Running;
 }

@@ -8,7 +8,7 @@ function begin<K extends keyof JobTypes>(
   script: string,
   design: Design,
   job: Job<K>,
-  hear: (parts: readonly JobTypes[K]['part'][]) => void,
+  onResult: (parts: readonly JobTypes[K]['part'][]) => void,
 ): Running {
   const worker = new Worker(script);
   let isOver = false;
@@ -32,7 +32,7 @@ function begin<K extends keyof JobTypes>(
     };
     worker.on('message', (response: WorkResponse<K>) => {
       if (isOver) return;
-      if ('parts' in response) hear(response.parts);
+      if ('parts' in response) onResult(response.parts);
       else if ('problem' in response) fail(new Error(response.problem));
       else
         settle(() => {
@@ -60,5 +60,5 @@ function begin<K extends keyof JobTypes>(
 
 /** Does each piece of work in a thread of its own, which gets the text of the design and ends with the work: a large design takes minutes. */
 export function threadVerification(script: string): VerificationService {
-  return { begin: (design, job, hear) => begin(script, design, job, hear) };
+  return { begin: (design, job, onResult) => begin(script, design, job, onResult) };
 }

@@ -1,21 +1,21 @@
 import { tryMove } from '../../analysis/moves/moves';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { ClusterNode, Group, Resource } from '../../model/elements';
-import { sayMemory } from '../../model/memory';
+import { formatMemory } from '../../model/memory';
 import { possibleOwners } from '../../model/owners';
 import { startingMachines } from '../../model/start';
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import type { MoveDetails } from '../../protocol/moves';
 import { candidatesOf } from '../../run/placements';
 import type { TraceEvent, Run } from '../../run/trace';
 import { linksTo } from '../../presentation/links';
 import type { LineOf } from '../../presentation/links';
-import { verdictOf } from './verdicts';
+import { moveVerdict } from './verdicts';
 
 /** A cell of the table: a group and a node. */
-export interface Cell {
+export interface MoveCell {
   readonly group: Group;
   readonly node: ClusterNode;
   /** Whether the group is known to be there when a run starts; its row may not have come yet. */
@@ -28,7 +28,7 @@ function barringOf({ resources }: Group, node: ClusterNode): Resource | undefine
 }
 
 /** Returns the event with the reason why the move fails: the refusal, or the first failure on the node. */
-function failureIn({ events }: Run, { group, node }: Cell): TraceEvent | undefined {
+function failureIn({ events }: Run, { group, node }: MoveCell): TraceEvent | undefined {
   const names = new Set(group.resources.map(({ name }) => name));
   return (
     events.find(({ kind, to, subject, node: on }) => {
@@ -42,43 +42,43 @@ function failureIn({ events }: Run, { group, node }: Cell): TraceEvent | undefin
 }
 
 /** Needed and free memory, if that prevents the move. */
-function memoryIn(event: TraceEvent, { node }: Cell): string {
+function memoryIn(event: TraceEvent, { node }: MoveCell): string {
   const { free_mb, needed_mb } =
     candidatesOf(event).find((one) => one.node === node.name && one.rejected_by === 'memory') ?? {};
   if (free_mb === undefined || needed_mb === undefined) return '';
-  return ` It needs ${sayMemory(needed_mb)}; ${node.name} has ${sayMemory(Math.max(0, free_mb))} free.`;
+  return ` It needs ${formatMemory(needed_mb)}; ${node.name} has ${formatMemory(Math.max(0, free_mb))} free.`;
 }
 
-function startedText({ events, outages }: Run, { group }: Cell): string {
+function startedText({ events, outages }: Run, { group }: MoveCell): string {
   const online = events.findLast(
     ({ subject, to }) => subject.kind === 'group' && subject.name === group.name && to === 'online',
   );
-  const when = online ? ` after ${sayDuration(online.time_ms)}` : '';
+  const when = online ? ` after ${formatDuration(online.time_ms)}` : '';
   // Others may be out as well, and for other reasons: those that cannot start, those that start late.
   const machines = new Set(startingMachines(group).map(({ name }) => name));
   if (machines.size === 0) return `It is online there${when}.`;
   const own = outages.filter(({ subject: { kind, name } }) => kind === 'virtual_machine' && machines.has(name));
   const longest = Math.max(0, ...own.map(({ from_ms, to_ms }) => (to_ms ?? from_ms) - from_ms));
-  const out = longest === 0 ? 'without an outage' : `down for ${sayDuration(longest)} at most`;
+  const out = longest === 0 ? 'without an outage' : `down for ${formatDuration(longest)} at most`;
   return `It is online there${when}; ${out}.`;
 }
 
 /** Returns the details of a cell. The move is simulated, so that the details are about this move and not about a similar one. */
-export function detailsOf(cluster: Cluster, cell: Cell, lineOf: LineOf): MoveDetails {
+export function moveDetails(cluster: Cluster, cell: MoveCell, lineOf: LineOf): MoveDetails {
   const { group, node, isHere } = cell;
   const own = [
     [`group ${group.name}`, group],
     [`node ${node.name}`, node],
   ] as const;
   const title = `${group.name} is on ${node.name}`;
-  const here = { title, sentence: verdictOf('here').sentence, action: null, links: linksTo(lineOf, own) };
+  const here = { title, sentence: moveVerdict('here').sentence, action: null, links: linksTo(lineOf, own) };
   if (isHere) return here;
   if (!possibleOwners(cluster, group).includes(node)) {
     const resource = barringOf(group, node);
     const owners = resource?.values.possible_owners?.map(({ name }) => name) ?? [];
     const sentence = resource
-      ? `${resource.name} can only be owned by ${listOf(owners)}. This move was not simulated.`
-      : verdictOf('barred').sentence;
+      ? `${resource.name} can only be owned by ${formatList(owners)}. This move was not simulated.`
+      : moveVerdict('barred').sentence;
     const links = linksTo(lineOf, [...(resource ? ([[resource.name, resource]] as const) : []), ...own]);
     return { title: `${group.name} cannot be on ${node.name}`, sentence, action: null, links };
   }
@@ -92,7 +92,7 @@ export function detailsOf(cluster: Cluster, cell: Cell, lineOf: LineOf): MoveDet
   const event = failureIn(run, cell);
   const failed =
     event?.subject.kind === 'resource' ? group.resources.find(({ name }) => name === event.subject.name) : undefined;
-  const sentence = event ? `${event.text}.${memoryIn(event, cell)}` : verdictOf(why).sentence;
+  const sentence = event ? `${event.text}.${memoryIn(event, cell)}` : moveVerdict(why).sentence;
   const links = linksTo(lineOf, [...(failed ? ([[failed.name, failed]] as const) : []), ...own]);
   return { title: `${group.name} does not start on ${node.name}`, sentence, action, links };
 }

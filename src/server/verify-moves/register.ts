@@ -2,7 +2,7 @@ import type { Connection } from 'vscode-languageserver';
 import type { MoveDetailsParams, VerifyMovesParams } from '../../protocol/moves';
 import { methods } from '../../protocol/server';
 import type { StopParams } from '../../protocol/verification';
-import type { Boundary } from '../boundary';
+import type { ErrorBoundary } from '../boundary';
 import type { Workspace } from '../workspace';
 import { createMoveVerification } from './service';
 import type { MoveVerification } from './service';
@@ -13,7 +13,7 @@ export interface MoveServices {
   readonly connection: Connection;
   readonly workspace: Workspace;
   readonly service: VerificationService;
-  readonly boundary: Boundary<{ readonly uri: string }>;
+  readonly boundary: ErrorBoundary<{ readonly uri: string }>;
 }
 
 /** Answers the page of *Verify Moves*, and sends it rows while moves are tried. */

@@ -10,10 +10,10 @@ import type {
 } from '../../protocol/moves';
 import type { StopParams } from '../../protocol/verification';
 import type { Log } from '../boundary';
-import { createBegunWork } from '../verification/begun';
+import { createTableJobs } from '../verification/begun';
 import type { VerificationService } from '../verification/service';
 import type { Workspace } from '../workspace';
-import { detailsOf } from './details';
+import { moveDetails } from './details';
 import { tableOf } from './table';
 import { letterOf } from './verdicts';
 
@@ -48,7 +48,7 @@ export function createMoveVerification(
   listener: MoveListener,
   log: Log,
 ): MoveVerification {
-  const tables = createBegunWork<Watched>(workspace, service, listener.outdated, log);
+  const tables = createTableJobs<Watched>(workspace, service, listener.outdated, log);
   return {
     begin: async ({ uri }) => {
       const begun = await tables.begin(uri, ({ design: { cluster } }) => ({
@@ -60,7 +60,7 @@ export function createMoveVerification(
       const { id, analysis, results } = begun;
       let progress = nothingYet;
       const { rows } = results;
-      const tell = (tried: readonly string[], state: MovesTriedParams['state']): void => {
+      const onProgress = (tried: readonly string[], state: MovesTriedParams['state']): void => {
         const first = rows.length;
         for (const row of tried) rows.push(row);
         listener.tried({ id, first, rows: tried, progress, state });
@@ -70,13 +70,13 @@ export function createMoveVerification(
         { name: 'moves', request: null },
         (parts) => {
           progress = parts.at(-1)?.progress ?? progress;
-          tell(
+          onProgress(
             parts.flatMap((part) => part.rows),
             'working',
           );
         },
         (state) => {
-          tell([], state);
+          onProgress([], state);
         },
       );
       return { kind: 'table', table: tableOf(analysis.design.cluster, id) };
@@ -87,7 +87,7 @@ export function createMoveVerification(
       const [group, node] = [begun?.results.groups[row], begun?.results.nodes[column]];
       if (!begun || !group || !node) return null;
       const isHere = begun.results.rows[row]?.[column] === letterOf('here');
-      return detailsOf(begun.analysis.design.cluster, { group, node, isHere }, begun.lineOf);
+      return moveDetails(begun.analysis.design.cluster, { group, node, isHere }, begun.lineOf);
     },
     dispose: tables.dispose,
   };

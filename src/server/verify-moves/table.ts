@@ -1,20 +1,20 @@
 import { movableGroups } from '../../analysis/moves/moves';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
-import { bytesPerMb, sayMemory } from '../../model/memory';
+import { bytesPerMb, formatMemory } from '../../model/memory';
 import { startingMachines } from '../../model/start';
 import type { MoveTable, MoveTableRow } from '../../protocol/moves';
 import { verdicts } from './verdicts';
 
 /** Maximum number of virtual machines of a group that are named; of the others, only the number is shown. */
-const mostNames = 3;
+const maxNames = 3;
 
 function rowOf(group: Group): MoveTableRow {
   const machines = startingMachines(group);
   if (machines.length === 0) return { group: group.name, detail: 'no VMs' };
-  const memory = sayMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
+  const memory = formatMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
   const names = machines.map(({ name }) => name).filter((name) => name.toLowerCase() !== group.key);
-  const said = names.length > mostNames ? `${String(machines.length)} VMs` : names.join(', ');
+  const said = names.length > maxNames ? `${String(machines.length)} VMs` : names.join(', ');
   return { group: group.name, detail: said === '' ? memory : `${said}, ${memory}` };
 }
 

@@ -44,7 +44,7 @@ const kinds: readonly string[] = Object.keys(table);
 export const verdicts: readonly MoveVerdict[] = Object.values(table);
 
 /** The verdict on a cell. */
-export function verdictOf(kind: CellKind): MoveVerdict {
+export function moveVerdict(kind: CellKind): MoveVerdict {
   return table[kind];
 }
 

@@ -2,7 +2,7 @@ import type { Connection } from 'vscode-languageserver';
 import { methods } from '../../protocol/server';
 import type { FindToleranceParams, ToleranceDetailsParams, VerifyToleranceParams } from '../../protocol/tolerance';
 import type { StopParams } from '../../protocol/verification';
-import type { Boundary } from '../boundary';
+import type { ErrorBoundary } from '../boundary';
 import type { VerificationService } from '../verification/service';
 import type { Workspace } from '../workspace';
 import { createToleranceVerification } from './service';
@@ -12,7 +12,7 @@ interface ToleranceServices {
   readonly connection: Connection;
   readonly workspace: Workspace;
   readonly service: VerificationService;
-  readonly boundary: Boundary<{ readonly uri: string }>;
+  readonly boundary: ErrorBoundary<{ readonly uri: string }>;
 }
 
 /** Answers the page of *Verify Failure Tolerance…*, and sends it the table while it is filled. */

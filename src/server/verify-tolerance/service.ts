@@ -19,7 +19,7 @@ import type {
 } from '../../protocol/tolerance';
 import type { StopParams } from '../../protocol/verification';
 import type { Log } from '../boundary';
-import { createBegunWork } from '../verification/begun';
+import { createTableJobs } from '../verification/begun';
 import type { VerificationService } from '../verification/service';
 import type { Workspace } from '../workspace';
 
@@ -100,7 +100,7 @@ export function createToleranceVerification(
   listener: ToleranceListener,
   log: Log,
 ): ToleranceVerification {
-  const all = createBegunWork<Watched>(workspace, service, listener.outdated, log);
+  const all = createTableJobs<Watched>(workspace, service, listener.outdated, log);
   const tableNow = (id: number, watched: Watched): ToleranceTable => {
     const start_ms = performance.now();
     const { table, grouping } = toleranceTable(id, watched.results);

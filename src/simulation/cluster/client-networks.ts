@@ -2,7 +2,7 @@
 import { isAtLeast } from '../../language/schema/version';
 import type { Network } from '../../model/elements';
 import { ofClients } from '../../model/switches';
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import {
   beginLiveMigration,
   canMoveLive,
@@ -67,7 +67,7 @@ function lostClientNetwork(engine: Engine, { part }: ResourceRun, node: NodeRun)
 }
 
 function namesOf(machines: readonly ResourceRun[]): string {
-  return listOf(machines.map(({ subject }) => subject.name));
+  return formatList(machines.map(({ subject }) => subject.name));
 }
 
 /** Sets whether clients can reach virtual machines of a group; returns the settings for the event that says so. */
@@ -109,7 +109,7 @@ function whyItStays(engine: Engine, group: GroupRun, placement: Placement | unde
   const full = placement.lackingMemory.filter(
     (node) => lostProtectedNetwork(engine, group.machines, node) === undefined,
   );
-  const names = listOf(full.map(({ subject }) => subject.name));
+  const names = formatList(full.map(({ subject }) => subject.name));
   return full.length > 0
     ? `${names} ${full.length === 1 ? 'has' : 'have'} too little free memory`
     : 'it cannot move live to a node that has it';

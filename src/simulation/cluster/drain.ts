@@ -1,5 +1,5 @@
 /** Nodes are drained, paused and resumed. */
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import { cancelIncomingMoves, cancelQueuedMigrations } from '../groups/live-migration';
 import { mayMove, moveGroup } from '../groups/moves';
 import type { MoveOrder } from '../groups/moves';
@@ -101,7 +101,7 @@ function completeDrain(engine: Engine, node: NodeRun, { cause, stuck }: Drain): 
     text:
       left.length === 0
         ? `${node.subject.name} is drained`
-        : `Draining ${node.subject.name} failed: ${listOf(left)} cannot be moved`,
+        : `Draining ${node.subject.name} failed: ${formatList(left)} cannot be moved`,
     details: { drain: left.length === 0 ? 'completed' : 'failed' },
   });
   const shutdown = engine.shutdowns.get(node);

@@ -33,7 +33,7 @@ function changeFault(
   return true;
 }
 
-function sayUnchanged(name: string, failed: boolean): string {
+function describeUnchanged(name: string, failed: boolean): string {
   return `${name} ${failed ? 'has already failed' : 'has not failed'}`;
 }
 
@@ -74,7 +74,7 @@ export function setNetworkFault(engine: Engine, key: string, failed: boolean, ca
   const network = engine.cluster.networks.get(key);
   if (!network || networks.has(key) === failed) {
     const subject = subjectOf('network', network?.name ?? key);
-    recordRefusal(engine, { kind: 'network', subject, cause, text: sayUnchanged(subject.name, failed) });
+    recordRefusal(engine, { kind: 'network', subject, cause, text: describeUnchanged(subject.name, failed) });
     return;
   }
   if (failed) networks.add(key);
@@ -159,7 +159,7 @@ export function healPartition(engine: Engine, cause: number): void {
 /** Lets the disk fail, or repairs it. */
 export function setDiskFault(engine: Engine, key: string, failed: boolean, cause: number): void {
   const subject = subjectOf('disk', engine.cluster.disks.get(key)?.name ?? key);
-  const refusal = { kind: 'disk', subject, cause, text: sayUnchanged(subject.name, failed) } as const;
+  const refusal = { kind: 'disk', subject, cause, text: describeUnchanged(subject.name, failed) } as const;
   if (changeFault(engine, engine.faults.disks, key, failed, refusal))
     engine.consequences.storageChanged(engine, cause, failed);
 }
@@ -167,7 +167,7 @@ export function setDiskFault(engine: Engine, key: string, failed: boolean, cause
 /** Lets the storage fail with all its disks, or repairs it. */
 export function setStorageFault(engine: Engine, key: string, failed: boolean, cause: number): void {
   const subject = subjectOf('storage', engine.cluster.storages.get(key)?.name ?? key);
-  const refusal = { kind: 'storage', subject, cause, text: sayUnchanged(subject.name, failed) } as const;
+  const refusal = { kind: 'storage', subject, cause, text: describeUnchanged(subject.name, failed) } as const;
   if (!changeFault(engine, engine.faults.storages, key, failed, refusal)) return;
   const text = `Storage ${subject.name} ${failed ? 'fails with all its disks' : 'is available again'}`;
   engine.consequences.storageChanged(
@@ -208,7 +208,7 @@ export function setWitnessFault(engine: Engine, failed: boolean, cause: number):
       : recordState(engine, 'quorum', subject, failed ? 'failed' : 'online', cause, text);
     engine.consequences.storageChanged(engine, event, failed);
   } else {
-    const text = sayUnchanged('The witness', failed);
+    const text = describeUnchanged('The witness', failed);
     recordRefusal(engine, { kind: 'quorum', subject: subjectOf('witness', witness), cause, text });
   }
 }

@@ -1,9 +1,9 @@
 /** The cluster membership: missed heartbeats, partitions, and nodes that join. */
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import { detectionTime, earlier, heartbeatBetween } from '../../model/heartbeats';
 import type { Heartbeat } from '../../model/heartbeats';
 import { quorumSetup } from '../../model/quorum';
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import type { DetailValue } from '../../run/trace';
 import { retryAfterLostContact } from '../groups/restart-policy';
 import { hasNetworkFaults, inContact } from '../questions/networks';
@@ -114,7 +114,7 @@ type Details = Readonly<Record<string, DetailValue>>;
 
 function missedText(engine: Engine, node: NodeRun, { threshold }: Heartbeat, end: string): string {
   const time = engine.cluster.settings?.values.regroup_time ?? 0;
-  const regrouped = time > 0 ? ` after a regroup of ${sayDuration(time)}` : '';
+  const regrouped = time > 0 ? ` after a regroup of ${formatDuration(time)}` : '';
   return `${node.subject.name} missed ${threshold} heartbeats and ${end}${regrouped}`;
 }
 
@@ -190,7 +190,7 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
   }
   // A node that was put on another side stays, too, if it is together with every node that stays.
   const staying = withAllConnected(winner, members, areTogether);
-  const others = listOf(staying.map(({ subject }) => subject.name));
+  const others = formatList(staying.map(({ subject }) => subject.name));
   let last: number | undefined;
   for (const side of sides) {
     const tally = tallies.get(side) ?? { votes: 0, present: 0, needed: 0 };

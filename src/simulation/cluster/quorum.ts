@@ -2,10 +2,10 @@
  * Quorum: the votes of nodes and witness are counted, again whenever one of them is lost or returns. The cluster stops
  * without a majority and forms again with one.
  */
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
 import { quorumSetup, serverOfShare } from '../../model/quorum';
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import { stopWaiting } from '../groups/waiting';
@@ -58,17 +58,17 @@ function countAgain(engine: Engine, nodes: readonly NodeRun[]): VoteCount {
   return engine.forcedQuorum ? forced : usual;
 }
 
-function sayVotes({ votes, present, needed }: Tally): string {
+function describeVotes({ votes, present, needed }: Tally): string {
   return `${present} of ${votes} votes are present, ${needed} are needed`;
 }
 
 function recountText({ forcedQuorum }: Engine, before: Tally, { votes, present, needed }: Tally): string {
   // Only a cluster that was forced to start has had too few votes.
   if (before.present < before.needed)
-    return `The cluster ${forcedQuorum ? 'runs with forced quorum' : 'has quorum again'}: ${sayVotes({ votes, present, needed })}`;
+    return `The cluster ${forcedQuorum ? 'runs with forced quorum' : 'has quorum again'}: ${describeVotes({ votes, present, needed })}`;
   const isSame = votes === before.votes && present === before.present;
   const adjusted = isSame ? '' : `; dynamic quorum adjusts this to ${present} of ${votes} votes, ${needed} needed`;
-  return `The cluster keeps quorum: ${sayVotes(before)}${adjusted}`;
+  return `The cluster keeps quorum: ${describeVotes(before)}${adjusted}`;
 }
 
 /** Returns the assumption that has decided a count of votes, if one has. */
@@ -206,7 +206,7 @@ export function reportWaiting(engine: Engine, node: NodeRun, cause: number): voi
     if (!tally) return;
     const { present, votes, needed } = tally;
     const current = engine.nodeList.filter(({ hasLatestConfiguration }) => hasLatestConfiguration);
-    const names = listOf(
+    const names = formatList(
       current.map(({ subject }) => subject.name),
       'or',
     );
@@ -283,7 +283,7 @@ export function arbitrateWitness(engine: Engine, owner: NodeRun, cause: number):
       kind: 'quorum',
       subject: subjectOf('witness', witness),
       cause,
-      text: `The cluster has waited ${sayDuration(delay)} to take over the witness ${witness} from ${owner.subject.name}`,
+      text: `The cluster has waited ${formatDuration(delay)} to take over the witness ${witness} from ${owner.subject.name}`,
       details: ruleDetails['witness-arbitration'],
     });
     noteMembershipChange(engine, event);
@@ -296,7 +296,7 @@ function planWitnessRestart(engine: Engine, witness: string, cause: number): voi
   if (witnessFailedAt === undefined || engine.witnessRestart || !canAccessWitness(engine, membersUp(engine))) return;
   const interval = engine.cluster.profile.witnessRestartInterval;
   const delay = Math.ceil((now - witnessFailedAt) / interval) * interval + witnessFailedAt - now;
-  const text = `The witness ${witness} can be accessed again, but only votes after its resource is restarted in ${sayDuration(delay)}`;
+  const text = `The witness ${witness} can be accessed again, but only votes after its resource is restarted in ${formatDuration(delay)}`;
   const details = ruleDetails['witness-restart'];
   const subject = subjectOf('witness', witness);
   const event = delay === 0 ? cause : record(engine, { kind: 'quorum', subject, cause, text, details });

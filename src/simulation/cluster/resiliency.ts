@@ -4,8 +4,8 @@
  * *quarantined*: it may not rejoin for a while, and its groups move away.
  */
 import { clusterBlocks } from '../../language/schema/cluster';
-import { sayDuration } from '../../model/duration';
-import { countOf, listOf } from '../../model/words';
+import { formatDuration } from '../../model/duration';
+import { countOf, formatList } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import { beginLiveMigration, canMoveLive, cancelLiveMigration, cancelQueuedMigrations } from '../groups/live-migration';
 import { terminateGroup } from '../groups/stranded';
@@ -59,8 +59,8 @@ function statusSettings(groups: readonly GroupRun[], value: 'unmonitored' | null
 /** Returns the names of the groups: the first three if there are many. */
 function namesOf(groups: readonly GroupRun[]): string {
   const names = groups.map(({ subject }) => subject.name);
-  if (names.length < 5) return listOf(names);
-  return listOf([...names.slice(0, 3), countOf(names.length - 3, 'other group')]);
+  if (names.length < 5) return formatList(names);
+  return formatList([...names.slice(0, 3), countOf(names.length - 3, 'other group')]);
 }
 
 /**
@@ -99,7 +99,7 @@ export function keepUnmonitored(engine: Engine, node: NodeRun, groups: readonly 
       subject: node.subject,
       node: node.subject.name,
       cause,
-      text: `${namesOf(together)} ${isOne ? 'is' : 'are'} unmonitored: ${isOne ? 'it fails' : 'they fail'} over in ${sayDuration(period)} unless ${node.subject.name} rejoins the cluster`,
+      text: `${namesOf(together)} ${isOne ? 'is' : 'are'} unmonitored: ${isOne ? 'it fails' : 'they fail'} over in ${formatDuration(period)} unless ${node.subject.name} rejoins the cluster`,
       details: { resiliency_period_ms: period },
       sets: statusSettings(together, 'unmonitored'),
     });
@@ -242,7 +242,7 @@ export function quarantine(engine: Engine, node: NodeRun, cause: number): number
   cancel(node.isolationEnd);
   node.departures = [];
   node.excludedAs = 'quarantined';
-  const text = `${name} is quarantined for ${sayDuration(duration)}: it left the cluster ${count === 1 ? 'once' : `${count} times`} within an hour without being stopped`;
+  const text = `${name} is quarantined for ${formatDuration(duration)}: it left the cluster ${count === 1 ? 'once' : `${count} times`} within an hour without being stopped`;
   const id = setNodeState(engine, node, 'quarantined', cause, text, {
     details: { isolations: count, rule: quarantineRule },
   });

@@ -2,12 +2,12 @@
  * Failover: after the failure of a resource or a node, a group moves to another node that can take it. The failover
  * threshold limits failovers after the failure of a resource; only a threshold of 0 forbids the others, too.
  */
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import type { Trigger } from '../../run/placements';
 import { beyondThreshold, recordPlacement, rejectionOf } from '../placement/placement';
 import type { Placement } from '../placement/placement';
-import { placeOrPreempt, sayPreempted } from '../placement/preemption';
+import { placeOrPreempt, describePreemption } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
 import { hasReachedFailoverThreshold, startsByItself } from '../questions/groups';
 import { withNode } from '../questions/nodes';
@@ -56,7 +56,7 @@ function thresholdText(count: number, period: string): string {
 /** Reports that a group stays because it has reached its failover threshold. */
 function stayAtThreshold(engine: Engine, group: GroupRun, trigger: Trigger, cause: number): Failover {
   const count = group.part.failoverThreshold;
-  const period = sayDuration(group.part.failoverPeriod);
+  const period = formatDuration(group.part.failoverPeriod);
   const text = staysText(group, thresholdText(count, period));
   const rule = trigger === 'node failure' ? nodeLossRule : undefined;
   const placement = { ...beyondThreshold(engine, group, trigger), rule };
@@ -83,7 +83,7 @@ function failoverText(
 ): string | Wording {
   if (!startsByItself(engine, group) && !group.resources.some(({ wanted }) => wanted)) return failsOverUnstarted;
   if (preempted.length === 0) return failsOverTo;
-  return `Group ${group.subject.name} fails over to ${target.subject.name}${sayPreempted(preempted)}`;
+  return `Group ${group.subject.name} fails over to ${target.subject.name}${describePreemption(preempted)}`;
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Live migrations: when they are possible, how long they take, and which network they need. */
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { Network, VirtualMachine } from '../../model/elements';
 import { bytesPerMb } from '../../model/memory';
 import { updateReservation } from '../placement/reservations';
@@ -96,14 +96,14 @@ function migrationsBetween(one: NodeRun, other: NodeRun): number {
 }
 
 /** Returns how many live migrations a node, or in 2008 R2 a pair of nodes, takes part in at a time. */
-function mostAtOnce({ cluster: { profile, settings } }: Engine): number {
+function maxAtOnce({ cluster: { profile, settings } }: Engine): number {
   const isSet = profile.liveMigrationsPer !== 'pair';
   return (isSet ? settings?.values.maximum_parallel_migrations : undefined) ?? profile.liveMigrationsAtOnce;
 }
 
 /** Checks whether another live migration can begin now. */
 export function hasFreeMigrationSlot(engine: Engine, source: NodeRun, target: NodeRun): boolean {
-  const atOnce = mostAtOnce(engine);
+  const atOnce = maxAtOnce(engine);
   if (engine.cluster.profile.liveMigrationsPer === 'pair') return migrationsBetween(source, target) < atOnce;
   return source.migrations < atOnce && target.migrations < atOnce;
 }
@@ -169,13 +169,13 @@ function startCopying(engine: Engine, group: GroupRun, source: NodeRun, live: Li
     (sum, { part }) => sum + (part.machine ? liveMigrationTime(part.machine, link.speed) : 0),
     0,
   );
-  const condition = mostAtOnce(engine) > 1 ? ' if no other shares its network' : '';
+  const condition = maxAtOnce(engine) > 1 ? ' if no other shares its network' : '';
   live.started = record(engine, {
     kind: 'group',
     subject: group.subject,
     node: source.subject.name,
     cause: live.cause,
-    text: `The live migration of ${group.subject.name} to ${target.subject.name} starts and takes ${sayDuration(duration)}${condition}`,
+    text: `The live migration of ${group.subject.name} to ${target.subject.name} starts and takes ${formatDuration(duration)}${condition}`,
     details: { target: target.subject.name, duration_ms: duration, ...ruleDetails['live-migration-speed'] },
   });
   planEnd(engine, group, live, duration);

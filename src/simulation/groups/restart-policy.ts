@@ -6,9 +6,9 @@
  * when it is futile: it can only fail like an earlier one. The functions at the end keep the notes for that; they are
  * valid until something outside the group changes (`outsideChanges` of the engine).
  */
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import { couldEverHost, place, recordPlacement } from '../placement/placement';
-import { groupsToPreempt, mayFit, mayPreempt, sayPreempted } from '../placement/preemption';
+import { groupsToPreempt, mayFit, mayPreempt, describePreemption } from '../placement/preemption';
 import { claimedMb, hasReachedFailoverThreshold, isActive } from '../questions/groups';
 import { availableMb, isOnExcludedNode, isUp, withNode } from '../questions/nodes';
 import { canOwnAndAccess } from '../questions/obstacles';
@@ -136,7 +136,7 @@ function preemptOnOwner(engine: Engine, { group, part }: ResourceRun, cause: num
     part.resource.values.restart_action === 'restart_and_fail_over' && !hasReachedFailoverThreshold(engine, group);
   if (placement.target && mayFailOver) return false;
   const decision = { ...placement.decision, chosen: owner.position };
-  const text = `Group ${group.subject.name} stays on ${owner.subject.name}${sayPreempted(preempted)}`;
+  const text = `Group ${group.subject.name} stays on ${owner.subject.name}${describePreemption(preempted)}`;
   const staying = { ...placement, decision, target: owner, rule: 'preempt-lowest-first' } as const;
   preemptGroups(engine, preempted, group, recordPlacement(engine, group, staying, { cause, text }));
   return true;
@@ -213,7 +213,7 @@ function noteFailedSeries(engine: Engine, resource: ResourceRun): Repetition {
   const hasFailedHereBefore = owner !== undefined && resource.seriesFailedOn.includes(owner);
   if (owner) resource.seriesFailedOn = withNode(resource.seriesFailedOn, owner);
   resource.failedSeries += 1;
-  const period = sayDuration(resource.part.retryPeriod);
+  const period = formatDuration(resource.part.retryPeriod);
   return {
     text: `${resource.subject.name} is restarted every ${period}`,
     settled: () =>

@@ -2,8 +2,8 @@
  * The next steps of a group on its owner: resources stop and start in the order of their dependencies, after other
  * groups and a few virtual machines at a time. Then the new state of the group is reported.
  */
-import { sayDuration } from '../../model/duration';
-import { listOf, sayState } from '../../model/words';
+import { formatDuration } from '../../model/duration';
+import { formatList, formatState } from '../../model/words';
 import { isInOrder } from '../../run/columns';
 import type { Wording } from '../../run/event-log';
 import { at, unsaid } from '../../run/state';
@@ -86,7 +86,7 @@ function waitForGroups(engine: Engine, group: GroupRun): boolean {
   if (group.startOrderTimeout) return engine.groupsAwaitingOthers.has(group);
   const missing = missingPredecessors(engine, group);
   if (missing.length === 0 || !group.resources.some(canStartNow)) return false;
-  const names = listOf(missing.map(({ subject }) => subject.name));
+  const names = formatList(missing.map(({ subject }) => subject.name));
   const event = record(engine, {
     kind: 'group',
     subject: group.subject,
@@ -105,13 +105,13 @@ function waitForGroups(engine: Engine, group: GroupRun): boolean {
       engine.groupsAwaitingOthers.delete(group);
       engine.affectedGroups.add(group);
       if (!group.resources.some(isDueToStart)) return;
-      const still = listOf(missingPredecessors(engine, group).map(({ subject }) => subject.name));
+      const still = formatList(missingPredecessors(engine, group).map(({ subject }) => subject.name));
       group.cause = record(engine, {
         kind: 'group',
         subject: group.subject,
         node: group.owner?.subject.name,
         cause: event,
-        text: `Group ${group.subject.name} starts without ${still}: it has waited for ${sayDuration(timings.groupOrderWait)}`,
+        text: `Group ${group.subject.name} starts without ${still}: it has waited for ${formatDuration(timings.groupOrderWait)}`,
         details: ruleDetails['start-order-timeout'],
       });
     },
@@ -183,7 +183,7 @@ export function advanceResources(engine: Engine, group: GroupRun): void {
 }
 
 const groupIs: Wording = ({ subject, to, node }) =>
-  `Group ${subject.name} is ${sayState(to ?? '')}${node === undefined ? '' : ` on ${node}`}`;
+  `Group ${subject.name} is ${formatState(to ?? '')}${node === undefined ? '' : ` on ${node}`}`;
 
 /** Reports the new state of a group, if it has changed. */
 function reportState(engine: Engine, group: GroupRun): void {

@@ -4,10 +4,10 @@
  * for a preferred owner, or fails it over. If the owner is stopped in order, or the target of a move is lost, the group
  * looks for another node at once.
  */
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import { place, recordPlacement } from '../placement/placement';
-import { placeOrPreempt, sayPreempted } from '../placement/preemption';
+import { placeOrPreempt, describePreemption } from '../placement/preemption';
 import { hasNoActiveDependents, inPlacementOrder, isActive, neededMb } from '../questions/groups';
 import { drawbackOf } from '../questions/networks';
 import { availableMb, exclusionOf, isUp, takesGroups } from '../questions/nodes';
@@ -126,7 +126,7 @@ function waitForOwner(engine: Engine, group: GroupRun, cause: number): boolean {
     kind: 'group',
     subject: group.subject,
     cause,
-    text: `Group ${group.subject.name} waits up to ${sayDuration(left)} for ${node.subject.name}`,
+    text: `Group ${group.subject.name} waits up to ${formatDuration(left)} for ${node.subject.name}`,
   });
   group.cause = event;
   cancel(group.nextPlacement);
@@ -190,7 +190,7 @@ export function moveGroupsOffStoppingNode(engine: Engine, node: NodeRun, cause: 
       stopWithNode(engine, group, placement, cause);
       continue;
     }
-    const text = `Group ${group.subject.name} moves to ${placement.target.subject.name}${sayPreempted(preempted)}: its node is being stopped`;
+    const text = `Group ${group.subject.name} moves to ${placement.target.subject.name}${describePreemption(preempted)}: its node is being stopped`;
     const event = recordPlacement(engine, group, placement, { cause, text });
     preemptGroups(engine, preempted, group, event);
     beginMove(engine, group, placement.target, event);
@@ -214,7 +214,7 @@ export function redirectMove(engine: Engine, group: GroupRun): void {
   group.tried = group.tried.filter((node) => node !== target);
   const placement = placeOrPreempt(engine, group, { trigger: 'best possible' });
   const { preempted } = placement;
-  const goes = placement.target ? `moves to ${placement.target.subject.name}${sayPreempted(preempted)}` : 'stays';
+  const goes = placement.target ? `moves to ${placement.target.subject.name}${describePreemption(preempted)}` : 'stays';
   const why = target.stopping || target.shuttingDown ? 'being stopped' : (exclusionOf(target) ?? 'down');
   const text = `Group ${group.subject.name} ${goes}: ${target.subject.name} is ${why}`;
   const cause = target.lastEvent ?? group.cause ?? 0;

@@ -2,7 +2,7 @@
  * Groups that no node can take now: they are queued, preempted or taken offline, and placed when memory or a node is
  * available.
  */
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import type { Status } from '../../run/trace';
 import { newRivalOn, violatesAntiAffinity } from '../placement/affinity';
@@ -155,7 +155,8 @@ function startOn(engine: Engine, group: GroupRun, target: NodeRun, event: number
 }
 
 function placeText({ subject, owner, queued }: GroupRun, target: NodeRun, preempted: readonly GroupRun[]): string {
-  const preemption = preempted.length === 0 ? '' : ` by preempting ${listOf(preempted.map((one) => one.subject.name))}`;
+  const preemption =
+    preempted.length === 0 ? '' : ` by preempting ${formatList(preempted.map((one) => one.subject.name))}`;
   if (queued) return `${subject.name} no longer waits: ${target.subject.name} can host it${preemption}`;
   if (target === owner) return `${subject.name} starts on ${target.subject.name}${preemption}`;
   return `${subject.name} cannot start on ${owner?.subject.name ?? 'its node'}, but ${target.subject.name} can host it${preemption}`;

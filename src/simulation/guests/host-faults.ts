@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Disk, Network, Storage } from '../../model/elements';
 import { carriesClients, isConnected } from '../../model/networks';
 import { networksBySwitch } from '../../model/switches';
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import { subjectOf } from '../../run/trace';
 import {
   arePartitioned,
@@ -101,13 +101,13 @@ function areSamePartitions(left: readonly Partition[], right: readonly Partition
 }
 
 function namesOf({ members }: GuestRun, keys: ReadonlySet<string>): string {
-  return listOf(members.filter(({ node }) => keys.has(node.node.key)).map(({ node }) => node.subject.name));
+  return formatList(members.filter(({ node }) => keys.has(node.node.key)).map(({ node }) => node.subject.name));
 }
 
 /** Says which members cannot communicate with any other; members for the same reason are in one sentence. */
-function sayDisconnected(guest: GuestRun, lost: readonly MemberLocation[]): readonly string[] {
+function describeDisconnected(guest: GuestRun, lost: readonly MemberLocation[]): readonly string[] {
   const reasonOf = ({ networks }: MemberLocation): string =>
-    networks.length === 0 ? 'is isolated' : `has lost network ${listOf(networks.map(({ name }) => name))}`;
+    networks.length === 0 ? 'is isolated' : `has lost network ${formatList(networks.map(({ name }) => name))}`;
   return [...new Set(lost.map(reasonOf))].map((reason) => {
     const names = namesOf(
       guest,
@@ -118,7 +118,7 @@ function sayDisconnected(guest: GuestRun, lost: readonly MemberLocation[]): read
 }
 
 /** Returns the text of the event after the networks of members have changed. */
-function sayNetworkChange(
+function describeNetworkChange(
   guest: GuestRun,
   lost: readonly MemberLocation[],
   parted: readonly Partition[],
@@ -131,7 +131,7 @@ function sayNetworkChange(
   );
   const clientless = new Set([...guest.engine.faults.withoutClients].filter((key) => !alone.has(key)));
   const cutOff = `${namesOf(guest, clientless)} cannot reach clients and file shares: the host has no working client network`;
-  const all = [...sayDisconnected(guest, lost), ...partitioned, ...(clientless.size > 0 ? [cutOff] : [])];
+  const all = [...describeDisconnected(guest, lost), ...partitioned, ...(clientless.size > 0 ? [cutOff] : [])];
   if (all.length > 0) return all.join('; ');
   return wereParted
     ? 'The hosts of all members can communicate again'
@@ -179,7 +179,7 @@ export function followHostNetworks(host: Engine, guest: GuestRun): void {
     kind: 'network',
     subject: subjectOf('cluster', guest.guest.name),
     cause: lastMoveAfter(host, guest, host.networksChanged),
-    text: sayNetworkChange(guest, lost, splits.filter(haveNetworks), wereParted),
+    text: describeNetworkChange(guest, lost, splits.filter(haveNetworks), wereParted),
     details: { rule },
   });
   guest.engine.consequences.networkChanged(guest.engine, event, true);
@@ -252,7 +252,7 @@ function changedPaths(
   );
 }
 
-function sayPath({ node, storage, isLost }: ChangedPath): string {
+function describePath({ node, storage, isLost }: ChangedPath): string {
   const does = isLost ? 'cannot access' : 'can access';
   return `${node.subject.name} ${does} storage ${storage.name}: its host has ${isLost ? 'no' : 'a'} path to it`;
 }
@@ -286,7 +286,7 @@ export function followHostPaths(host: Engine, guest: GuestRun): void {
     kind: 'storage',
     subject: subjectOf('cluster', guest.guest.name),
     cause: causeOf(host, guest, changed),
-    text: changed.map(sayPath).join('; '),
+    text: changed.map(describePath).join('; '),
   });
   engine.consequences.storageChanged(engine, event, back.length === 0);
   for (const { node, storage } of back) engine.consequences.pathAvailable(engine, node.node.key, storage.key, event);

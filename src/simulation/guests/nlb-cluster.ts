@@ -1,7 +1,7 @@
 /** Network Load Balancing (NLB) clusters in virtual machines. */
 import type { NlbCluster, VirtualMachine } from '../../model/elements';
 import { networksBySwitch } from '../../model/switches';
-import { sayState } from '../../model/words';
+import { formatState } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import type { NlbState } from '../../run/trace';
@@ -214,7 +214,7 @@ function reportAvailability(engine: Engine, run: NlbRun): void {
       ? from === to
         ? 'is still available'
         : 'is available'
-      : `is unavailable (${sayState(String(to))})`;
+      : `is unavailable (${formatState(String(to))})`;
   record(engine, {
     kind: 'workload',
     subject,

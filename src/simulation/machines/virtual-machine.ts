@@ -1,6 +1,6 @@
 /** Virtual machines and their applications as users see them: they boot, are available, pause and stop. */
 import { isAtLeast } from '../../language/schema/version';
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
 import { bytesPerMb } from '../../model/memory';
 import type { Wording } from '../../run/event-log';
@@ -246,7 +246,7 @@ export function setPaused(
   if (!isAtLeast(engine.cluster.version, firstWithStorageResiliency)) return;
   const limit = run.machine.values.automatic_critical_error_action_timeout;
   run.pauseEnd = schedule(engine, limit, { class: 'timer' }, () => {
-    turnOff(id, `is turned off: it was paused for ${sayDuration(limit)}`);
+    turnOff(id, `is turned off: it was paused for ${formatDuration(limit)}`);
   });
 }
 

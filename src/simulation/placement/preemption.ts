@@ -167,7 +167,7 @@ export function placeOrPreempt(engine: Engine, group: GroupRun, request: Placeme
 }
 
 /** Returns the end of a sentence that names the preempted groups; empty if there are none. */
-export function sayPreempted(preempted: readonly GroupRun[]): string {
+export function describePreemption(preempted: readonly GroupRun[]): string {
   return preempted.length === 0 ? '' : ` and preempts ${preempted.map(({ subject }) => subject.name).join(', ')}`;
 }
 

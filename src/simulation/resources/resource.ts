@@ -1,5 +1,5 @@
 /** A resource comes online, goes offline or fails. What follows a failure is decided in groups/restart-policy.ts. */
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import { at, noValue, unsaid } from '../../run/state';
 import type { DetailValue, ResourceState, WorkloadState } from '../../run/trace';
@@ -239,7 +239,7 @@ export function startOnline(engine: Engine, resource: ResourceRun, reason?: numb
   const limit = resource.part.pendingLimit;
   resource.transition = schedule(engine, Math.min(time, limit), rankOf(resource), () => {
     if (time <= limit) comeOnline(engine, resource, id);
-    else failResource(engine, resource, id, `it is still pending after ${sayDuration(limit)}`);
+    else failResource(engine, resource, id, `it is still pending after ${formatDuration(limit)}`);
   });
 }
 
@@ -315,7 +315,7 @@ export function startOffline(engine: Engine, resource: ResourceRun, options: Sto
  * be online again by then.
  */
 function giveUpStopping(engine: Engine, resource: ResourceRun, cause: number, limit: number): void {
-  const why = `it is still pending after ${sayDuration(limit)}`;
+  const why = `it is still pending after ${formatDuration(limit)}`;
   keepFailed(engine, resource, cause, `${resource.subject.name} is terminated on ${ownerName(resource)}: ${why}`);
   if (isToRunHere(resource) && resource.lastEvent !== null)
     engine.failures.push({ resource, cause: resource.lastEvent });

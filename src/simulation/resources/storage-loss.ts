@@ -14,7 +14,7 @@ import type { ResourceRun } from '../state/records';
 import { atNextHealthCheck, loseDisk } from './health';
 import { comeOnline, failResource, terminate, turnOffWithoutStorage } from './resource';
 
-function sayVolumes(engine: Engine, { part }: ResourceRun): string {
+function describeVolumes(engine: Engine, { part }: ResourceRun): string {
   const disks = part.sharedDisks(engine.cluster).map((key) => engine.cluster.disks.get(key));
   return disks.some((disk) => disk?.values.shared_volume) ? 'Cluster Shared Volume' : 'file share';
 }
@@ -25,7 +25,7 @@ function sayVolumes(engine: Engine, { part }: ResourceRun): string {
  */
 function lossOf(engine: Engine, resource: ResourceRun): string | undefined {
   if (lostSharedDisk(engine, resource) === undefined) return lostUndeclaredNeed(engine, resource);
-  return `its ${sayVolumes(engine, resource)} is unavailable`;
+  return `its ${describeVolumes(engine, resource)} is unavailable`;
 }
 
 /**
@@ -34,7 +34,7 @@ function lossOf(engine: Engine, resource: ResourceRun): string | undefined {
  */
 function pauseWithoutStorage(engine: Engine, resource: ResourceRun, loss: string | undefined, cause: number): void {
   if (loss === undefined && resource.group.unmonitored && isOnBlockStorage(engine, resource)) return;
-  const what = resource.part.undeclaredNeeds.disks.length > 0 ? 'storage' : sayVolumes(engine, resource);
+  const what = resource.part.undeclaredNeeds.disks.length > 0 ? 'storage' : describeVolumes(engine, resource);
   const why = loss ?? `its ${what} is available again`;
   pauseMachine(engine, resource, loss !== undefined, { cause, why }, turnOffWithoutStorage);
 }

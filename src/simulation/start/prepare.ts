@@ -7,7 +7,7 @@ import type { GuestCluster, VirtualMachine } from '../../model/elements';
 import { guestModel } from '../../model/guest-model';
 import { reaches } from '../../model/owners';
 import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
-import { finished } from '../../model/slices';
+import { runToEnd } from '../../model/slices';
 import { guestViewOf } from '../../run/recorder';
 import { Present, emptyState } from '../../run/state';
 import type { MutableClusterState, Properties, Source } from '../../run/state';
@@ -217,7 +217,7 @@ function computeGuestStart(
     const node = typeof on === 'string' ? host.nodes.get(on.toLowerCase()) : undefined;
     return node === undefined || reaches(node, host.storages.get(disk.values.storage?.key));
   });
-  const start = finished(computeStart(model, state, { lostPaths: lost, lostPools, lostVolumes }));
+  const start = runToEnd(computeStart(model, state, { lostPaths: lost, lostPools, lostVolumes }));
   writeGroups(structureOf(model), start, state);
   initial.set(subjectOf('guest_cluster', guest.name), 'state', guestClusterState(guest, initial));
   return { guest, model, start, someHostsLackPaths: doSomeHostsLackPaths(host, model) };

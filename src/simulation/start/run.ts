@@ -4,7 +4,7 @@
  */
 import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
-import { finished } from '../../model/slices';
+import { runToEnd } from '../../model/slices';
 import { recordGuest } from '../../run/recorder';
 import type { EventDraft, OnEvent, Setting } from '../../run/recorder';
 import { Present, at } from '../../run/state';
@@ -266,5 +266,5 @@ export function* startInSlices(cluster: Cluster): Generator<undefined, StartedRu
 
 /** Starts a run at once. */
 export function startRun(cluster: Cluster): StartedRun {
-  return finished(startInSlices(cluster));
+  return runToEnd(startInSlices(cluster));
 }

@@ -1,9 +1,9 @@
 /** Pools of Storage Spaces Direct: their quorum, volumes and repairs. */
-import { sayDuration } from '../../model/duration';
+import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import { neededInPool, survives } from '../../model/pools';
 import type { Pool } from '../../model/pools';
-import { listOf } from '../../model/words';
+import { formatList } from '../../model/words';
 import { subjectOf } from '../../run/trace';
 import type { Subject } from '../../run/trace';
 import { isUp, membersUp } from '../questions/nodes';
@@ -32,7 +32,7 @@ function poolTally(engine: Engine, pool: Pool): PoolTally {
   return { present, needed: neededInPool(pool, witness) };
 }
 
-function sayTally({ servers }: Pool, { present, needed }: PoolTally): string {
+function describeTally({ servers }: Pool, { present, needed }: PoolTally): string {
   return `${present} of ${servers.length} nodes are available, ${needed} are needed`;
 }
 
@@ -52,7 +52,7 @@ export function poolLossesAtStart(engine: Engine): readonly StartLoss[] {
     const subject = subjectOf('storage', name);
     const tally = poolTally(engine, pool);
     if (tally.present < tally.needed) {
-      const text = `Pool ${name} has no quorum: ${sayTally(pool, tally)}`;
+      const text = `Pool ${name} has no quorum: ${describeTally(pool, tally)}`;
       return [{ pool: key, volumes: [], event: { kind: 'storage', subject, text } }];
     }
     const lost = pool.volumes.filter((volume) => !hasAllData(engine, pool, volume));
@@ -68,7 +68,7 @@ export function poolLossesAtStart(engine: Engine): readonly StartLoss[] {
  */
 function quorumText(engine: Engine, pool: Pool, tally: PoolTally, isLost: boolean): string {
   const { name } = pool.storage;
-  const count = sayTally(pool, tally);
+  const count = describeTally(pool, tally);
   if (!isLost) return `Pool ${name} has quorum again: ${count}`;
   if (engine.formedAt !== engine.now) return `Pool ${name} has lost quorum: ${count}`;
   return `Pool ${name} has no quorum yet, and groups with disks in it wait: ${count}`;
@@ -111,7 +111,7 @@ function hasAllData(engine: Engine, pool: Pool, volume: Volume): boolean {
 }
 
 function lossText(engine: Engine, pool: Pool, volumes: readonly Volume[]): string {
-  const names = (servers: readonly ClusterNode[]): string => listOf(servers.map(({ name }) => name));
+  const names = (servers: readonly ClusterNode[]): string => formatList(servers.map(({ name }) => name));
   const missing = pool.servers.filter((server) => !isServerAvailable(engine, pool, server));
   const behind = pool.servers.filter(
     (server) =>
@@ -121,7 +121,7 @@ function lossText(engine: Engine, pool: Pool, volumes: readonly Volume[]): strin
     ...(missing.length > 0 ? [`without ${names(missing)}`] : []),
     ...(behind.length > 0 ? [`before ${names(behind)} ${behind.length > 1 ? 'are' : 'is'} repaired`] : []),
   ];
-  return `Pool ${pool.storage.name} cannot provide ${listOf(volumes.map(({ disk }) => disk.name))} ${listOf(reasons)}`;
+  return `Pool ${pool.storage.name} cannot provide ${formatList(volumes.map(({ disk }) => disk.name))} ${formatList(reasons)}`;
 }
 
 /**
@@ -147,7 +147,7 @@ function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | unde
   const text =
     lost.length > 0
       ? lossText(engine, pool, lost)
-      : `Pool ${name} can provide ${listOf(back.map(({ disk }) => disk.name))} again`;
+      : `Pool ${name} can provide ${formatList(back.map(({ disk }) => disk.name))} again`;
   const subject = subjectOf('storage', name);
   return record(engine, { kind: 'storage', subject, cause, text, details: ruleDetails['repair-first'] });
 }
@@ -160,7 +160,7 @@ function exceptionText(engine: Engine, pool: Pool, server: ClusterNode): string 
   const left = pool.volumes.filter((volume) => engine.outdatedCopies.has(copyKey(server, volume)));
   const missing = pool.servers.filter((one) => !isServerAvailable(engine, pool, one));
   if (left.length === 0 || missing.length === 0) return '';
-  return `, except for ${listOf(left.map(({ disk }) => disk.name))}: this needs ${listOf(missing.map(({ name }) => name))}`;
+  return `, except for ${formatList(left.map(({ disk }) => disk.name))}: this needs ${formatList(missing.map(({ name }) => name))}`;
 }
 
 /** Begins to repair these copies on a server, or continues. */
@@ -170,7 +170,7 @@ function repair(engine: Engine, pool: Pool, server: ClusterNode, copies: readonl
   const key = pathKey(server.key, storage.key);
   const time = Math.max(...copies.map((copy) => engine.outdatedCopies.get(copy) ?? 0));
   const verb = time < storage.values.repair_time ? 'continues to repair' : 'repairs';
-  const text = `Pool ${storage.name} ${verb} the data on ${server.name}, which takes ${sayDuration(time)}`;
+  const text = `Pool ${storage.name} ${verb} the data on ${server.name}, which takes ${formatDuration(time)}`;
   const begun = record(engine, { kind: 'storage', subject, node: server.name, cause, text });
   const end = (): void => {
     engine.poolRepairs.delete(key);

@@ -10,7 +10,7 @@ import { reaches } from '../../model/owners';
 import { poolsOf } from '../../model/pools';
 import type { Pool } from '../../model/pools';
 import { isShare } from '../../model/shares';
-import { finished } from '../../model/slices';
+import { runToEnd } from '../../model/slices';
 import { SubjectNumbers } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import type { Subject } from '../../run/trace';
@@ -306,5 +306,5 @@ export function* structureInSlices(cluster: Cluster): Generator<undefined, Struc
 
 /** Returns what all runs over a design share, computed at once. */
 export function structureOf(cluster: Cluster): Structure {
-  return known.get(cluster) ?? finished(structureInSlices(cluster));
+  return known.get(cluster) ?? runToEnd(structureInSlices(cluster));
 }

@@ -4,7 +4,7 @@ import type { Availability, Contribution } from '../../../src/analysis/availabil
 import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
 import type { FaultKind } from '../../../src/analysis/failures/fault-kinds';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { describeContribution } from '../../../src/presentation/availability';
 import { soundDesign } from '../../cli/run';
 import { clusterOf } from '../../support/design';
@@ -20,7 +20,7 @@ function designWith(added: Readonly<Record<string, string>>): string {
 }
 
 function estimate(text: string, kinds: readonly FaultKind[]): Availability {
-  return finished(expectAvailability(new FailureSimulator(clusterOf(text)), kinds));
+  return runToEnd(expectAvailability(new FailureSimulator(clusterOf(text)), kinds));
 }
 
 function expected(added: Readonly<Record<string, string>>, kinds: readonly FaultKind[] = faultKinds): Availability {

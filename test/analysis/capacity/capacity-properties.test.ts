@@ -14,7 +14,7 @@ import { edited } from '../../../src/checks/fix';
 import { sizeUnits } from '../../../src/language/schema/units';
 import type { Cluster } from '../../../src/model/cluster';
 import { readDesign } from '../../../src/model/design';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { capacityText } from '../../../src/presentation/capacity/text';
 import type { TimedAction } from '../../../src/run/input';
 import { simulate } from '../../../src/simulation/simulate';
@@ -32,7 +32,7 @@ function staysDown(cluster: Cluster, actions: readonly TimedAction[]): readonly 
 
 function passesVerify(cluster: Cluster, failures: number): boolean {
   const request = { failures, kinds: ['node'], ordered: false } as const;
-  return finished(verify(new FailureSimulator(cluster), request)).counterexamples.length === 0;
+  return runToEnd(verify(new FailureSimulator(cluster), request)).counterexamples.length === 0;
 }
 
 /** Expects that `verify` passes, and that plain runs survive the loss of each node, at once and hours later. */
@@ -90,7 +90,7 @@ describe('capacity', () => {
         const { cluster } = design;
         const vmMemory = gb * sizeUnits.GB;
         const hostMemory = largestNode(cluster.nodes.all)?.values.memory ?? 0;
-        const answers = finished(answerCapacity(design, { failures, vmMemory, hostMemory, replace: undefined }));
+        const answers = runToEnd(answerCapacity(design, { failures, vmMemory, hostMemory, replace: undefined }));
         const { now, hosts, smallestMb } = answers;
         const extended = (owners: Owners): string => `${text}\n${extraMachines(cluster, owners, vmMemory).join('')}`;
         const unplaced = (length: number): Owners => Array.from({ length }, () => undefined);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { hostsNeeded, isForQuorum, smallestHostMb } from '../../../src/analysis/capacity/hosts-needed';
 import { mbPerGb } from '../../../src/model/memory';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { clusterOf } from '../../support/design';
 import { smallDesign } from '../small-design';
 
@@ -49,7 +49,7 @@ describe('hostsNeeded', () => {
       'memory',
     ],
   ])('%s', (_, text, failures, count, why) => {
-    const needed = finished(hostsNeeded(clusterOf(text), 64 * mbPerGb, failures));
+    const needed = runToEnd(hostsNeeded(clusterOf(text), 64 * mbPerGb, failures));
     const { shortage } = needed;
     expect([needed.count, shortage?.kind === 'failure' ? `failure: ${shortage.limit.why}` : shortage?.kind]).toEqual([
       count,
@@ -60,7 +60,7 @@ describe('hostsNeeded', () => {
 
   it('finds the smallest memory with the placement of the cluster, not with the best one', () => {
     const cluster = clusterOf(smallDesign(3, ['16', '16', '32']));
-    const needed = finished(hostsNeeded(cluster, 64 * mbPerGb, 1));
-    expect([needed.count, finished(smallestHostMb(cluster, needed))]).toEqual([3, 51 * mbPerGb]);
+    const needed = runToEnd(hostsNeeded(cluster, 64 * mbPerGb, 1));
+    expect([needed.count, runToEnd(smallestHostMb(cluster, needed))]).toEqual([3, 51 * mbPerGb]);
   });
 });

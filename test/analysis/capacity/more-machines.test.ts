@@ -10,7 +10,7 @@ import type { Document } from '../../../src/language/document';
 import { createDesignReader, readDesign } from '../../../src/model/design';
 import type { ClusterNode } from '../../../src/model/elements';
 import { bytesPerMb, mbPerGb } from '../../../src/model/memory';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { headOf, machineGroup, nodeName } from '../../simulation/support';
 import { documentOf } from '../../support/design';
 import { smallDesign } from '../small-design';
@@ -38,7 +38,7 @@ function designOf(hosts: number, memory: readonly number[], more = ''): readonly
 }
 
 function found(documents: readonly Document[], request: Partial<CapacityRequest>): Capacity {
-  return finished(capacity(documents, { failures: 1, vmMemory: 4 * gb, ...request }));
+  return runToEnd(capacity(documents, { failures: 1, vmMemory: 4 * gb, ...request }));
 }
 
 const local = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';
@@ -46,7 +46,7 @@ const local = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';
 /** Checks by simulation whether a virtual machine fits on a host. */
 function fitsOn(documents: readonly Document[], host: ClusterNode, vmMemory: number): boolean {
   const cluster = createExtender(readDesign(documents), vmMemory, createDesignReader())([host]);
-  return finished(findCounterexample(new FailureSimulator(cluster), 1)) === undefined;
+  return runToEnd(findCounterexample(new FailureSimulator(cluster), 1)) === undefined;
 }
 
 describe('capacity', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findBoundary } from '../../../src/analysis/capacity/search';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 
 describe('findBoundary', () => {
   it('returns a value that survives and whose neighbor does not, in whatever order they survive', () => {
@@ -14,7 +14,7 @@ describe('findBoundary', () => {
         (others, guess, direction) => {
           const survives = [true, ...others];
           const range = { known: 0, last: others.length * direction, ...(guess !== undefined && { guess }) };
-          const { value, failure } = finished(
+          const { value, failure } = runToEnd(
             findBoundary(range, function* (tried) {
               yield;
               return survives[Math.abs(tried)] ? undefined : Math.abs(tried);

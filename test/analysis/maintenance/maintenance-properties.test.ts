@@ -7,7 +7,7 @@ import { planMaintenance } from '../../../src/analysis/maintenance/plan';
 import type { Maintenance } from '../../../src/analysis/maintenance/plan';
 import { maintenanceScenario } from '../../../src/interchange/export/maintenance';
 import type { Cluster } from '../../../src/model/cluster';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { describeObstacles, groupInterruptions } from '../../../src/presentation/maintenance/sentences';
 import { inputOfScenario } from '../../../src/run/input';
 import type { TimedAction } from '../../../src/run/input';
@@ -77,7 +77,7 @@ describe('a maintenance plan', () => {
     fc.assert(
       fc.property(anyDesign, fc.constantFrom(20, 45), (text, minutes) => {
         const cluster = clusterOf(text);
-        const plan = finished(planMaintenance(cluster, { order: undefined, update_ms: minutes * 60_000 }));
+        const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: minutes * 60_000 }));
         const written = clusterOf(`${text}\n${maintenanceScenario(cluster, plan)}`);
         const scenario = written.scenarios.get('maintenance');
         if (!scenario) throw new Error('The scenario was not read.');

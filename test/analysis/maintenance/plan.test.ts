@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { planMaintenance } from '../../../src/analysis/maintenance/plan';
 import type { Maintenance, MaintenanceStep } from '../../../src/analysis/maintenance/plan';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { describeRisk } from '../../../src/presentation/maintenance/sentences';
 import { headOf, machineGroup, nodeName } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
@@ -22,7 +22,7 @@ function planned({ hosts = 3, version = '2022', machines, order }: Plan): Mainte
     machineGroup({ name: `VM${String(index + 1)}`, group: `owner = ${nodeName(index + 1)}  ${group}`, memory }),
   );
   const cluster = clusterOf([headOf({ nodes: hosts, version }), ...groups].join('\n'));
-  return finished(planMaintenance(cluster, { order, update_ms }));
+  return runToEnd(planMaintenance(cluster, { order, update_ms }));
 }
 
 /** Formats the steps: `HV-01: VM1 live`, then what no other host can run, and `!` if there is no reserve. */
@@ -101,7 +101,7 @@ describe('planMaintenance', () => {
         machineGroup({ name: 'V', group: 'owner = A  priority = low' }),
       ].join('\n'),
     );
-    const [first] = finished(planMaintenance(cluster, { order: ['A'], update_ms })).steps;
+    const [first] = runToEnd(planMaintenance(cluster, { order: ['A'], update_ms })).steps;
     expect(first?.stuck).toEqual(['V']);
     expect(first?.to_ms).toBeLessThan(2 * update_ms);
   });
@@ -115,7 +115,7 @@ describe('planMaintenance', () => {
         machineGroup({ name: 'Other', group: 'owner = HV-02', memory: '20GB' }),
       ].join('\n'),
     );
-    const plan = finished(planMaintenance(cluster, { order: ['HV-01'], update_ms }));
+    const plan = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms }));
     expect(plan.steps).toMatchObject([
       { stoppedFirst: [{ name: 'Other' }], moves: [{ machine: 'High', to: 'HV-02', mode: 'live' }], stuck: ['Bound'] },
     ]);
@@ -144,7 +144,7 @@ describe('planMaintenance', () => {
         'group Other { owner = C  virtual_machine Other { memory = 20GB } }',
       ].join('\n'),
     );
-    const { steps, interrupted } = finished(planMaintenance(cluster, { order: ['A', 'B'], update_ms }));
+    const { steps, interrupted } = runToEnd(planMaintenance(cluster, { order: ['A', 'B'], update_ms }));
     expect(steps.map(({ preempted, stoppedFirst }) => [...preempted, ...stoppedFirst].map(({ name }) => name))).toEqual(
       [['Low'], []],
     );
@@ -168,7 +168,7 @@ describe('planMaintenance', () => {
         'group VM { owner = A  virtual_machine VM { memory = 4GB } }',
       ].join('\n'),
     );
-    const { steps, interrupted } = finished(planMaintenance(cluster, { order: undefined, update_ms: 60_000 }));
+    const { steps, interrupted } = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 60_000 }));
     expect(steps.map(({ drained_ms, resumed_ms }) => resumed_ms - drained_ms >= 600_000)).toEqual([true, true]);
     expect(steps.map(({ stuck }) => stuck)).toEqual([[], []]);
     expect(interrupted).toEqual([]);
@@ -185,7 +185,7 @@ describe('planMaintenance', () => {
         'group "VM" { owner = A  virtual_machine "VM" { memory = 4GB  vhd "C:\\ClusterStorage\\V\\vm.vhdx" } }',
       ].join('\n'),
     );
-    const { steps, interrupted } = finished(planMaintenance(cluster, { order: undefined, update_ms }));
+    const { steps, interrupted } = runToEnd(planMaintenance(cluster, { order: undefined, update_ms }));
     expect(steps.map(({ resumed_ms, to_ms }) => (to_ms - resumed_ms) / 60_000)).toEqual([45, 45]);
     expect(steps.map(({ risk, to_ms }) => risk?.until_ms === to_ms)).toEqual([true, true]);
     expect(interrupted).toEqual([]);
@@ -215,7 +215,7 @@ group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  
     ],
   ])('warns of a second failure that is not survived: %s', (_, text, expected) => {
     const cluster = clusterOf([headOf({ nodes: 4, version: '2022' }), text].join('\n'));
-    const [step] = finished(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
+    const [step] = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
     const say = (when: string, risk: MaintenanceStep['risk']): readonly string[] =>
       risk ? [`${when}: ${risk.host}, ${String(risk.machines)} VMs, ${String(risk.groups)} groups, ${risk.why}`] : [];
     const until = (['resumed_ms', 'to_ms'] as const).find((time) => step?.[time] === step?.risk?.until_ms);
@@ -228,7 +228,7 @@ group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  
       return machineGroup({ name: `VM${String(index + 1)}`, group: `owner = ${owner}`, memory });
     });
     const cluster = clusterOf([headOf({ nodes: 3, version: '2022' }), ...machines].join('\n'));
-    const [step] = finished(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
+    const [step] = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
     expect(step?.risk && describeRisk(step.risk, 'VM')).toBe(
       'if HV-03 fails meanwhile, 2 VMs stay down: no node has enough free memory; HV-02 must not fail either',
     );
@@ -239,14 +239,14 @@ group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  
 disk D { storage = SAN  volume "D:" }
 group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  file_server Files { depends_on = D } }`;
     const cluster = clusterOf([headOf({ nodes: 6, version: '2022' }), text].join('\n'));
-    const [step] = finished(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
+    const [step] = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
     expect(step?.risk).toMatchObject({ host: 'HV-02', groups: 1 });
   });
 
   it('counts virtual machines that are not clustered', () => {
     const local = 'virtual_machine "Print" { host = HV-01  memory = 4GB  state = running }';
     const cluster = clusterOf([headOf({ nodes: 3, version: '2022' }), local].join('\n'));
-    const { steps, interrupted } = finished(planMaintenance(cluster, { order: undefined, update_ms }));
+    const { steps, interrupted } = runToEnd(planMaintenance(cluster, { order: undefined, update_ms }));
     expect(steps.map(({ stuck }) => stuck)).toEqual([['Print'], [], []]);
     expect(interrupted.map(({ service, why }) => `${service.name} ${why}`)).toEqual(['Print stuck']);
   });
@@ -296,7 +296,7 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
       ['V5 stuck'],
     ],
   ])('says whether it is possible, and why services are interrupted: %s', (_, text, isPossible, reasons) => {
-    const plan = finished(planMaintenance(clusterOf(text), { order: undefined, update_ms }));
+    const plan = runToEnd(planMaintenance(clusterOf(text), { order: undefined, update_ms }));
     const found = plan.interrupted.map(
       ({ service, why, staysDown }) => `${service.name} ${why}${staysDown ? `, stays down: ${staysDown}` : ''}`,
     );
@@ -307,7 +307,7 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
     const text = smallDesign(4, ['49@H2', '13@H1', '40@H1']);
     const risks = [10, 45].map((minutes) => {
       const request = { order: ['H4'], update_ms: minutes * 60_000 };
-      return finished(planMaintenance(clusterOf(text), request)).steps[0]?.risk?.host;
+      return runToEnd(planMaintenance(clusterOf(text), request)).steps[0]?.risk?.host;
     });
     expect(risks).toEqual([undefined, 'H2']);
   });
@@ -320,7 +320,7 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
     const machines = Array.from({ length: 4 * count }, (_, index) => `4@H${(index % 4) + 1}`);
     const cluster = clusterOf(smallDesign(4, machines).replaceAll('64GB', '388GB'));
     const order = Array.from({ length: 12 }, (_, index) => `H${(index % 4) + 1}`);
-    const { steps } = finished(planMaintenance(cluster, { order, update_ms }));
+    const { steps } = runToEnd(planMaintenance(cluster, { order, update_ms }));
     expect(steps.map(({ risk }) => risk?.why)).toEqual(order.map(() => (isRisky ? 'memory' : undefined)));
   });
 });

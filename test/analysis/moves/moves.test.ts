@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { tryMoves } from '../../../src/analysis/moves/moves';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { headOf, machineGroup } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
 
 function moves(design: string, isAlike = true): readonly string[] {
-  const tests = finished(tryMoves(clusterOf(design), isAlike));
+  const tests = runToEnd(tryMoves(clusterOf(design), isAlike));
   return tests.map(({ group, to, why }) => `${group.name} to ${to.name}: ${why ?? 'starts'}`);
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { tryMoves } from '../../../src/analysis/moves/moves';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { clusterOf } from '../../support/design';
 
 /** Where the files of a group are stored. This determines on which nodes it can run. */
@@ -110,7 +110,7 @@ describe('groups that differ in where they can run are not alike', () => {
       fc.property(designs, ruleKinds, (design, rule) => {
         const cluster = clusterOf(textOf(design, rule));
         const [once, each] = [true, false].map((isAlike) =>
-          finished(tryMoves(cluster, isAlike)).map(({ group: { name }, to, why }) => `${name} ${to.name} ${why ?? ''}`),
+          runToEnd(tryMoves(cluster, isAlike)).map(({ group: { name }, to, why }) => `${name} ${to.name} ${why ?? ''}`),
         );
         expect(once).toEqual(each);
       }),

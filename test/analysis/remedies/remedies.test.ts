@@ -4,7 +4,7 @@ import type { TestedRemedy } from '../../../src/analysis/remedies/remedies';
 import { checkDesign } from '../../../src/checks/check';
 import { edited } from '../../../src/checks/fix';
 import { readDesign } from '../../../src/model/design';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { inputOfScenario } from '../../../src/run/input';
 import { simulate } from '../../../src/simulation/simulate';
 import { headOf, machineGroup } from '../../simulation/support';
@@ -16,7 +16,7 @@ function remediesOf(text: string): { readonly found: readonly TestedRemedy[]; re
   const [scenario] = cluster.scenarios.all;
   if (!scenario) throw new Error('The design of the test has no scenario.');
   const run = simulate(cluster, inputOfScenario(scenario));
-  const found = finished(findRemedies({ documents, cluster, findings: checkDesign(design) }, run));
+  const found = runToEnd(findRemedies({ documents, cluster, findings: checkDesign(design) }, run));
   const texts = found.map(({ remedy }) => documents.map((one) => edited(one, remedy.edits).text()).join('\n'));
   return { found, texts };
 }

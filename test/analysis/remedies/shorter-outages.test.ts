@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { shorterOutages } from '../../../src/analysis/remedies/remedies';
 import { edited } from '../../../src/checks/fix';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { inputOfScenario } from '../../../src/run/input';
-import { savingRow } from '../../../src/server/result/saving';
+import { remedyRow } from '../../../src/server/result/saving';
 import { simulate } from '../../../src/simulation/simulate';
 import { headOf, machineGroup } from '../../simulation/support';
 import { designOf } from '../../support/design';
@@ -21,9 +21,9 @@ function triedIn(text: string): Tried {
   const [scenario] = cluster.scenarios.all;
   if (!scenario) throw new Error('The design of the test has no scenario.');
   const run = simulate(cluster, inputOfScenario(scenario));
-  const tried = finished(shorterOutages({ documents, cluster }, run));
+  const tried = runToEnd(shorterOutages({ documents, cluster }, run));
   return {
-    rows: tried.map(savingRow).map(({ title, line, outcome }) => [title, line, outcome]),
+    rows: tried.map(remedyRow).map(({ title, line, outcome }) => [title, line, outcome]),
     texts: tried.map(({ remedy }) => documents.map((one) => edited(one, remedy.edits).text()).join('\n')),
   };
 }

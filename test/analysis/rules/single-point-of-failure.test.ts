@@ -5,14 +5,14 @@ import { listSingleFaults, singlePointsAmong } from '../../../src/analysis/toler
 import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
 import { namesOfSome } from '../../../src/checks/owners/phrases';
 import type { Design } from '../../../src/model/design';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { designOf } from '../../support/design';
 import { headOf, machineGroup } from '../../simulation/support';
 
 const code = 'design/single-point-of-failure';
 
 function pointsOf(design: Design): readonly { readonly on: string; readonly message: string }[] {
-  return finished(simulationFindings(design, []))
+  return runToEnd(simulationFindings(design, []))
     .filter((finding) => finding.code === code)
     .map(({ message, place: { declaration, span } }) => ({
       on: declaration.text.slice(span.start, span.end),
@@ -153,7 +153,7 @@ describe('a report lists neither what has copies nor what is down before any fai
     const { cluster } = designOf(text);
     const points = singlePointsAmong(
       cluster,
-      finished(listSingleFaults(new FailureSimulator(cluster), faultKinds)).results,
+      runToEnd(listSingleFaults(new FailureSimulator(cluster), faultKinds)).results,
     );
     expect(
       points.map(({ fault, lost }) => `${fault.name}: ${namesOfSome(lost.map(({ service }) => service))}`),

@@ -6,7 +6,7 @@ import type { Finding } from '../../../src/language/finding';
 import { createDocument } from '../../../src/language/document';
 import type { Document } from '../../../src/language/document';
 import { readDesign } from '../../../src/model/design';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { offsetsOf, unmark } from '../../checks/support';
 import { headOf, machineGroup } from '../../simulation/support';
 import type { MachinePlan, Plan } from '../../simulation/support';
@@ -15,7 +15,7 @@ import type { MachinePlan, Plan } from '../../simulation/support';
 function lateOf(text: string): { readonly document: Document; readonly late: readonly Finding[] } {
   const document = createDocument('test.hacluster', text);
   const design = readDesign([document]);
-  const late = finished(simulationFindings(design, checkDesign(design)));
+  const late = runToEnd(simulationFindings(design, checkDesign(design)));
   return { document, late: late.filter(({ code }) => code !== 'design/single-point-of-failure') };
 }
 

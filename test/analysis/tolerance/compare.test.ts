@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { consequencesOf, nodeFailures } from '../../../src/analysis/tolerance/compare';
 import { describeConsequence } from '../../../src/presentation/compare';
 import type { NodeFailure } from '../../../src/analysis/tolerance/compare';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { clusterOf } from '../../support/design';
 
 const base = `cluster C { version = "2022"  quorum { witness = "\\\\FS\\W" } }
@@ -13,7 +13,7 @@ disk Data { storage = SAN  volume "E:" { } }
 group VM1 { owner = HostA  virtual_machine VM1 { memory = 4GB } }`;
 
 function failuresOf(text: string): readonly NodeFailure[] {
-  return finished(nodeFailures(clusterOf(`${base}\n${text}`)));
+  return runToEnd(nodeFailures(clusterOf(`${base}\n${text}`)));
 }
 
 function fileServer(owners: string): string {

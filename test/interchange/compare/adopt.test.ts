@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../../src/checks/check';
-import { leavesUnclear } from '../../../src/checks/codes';
+import { blocksSimulation } from '../../../src/checks/codes';
 import { applyEdits } from '../../../src/checks/fix';
 import { compareSettings, designSide, importedSide } from '../../../src/interchange/compare';
 import type { ComparedSide } from '../../../src/interchange/compare';
@@ -98,7 +98,7 @@ describe('taking over what the other side has', () => {
     const files = [fileOf('cluster.json', JSON.stringify(tables))];
     const real = importedSide(importBlocks(files, { decode, cluster: undefined, hosts: undefined }));
     const result = designOf(adopted(design, real));
-    expect(checkDesign(result).filter(({ code }) => leavesUnclear(code))).toEqual([]);
+    expect(checkDesign(result).filter(({ code }) => blocksSimulation(code))).toEqual([]);
     const { differences } = compareSettings(designSide(result.cluster), real);
     expect(
       differences

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { phaseStop, phasesOf } from '../../../src/presentation/timeline/phases';
 import { timelineRows } from '../../../src/presentation/timeline/rows';
 import { describePhases, describeRun } from '../../../src/presentation/timeline/story';
@@ -55,7 +55,7 @@ describe('the phases of a run', () => {
       when: longest,
       headline: `All roles are back after ${longest}`,
     });
-    expect(finished(timelineRows(lab, run)).map(({ outage }) => outage)).toContain(longest);
+    expect(runToEnd(timelineRows(lab, run)).map(({ outage }) => outage)).toContain(longest);
   });
 
   // prettier-ignore
@@ -118,7 +118,7 @@ describe('the rows of the time line', () => {
     ['figure1', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: down', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
   ];
   it.each(table)('of %s with “%s” end as expected', (design, actions, expected) => {
-    const rows = finished(timelineRows(clusters[design], runIn(design, actions)));
+    const rows = runToEnd(timelineRows(clusters[design], runIn(design, actions)));
     expect(
       rows.map(({ name, bars, outage }) => `${name}: ${bars.at(-1)?.text ?? ''} ${withoutTimes(outage)}`.trim()),
     ).toEqual(expected);
@@ -126,7 +126,7 @@ describe('the rows of the time line', () => {
 
   it('merge many that end alike', () => {
     const actions = campus.nodes.all.slice(0, 7).map(({ name }) => `0s fail node ${name}`);
-    const rows = finished(timelineRows(campus, runOf(campus, actions)));
+    const rows = runToEnd(timelineRows(campus, runOf(campus, actions)));
     expect(rows.map(({ name }) => name)).toEqual(['7 nodes', '7 roles', '9 others']);
   });
 });
@@ -177,7 +177,7 @@ describe('in any run', () => {
     fc.assert(
       fc.property(anyRun, (actions) => {
         const run = runOf(lab, actions);
-        const rows = finished(timelineRows(lab, run)).filter(({ kind }) => kind === 'virtual_machine');
+        const rows = runToEnd(timelineRows(lab, run)).filter(({ kind }) => kind === 'virtual_machine');
         for (const { id, time_ms } of run.events) {
           const isSettled = run.events[id]?.time_ms !== time_ms;
           for (const { name, bars } of rows) {

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { MarkupContent } from 'vscode-languageserver';
 import { isAction } from '../../../src/debug/asking/actions';
 import { completionsOf } from '../../../src/debug/asking/complete';
-import { thingsOf } from '../../../src/debug/things';
+import { declarationIndexOf } from '../../../src/debug/things';
 import { actionForms } from '../../../src/language/schema/actions';
 import { endState } from '../../../src/run/state';
 import { completionAt } from '../../../src/server/features/completion';
 import { hoverAt } from '../../../src/server/features/hover';
-import { faultsOf } from '../../../src/server/runs/faults';
+import { faultChoices } from '../../../src/server/runs/faults';
 import { runOf } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
 import { subjectOf } from './subject';
@@ -84,10 +84,10 @@ const rows = actionForms.map(({ id, doc }) => {
 
 /** What the fault picker offers after these actions, an hour apart. */
 function offered(before: readonly string[]): readonly string[] {
-  if (before.length === 0) return faultsOf(design).map(({ action }) => action);
+  if (before.length === 0) return faultChoices(design).map(({ action }) => action);
   const run = runOf(design, timed(before));
   const performed = run.input.actions.map(({ phrase }) => phrase);
-  return faultsOf(design, { state: endState(run), performed }).map(({ action }) => action);
+  return faultChoices(design, { state: endState(run), performed }).map(({ action }) => action);
 }
 
 function timed(actions: readonly string[]): readonly string[] {
@@ -116,7 +116,7 @@ describe('each action', () => {
 
   it.each(rows)('$id: is completed and understood in the console of a simulation', ({ action }) => {
     for (const { start, word } of wordsOf(action)) {
-      expect(completionsOf(design, thingsOf(design), start).items.map((item) => item.text)).toContain(word);
+      expect(completionsOf(design, declarationIndexOf(design), start).items.map((item) => item.text)).toContain(word);
     }
     expect(isAction(action)).toBe(true);
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createDocument } from '../../../src/language/document';
 import { createDesignReader, readDesign } from '../../../src/model/design';
-import { afterFailures, freeMemory, sayFree } from '../../../src/server/features/memory';
+import { afterFailures, freeMemoryOfNodes, describeFreeMemory } from '../../../src/server/features/memory';
 import { base, subjectOf } from './subject';
 
 const mbPerGb = 1024;
@@ -10,7 +10,7 @@ const mbPerGb = 1024;
 const machine = (gb: number): number => gb + 64 / mbPerGb;
 
 function freeIn(text: string): readonly (readonly [string, number])[] {
-  return [...freeMemory(subjectOf(text).design.cluster)].map(([key, mb]) => [key, mb / mbPerGb]);
+  return [...freeMemoryOfNodes(subjectOf(text).design.cluster)].map(([key, mb]) => [key, mb / mbPerGb]);
 }
 
 describe('memory left on the nodes', () => {
@@ -63,7 +63,7 @@ describe('memory left on the nodes', () => {
   it('matches the text after every edit', () => {
     const reader = createDesignReader();
     let document = createDocument('a', base);
-    freeMemory(reader.read([document]).cluster);
+    freeMemoryOfNodes(reader.read([document]).cluster);
     for (const [from, to] of [
       ['memory        = 4GB', 'memory        = 6GB'],
       ['owner = HostA', 'owner = "Host B"'],
@@ -76,7 +76,7 @@ describe('memory left on the nodes', () => {
       document = document.change(range, to);
       const fresh = readDesign([createDocument('a', document.text())]);
       const { cluster } = reader.read([document]);
-      expect([...freeMemory(cluster)]).toEqual([...freeMemory(fresh.cluster)]);
+      expect([...freeMemoryOfNodes(cluster)]).toEqual([...freeMemoryOfNodes(fresh.cluster)]);
       expect([...afterFailures(cluster)]).toEqual([...afterFailures(fresh.cluster)]);
     }
   });
@@ -88,6 +88,6 @@ describe('memory left on the nodes', () => {
     [-512, '512 MB short'],
     [0, '0 MB free'],
   ])('%d MB in words', (mb, free) => {
-    expect(sayFree(mb)).toBe(free);
+    expect(describeFreeMemory(mb)).toBe(free);
   });
 });

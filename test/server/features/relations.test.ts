@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { createDocument } from '../../../src/language/document';
-import { dependenciesOf, dependencyItemsAt, dependentsOf } from '../../../src/server/features/call-hierarchy';
+import { dependencyCalls, dependencyItemsAt, dependentsOf } from '../../../src/server/features/call-hierarchy';
 import { hintsIn } from '../../../src/server/features/hints';
 import { lensesOf, resolveLens } from '../../../src/server/features/lenses';
-import { linksOf } from '../../../src/server/features/links';
+import { documentLinksOf } from '../../../src/server/features/links';
 import { subjectOf, textIn, uri } from './subject';
 
 const chain = `disk L { }
@@ -31,7 +31,7 @@ describe('dependencies', () => {
     if (!item) return;
     const written = (ranges: readonly Parameters<typeof textIn>[1][]): string =>
       ranges.map((range) => textIn(subject, range)).join(', ');
-    expect(dependenciesOf(design, item).map(({ to, fromRanges }) => `${to.name} (${written(fromRanges)})`)).toEqual(
+    expect(dependencyCalls(design, item).map(({ to, fromRanges }) => `${to.name} (${written(fromRanges)})`)).toEqual(
       dependsOn,
     );
     expect(dependentsOf(design, item).map(({ from, fromRanges }) => `${from.name} (${written(fromRanges)})`)).toEqual(
@@ -62,7 +62,7 @@ describe('links', () => {
     ['a file further up', 'vscode-vfs://github/x/y/a.hacluster', '../b.hacluster', 'vscode-vfs://github/x/b.hacluster'],
   ])('lead to %s', (_, from, file, target) => {
     const document = createDocument(from, `include "${file}"\nnode A { }\n`);
-    expect(linksOf(document)).toMatchObject([{ target, range: { start: { line: 0, character: 8 } } }]);
+    expect(documentLinksOf(document)).toMatchObject([{ target, range: { start: { line: 0, character: 8 } } }]);
   });
 
   it.each([
@@ -70,7 +70,7 @@ describe('links', () => {
     ['an include without a file', uri, 'include'],
     ['an include with an empty name', uri, 'include ""'],
   ])('are none in %s', (_, from, text) => {
-    expect(linksOf(createDocument(from, text))).toEqual([]);
+    expect(documentLinksOf(createDocument(from, text))).toEqual([]);
   });
 });
 

@@ -4,14 +4,14 @@ import { createDocument } from '../../../src/language/document';
 import type { Document } from '../../../src/language/document';
 import type { Position, Range } from '../../../src/language/span';
 import { readDesign } from '../../../src/model/design';
-import { dependenciesOf, dependencyItemsAt, dependentsOf } from '../../../src/server/features/call-hierarchy';
+import { dependencyCalls, dependencyItemsAt, dependentsOf } from '../../../src/server/features/call-hierarchy';
 import { completionAt } from '../../../src/server/features/completion';
 import { foldingOf } from '../../../src/server/features/folding';
 import { hintsIn } from '../../../src/server/features/hints';
 import { hoverAt } from '../../../src/server/features/hover';
 import { lensesOf } from '../../../src/server/features/lenses';
-import { linksOf } from '../../../src/server/features/links';
-import type { Subject } from '../../../src/server/features/lookup';
+import { documentLinksOf } from '../../../src/server/features/links';
+import type { NamedSubject } from '../../../src/server/features/lookup';
 import { definitionAt, highlightsAt, referencesAt } from '../../../src/server/features/navigation';
 import { renameAt, renameRangeAt } from '../../../src/server/features/rename';
 import { selectionRangesAt } from '../../../src/server/features/selection';
@@ -20,7 +20,7 @@ import { workspaceSymbols } from '../../../src/server/features/workspace-symbols
 import { base, uri } from './subject';
 
 /** Returns the results of all features at a position. */
-function everything(subject: Subject, position: Position): unknown {
+function everything(subject: NamedSubject, position: Position): unknown {
   const { document, design } = subject;
   const whole = { start: { line: 0, character: 0 }, end: document.positionAt(document.length) };
   const items = dependencyItemsAt(subject, position);
@@ -33,11 +33,11 @@ function everything(subject: Subject, position: Position): unknown {
     renameRangeAt(subject, position),
     renameAt(subject, position, 'New name'),
     items,
-    items.map((item) => [dependenciesOf(design, item), dependentsOf(design, item)]),
+    items.map((item) => [dependencyCalls(design, item), dependentsOf(design, item)]),
     selectionRangesAt(document, [position]),
     hintsIn(subject, whole),
     lensesOf(document, () => undefined),
-    linksOf(document),
+    documentLinksOf(document),
     workspaceSymbols([document], ''),
   ];
 }

@@ -6,7 +6,7 @@ import { symbolsOf } from '../../../src/server/editing/symbols';
 import { foldingOf } from '../../../src/server/features/folding';
 import { lensesOf } from '../../../src/server/features/lenses';
 import { selectionRangesAt } from '../../../src/server/features/selection';
-import { legend, semanticTokensOf } from '../../../src/server/features/semantic-tokens';
+import { semanticTokenLegend, semanticTokensOf } from '../../../src/server/features/semantic-tokens';
 import { workspaceSymbols } from '../../../src/server/features/workspace-symbols';
 import { base, subjectOf, textIn } from './subject';
 import type { MarkedSubject } from './subject';
@@ -72,7 +72,7 @@ describe('semantic tokens', () => {
       character = lines > 0 ? characters : character + characters;
       line += lines;
       const range = { start: { line, character }, end: { line, character: character + length } };
-      found.push(`${textIn(subject, range)}: ${legend.tokenTypes[type] ?? ''}${modifiers > 0 ? '*' : ''}`);
+      found.push(`${textIn(subject, range)}: ${semanticTokenLegend.tokenTypes[type] ?? ''}${modifiers > 0 ? '*' : ''}`);
     }
     return found;
   }

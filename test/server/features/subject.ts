@@ -1,13 +1,13 @@
 import { createDocument } from '../../../src/language/document';
 import type { Position, Range } from '../../../src/language/span';
 import { readDesign } from '../../../src/model/design';
-import type { Subject } from '../../../src/server/features/lookup';
+import type { NamedSubject } from '../../../src/server/features/lookup';
 import { marked } from '../../support/markers';
 
 export const uri = 'file:///designs/a.hacluster';
 
 /** A design with markers, in the form that the language features use. */
-export interface MarkedSubject extends Subject {
+export interface MarkedSubject extends NamedSubject {
   readonly text: string;
   /** The position of the first `¦`. */
   readonly cursor: Position;

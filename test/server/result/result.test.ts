@@ -4,7 +4,7 @@ import type { ResultView } from '../../../src/protocol/result';
 import { inputOfScenario } from '../../../src/run/input';
 import { resultReport } from '../../../src/server/result/report';
 import { resultOf } from '../../../src/server/result/result';
-import { partsOf } from '../../../src/server/result/waits';
+import { outagePartsOf } from '../../../src/server/result/waits';
 import { simulate } from '../../../src/simulation/simulate';
 import { headOf, machineGroup } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
@@ -175,7 +175,7 @@ describe('the result of a run', () => {
     fc.assert(
       fc.property(window, fc.array(window, { maxLength: 5 }), (outage, waits) => {
         const sorted = waits.toSorted((one, other) => one.from_ms - other.from_ms);
-        const parts = partsOf(outage, sorted);
+        const parts = outagePartsOf(outage, sorted);
         expect(parts[0]?.from_ms).toBe(outage.from_ms);
         expect(parts.at(-1)?.to_ms).toBe(outage.to_ms);
         parts.slice(1).forEach((part, index) => expect(part.from_ms).toBe(parts[index]?.to_ms));

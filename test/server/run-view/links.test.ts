@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finished } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/model/slices';
 import { linksInSlices } from '../../../src/server/run-view/links';
 import { timelineInSlices, runViewOf } from '../../../src/server/run-view/view';
 import { runWork } from '../../../src/server/runs/run-work';
@@ -10,7 +10,7 @@ const { cluster, run } = ran(example('figure1'), 'HostA loses power');
 const most = 3;
 
 describe('the links of a run', () => {
-  const links = finished(linksInSlices(run));
+  const links = runToEnd(linksInSlices(run));
 
   it('lead from each event to what follows from it directly', () => {
     for (const { id } of run.events) {
@@ -36,13 +36,13 @@ describe('the links of a run', () => {
   });
 
   it('are computed once', () => {
-    expect(finished(linksInSlices(run))).toBe(links);
+    expect(runToEnd(linksInSlices(run))).toBe(links);
   });
 });
 
 describe('the time line of a run', () => {
   it('is the same in slices', () => {
-    expect({ ...identity, ...finished(timelineInSlices(cluster, run)) }).toEqual(runViewOf(cluster, run, identity));
+    expect({ ...identity, ...runToEnd(timelineInSlices(cluster, run)) }).toEqual(runViewOf(cluster, run, identity));
   });
 });
 

@@ -1,6 +1,6 @@
 import { analysisFinding } from '../../../checks/codes';
 import { classesOf, classKeysOf } from '../../../checks/edits/anti-affinity';
-import { placeOf, roomFor } from '../../../checks/rules/affinity/unsatisfiable';
+import { placeOf, placeableGroups } from '../../../checks/rules/affinity/unsatisfiable';
 import type { Finding } from '../../../language/finding';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
@@ -34,6 +34,6 @@ function createCounted(cluster: Cluster): (name: string) => boolean {
   }
   return (name) => {
     const keys = members.get(name) ?? [];
-    return keys.length > roomFor(cluster, keys).room;
+    return keys.length > placeableGroups(cluster, keys).room;
   };
 }

@@ -4,7 +4,7 @@ import { namesOfSome } from '../../../checks/owners/phrases';
 import { isBroken, labelOf } from '../../../checks/names/written';
 import type { Finding, Fix } from '../../../language/finding';
 import type { Cluster } from '../../../model/cluster';
-import { machineMb, sayMemory } from '../../../model/memory';
+import { machineMb, formatMemory } from '../../../model/memory';
 import { startingMachines } from '../../../model/start';
 import { claimPlace, ifTheyFail, otherSets } from '../tolerance';
 import type { Shortfall, Tolerance } from '../tolerance';
@@ -20,7 +20,7 @@ export function notTolerant(cluster: Cluster, { shortfalls }: Tolerance): readon
     place,
     related: machines.map((machine) => ({
       place: labelOf(machine),
-      message: `${machine.name} needs ${sayMemory(machineMb(machine))} and finds no node with enough memory ${ifTheyFail(first.counterexample, 'if')}.`,
+      message: `${machine.name} needs ${formatMemory(machineMb(machine))} and finds no node with enough memory ${ifTheyFail(first.counterexample, 'if')}.`,
     })),
     fixes: claimLess(cluster, shortfalls),
   };
@@ -38,10 +38,10 @@ function describeShortfall({
   const whose = faults.length === 1 ? `the groups of ${faults[0]?.name ?? ''} need` : 'their groups need';
   const all = isRestricted ? 'possible owners' : 'nodes';
   const where = faults.length === 0 ? `the ${all}` : `the remaining ${all}`;
-  if (!hasNode) return `${whose} ${sayMemory(neededMb)}, but every node that could take them is down or paused`;
+  if (!hasNode) return `${whose} ${formatMemory(neededMb)}, but every node that could take them is down or paused`;
   if (freeMb === 0)
-    return `${whose} ${sayMemory(neededMb)}, but no memory is free on ${faults.length === 0 ? 'any node' : 'other nodes'}`;
-  return `${whose} ${sayMemory(neededMb)}, but ${where} have only ${sayMemory(freeMb)} free, at most ${sayMemory(largestMb)} on one node`;
+    return `${whose} ${formatMemory(neededMb)}, but no memory is free on ${faults.length === 0 ? 'any node' : 'other nodes'}`;
+  return `${whose} ${formatMemory(neededMb)}, but ${where} have only ${formatMemory(freeMb)} free, at most ${formatMemory(largestMb)} on one node`;
 }
 
 /** Lowers `tolerates` to what the nodes have memory for. Only the user can decide to add memory or remove virtual machines. */

@@ -5,7 +5,7 @@ import { namesOfSome } from '../../../checks/owners/phrases';
 import type { Finding } from '../../../language/finding';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { capitalised, listOf } from '../../../model/words';
+import { capitalised, formatList } from '../../../model/words';
 import { reasons } from '../../failures/reasons';
 import type { Why } from '../../failures/reasons';
 import type { FailureSimulator } from '../../failures/simulator';
@@ -39,7 +39,7 @@ function locationFinding(cluster: Cluster, why: Why, points: readonly SingleFaul
     why === 'quorum'
       ? 'Distribute the nodes and the witness so that most votes remain.'
       : `Provide what they need outside ${element.name}.`;
-  const more = others.length === 0 ? '' : ` The same applies to ${listOf(others.map(({ fault }) => fault.name))}.`;
+  const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
   const message = `${describePoint(worst)}, because ${reasons[why]}. ${remedy}${more}`;
   return [analysisFinding('design/single-point-of-failure', { message, place: headerOf(element) })];
 }

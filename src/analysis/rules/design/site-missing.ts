@@ -1,7 +1,7 @@
 /** Storages and file share witnesses that name no site in a cluster with several: every verdict about sites rests on an assumption then. */
 import { analysisFinding } from '../../../checks/codes';
 import { setAttribute } from '../../../checks/edits/attribute';
-import { headerOf, isBroken, valueOf } from '../../../checks/names/written';
+import { headerOf, isBroken, writtenValueOf } from '../../../checks/names/written';
 import type { Finding, Fix } from '../../../language/finding';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
@@ -32,7 +32,7 @@ export function sitesMissing(cluster: Cluster): readonly Finding[] {
   if (witness === undefined || !settings || !quorum) return ofStorages;
   const ofWitness = analysisFinding('quorum/witness-site-missing', {
     message: `The file share witness ${witness} has no site, so it counts as in a third place and survives the failure of any site. If its server is in one of them, set witness_site.`,
-    place: valueOf(quorum, 'witness'),
+    place: writtenValueOf(quorum, 'witness'),
     fixes: siteFixes(cluster, settings, 'witness_site'),
   });
   return [...ofStorages, ofWitness];

@@ -2,11 +2,11 @@ import { ofEach } from '../../../model/each';
 import type { ClusterNode, Group } from '../../../model/elements';
 import { shouldRun } from '../../../model/owners';
 import { faultDomainOf } from '../../../model/sites';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { classKeysOf, classesOf } from '../../edits/anti-affinity';
 import { groupsIn } from '../../names/elements';
 import { headerOf } from '../../names/written';
-import { groupMb, roomElsewhere, startOn } from '../../owners/load';
+import { groupMb, nodesWithFreeMemory, startOn } from '../../owners/load';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { wishes } from '../../scope/affinity';
 import type { AffinityKind } from '../../scope/affinity';
@@ -71,12 +71,12 @@ function broken(design: Checked, group: Group, { name, kind, groups }: Wish): re
   const other = own && above.find(({ node }) => isBrokenOn(own.node, node));
   if (!other) return [];
   const rest = isApart ? starts.filter((one) => one.group !== group) : [other];
-  const better = roomElsewhere(design, group, own.node, new Map()).find((one) =>
+  const better = nodesWithFreeMemory(design, group, own.node, new Map()).find((one) =>
     rest.every(({ node }) => !isBrokenOn(one.node, node)),
   );
   if (!better) return [];
   const edit = better.freeMb >= groupMb(group) ? startOn(group, better.node) : undefined;
-  const nodes = listOf([...new Set([other.node.name, own.node.name])]);
+  const nodes = formatList([...new Set([other.node.name, own.node.name])]);
   const advice = edit ? `start ${group.name} on ${better.node.name}` : 'change the owner of one of them';
   return [
     {

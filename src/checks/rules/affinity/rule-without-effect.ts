@@ -1,7 +1,7 @@
 import type { AffinityRule } from '../../../model/elements';
-import { countOf, listOf } from '../../../model/words';
+import { countOf, formatList } from '../../../model/words';
 import { elementsIn } from '../../names/elements';
-import { headerOf, valueOf } from '../../names/written';
+import { headerOf, writtenValueOf } from '../../names/written';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { wishes } from '../../scope/affinity';
 import type { AffinityKind } from '../../scope/affinity';
@@ -35,7 +35,7 @@ type Keys = ReadonlySet<string>;
 function tooFewGroups(rule: AffinityRule, { size }: Keys): Found | undefined {
   if (size > 1) return undefined;
   const message = `${rule.name} has only ${countOf(size, 'group')}. An affinity rule needs at least two to have an effect.`;
-  return { message, place: valueOf(rule, 'groups') };
+  return { message, place: writtenValueOf(rule, 'groups') };
 }
 
 /** Reports rules with more groups than places to separate them, or with only one place to keep them together. */
@@ -47,7 +47,7 @@ function tooFewPlaces(rule: AffinityRule, kind: AffinityKind, { size }: Keys, { 
   const needed = kind.startsWith('different') ? size : 2;
   if (count >= needed) return undefined;
   const message = `${rule.name} needs ${countOf(needed, isAboutNodes ? 'node' : domains)}, but the design has ${String(count)}.`;
-  return { message, place: valueOf(rule, 'kind') };
+  return { message, place: writtenValueOf(rule, 'kind') };
 }
 
 /** Reports contradicting rules once, at the second one. */
@@ -68,8 +68,8 @@ function contradiction(
     if (both.size < 2) return [];
     return [
       {
-        message: `${rule.name} wants ${listOf([...both.values()])} ${wishes[kind]}, but ${other.name} wants them ${wishes[other.values.kind]}. Remove one of the rules.`,
-        place: valueOf(rule, 'kind'),
+        message: `${rule.name} wants ${formatList([...both.values()])} ${wishes[kind]}, but ${other.name} wants them ${wishes[other.values.kind]}. Remove one of the rules.`,
+        place: writtenValueOf(rule, 'kind'),
         related: [{ place: headerOf(other), message: `${other.name} is here.` }],
       },
     ];

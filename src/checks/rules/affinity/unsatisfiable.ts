@@ -30,7 +30,7 @@ function oneTooMany(design: Checked, group: Group, name: string): readonly Found
   const members = design.facts.runningInClass(name.toLowerCase());
   const position = members.indexOf(group.key);
   if (members.length < 2 || position > cluster.nodes.all.length) return [];
-  const { isNever, room } = roomFor(cluster, members);
+  const { isNever, room } = placeableGroups(cluster, members);
   if (position !== room) return [];
   const who = `${String(members.length)} groups are in the enforced anti-affinity class ${name}`;
   const rest = countOf(members.length - room, 'group');
@@ -47,7 +47,7 @@ function oneTooMany(design: Checked, group: Group, name: string): readonly Found
  * Returns for how many groups of a class there are enough nodes: all nodes or, if these are enough, the nodes that
  * remain after the number of failures in `tolerates`.
  */
-export function roomFor(
+export function placeableGroups(
   cluster: Cluster,
   keys: readonly string[],
 ): { readonly isNever: boolean; readonly room: number } {

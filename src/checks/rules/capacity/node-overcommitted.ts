@@ -1,13 +1,13 @@
 import type { Edit, Fix } from '../../../language/finding';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
-import { machineMb, machineOverheadMb, nodeMb, sayMemory } from '../../../model/memory';
-import { listOf } from '../../../model/words';
+import { machineMb, machineOverheadMb, nodeMb, formatMemory } from '../../../model/memory';
+import { formatList } from '../../../model/words';
 import { elementsIn } from '../../names/elements';
 import { machinesOn } from '../../facts/capacity';
-import { groupMb, isInService, loadMb, nodeOf, roomElsewhere, startOn } from '../../owners/load';
+import { groupMb, isInService, loadMb, nodeOf, nodesWithFreeMemory, startOn } from '../../owners/load';
 import { namesOfSome } from '../../owners/phrases';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { isUnreadable, labelOf, valueOf } from '../../names/written';
+import { isUnreadable, labelOf, writtenValueOf } from '../../names/written';
 
 /** Finds nodes whose virtual machines need more memory at the start than is available. */
 export const nodeOvercommitted: DeclarationRule = {
@@ -33,11 +33,11 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
     : 'cannot start there';
   return [
     {
-      message: `The virtual machines that start on ${node.name} need ${sayMemory(neededMb)}, including ${String(machineOverheadMb)} MB of overhead for each, but ${node.name} has only ${sayMemory(nodeMb(node))} for them: ${namesOfSome(left)} ${outcome}.`,
-      place: valueOf(node, 'memory'),
+      message: `The virtual machines that start on ${node.name} need ${formatMemory(neededMb)}, including ${String(machineOverheadMb)} MB of overhead for each, but ${node.name} has only ${formatMemory(nodeMb(node))} for them: ${namesOfSome(left)} ${outcome}.`,
+      place: writtenValueOf(node, 'memory'),
       related: left.map((machine) => ({
         place: labelOf(machine),
-        message: `${machine.name} needs ${sayMemory(machineMb(machine))}, more than ${node.name} has left.`,
+        message: `${machine.name} needs ${formatMemory(machineMb(machine))}, more than ${node.name} has left.`,
       })),
       fixes: spread(design, node, left),
     },
@@ -51,8 +51,8 @@ function staysHere({ cluster }: Checked, machine: VirtualMachine): boolean {
 }
 
 /** Returns the virtual machines that do not fit if all start one after the other. */
-function leftOut(machines: readonly VirtualMachine[], roomMb: number): readonly VirtualMachine[] {
-  let free = roomMb;
+function leftOut(machines: readonly VirtualMachine[], availableMb: number): readonly VirtualMachine[] {
+  let free = availableMb;
   return machines.filter((machine) => {
     const needed = machineMb(machine);
     if (needed > free) return true;
@@ -68,14 +68,14 @@ function spread(design: Checked, from: ClusterNode, left: readonly VirtualMachin
   const edits: Edit[] = [];
   const moves: string[] = [];
   for (const group of groups) {
-    const best = group && roomElsewhere(design, group, from, taken)[0];
+    const best = group && nodesWithFreeMemory(design, group, from, taken)[0];
     const edit = group && best && fits(group, best.freeMb) ? startOn(group, best.node) : undefined;
     if (!group || !best || !edit) return [];
     taken.set(best.node, (taken.get(best.node) ?? 0) + groupMb(group));
     edits.push(edit);
     moves.push(`${group.name} on ${best.node.name}`);
   }
-  return edits.length > 0 ? [{ title: `Start ${listOf(moves)}`, preferred: false, edits }] : [];
+  return edits.length > 0 ? [{ title: `Start ${formatList(moves)}`, preferred: false, edits }] : [];
 }
 
 function fits(group: Group, freeMb: number): boolean {

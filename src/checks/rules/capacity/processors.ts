@@ -6,7 +6,7 @@ import { anyKey } from '../../facts/said';
 import { figures } from '../../figures';
 import { isInService, nodeOf } from '../../owners/load';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 
 /**
  * Finds nodes with more virtual processors for each logical processor than recommended, at the start or after failures.
@@ -25,7 +25,7 @@ function onNodes(declaration: BoundDeclaration, design: Checked): readonly Found
     return [
       {
         message: `The virtual machines that start on ${node.name} have ${countOf(virtualOn(design, node), 'processor')} for its ${String(logicalOf(node) ?? 0)}, more than the recommended ${String(figures.processorRatio)} for each: busy virtual machines have to wait for each other.`,
-        place: valueOf(node, 'processors'),
+        place: writtenValueOf(node, 'processors'),
       },
     ];
   });
@@ -47,7 +47,7 @@ function afterFailures(declaration: BoundDeclaration, design: Checked): readonly
   return [
     {
       message: `After ${countOf(cluster.tolerates, 'node failure')} the virtual machines have ${countOf(virtual, 'processor')} for the ${String(logical)} of the remaining nodes, more than the recommended ${String(figures.processorRatio)} for each: everything runs, but slowly.`,
-      place: valueOf(settings, 'tolerates'),
+      place: writtenValueOf(settings, 'tolerates'),
     },
   ];
 }

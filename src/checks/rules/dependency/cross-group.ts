@@ -11,7 +11,7 @@ import { removeTerm } from '../../edits/dependency';
 import { resourcesIn } from '../../names/elements';
 import { filesOf } from '../../storage/files';
 import { mergeFix } from '../../merge-fix';
-import { namesOf } from '../../names/names';
+import { nameIndexOf } from '../../names/names';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { labelOf } from '../../names/written';
 
@@ -40,7 +40,7 @@ function strayTerms(bound: BoundDeclaration, design: Checked, resource: Resource
 }
 
 function stray(design: Checked, resource: Resource, provider: Resource, ref: Ref): Found {
-  const names = namesOf(design);
+  const names = nameIndexOf(design);
   const groupOf = (one: Resource): string => names.spelling('group', one.group) ?? one.group;
   return {
     message: `${resource.name} depends on ${provider.name}, which is in group ${groupOf(provider)}, not in ${groupOf(resource)}: a resource can only depend on resources in its own group, and while the groups are on different nodes, ${resource.name} cannot come online.`,

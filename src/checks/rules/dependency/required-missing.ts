@@ -1,7 +1,7 @@
 import type { Fix } from '../../../language/finding';
 import { ofEach } from '../../../model/each';
 import type { Resource } from '../../../model/elements';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { isAlwaysOneOf, termsOf, waitsFor } from '../../owners/dependencies';
 import { needsOf, providerNames, provides } from '../../../model/required-providers';
 import type { Provider } from '../../../model/required-providers';
@@ -39,7 +39,7 @@ function unprovided(design: Checked, resources: readonly Resource[], resource: R
   if (missing.length === 0) return [];
   return [
     {
-      message: `${resource.name} does not depend on ${listOf(missing.map((need) => providerNames[need]))}, which ${typeOf(resource)} requires: it cannot come online on any node.`,
+      message: `${resource.name} does not depend on ${formatList(missing.map((need) => providerNames[need]))}, which ${typeOf(resource)} requires: it cannot come online on any node.`,
       place: headerOf(resource),
       fixes: addProviders(design, resources, resource, missing),
     },
@@ -69,7 +69,7 @@ function addProviders(
   return first.map((one) => {
     const names = [one, ...common].map(({ name }) => name);
     return {
-      title: `Make ${resource.name} depend on ${listOf(names)}`,
+      title: `Make ${resource.name} depend on ${formatList(names)}`,
       preferred: first.length === 1,
       edits: requireAll(resource, names),
     };

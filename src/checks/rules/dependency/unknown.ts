@@ -4,13 +4,13 @@ import type { Cluster } from '../../../model/cluster';
 import { isDiskResource } from '../../../model/elements';
 import type { Resource } from '../../../model/elements';
 import type { Ref } from '../../../model/values';
-import { listOf, nearest } from '../../../model/words';
+import { formatList, nearest } from '../../../model/words';
 import { termsOf, waitsFor } from '../../owners/dependencies';
-import { groupsOnDisk, homeOf, isBuiltIn } from '../../storage/disks';
+import { groupsOnDisk, diskHomeOf, isBuiltIn } from '../../storage/disks';
 import { removeTerm, writeTerm } from '../../edits/dependency';
 import { addDiskResources } from '../../edits/resource';
 import { looseMachinesIn, resourcesIn } from '../../names/elements';
-import { namesOf } from '../../names/names';
+import { nameIndexOf } from '../../names/names';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { mayBeUnread } from '../../names/unread';
 import { isBroken } from '../../names/written';
@@ -45,7 +45,7 @@ export const unknownDependency: DeclarationRule = {
 /** Another rule reports unnecessary dependencies on Cluster Shared Volumes. */
 function isSharedVolume(cluster: Cluster, ref: Ref): boolean {
   const disk = cluster.disks.get(ref.key);
-  return disk !== undefined && homeOf(cluster, disk).kind === 'shared';
+  return disk !== undefined && diskHomeOf(cluster, disk).kind === 'shared';
 }
 
 /** An undeclared configuration is reported in the `configuration` attribute of the virtual machine. */
@@ -78,9 +78,9 @@ function unknown(design: Checked, resource: Resource, ref: Ref): Found {
       fixes: replacement(cluster, resource, ref),
     };
   }
-  const home = homeOf(cluster, disk);
+  const home = diskHomeOf(cluster, disk);
   const group = cluster.groups.get(resource.group);
-  const groupName = resource.group === '' ? undefined : namesOf(design).spelling('group', resource.group);
+  const groupName = resource.group === '' ? undefined : nameIndexOf(design).spelling('group', resource.group);
   const others = otherTerms(cluster, resource, ref);
   const why =
     home.kind === 'unclustered'
@@ -97,7 +97,7 @@ function unknown(design: Checked, resource: Resource, ref: Ref): Found {
         }
       : undefined;
   return {
-    message: `${listOf([resource.name, ...others.map((one) => one.resource.name)])} ${others.length > 0 ? 'depend' : 'depends'} on ${ref.name}, but ${why}, ${waits}.`,
+    message: `${formatList([resource.name, ...others.map((one) => one.resource.name)])} ${others.length > 0 ? 'depend' : 'depends'} on ${ref.name}, but ${why}, ${waits}.`,
     place: ref.place,
     related: others.map((one) => ({ place: one.ref.place, message: `${one.resource.name} depends on it, too.` })),
     fixes: fix ? [fix] : [],

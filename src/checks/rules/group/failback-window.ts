@@ -2,7 +2,7 @@ import { ofEach } from '../../../model/each';
 import type { Group } from '../../../model/elements';
 import { allGroupsIn } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { isBroken, isUnreadable, valueOf } from '../../names/written';
+import { isBroken, isUnreadable, writtenValueOf } from '../../names/written';
 
 const start = 'failback_window_start';
 const end = 'failback_window_end';
@@ -28,8 +28,8 @@ function windowless(group: Group): readonly Found[] {
     return [
       {
         message: `The failback window of group ${group.name} starts and ends at ${hour(from)}, so it has no effect: ${anyHour}.`,
-        place: valueOf(group, start),
-        related: [{ place: valueOf(group, end), message: 'The window ends here.' }],
+        place: writtenValueOf(group, start),
+        related: [{ place: writtenValueOf(group, end), message: 'The window ends here.' }],
       },
     ];
   }
@@ -38,7 +38,7 @@ function windowless(group: Group): readonly Found[] {
   return [
     {
       message: `${given} has no effect without ${missing}: ${anyHour}.`,
-      place: valueOf(group, given),
+      place: writtenValueOf(group, given),
     },
   ];
 }

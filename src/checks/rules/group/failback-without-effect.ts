@@ -1,6 +1,6 @@
 import { allGroupsIn } from '../../names/elements';
 import type { DeclarationRule } from '../../rule';
-import { isBroken, isUnreadable, valueOf } from '../../names/written';
+import { isBroken, isUnreadable, writtenValueOf } from '../../names/written';
 
 /** Finds groups with failback but without preferred owners. They have no node to fail back to. */
 export const failbackWithoutEffect: DeclarationRule = {
@@ -13,6 +13,6 @@ export const failbackWithoutEffect: DeclarationRule = {
       .filter((group) => !isBroken(group.declaration) && !isUnreadable(group, 'preferred_owners'))
       .map((group) => ({
         message: `Failback is on for group ${group.name}, but the group has no preferred owners, so it stays where it is after a failover. Add preferred_owners.`,
-        place: valueOf(group, 'auto_failback'),
+        place: writtenValueOf(group, 'auto_failback'),
       })),
 };

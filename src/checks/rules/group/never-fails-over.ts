@@ -1,7 +1,7 @@
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { allGroupsIn } from '../../names/elements';
 import type { DeclarationRule } from '../../rule';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 
 /** Finds groups with a failover threshold of 0. They never fail over. */
 export const neverFailsOver: DeclarationRule = {
@@ -12,10 +12,10 @@ export const neverFailsOver: DeclarationRule = {
     allGroupsIn(bound)
       .filter(({ values }) => values.failover_threshold === 0)
       .map((group) => {
-        const resources = listOf(group.resources.map(({ name }) => name));
+        const resources = formatList(group.resources.map(({ name }) => name));
         return {
           message: `Group ${group.name} has a failover threshold of 0: if its owner or one of its resources fails, ${resources === '' ? 'nothing in it' : `none of ${resources}`} is started on another node. Allow at least one failover.`,
-          place: valueOf(group, 'failover_threshold'),
+          place: writtenValueOf(group, 'failover_threshold'),
         };
       }),
 };

@@ -3,17 +3,17 @@ import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { ownerListsOf } from '../../../model/owners';
 import type { OwnerList } from '../../../model/owners';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { allGroupsIn } from '../../names/elements';
 import {
-  candidatesOf,
+  ownerCandidatesOf,
   connectedOwners,
   possibleCandidates,
   relatedLists,
   resourcesOf,
 } from '../../owners/possible-owners';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, valueOf } from '../../names/written';
+import { headerOf, writtenValueOf } from '../../names/written';
 
 /** Finds groups that no node can own: their resources have no common possible owner, or none is connected to the network of an IP address. */
 export const noPossibleOwner: DeclarationRule = {
@@ -29,7 +29,7 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
   const { possible, nodes, addresses } = connectedOwners(cluster, group);
   const [first] = addresses;
   if (!first || possible.length === 0 || nodes.length > 0) return [];
-  const names = listOf(addresses.map(({ name }) => name));
+  const names = formatList(addresses.map(({ name }) => name));
   return [
     {
       message: `No possible owner of group ${group.name} is connected to the network of ${names}: the group cannot come online on any node. Connect the nodes to it, or correct the address.`,
@@ -41,21 +41,21 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
 function homeless(cluster: Cluster, group: Group): readonly Found[] {
   const lists = ownerListsOf(group);
   if (lists.length === 0 || possibleCandidates(cluster, group)?.length !== 0) return [];
-  const candidates = candidatesOf(cluster, group) ?? [];
+  const candidates = ownerCandidatesOf(cluster, group) ?? [];
   if (candidates.length === 0) return [];
   const alone = lists.find(({ owners }) => !owners.some(({ key }) => candidates.some((one) => one.key === key)));
   const only = alone?.resources.length === 1 ? alone.resources[0] : undefined;
   const what = group.guestCluster === undefined ? 'node' : 'member';
   return [
     {
-      message: `No ${what} can own every resource in group ${group.name}: ${listOf(lists.map(sayList))}. The group cannot come online on any ${what}.`,
-      place: only ? valueOf(only, 'possible_owners') : headerOf(group),
-      related: relatedLists(lists, (list) => `${sayList(list)}.`),
+      message: `No ${what} can own every resource in group ${group.name}: ${formatList(lists.map(describeList))}. The group cannot come online on any ${what}.`,
+      place: only ? writtenValueOf(only, 'possible_owners') : headerOf(group),
+      related: relatedLists(lists, (list) => `${describeList(list)}.`),
     },
   ];
 }
 
-function sayList(list: OwnerList): string {
+function describeList(list: OwnerList): string {
   const names = [...new Set(list.owners.map(({ name }) => name))];
-  return `${resourcesOf(list)} can ${names.length === 0 ? 'have no owner' : `only run on ${listOf(names, 'or')}`}`;
+  return `${resourcesOf(list)} can ${names.length === 0 ? 'have no owner' : `only run on ${formatList(names, 'or')}`}`;
 }

@@ -4,7 +4,7 @@ import type { Group } from '../../../model/elements';
 import type { Ref } from '../../../model/values';
 import { ownerListsOf } from '../../../model/owners';
 import type { OwnerList } from '../../../model/owners';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { allGroupsIn } from '../../names/elements';
 import {
   connectedOwners,
@@ -13,7 +13,7 @@ import {
   relatedLists,
   resourcesOf,
 } from '../../owners/possible-owners';
-import type { Candidate } from '../../owners/possible-owners';
+import type { OwnerCandidate } from '../../owners/possible-owners';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups whose owner is not a possible owner of all their resources. */
@@ -25,7 +25,7 @@ export const ownerNotPossible: DeclarationRule = {
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) => [
       ...impossible(cluster, group, group.values.owner ? [group.values.owner] : [], (owner, possible) => {
-        return `The owner of group ${group.name} is ${owner.name}, but ${owner.name} is not a possible owner of ${whatOf(cluster, group, owner)}: the group can only come online on ${listOf(namesOf(possible), 'or')}.`;
+        return `The owner of group ${group.name} is ${owner.name}, but ${owner.name} is not a possible owner of ${whatOf(cluster, group, owner)}: the group can only come online on ${formatList(namesOf(possible), 'or')}.`;
       }),
       ...unconnected(cluster, group),
     ]),
@@ -37,10 +37,10 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
   const { possible, nodes, addresses } = connectedOwners(cluster, group);
   const isConnected = nodes.some(({ key }) => key === owner?.key);
   if (!owner || nodes.length === 0 || isConnected || !possible.some(({ key }) => key === owner.key)) return [];
-  const names = listOf(addresses.map(({ name }) => name));
+  const names = formatList(addresses.map(({ name }) => name));
   return [
     {
-      message: `The owner of group ${group.name} is ${owner.name}, but ${owner.name} is not connected to the network of ${names}: the group can only come online on ${listOf(namesOf(nodes), 'or')}.`,
+      message: `The owner of group ${group.name} is ${owner.name}, but ${owner.name} is not connected to the network of ${names}: the group can only come online on ${formatList(namesOf(nodes), 'or')}.`,
       place: owner.place,
     },
   ];
@@ -65,7 +65,7 @@ function impossible(
   cluster: Cluster,
   group: Group,
   owners: readonly Ref[],
-  say: (owner: Ref, possible: readonly Candidate[]) => string,
+  say: (owner: Ref, possible: readonly OwnerCandidate[]) => string,
 ): readonly Found[] {
   const isRestricted = group.guestCluster !== undefined || ownerListsOf(group).length > 0;
   const possible = isRestricted && owners.length > 0 ? possibleCandidates(cluster, group) : undefined;
@@ -88,10 +88,10 @@ function excluding(group: Group, owner: Ref): readonly OwnerList[] {
 /** Returns why the node cannot be the owner: the resources it cannot own, or that it is not a member of the guest cluster. */
 function whatOf(cluster: Cluster, group: Group, owner: Ref): string {
   const names = excluding(group, owner).map(resourcesOf);
-  if (names.length > 0) return listOf(names);
+  if (names.length > 0) return formatList(names);
   return `it, because it is not a member of ${cluster.guestClusters.get(group.guestCluster)?.name ?? 'the guest cluster'}`;
 }
 
-function namesOf(candidates: readonly Candidate[]): readonly string[] {
+function namesOf(candidates: readonly OwnerCandidate[]): readonly string[] {
   return candidates.map(({ name }) => name);
 }

@@ -2,11 +2,11 @@ import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { ownerListsOf } from '../../../model/owners';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { allGroupsIn } from '../../names/elements';
-import { candidatesOf, connectedOwners, possibleCandidates, relatedLists } from '../../owners/possible-owners';
+import { ownerCandidatesOf, connectedOwners, possibleCandidates, relatedLists } from '../../owners/possible-owners';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, valueOf } from '../../names/written';
+import { headerOf, writtenValueOf } from '../../names/written';
 
 /** Finds groups that only one node can own, by their possible owners or the networks of their IP addresses. A cluster with a single node is reported by another rule. */
 export const singlePossibleOwner: DeclarationRule = {
@@ -23,7 +23,7 @@ function tiedByNetwork(cluster: Cluster, group: Group): readonly Found[] {
   const [only, ...others] = nodes;
   if (!only || others.length > 0 || possible.length < 2) return [];
   const [first] = addresses;
-  const names = listOf(addresses.map(({ name }) => name));
+  const names = formatList(addresses.map(({ name }) => name));
   return [
     {
       message: `Only ${only.name} is connected to the network of ${names}: if ${only.name} fails, group ${group.name} stays offline until it is back. Connect another node to it, or add an address in a network of the others.`,
@@ -37,16 +37,16 @@ function tied(cluster: Cluster, group: Group): readonly Found[] {
   if (lists.length === 0) return [];
   const possible = possibleCandidates(cluster, group);
   const [only] = possible ?? [];
-  if (!only || possible?.length !== 1 || (candidatesOf(cluster, group)?.length ?? 0) < 2) return [];
+  if (!only || possible?.length !== 1 || (ownerCandidatesOf(cluster, group)?.length ?? 0) < 2) return [];
   const alone = lists.find(({ resources, owners }) => {
     return resources.length === 1 && owners.every(({ key }) => key === only.key);
   });
   const [resource] = alone?.resources ?? [];
-  const resources = listOf(group.resources.map(({ name }) => name));
+  const resources = formatList(group.resources.map(({ name }) => name));
   return [
     {
       message: `Only ${only.name} can own group ${group.name}: if ${only.name} fails, ${resources} ${group.resources.length > 1 ? 'stay' : 'stays'} offline until it is back.`,
-      place: resource ? valueOf(resource, 'possible_owners') : headerOf(group),
+      place: resource ? writtenValueOf(resource, 'possible_owners') : headerOf(group),
       related: relatedLists(lists.filter((list) => list !== alone)),
     },
   ];

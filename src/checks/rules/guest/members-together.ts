@@ -4,7 +4,7 @@ import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements
 import { membersOf } from '../../../model/guest-clusters';
 import { possibleOwners } from '../../../model/owners';
 import { putInOneClass } from '../../edits/anti-affinity';
-import { membersPlace, roleOf, startOf, teamsIn } from '../../scope/guests';
+import { membersPlace, guestRoleOf, startOf, teamsIn } from '../../scope/guests';
 import type { GuestTeam } from '../../scope/guests';
 import { namesOfSome } from '../../owners/phrases';
 import type { Checked, DeclarationRule, Found } from '../../rule';
@@ -52,7 +52,7 @@ function inOneGroup(team: GuestTeam, members: readonly Member[]): readonly Found
     return [
       {
         severity: 'error',
-        message: `${namesOfSome(machines)}, ${roleOf(team)}s of ${team.name}, are in group ${group.name} and therefore always on the same node: if it fails, ${team.name} loses them at once. Put them into separate groups.`,
+        message: `${namesOfSome(machines)}, ${guestRoleOf(team)}s of ${team.name}, are in group ${group.name} and therefore always on the same node: if it fails, ${team.name} loses them at once. Put them into separate groups.`,
         place: membersPlace(team),
         related: machines.map((machine) => ({ place: labelOf(machine), message: `${machine.name} is here.` })),
       },
@@ -78,7 +78,7 @@ function onOneNode(design: Checked, team: GuestTeam, members: readonly Member[])
   const start = [...together][0]?.start;
   const met = [...(start ? together : free)].filter((one) => !start || one.start === start);
   const machines = met.map(({ machine }) => machine);
-  const who = `${namesOfSome(machines)}, ${roleOf(team)}s of ${team.name},`;
+  const who = `${namesOfSome(machines)}, ${guestRoleOf(team)}s of ${team.name},`;
   const message = start
     ? `${who} start on ${start.name}, and nothing keeps them apart: if ${start.name} fails, ${team.name} loses them at once. Put their groups into one anti-affinity class.`
     : `${who} can end up on the same node after a move or failover, because their groups have no common anti-affinity class: if that node fails, ${team.name} loses them at once.`;

@@ -7,7 +7,7 @@ import { systemOf } from '../../scope/guest-systems';
 import type { GuestSystem } from '../../scope/guest-systems';
 import { releaseName } from '../../scope/releases';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 
 /** First version of Windows Server that can be a node of a guest cluster. */
 const firstClustered = 2008;
@@ -45,7 +45,7 @@ function tooOld({ cluster, facts }: Checked, machine: VirtualMachine): readonly 
   ];
   return reasons.map((reason) => ({
     message: `${machine.name} with ${text} ${reason}.`,
-    place: valueOf(machine, 'guest_os'),
+    place: writtenValueOf(machine, 'guest_os'),
   }));
 }
 

@@ -1,6 +1,6 @@
 import { countOf } from '../../../model/words';
 import { figures } from '../../figures';
-import { memberRefs, membersPlace, roleOf, teamsIn } from '../../scope/guests';
+import { memberRefs, membersPlace, guestRoleOf, teamsIn } from '../../scope/guests';
 import type { GuestTeam } from '../../scope/guests';
 import type { DeclarationRule, Found } from '../../rule';
 import { isBroken } from '../../names/written';
@@ -17,7 +17,7 @@ export const tooFew: DeclarationRule = {
 function fewIn(team: GuestTeam): readonly Found[] {
   const members = memberRefs(team).length;
   const needed = team.kind === 'nlb_cluster' ? team.values.minimum : 1;
-  const has = `${team.name} has ${countOf(members, roleOf(team))}`;
+  const has = `${team.name} has ${countOf(members, guestRoleOf(team))}`;
   const place = membersPlace(team);
   if (members < needed) return [{ message: `${has} but needs ${String(needed)}, so it is never available.`, place }];
   if (members >= figures.fewestMembers) return [];

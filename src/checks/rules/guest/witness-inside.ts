@@ -2,7 +2,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { GuestCluster, VirtualMachine } from '../../../model/elements';
 import { elementsIn } from '../../names/elements';
 import { memberRefs } from '../../scope/guests';
-import { labelOf, valueOf } from '../../names/written';
+import { labelOf, writtenValueOf } from '../../names/written';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** The server in a path `\\server\share`. */
@@ -22,7 +22,7 @@ function insideOf(cluster: Cluster, guest: GuestCluster): readonly Found[] {
   const witness = quorum?.values.witness;
   const server = share.exec(witness?.text ?? '')?.[1]?.toLowerCase();
   if (!quorum || !witness || server === undefined) return [];
-  const place = valueOf(quorum, 'witness');
+  const place = writtenValueOf(quorum, 'witness');
   const own = guest.groups.flatMap((group) => group.resources).find((one) => one.key === server);
   if (own) {
     const message = `${witness.text} is on ${own.name}, a resource of ${guest.name} itself: when ${guest.name} needs the witness to start, ${own.name} is not online yet. Use a file share outside this cluster.`;

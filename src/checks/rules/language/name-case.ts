@@ -1,5 +1,5 @@
 import { isBareName, writeName, writeString } from '../../../language/tokens';
-import { namesOf } from '../../names/names';
+import { nameIndexOf } from '../../names/names';
 import { meaningOf, referencesIn, spellingOf } from '../../names/references';
 import { ofEach } from '../../../model/each';
 import type { DeclarationRule } from '../../rule';
@@ -12,7 +12,7 @@ export const nameCase: DeclarationRule = {
     ofEach(referencesIn(bound, design), (reference) => {
       const { ref } = reference;
       if (spellingOf(design, reference) === ref.name) return [];
-      const meant = meaningOf(namesOf(design), reference);
+      const meant = meaningOf(nameIndexOf(design), reference);
       if (!meant || meant.name === ref.name) return [];
       const { declaration, span } = ref.place;
       const quoted = declaration.text[span.start] === '"' || !isBareName(meant.name);

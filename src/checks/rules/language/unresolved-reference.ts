@@ -47,7 +47,7 @@ export const unresolvedReference: DeclarationRule = {
 };
 
 /** Maximum number of names to compare when searching for the nearest. If thousands of names are undeclared at once, they are not misspelled. */
-const mostComparisons = 100_000;
+const maxComparisons = 100_000;
 
 function unresolved(bound: BoundDeclaration, design: Checked, reference: Reference): Found {
   const { ref, namespaces } = reference;
@@ -66,7 +66,7 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
 }
 
 /** Maximum number of disks to suggest for an undeclared one. */
-const mostDisks = 5;
+const maxDisks = 5;
 
 /** Returns disks without a group, as suggestions for a disk resource with an undeclared disk. */
 function freeDisks({ cluster }: Checked, { attribute }: Reference, meant: string | undefined): readonly string[] {
@@ -79,7 +79,7 @@ function freeDisks({ cluster }: Checked, { attribute }: Reference, meant: string
     )
     .map(({ name }) => name)
     .filter((name) => name !== meant)
-    .slice(0, mostDisks);
+    .slice(0, maxDisks);
 }
 
 /**
@@ -139,7 +139,7 @@ function suggestion(design: Checked, reference: Reference): Suggestion {
   const all = namespaces.flatMap((namespace) => spellingsOf(cluster, namespace));
   if (all.length === 0) return none;
   const before = orderOf(facts.dangling(danglingKey(reference))).get(ref.place.span) ?? 0;
-  if (before * all.length > mostComparisons) return none;
+  if (before * all.length > maxComparisons) return none;
   const used = new Set([...(attribute === undefined ? [] : facts.taken(attribute)), ...namesBeside(reference)]);
   const candidates = all
     .filter((one) => !used.has(one.key) && (attribute !== 'configuration' || one.kind === configurationKind))

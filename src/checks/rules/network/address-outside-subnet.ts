@@ -4,7 +4,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { Resource } from '../../../model/elements';
 import { isInSubnet } from '../../../model/subnets';
 import { groupsIn } from '../../names/elements';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds IP addresses that are outside the subnet of their network. */
@@ -24,7 +24,7 @@ function misplaced({ networks }: Cluster, resource: Resource): readonly Found[] 
   if (address === undefined || !network || subnet === undefined || isInSubnet(address, subnet) !== false) return [];
   // A network can have IPv6 addresses beside its IPv4 subnet.
   if (address.includes(':') && !subnet.includes(':')) return [];
-  const place = valueOf(resource, 'network');
+  const place = writtenValueOf(resource, 'network');
   const other = networks.all.find(({ values }) => isInSubnet(address, values.subnet ?? '') === true);
   const change = other && { title: `Use network ${other.name}`, newText: writeName(other.name) };
   return [

@@ -3,13 +3,13 @@ import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode, Network } from '../../../model/elements';
 import { carriesHeartbeats, isConnected } from '../../../model/networks';
 import { areInDifferentSites } from '../../../model/sites';
-import { listOf } from '../../../model/words';
-import { linksOf } from '../../scope/cluster-networks';
-import type { Link } from '../../scope/cluster-networks';
+import { formatList } from '../../../model/words';
+import { networkLinksOf } from '../../scope/cluster-networks';
+import type { NetworkLink } from '../../scope/cluster-networks';
 import { setAttribute } from '../../edits/attribute';
 import type { DesignRule, Found } from '../../rule';
 import { mayMissSome } from '../../names/unread';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 
 /**
  * Finds pairs of nodes that cannot exchange heartbeats, and so cannot be in one cluster. Between sites, heartbeats can
@@ -21,16 +21,16 @@ export const noClusterNetwork: DesignRule = {
   checkAll: (design) => {
     const { cluster } = design;
     if (mayMissSome(design, 'network')) return [];
-    const broken = linksOf(cluster).filter((link) => link.carriers.length === 0 && !isRouted(cluster, link));
+    const broken = networkLinksOf(cluster).filter((link) => link.carriers.length === 0 && !isRouted(cluster, link));
     const missed = new Map<ClusterNode, number>();
     for (const node of broken.flatMap(({ nodes }) => nodes)) missed.set(node, (missed.get(node) ?? 0) + 1);
-    const worst = ([one, other]: Link['nodes']): ClusterNode =>
+    const worst = ([one, other]: NetworkLink['nodes']): ClusterNode =>
       (missed.get(one) ?? 0) > (missed.get(other) ?? 0) ? one : other;
     return oncePerPlace(broken.map((link) => foundOf(cluster, link, worst(link.nodes))));
   },
 };
 
-function isRouted(cluster: Cluster, { nodes: [one, other] }: Link): boolean {
+function isRouted(cluster: Cluster, { nodes: [one, other] }: NetworkLink): boolean {
   const hasCarrier = (node: ClusterNode): boolean =>
     cluster.networks.all.some((network) => carriesHeartbeats(network) && isConnected(node, network));
   return areInDifferentSites(cluster, one, other) && hasCarrier(one) && hasCarrier(other);
@@ -40,15 +40,15 @@ function isRouted(cluster: Cluster, { nodes: [one, other] }: Link): boolean {
  * Reports a network that connects both nodes but has the wrong role. If there is none, reports the node that lacks more
  * connections.
  */
-function foundOf(cluster: Cluster, { nodes: [one, other] }: Link, worst: ClusterNode): Found {
+function foundOf(cluster: Cluster, { nodes: [one, other] }: NetworkLink, worst: ClusterNode): Found {
   const common = cluster.networks.all.filter((network) => isConnected(one, network) && isConnected(other, network));
   const [network] = common;
   const why = network
-    ? `${listOf(common.map(({ name }) => name))} ${common.length === 1 ? 'does' : 'do'} not allow it`
+    ? `${formatList(common.map(({ name }) => name))} ${common.length === 1 ? 'does' : 'do'} not allow it`
     : 'no network connects them';
   return {
     message: `${one.name} and ${other.name} have no common network for cluster communication (${why}): they cannot exchange heartbeats and cannot be in one cluster.`,
-    place: network ? valueOf(network, 'role') : valueOf(worst, 'networks'),
+    place: network ? writtenValueOf(network, 'role') : writtenValueOf(worst, 'networks'),
     fixes: common.map(carryMore),
   };
 }

@@ -1,5 +1,5 @@
 import { setAttribute } from '../../edits/attribute';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 import type { DesignRule } from '../../rule';
 
 /** Finds networks for clients only, a role that Windows defines but does not support. */
@@ -11,7 +11,7 @@ export const roleUnsupported: DesignRule = {
       .filter(({ values }) => values.role === 'client')
       .map((network) => ({
         message: `Windows does not support the role client: a network for clients also carries cluster communication. Give ${network.name} the role cluster_and_client.`,
-        place: valueOf(network, 'role'),
+        place: writtenValueOf(network, 'role'),
         fixes: [
           {
             title: `Change the role of ${network.name} to cluster_and_client`,

@@ -1,7 +1,7 @@
 import type { Network } from '../../../model/elements';
 import { carriesHeartbeats } from '../../../model/networks';
 import { isSameSubnet } from '../../../model/subnets';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 import type { DesignRule } from '../../rule';
 
 /** Finds networks with the subnet of an earlier one: the cluster makes one network of them. */
@@ -15,8 +15,10 @@ export const sameSubnet: DesignRule = {
       return [
         {
           message: `${network.name} has the same subnet as ${first.name}: the cluster treats them as one network and uses only one adapter of each node, so they are a single path. Use another subnet, or declare one network.`,
-          place: valueOf(network, 'subnet'),
-          related: [{ place: valueOf(first, 'subnet'), message: `The subnet of ${first.name} is declared here.` }],
+          place: writtenValueOf(network, 'subnet'),
+          related: [
+            { place: writtenValueOf(first, 'subnet'), message: `The subnet of ${first.name} is declared here.` },
+          ],
         },
       ];
     }),

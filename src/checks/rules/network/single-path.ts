@@ -1,6 +1,6 @@
 import type { ClusterNode, Network } from '../../../model/elements';
 import { shortListOf } from '../../../model/words';
-import { linksOf } from '../../scope/cluster-networks';
+import { networkLinksOf } from '../../scope/cluster-networks';
 import type { DesignRule } from '../../rule';
 import { mayMissSome } from '../../names/unread';
 import { headerOf } from '../../names/written';
@@ -12,7 +12,7 @@ export const singlePath: DesignRule = {
   checkAll: (design) => {
     if (mayMissSome(design, 'network')) return [];
     const cut = new Map<Network, Set<ClusterNode>>();
-    for (const { nodes, carriers } of linksOf(design.cluster)) {
+    for (const { nodes, carriers } of networkLinksOf(design.cluster)) {
       const [only, ...others] = carriers;
       if (!only || others.length > 0) continue;
       cut.set(only, new Set([...(cut.get(only) ?? []), ...nodes]));
@@ -25,9 +25,9 @@ export const singlePath: DesignRule = {
 };
 
 /** Maximum number of nodes to name in a message. */
-const mostShown = 4;
+const maxShown = 4;
 
 function shown(nodes: readonly ClusterNode[]): string {
   const names = nodes.map(({ name }) => name);
-  return shortListOf(names, mostShown);
+  return shortListOf(names, maxShown);
 }

@@ -5,7 +5,7 @@ import { isConnected } from '../../../model/networks';
 import { hasSwitch } from '../../../model/switches';
 import { attributeIn } from '../../edits/statement';
 import { elementsIn } from '../../names/elements';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds networks with a virtual switch that none of their nodes has. Nodes without a list of switches are ignored. */
@@ -28,7 +28,7 @@ function missing({ nodes }: Cluster, network: Network, name: string): readonly F
   return [
     {
       message: `No node on network ${network.name} has a virtual switch ${name}: virtual machines do not move if a node loses the network. Correct the name, or add the switch to the nodes.`,
-      place: item ? { declaration: network.declaration, span: item.span } : valueOf(network, 'virtual_switches'),
+      place: item ? { declaration: network.declaration, span: item.span } : writtenValueOf(network, 'virtual_switches'),
     },
   ];
 }

@@ -1,7 +1,7 @@
 import type { ClusterNode } from '../../../model/elements';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import type { DesignRule, Found } from '../../rule';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 
 /** Names of processor manufacturers in messages. */
 const makers: Readonly<Record<'intel' | 'amd', string>> = { intel: 'Intel', amd: 'AMD' };
@@ -24,13 +24,13 @@ function odd(nodes: readonly ClusterNode[]): readonly Found[] {
   const [first, ...more] = few;
   const [partner] = usual;
   if (!first || !partner) return [];
-  const names = listOf(few.map(({ name }) => name));
+  const names = formatList(few.map(({ name }) => name));
   return [
     {
       message: `${names} ${few.length === 1 ? 'has' : 'have'} processors from ${other}, but ${partner.name} has processors from ${maker}: live migration between them is not possible, and a saved virtual machine cannot be restored. Shut virtual machines down before you move them.`,
-      place: valueOf(first, 'processor_vendor'),
+      place: writtenValueOf(first, 'processor_vendor'),
       related: [partner, ...more].map((node) => ({
-        place: valueOf(node, 'processor_vendor'),
+        place: writtenValueOf(node, 'processor_vendor'),
         message: `The processors of ${node.name} are declared here.`,
       })),
     },

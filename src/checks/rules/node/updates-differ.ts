@@ -2,7 +2,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
 import { countOf, shortListOf } from '../../../model/words';
 import { install, isSameInstalled, lacks } from '../../names/node-lists';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 import type { DesignRule, Found } from '../../rule';
 import { releaseUpdate } from './release-update';
 
@@ -42,7 +42,7 @@ function updatesOf({ version }: Cluster, nodes: readonly ClusterNode[]): readonl
 }
 
 /** Maximum number of updates to name in a message. */
-const mostShown = 3;
+const maxShown = 3;
 
 function behind(node: ClusterNode, all: readonly Update[]): readonly Found[] {
   const missing = all.filter(({ name }) => lacks(node, 'updates', name));
@@ -51,9 +51,9 @@ function behind(node: ClusterNode, all: readonly Update[]): readonly Found[] {
   const names = missing.map(({ name }) => name);
   return [
     {
-      message: `${node.name} does not have ${shortListOf(names, mostShown)}, but ${first.holder.name} does: virtual machines can behave differently after a move. Install the same updates on all nodes.`,
-      place: valueOf(node, 'updates'),
-      related: [{ place: valueOf(first.holder, 'updates'), message: `${first.holder.name} has ${first.name}.` }],
+      message: `${node.name} does not have ${shortListOf(names, maxShown)}, but ${first.holder.name} does: virtual machines can behave differently after a move. Install the same updates on all nodes.`,
+      place: writtenValueOf(node, 'updates'),
+      related: [{ place: writtenValueOf(first.holder, 'updates'), message: `${first.holder.name} has ${first.name}.` }],
       fixes: [
         {
           title: `Add ${missing.length === 1 ? first.name : countOf(missing.length, 'update')} to ${node.name}`,

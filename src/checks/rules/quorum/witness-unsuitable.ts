@@ -3,7 +3,7 @@ import { writeSize } from '../../../language/schema/units';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { isShare, modelForWitness, serverOfShare, witnessKinds } from '../../../model/quorum';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { setAttribute } from '../../edits/attribute';
 import { quorumsIn } from '../../scope/quorum-scope';
 import type { QuorumScope } from '../../scope/quorum-scope';
@@ -61,7 +61,7 @@ function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | und
     edits: [setAttribute(disk, 'size', writeSize(leastWitness))],
   };
   return {
-    message: `Disk ${disk.name} cannot be the witness of ${scope.element.name}: it ${listOf(obstacles)}. Without a witness the cluster survives fewer failures.`,
+    message: `Disk ${disk.name} cannot be the witness of ${scope.element.name}: it ${formatList(obstacles)}. Without a witness the cluster survives fewer failures.`,
     related: [{ place: labelOf(disk), message: `Disk ${disk.name} is declared here.` }],
     fixes: [...(isTooSmall(disk) ? [enlarge] : []), ...useFreeDisk(design, scope, false), useShare(scope)],
   };

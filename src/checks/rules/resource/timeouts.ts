@@ -4,7 +4,7 @@ import type { Resource } from '../../../model/elements';
 import { resourcesIn } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import { attributeIn } from '../../edits/statement';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 
 type Timeout = 'retry_period_on_failure' | 'restart_period' | 'pending_timeout' | 'deadlock_timeout';
 
@@ -51,7 +51,7 @@ function contradiction(resource: Resource, { shorter, longer, blamed, say }: Pai
   return [
     {
       message: say(resource, writeDuration(values[shorter]), writeDuration(values[longer])),
-      place: valueOf(resource, written),
+      place: writtenValueOf(resource, written),
     },
   ];
 }

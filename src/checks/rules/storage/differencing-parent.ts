@@ -6,7 +6,7 @@ import { isVirtualMachine } from '../../../model/elements';
 import type { Group, Vhd, VirtualMachine } from '../../../model/elements';
 import { resolveInGroup, resolvePath } from '../../../model/paths';
 import { chainOf, namesFile } from '../../storage/chain';
-import { homeOf } from '../../storage/disks';
+import { diskHomeOf } from '../../storage/disks';
 import { ofResources } from '../../names/elements';
 import { failsToStart } from '../../owners/phrases';
 import { withoutRoot } from '../../storage/roots';
@@ -52,7 +52,7 @@ function placeOfParent(cluster: Cluster, group: Group, path: string): string | u
   }
   if (resolution.kind !== 'volume') return undefined;
   const { disk } = resolution;
-  const home = homeOf(cluster, disk);
+  const home = diskHomeOf(cluster, disk);
   if (home.kind === 'unclustered') return `is on disk ${disk.name}, which is not clustered`;
   if (home.kind === 'group' && home.group !== group) {
     return `is on disk ${disk.name}, which is in group ${home.group.name} and not in ${group.name}`;
@@ -67,7 +67,7 @@ function placeOfParent(cluster: Cluster, group: Group, path: string): string | u
 function moveParent(cluster: Cluster, group: Group, vhd: Vhd, link: Vhd): readonly Fix[] {
   const { parent } = link.values;
   const child = resolvePath(cluster, vhd.path.text);
-  const home = child.kind === 'volume' ? homeOf(cluster, child.disk).kind : undefined;
+  const home = child.kind === 'volume' ? diskHomeOf(cluster, child.disk).kind : undefined;
   const isMovable = child.kind === 'volume' && child.by !== 'node_guid' && (home === 'group' || home === 'shared');
   const root = isMovable ? vhd.path.text.slice(0, rootLength(vhd, cluster)) : undefined;
   if (!parent || root === undefined) return [];

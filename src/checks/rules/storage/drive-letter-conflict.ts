@@ -4,7 +4,7 @@ import { nodesOfDisk } from '../../storage/disks';
 import { ofVolumePaths } from '../../names/elements';
 import { namesOfSome } from '../../owners/phrases';
 import type { DeclarationRule, Found } from '../../rule';
-import { labelOf, valueOf } from '../../names/written';
+import { labelOf, writtenValueOf } from '../../names/written';
 
 /** Finds volumes with the same path that one node can bring online, and volumes with the letter of a local drive. */
 export const driveLetterConflict: DeclarationRule = {
@@ -59,7 +59,7 @@ function withLocalDrive(cluster: Cluster, disk: Disk, volume: Volume, key: strin
       message: `${namesOfSome(nodes)} already ${nodes.length > 1 ? 'have' : 'has'} a drive ${volume.name}, so volume ${volume.name} of disk ${disk.name} is not available there, and its files cannot be found.`,
       place: labelOf(volume),
       related: nodes.map((node) => ({
-        place: valueOf(node, 'local_volumes'),
+        place: writtenValueOf(node, 'local_volumes'),
         message: `${node.name} has a local drive ${volume.name}.`,
       })),
     },

@@ -1,5 +1,5 @@
 import { ofEach } from '../../../model/each';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import type { Disk, Volume } from '../../../model/elements';
 import { nameOfVolume } from '../../storage/disks';
 import { disksIn } from '../../names/elements';
@@ -31,12 +31,12 @@ function ambiguous(disk: Disk, volume: Volume, nameOf: (key: string) => string |
   });
   const [first] = further;
   if (!first) return [];
-  const names = listOf(further.map(({ name }) => name));
+  const names = formatList(further.map(({ name }) => name));
   const guids = [...new Map(further.flatMap(({ others }) => others.map((guid) => [bare(guid), guid]))).values()];
   const kept = volume.values.guid === undefined ? 'has no GUID for it' : `uses ${volume.values.guid}`;
   return [
     {
-      message: `${names} also ${further.length > 1 ? 'know' : 'knows'} ${nameOfVolume(volume)} of disk ${disk.name} as ${listOf(guids)}, but the cluster ${kept}: a path copied from there may contain a GUID that is not valid on other nodes.`,
+      message: `${names} also ${further.length > 1 ? 'know' : 'knows'} ${nameOfVolume(volume)} of disk ${disk.name} as ${formatList(guids)}, but the cluster ${kept}: a path copied from there may contain a GUID that is not valid on other nodes.`,
       place: placeOf(volume, first.key),
     },
   ];

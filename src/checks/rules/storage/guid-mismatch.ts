@@ -4,7 +4,7 @@ import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import { possibleOwners } from '../../../model/owners';
 import { guidInPath } from '../../../model/paths';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { filesIn } from '../../storage/files';
 import type { ClusteredFile } from '../../storage/files';
 import { managedPath } from '../../storage/managed-path';
@@ -41,7 +41,7 @@ function mismatch(cluster: Cluster, { path, resource, group, resolution }: Clust
   const failure = target === undefined ? '' : `: on ${target}, ${resource.name} cannot come online`;
   return [
     {
-      message: `Only ${listOf(knowing)} ${knowing.length === 1 ? 'knows' : 'know'} a volume of disk ${disk.name} by GUID {${guid}}; the cluster ${kept}${failure}.`,
+      message: `Only ${formatList(knowing)} ${knowing.length === 1 ? 'knows' : 'know'} a volume of disk ${disk.name} by GUID {${guid}}; the cluster ${kept}${failure}.`,
       place: path.place,
       related: [{ place: labelOf(volume), message: `The volume on disk ${disk.name} is declared here.` }],
       fixes: fix ? [fix] : [],

@@ -3,7 +3,7 @@ import type { Cluster } from '../../../model/cluster';
 import { isDiskResource } from '../../../model/elements';
 import type { Disk, DiskResource, Group, Resource } from '../../../model/elements';
 import { waitsFor } from '../../owners/dependencies';
-import { homeOf } from '../../storage/disks';
+import { diskHomeOf } from '../../storage/disks';
 import { requireAll } from '../../edits/dependency';
 import { ofResources } from '../../names/elements';
 import { mountHostOf } from '../../storage/mounts';
@@ -50,7 +50,7 @@ function hostsOf(cluster: Cluster, group: Group, { disk: ref }: DiskResource): r
     return host?.kind === 'disk' ? [host.disk] : [];
   });
   return distinct(hosts).flatMap((host) => {
-    const home = homeOf(cluster, host);
+    const home = diskHomeOf(cluster, host);
     return home.kind === 'group' && home.group === group ? [{ host, provider: home.resource }] : [];
   });
 }

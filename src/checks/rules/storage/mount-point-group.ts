@@ -1,6 +1,6 @@
 import type { Fix } from '../../../language/finding';
 import type { Disk, Group, Volume } from '../../../model/elements';
-import { groupOfDisk, groupsOnDisk, homeOf, isBuiltIn } from '../../storage/disks';
+import { groupOfDisk, groupsOnDisk, diskHomeOf, isBuiltIn } from '../../storage/disks';
 import { addDiskResources } from '../../edits/resource';
 import { ofVolumePaths } from '../../names/elements';
 import { mergeFix } from '../../merge-fix';
@@ -42,7 +42,7 @@ function parted(design: Checked, disk: Disk, volume: Volume): readonly Found[] {
  * errors is ignored.
  */
 function isForGroups(design: Checked, disk: Disk): boolean {
-  const { kind } = homeOf(design.cluster, disk);
+  const { kind } = diskHomeOf(design.cluster, disk);
   return kind === 'group' || (kind === 'available' && !mayBeUnread(design, disk.key, disk.declaration));
 }
 
@@ -66,7 +66,7 @@ interface Placed {
 function bringTogether(design: Checked, mounted: Placed, host: Placed): readonly Fix[] {
   const { cluster } = design;
   const loose = [mounted, host]
-    .filter(({ disk }) => homeOf(cluster, disk).kind === 'available')
+    .filter(({ disk }) => diskHomeOf(cluster, disk).kind === 'available')
     .map(({ disk }) => disk);
   if (mounted.group && host.group) return mergeFix(design, [host.group, mounted.group], loose);
   const group = host.group ?? mounted.group;

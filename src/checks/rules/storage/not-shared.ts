@@ -4,11 +4,11 @@ import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine } from '../../../model/elements';
 import type { ClusterNode, Storage } from '../../../model/elements';
 import { possibleOwners, reaches } from '../../../model/owners';
-import { listOf, shortListOf } from '../../../model/words';
+import { formatList, shortListOf } from '../../../model/words';
 import { addToList } from '../../edits/list';
 import { attributeIn, attributeText, insertStatements } from '../../edits/statement';
 import { elementsIn } from '../../names/elements';
-import { labelOf, valueOf } from '../../names/written';
+import { labelOf, writtenValueOf } from '../../names/written';
 import type { DeclarationRule, Found } from '../../rule';
 import { isPartial } from '../../storage/zoning';
 import type { DisksOfGroup } from '../../storage/zoning';
@@ -42,12 +42,12 @@ function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfG
   });
   if (stranded.length === 0) return [];
   const nodes = cluster.nodes.all.filter((node) => stranded.some(({ cutOff }) => cutOff.includes(node)));
-  const names = listOf(nodes.map((node) => node.name));
+  const names = formatList(nodes.map((node) => node.name));
   const lost = stranded.map(({ group }) => group.name);
   return [
     {
-      message: `${names} ${nodes.length > 1 ? 'have' : 'has'} no path to storage ${storage.name}, but can own ${shortListOf(lost, mostShown)}: ${whatHappens(stranded)}.`,
-      place: valueOf(storage, 'nodes'),
+      message: `${names} ${nodes.length > 1 ? 'have' : 'has'} no path to storage ${storage.name}, but can own ${shortListOf(lost, maxShown)}: ${whatHappens(stranded)}.`,
+      place: writtenValueOf(storage, 'nodes'),
       related: stranded.flatMap(({ disks, group }) =>
         disks.map((disk) => ({ place: labelOf(disk), message: `Disk ${disk.name} is used by group ${group.name}.` })),
       ),
@@ -72,14 +72,14 @@ function whatHappens(stranded: readonly Stranded[]): string {
 }
 
 /** Maximum number of groups to name in a message. */
-const mostShown = 3;
+const maxShown = 3;
 
 function connect(storage: Storage, nodes: readonly ClusterNode[]): Fix | undefined {
   const list = attributeIn(storage.block, 'nodes')?.value;
   if (list?.kind !== 'list') return undefined;
   const names = nodes.map((node) => node.name);
   const edits = [addToList(storage.declaration, list, names.map(writeName))];
-  return { title: `Connect ${listOf(names)} to ${storage.name}`, preferred: false, edits };
+  return { title: `Connect ${formatList(names)} to ${storage.name}`, preferred: false, edits };
 }
 
 /**
@@ -95,6 +95,6 @@ function narrow(stranded: readonly Stranded[]): readonly Fix[] {
     return [insertStatements(resource, [attributeText(resource, 'possible_owners', list, last)], last)];
   });
   if (edits.length < stranded.length) return [];
-  const groups = listOf(stranded.map(({ group }) => group.name));
+  const groups = formatList(stranded.map(({ group }) => group.name));
   return [{ title: `Limit the possible owners of ${groups} to nodes with a path`, preferred: false, edits }];
 }

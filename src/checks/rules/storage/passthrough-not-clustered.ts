@@ -2,7 +2,7 @@ import type { Fix } from '../../../language/finding';
 import { isVirtualMachine } from '../../../model/elements';
 import type { Disk, Group, PassthroughDisk, VirtualMachine } from '../../../model/elements';
 import { requires } from '../../owners/dependencies';
-import { groupsOnDisk, homeOf, isBuiltIn } from '../../storage/disks';
+import { groupsOnDisk, diskHomeOf, isBuiltIn } from '../../storage/disks';
 import type { Home } from '../../storage/disks';
 import { requireAll } from '../../edits/dependency';
 import { addToCluster, clusterDisk } from '../../edits/disk';
@@ -39,7 +39,7 @@ function leftBehind(
   const { cluster } = design;
   const disk = cluster.disks.get(passthrough.disk.key);
   if (!disk || isSaidElsewhere(design, disk, machine)) return [];
-  const home = homeOf(cluster, disk);
+  const home = diskHomeOf(cluster, disk);
   const where = placeOf(home, group);
   if (where === undefined || mayBeUnread(design, disk.key, passthrough.declaration)) return [];
   const fixes = takeAlong(design, group, machine, disk, home);
@@ -59,7 +59,7 @@ function leftBehind(
  */
 function isSaidElsewhere({ cluster, facts }: Checked, disk: Disk, machine: VirtualMachine): boolean {
   const users = facts.passedTo(disk.key);
-  const home = homeOf(cluster, disk);
+  const home = diskHomeOf(cluster, disk);
   const isOwned = home.kind === 'group' && users.some((user) => user.group === home.group.key);
   return isOwned || users.find((user) => user.group !== '') !== machine;
 }

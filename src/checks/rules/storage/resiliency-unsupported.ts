@@ -3,7 +3,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { defaultResiliency, isPool, serversOf, unsuitable } from '../../../model/pools';
 import { attributeIn, removeStatement } from '../../edits/statement';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 import { disksIn } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -20,7 +20,7 @@ function unsupported(cluster: Cluster, disk: Disk): readonly Found[] {
   const { resiliency } = disk.values;
   const storage = cluster.storages.get(disk.values.storage?.key);
   if (resiliency === undefined || !storage) return [];
-  const place = valueOf(disk, 'resiliency');
+  const place = writtenValueOf(disk, 'resiliency');
   if (!isPool(storage)) {
     const own = attributeIn(disk.block, 'resiliency');
     const edits = own ? [removeStatement(disk.declaration, own.span)] : [];

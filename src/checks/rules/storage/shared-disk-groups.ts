@@ -1,7 +1,7 @@
 import { ofEach } from '../../../model/each';
 import type { Disk, Group } from '../../../model/elements';
-import { listOf } from '../../../model/words';
-import { groupsOnDisk, homeOf } from '../../storage/disks';
+import { formatList } from '../../../model/words';
+import { groupsOnDisk, diskHomeOf } from '../../storage/disks';
 import { mergeFix } from '../../merge-fix';
 import { disksIn } from '../../names/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
@@ -25,13 +25,13 @@ export const sharedDiskGroups: DeclarationRule = {
 function torn(design: Checked, disk: Disk, groups: readonly Group[]): readonly Found[] {
   const { cluster } = design;
   const [first] = groups;
-  const home = homeOf(cluster, disk);
+  const home = diskHomeOf(cluster, disk);
   if (!first) return [];
   const files = design.facts.filesOnDisk(disk.key);
   const elsewhere = files.filter((file) => file.group !== first);
   const wrong = elsewhere.find((file) => file.role === 'vhd') ?? elsewhere[0];
   if (!wrong) return [];
-  const names = listOf(groups.map((group) => group.name));
+  const names = formatList(groups.map((group) => group.name));
   const owner = home.kind === 'group' ? ` (it is in group ${first.name})` : '';
   return [
     {

@@ -2,7 +2,7 @@ import { ofEach } from '../../../model/each';
 import type { Dependency, Ref } from '../../../model/values';
 import type { Resource } from '../../../model/elements';
 import type { Cluster } from '../../../model/cluster';
-import { homeOf } from '../../storage/disks';
+import { diskHomeOf } from '../../storage/disks';
 import { removeTerm } from '../../edits/dependency';
 import { groupsIn } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
@@ -35,7 +35,7 @@ function terms(expression: Dependency | undefined, isFree: boolean): readonly Te
 
 function needless(cluster: Cluster, resource: Resource, { ref, isFree }: Term): readonly Found[] {
   const disk = cluster.disks.get(ref.key);
-  if (disk?.values.shared_volume !== true || homeOf(cluster, disk).kind !== 'shared') return [];
+  if (disk?.values.shared_volume !== true || diskHomeOf(cluster, disk).kind !== 'shared') return [];
   const edit = isFree ? removeTerm(resource, ref.place) : undefined;
   const title = `Remove ${disk.name} from the dependencies of ${resource.name}`;
   return [

@@ -4,7 +4,7 @@ import { isDiskResource } from '../../../model/elements';
 import { groupsIn } from '../../names/elements';
 import { releaseName } from '../../scope/releases';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, isUnreadable, valueOf } from '../../names/written';
+import { headerOf, isUnreadable, writtenValueOf } from '../../names/written';
 
 /** Finds third-party disk resources that are not declared to support the release of the cluster. */
 export const thirdPartyUnsupported: DeclarationRule = {
@@ -23,7 +23,7 @@ function unsupported(version: Version, resource: DiskResource): readonly Found[]
   if (supports?.some((one) => plain(one) === plain(version)) === true) return [];
   const release = releaseName(version);
   const message = `The third-party disk resource ${resource.name} is not declared to support ${release}: after a failure its disk may not come online on another node. Ask the vendor.`;
-  return [{ message, place: supports ? valueOf(resource, 'supports') : headerOf(resource) }];
+  return [{ message, place: supports ? writtenValueOf(resource, 'supports') : headerOf(resource) }];
 }
 
 /** Simplifies the name of a release for comparison: `Windows Server 2008 R2` equals `2008R2`. */

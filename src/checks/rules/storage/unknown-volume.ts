@@ -147,7 +147,7 @@ function disksOf(cluster: Cluster, group: Group): readonly Disk[] {
 }
 
 /** Maximum number of volumes to suggest. */
-const mostOffered = 5;
+const maxOffered = 5;
 
 /**
  * Returns fixes that change the paths to a declared volume: of the group's disks, a Cluster Shared Volume, or a disk
@@ -169,7 +169,7 @@ function existing(cluster: Cluster, group: Group | undefined, unknown: readonly 
   const volumes = disks.flatMap((disk) =>
     disk.volumes.flatMap(({ path }) => (path && !isOn(path.text) ? [{ name: disk.name, path: path.text }] : [])),
   );
-  return volumes.slice(0, mostOffered).map(({ name, path: to }) => ({
+  return volumes.slice(0, maxOffered).map(({ name, path: to }) => ({
     title: `Change to ${to} on disk ${name}`,
     preferred: false,
     edits: unknown.map(({ path }) => ({

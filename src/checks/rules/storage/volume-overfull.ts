@@ -4,7 +4,7 @@ import type { Disk } from '../../../model/elements';
 import type { PathValue } from '../../../model/values';
 import { disksIn } from '../../names/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 
 /**
  * Finds virtual hard disks that need more space than their disk has. Fixed disks take their full size from the start. If only the maximum size
@@ -50,7 +50,7 @@ function overfull(design: Checked, disk: Disk): readonly Found[] {
   const fixed = vhds.filter(({ isFixed }) => isFixed);
   const taken = sizeOf(fixed);
   const most = sizeOf(vhds);
-  const place = valueOf(disk, 'size');
+  const place = writtenValueOf(disk, 'size');
   if (taken > size) {
     const message = `The virtual hard disks on disk ${disk.name} need ${writeSize(taken)}, but it has only ${writeSize(size)}.`;
     return [{ message, place, related: largest(fixed) }];
@@ -65,12 +65,12 @@ function sizeOf(vhds: readonly StoredFile[]): number {
 }
 
 /** Maximum number of files to list with a finding. */
-const mostShown = 10;
+const maxShown = 10;
 
 function largest(vhds: readonly StoredFile[]): NonNullable<Found['related']> {
   return vhds
     .toSorted((one, other) => (other.size ?? 0) - (one.size ?? 0))
-    .slice(0, mostShown)
+    .slice(0, maxShown)
     .map(({ path, size }) => ({
       place: path.place,
       message: `${path.text} has ${size === undefined ? 'no declared size' : writeSize(size)}.`,

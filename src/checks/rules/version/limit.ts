@@ -13,7 +13,7 @@ import { elementsIn, machinesIn } from '../../names/elements';
 import { anyKey } from '../../facts/said';
 import { guestRelease, releaseName } from '../../scope/releases';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { headerOf, valueOf } from '../../names/written';
+import { headerOf, writtenValueOf } from '../../names/written';
 
 /** Finds elements that exceed a limit of the release. */
 export const limit: DeclarationRule = {
@@ -52,7 +52,7 @@ function tooManyMembers(bound: BoundDeclaration, { cluster }: Checked): readonly
     if (count <= maximumNodes) return [];
     return {
       message: `A ${releaseName(version)} cluster supports at most ${String(maximumNodes)} nodes: ${guest.name} has ${String(count)}, and some of them cannot join.`,
-      place: valueOf(guest, 'members'),
+      place: writtenValueOf(guest, 'members'),
     };
   });
 }
@@ -97,22 +97,22 @@ function tooManyPoolServers(bound: BoundDeclaration, { cluster }: Checked): read
     .filter(({ block }) => block === first?.block)
     .map((pool) => ({
       message: `Storage Spaces Direct supports at most ${String(most)} servers in a cluster; this design has ${String(serversIn(pools))}.`,
-      place: valueOf(pool, 'nodes'),
+      place: writtenValueOf(pool, 'nodes'),
     }));
 }
 
 /** "Failover Clustering topology overview" (Microsoft): a pool over two racks has at most this many servers in each. */
-const mostInRack = 5;
+const maxInRack = 5;
 
 function tooManyInRack(bound: BoundDeclaration, { cluster }: Checked): readonly Found[] {
   return elementsIn(bound, 'storage')
     .filter(isPool)
     .flatMap((pool) => {
       const most = Math.max(0, ...(serversOf(cluster, pool).racks ?? []).map((rack) => rack.length));
-      if (most <= mostInRack) return [];
+      if (most <= maxInRack) return [];
       return {
-        message: `A Storage Spaces Direct pool over two racks supports at most ${String(mostInRack)} servers in each rack; ${pool.name} has ${String(most)} in one.`,
-        place: valueOf(pool, 'nodes'),
+        message: `A Storage Spaces Direct pool over two racks supports at most ${String(maxInRack)} servers in each rack; ${pool.name} has ${String(most)} in one.`,
+        place: writtenValueOf(pool, 'nodes'),
       };
     });
 }
@@ -144,10 +144,10 @@ function oversized(machine: VirtualMachine, { cluster: { profile } }: Checked): 
   for (const attribute of ['memory', 'minimum_memory', 'maximum_memory'] as const) {
     const size = values[attribute];
     if (size === undefined || size <= most.memory) continue;
-    report(`${writeSize(most.memory)} of memory`, writeSize(size), valueOf(machine, attribute));
+    report(`${writeSize(most.memory)} of memory`, writeSize(size), writtenValueOf(machine, attribute));
   }
   if (values.processors > most.processors) {
-    const place = valueOf(machine, 'processors');
+    const place = writtenValueOf(machine, 'processors');
     report(`${String(most.processors)} virtual processors`, String(values.processors), place);
   }
   const disks = vhds.length + passthroughDisks.length;
@@ -170,7 +170,7 @@ function largeDisks({ vhds }: VirtualMachine): readonly Found[] {
       {
         severity: isRefused ? 'error' : 'warning',
         message: `A ${format.name} file can have at most ${writeSize(format.advised)}: ${vhd.path.text} with ${writeSize(size)} ${consequence}.`,
-        place: valueOf(vhd, 'size'),
+        place: writtenValueOf(vhd, 'size'),
       },
     ];
   });

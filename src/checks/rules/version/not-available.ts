@@ -12,8 +12,8 @@ import { removeStatement } from '../../edits/statement';
 import { machineFilesIn } from '../../storage/machine-files';
 import { guestRelease, raiseRelease, releaseName } from '../../scope/releases';
 import type { DeclarationRule, Found } from '../../rule';
-import { isYounger, youngerWords } from '../../names/younger-words';
-import type { YoungerAttribute, YoungerWords } from '../../names/younger-words';
+import { isUnsupported, unsupportedKeywords } from '../../names/younger-words';
+import type { UnsupportedAttribute, UnsupportedKeywords } from '../../names/younger-words';
 
 /** First release that supports virtual machines with files on a file share. */
 const sharesSince: Version = '2012';
@@ -23,15 +23,15 @@ export const notAvailable: DeclarationRule = {
   code: 'version/not-available',
   severity: 'error',
   oncePerPlace: true,
-  check: (bound, { cluster }) => together(youngerBlocks(bound, cluster), youngerFiles(bound, cluster)),
+  check: (bound, { cluster }) => together(unsupportedBlocks(bound, cluster), unsupportedFiles(bound, cluster)),
 };
 
-function youngerBlocks(bound: BoundDeclaration, cluster: Cluster): readonly Found[] {
+function unsupportedBlocks(bound: BoundDeclaration, cluster: Cluster): readonly Found[] {
   const { version } = cluster;
-  const { written } = youngerWords(version);
+  const { written } = unsupportedKeywords(version);
   // A guest cluster has a release of its own.
   if (!bound.words.has('guest_cluster') && ![...bound.words].some((word) => written.has(word))) return none;
-  return ofEach(bound.declaration.blocks, (block) => youngerIn(block, { version, guest: undefined }, cluster))
+  return ofEach(bound.declaration.blocks, (block) => unsupportedIn(block, { version, guest: undefined }, cluster))
     .filter(({ span }) => !isMisread(bound, span))
     .map((one) => foundInBlock(one, bound, cluster));
 }
@@ -43,7 +43,7 @@ interface Scope {
 }
 
 /** A feature of a later release. */
-interface Younger {
+interface Unsupported {
   readonly what: string;
   readonly since: Version;
   /** The effect, as the end of a sentence. */
@@ -53,16 +53,16 @@ interface Younger {
   readonly statement?: Attribute;
 }
 
-function messageOf({ what, since, effect }: Omit<Younger, 'span'>, version: Version): string {
+function messageOf({ what, since, effect }: Omit<Unsupported, 'span'>, version: Version): string {
   return `${what} requires ${releaseName(since)} or later. This design is for ${releaseName(version)}, so ${effect}.`;
 }
 
-function foundInBlock(younger: Younger & Scope, { declaration }: BoundDeclaration, cluster: Cluster): Found {
-  const { since, span, statement, version, guest } = younger;
+function foundInBlock(unsupported: Unsupported & Scope, { declaration }: BoundDeclaration, cluster: Cluster): Found {
+  const { since, span, statement, version, guest } = unsupported;
   const own = guest && cluster.guestClusters.all.find(({ block }) => block === guest);
   const raised = raiseRelease(own, since);
   return {
-    message: messageOf(younger, version),
+    message: messageOf(unsupported, version),
     place: { declaration, span },
     fixes: [
       ...(raised.length > 0 ? raised : raiseRelease(cluster.settings, since)),
@@ -82,19 +82,19 @@ function isMisread({ findings }: BoundDeclaration, span: Span): boolean {
   );
 }
 
-function youngerIn(block: Block, outer: Scope, cluster: Cluster): readonly (Younger & Scope)[] {
+function unsupportedIn(block: Block, outer: Scope, cluster: Cluster): readonly (Unsupported & Scope)[] {
   const keyword = block.keyword.text;
   const scope = keyword === 'guest_cluster' ? { version: guestRelease(cluster, block), guest: block } : outer;
-  const words = youngerWords(scope.version);
+  const words = unsupportedKeywords(scope.version);
   if (words.written.size === 0) return [];
   const attributes = words.attributes.get(keyword);
-  const own = [...youngerBlock(block, words)];
-  const inner: (Younger & Scope)[] = [];
+  const own = [...unsupportedBlock(block, words)];
+  const inner: (Unsupported & Scope)[] = [];
   for (const item of block.items) {
-    if (item.kind === 'block') for (const one of youngerIn(item, scope, cluster)) inner.push(one);
-    else if (item.kind === 'at') own.push(...youngerSteps(item, words, scope.version));
+    if (item.kind === 'block') for (const one of unsupportedIn(item, scope, cluster)) inner.push(one);
+    else if (item.kind === 'at') own.push(...unsupportedSteps(item, words, scope.version));
     else if (item.kind === 'attribute' && attributes?.has(item.name.text) === true) {
-      own.push(...youngerValues(item, attributes.get(item.name.text), keyword));
+      own.push(...unsupportedValues(item, attributes.get(item.name.text), keyword));
     }
   }
   return own.length === 0 ? inner : [...own.map((one) => ({ ...one, ...scope })), ...inner];
@@ -102,17 +102,21 @@ function youngerIn(block: Block, outer: Scope, cluster: Cluster): readonly (Youn
 
 const none: readonly never[] = [];
 
-function youngerBlock({ keyword: { text, span } }: Block, { blocks }: YoungerWords): readonly Younger[] {
+function unsupportedBlock({ keyword: { text, span } }: Block, { blocks }: UnsupportedKeywords): readonly Unsupported[] {
   const since = blocks.get(text);
   if (since === undefined) return none;
   return [{ what: `The block ${text}`, since, effect: 'the cluster cannot be built like this', span }];
 }
 
 /** `false` means that a feature is not used, which is possible in every release. */
-function youngerValues(item: Attribute, younger: YoungerAttribute | undefined, keyword: string): readonly Younger[] {
+function unsupportedValues(
+  item: Attribute,
+  unsupported: UnsupportedAttribute | undefined,
+  keyword: string,
+): readonly Unsupported[] {
   const { name, value } = item;
-  if (!value || !younger) return none;
-  const { since, values, property } = younger;
+  if (!value || !unsupported) return none;
+  const { since, values, property } = unsupported;
   const text = 'text' in value ? value.text : '';
   if (since !== undefined) {
     if (text === 'false') return [];
@@ -126,35 +130,42 @@ function youngerValues(item: Attribute, younger: YoungerAttribute | undefined, k
 }
 
 /** Returns actions in a scenario that the release does not support. */
-function youngerSteps({ action }: AtStatement, { actions }: YoungerWords, version: Version): readonly Younger[] {
+function unsupportedSteps(
+  { action }: AtStatement,
+  { actions }: UnsupportedKeywords,
+  version: Version,
+): readonly Unsupported[] {
   const form = action && actions.get(action.form);
   if (!form) return [];
   const effect = 'this action is not possible';
   const { span } = action;
-  if (isYounger(form.since, version)) return [{ what: `The action '${action.form}'`, since: form.since, effect, span }];
+  if (isUnsupported(form.since, version))
+    return [{ what: `The action '${action.form}'`, since: form.since, effect, span }];
   return action.options.flatMap((option) => {
     const since = form.optionsSince?.[option];
-    return isYounger(since, version) ? [{ what: `The action '${action.form} … ${option}'`, since, effect, span }] : [];
+    return isUnsupported(since, version)
+      ? [{ what: `The action '${action.form} … ${option}'`, since, effect, span }]
+      : [];
   });
 }
 
 /** Releases that introduced file formats and locations for virtual machines. */
 const fileReleases: readonly Version[] = [sharesSince, ...diskFormats.map(({ since }) => since)];
 
-function youngerFiles(bound: BoundDeclaration, cluster: Cluster): readonly Found[] {
+function unsupportedFiles(bound: BoundDeclaration, cluster: Cluster): readonly Found[] {
   const { version } = cluster;
-  if (!fileReleases.some((since) => isYounger(since, version))) return [];
-  return ofEach(machineFilesIn(bound), ({ path, user }) => youngerPath(path.text, path.place, user, cluster));
+  if (!fileReleases.some((since) => isUnsupported(since, version))) return [];
+  return ofEach(machineFilesIn(bound), ({ path, user }) => unsupportedPath(path.text, path.place, user, cluster));
 }
 
 /** Reports a file that the hosts cannot use, because their release does not support file shares or the format. */
-function youngerPath(path: string, place: Place, user: string, cluster: Cluster): readonly Found[] {
+function unsupportedPath(path: string, place: Place, user: string, cluster: Cluster): readonly Found[] {
   const { version } = cluster;
-  const isOnShare = isYounger(sharesSince, version) && isShare(path) && resolvePath(cluster, path).kind === 'share';
+  const isOnShare = isUnsupported(sharesSince, version) && isShare(path) && resolvePath(cluster, path).kind === 'share';
   const format = diskFormatOf(path);
   const what = isOnShare ? 'A virtual machine with files on a share' : `The disk format ${format?.name ?? ''}`;
   const since = isOnShare ? sharesSince : format?.since;
-  if (!isYounger(since, version)) return [];
+  if (!isUnsupported(since, version)) return [];
   const message = messageOf({ what, since, effect: `${user} cannot start from ${path}` }, version);
   return [{ message, place, fixes: raiseRelease(cluster.settings, since) }];
 }

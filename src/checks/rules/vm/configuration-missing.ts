@@ -5,7 +5,7 @@ import type { Disk, Group, VirtualMachine, VirtualMachineConfiguration } from '.
 import { configurationFile, configurationName } from '../../../model/implied/plan';
 import { waitsFor } from '../../owners/dependencies';
 import { unclaimedConfiguration } from '../../names/claims';
-import { groupsOnDisk, homeOf, isBuiltIn } from '../../storage/disks';
+import { groupsOnDisk, diskHomeOf, isBuiltIn } from '../../storage/disks';
 import { configurationBlock, nameConfiguration } from '../../edits/configuration';
 import { addDiskResources } from '../../edits/resource';
 import { insertStatements } from '../../edits/statement';
@@ -14,7 +14,7 @@ import { filesOf } from '../../storage/files';
 import { managedPath } from '../../storage/managed-path';
 import { failsToStart } from '../../owners/phrases';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, isUnreadable, valueOf } from '../../names/written';
+import { headerOf, isBroken, isUnreadable, writtenValueOf } from '../../names/written';
 
 /** Finds clustered virtual machines without a configuration resource. Other nodes cannot start them. */
 export const configurationMissing: DeclarationRule = {
@@ -39,7 +39,7 @@ function unregistered(design: Checked, group: Group, machine: VirtualMachine): r
   return [
     {
       message: `${what}: it is only registered on the node on which it was created, and ${failsToStart(cluster, group, machine.name)}.`,
-      place: ref ? valueOf(machine, 'configuration') : headerOf(machine),
+      place: ref ? writtenValueOf(machine, 'configuration') : headerOf(machine),
       fixes: fix ? [fix] : [],
     },
   ];
@@ -66,7 +66,7 @@ function addConfiguration(design: Checked, group: Group, machine: VirtualMachine
   if (!place) return undefined;
   const { folder, disk } = place;
   const name = configurationName(cluster, machine);
-  const home = homeOf(cluster, disk);
+  const home = diskHomeOf(cluster, disk);
   const isAvailable = home.kind === 'available' && groupsOnDisk(design, disk).length < 2;
   const isOwn = home.kind === 'group' && home.group === group;
   const provider = home.kind === 'group' ? home.resource.name : disk.name;

@@ -3,14 +3,14 @@ import type { BoundDeclaration } from '../../../model/bind/declaration';
 import { isConfiguration, isVirtualMachine } from '../../../model/elements';
 import type { Group, VirtualMachine, VirtualMachineConfiguration } from '../../../model/elements';
 import { resolvePath } from '../../../model/paths';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { orphanConfigurations } from '../../names/claims';
 import { groupsOnDisk } from '../../storage/disks';
 import { groupsIn } from '../../names/elements';
 import { failsToStart } from '../../owners/phrases';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 import { mayBeUnread } from '../../names/unread';
-import { headerOf, isBroken, isUnreadable, labelOf, valueOf } from '../../names/written';
+import { headerOf, isBroken, isUnreadable, labelOf, writtenValueOf } from '../../names/written';
 
 /** Finds configuration resources that do not belong to exactly one virtual machine of the same group. */
 export const configurationShared: DeclarationRule = {
@@ -34,19 +34,19 @@ function misused(design: Checked, group: Group, configuration: VirtualMachineCon
   const wrong = machines.find((one) => one !== owner) ?? machines.find((one) => one.group !== group.key);
   if (!owner || !wrong) return [];
   if (machines.length === 1 && isTorn(design, group, configuration, wrong)) return [];
-  const names = listOf(machines.map(({ name }) => name));
+  const names = formatList(machines.map(({ name }) => name));
   return [
     {
       message:
         machines.length > 1
           ? `${names} use the same configuration resource, ${configuration.name}. It can only register one virtual machine, so only ${owner.name} can start on another node.`
           : `${configuration.name}, the configuration of ${wrong.name}, is in group ${group.name}, not ${whereIs(design, wrong)}: they move separately, and ${failsToStart(design.cluster, group, wrong.name)}.`,
-      place: valueOf(wrong, 'configuration'),
+      place: writtenValueOf(wrong, 'configuration'),
       related: [
         { place: labelOf(configuration), message: `${configuration.name} is declared here.` },
         ...machines
           .filter((one) => one !== wrong)
-          .map((one) => ({ place: valueOf(one, 'configuration'), message: `${one.name} uses it here.` })),
+          .map((one) => ({ place: writtenValueOf(one, 'configuration'), message: `${one.name} uses it here.` })),
       ],
     },
   ];

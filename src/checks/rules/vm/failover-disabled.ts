@@ -1,7 +1,7 @@
 import { isVirtualMachine } from '../../../model/elements';
 import { ofResources } from '../../names/elements';
 import type { DeclarationRule } from '../../rule';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 
 /** What happens instead of a failover, by restart action. */
 const instead = {
@@ -22,7 +22,7 @@ export const failoverDisabled: DeclarationRule = {
       return [
         {
           message: `If ${machine.name} fails, ${instead[action]}: restart_action is ${action}. It still fails over if its node fails.`,
-          place: valueOf(machine, 'restart_action'),
+          place: writtenValueOf(machine, 'restart_action'),
         },
       ];
     }),

@@ -6,7 +6,7 @@ import type { MachineLimits } from '../../../model/profile';
 import { machinesIn } from '../../names/elements';
 import type { Place } from '../../../language/finding';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, labelOf, valueOf } from '../../names/written';
+import { headerOf, labelOf, writtenValueOf } from '../../names/written';
 
 const generations = [1, 2] as const;
 
@@ -22,19 +22,19 @@ const limited: readonly Limited[] = [
   {
     limit: 'memory',
     measure: ({ values }) => values.memory,
-    placeOf: (machine) => valueOf(machine, 'memory'),
+    placeOf: (machine) => writtenValueOf(machine, 'memory'),
     say: (bytes) => `${writeSize(bytes)} of memory`,
   },
   {
     limit: 'memory',
     measure: ({ values }) => values.maximum_memory,
-    placeOf: (machine) => valueOf(machine, 'maximum_memory'),
+    placeOf: (machine) => writtenValueOf(machine, 'maximum_memory'),
     say: (bytes) => `${writeSize(bytes)} of memory`,
   },
   {
     limit: 'processors',
     measure: ({ values }) => values.processors,
-    placeOf: (machine) => valueOf(machine, 'processors'),
+    placeOf: (machine) => writtenValueOf(machine, 'processors'),
     say: (count) => `${String(count)} virtual processors`,
   },
   {

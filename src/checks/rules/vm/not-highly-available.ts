@@ -1,9 +1,9 @@
 import type { Fix } from '../../../language/finding';
 import type { VirtualMachine } from '../../../model/elements';
-import { homeOf } from '../../storage/disks';
+import { diskHomeOf } from '../../storage/disks';
 import { looseMachinesIn } from '../../names/elements';
 import { figures } from '../../figures';
-import { disksOf } from '../../high-availability/belongings';
+import { disksOfContents } from '../../high-availability/belongings';
 import { planHighAvailability } from '../../high-availability/plan';
 import type { HighAvailabilityPlan } from '../../high-availability/plan';
 import { namesOfSome } from '../../owners/phrases';
@@ -45,8 +45,8 @@ const ownable: ReadonlySet<string> = new Set(['available', 'group']);
  * undefined if there are few, which each get the fix.
  */
 function machineWithFix(design: Checked, machine: VirtualMachine): VirtualMachine | undefined {
-  const sharing = disksOf(design, machine)
-    .filter((disk) => ownable.has(homeOf(design.cluster, disk).kind))
+  const sharing = disksOfContents(design, machine)
+    .filter((disk) => ownable.has(diskHomeOf(design.cluster, disk).kind))
     .map((disk) => design.facts.looseOnDisk(disk.key))
     .find((machines) => machines.length > figures.machinesOfferedEach);
   return sharing?.reduce((first, one) => (one.key < first.key ? one : first));

@@ -6,7 +6,7 @@ import { processorDifference } from '../../../model/processors';
 import { setAttribute } from '../../edits/attribute';
 import { anyKey } from '../../facts/said';
 import { ofResources } from '../../names/elements';
-import { headerOf, valueOf } from '../../names/written';
+import { headerOf, writtenValueOf } from '../../names/written';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines that cannot move live to a possible owner with processors of another generation. */
@@ -29,7 +29,7 @@ function boundTo(cluster: Cluster, group: Group, machine: VirtualMachine): reado
       message: `${machine.name} cannot move live between ${one.name} (${one.values.processor_generation ?? ''}) and ${other.name} (${other.values.processor_generation ?? ''}), and its saved state cannot be restored there: their processors are of different generations. Set processor_compatibility.`,
       place: headerOf(machine),
       related: [one, other].map((node) => ({
-        place: valueOf(node, 'processor_generation'),
+        place: writtenValueOf(node, 'processor_generation'),
         message: `The processors of ${node.name} are declared here.`,
       })),
       fixes: [

@@ -2,7 +2,7 @@ import { looseMachinesIn } from '../../names/elements';
 import { mustBeStopped } from '../../high-availability/stopped';
 import { releaseName } from '../../scope/releases';
 import type { DeclarationRule } from '../../rule';
-import { isBroken, valueOf } from '../../names/written';
+import { isBroken, writtenValueOf } from '../../names/written';
 
 /** Finds running virtual machines outside groups, in releases where they must be stopped to become highly available. */
 export const runningWhileClustered: DeclarationRule = {
@@ -15,6 +15,6 @@ export const runningWhileClustered: DeclarationRule = {
       .filter((machine) => mustBeStopped(cluster, machine) && !isBroken(machine.declaration))
       .map((machine) => ({
         message: `${machine.name} is running: on ${releaseName(cluster.version)}, turn it off, shut it down or save it before you make it highly available.`,
-        place: valueOf(machine, 'state'),
+        place: writtenValueOf(machine, 'state'),
       })),
 };

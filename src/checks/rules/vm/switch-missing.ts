@@ -7,12 +7,12 @@ import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements
 import { possibleOwners } from '../../../model/owners';
 import { isConnected } from '../../../model/networks';
 import { hasSwitch, networksOfSwitch } from '../../../model/switches';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { addToList } from '../../edits/list';
 import { attributeIn } from '../../edits/statement';
 import { ofResources } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 
 /**
  * Finds virtual switches that a possible owner of the virtual machine does not have, or whose network it is not connected to. Nodes without a
@@ -33,8 +33,8 @@ function unplugged(cluster: Cluster, group: Group, machine: VirtualMachine, name
   const owners = possibleOwners(cluster, group);
   const nodes = owners.filter((node) => !hasSwitch(node, name));
   if (nodes.length === 0) return disconnected(cluster, owners, machine, name);
-  const names = listOf(nodes.map((node) => node.name));
-  const target = listOf(
+  const names = formatList(nodes.map((node) => node.name));
+  const target = formatList(
     nodes.map((node) => node.name),
     'or',
   );
@@ -43,7 +43,7 @@ function unplugged(cluster: Cluster, group: Group, machine: VirtualMachine, name
       message: `${machine.name} uses virtual switch ${name}, which ${names} ${nodes.length > 1 ? 'do' : 'does'} not have: if it moves to ${target}, it does not start or has no network connection.`,
       place: placeOf(machine, name),
       related: nodes.map((node) => ({
-        place: valueOf(node, 'virtual_switches'),
+        place: writtenValueOf(node, 'virtual_switches'),
         message: `The virtual switches of ${node.name} are listed here.`,
       })),
       fixes: addSwitch(nodes, name),
@@ -62,13 +62,13 @@ function disconnected(
   const [network] = networks;
   const nodes = network ? owners.filter((node) => !networks.some((one) => isConnected(node, one))) : [];
   if (!network || nodes.length === 0) return [];
-  const names = listOf(nodes.map((node) => node.name));
+  const names = formatList(nodes.map((node) => node.name));
   return [
     {
       message: `${machine.name} uses virtual switch ${name} on network ${network.name}, which ${names} ${nodes.length > 1 ? 'are' : 'is'} not connected to: it cannot run there.`,
       place: placeOf(machine, name),
       related: nodes.map((node) => ({
-        place: valueOf(node, 'networks'),
+        place: writtenValueOf(node, 'networks'),
         message: `The networks of ${node.name} are listed here.`,
       })),
     },
@@ -78,7 +78,7 @@ function disconnected(
 function placeOf(machine: VirtualMachine, name: string): Place {
   const list = attributeIn(machine.block, 'virtual_switches')?.value;
   const item = list?.kind === 'list' ? list.items.find((one) => 'text' in one && one.text === name) : undefined;
-  return item ? { declaration: machine.declaration, span: item.span } : valueOf(machine, 'virtual_switches');
+  return item ? { declaration: machine.declaration, span: item.span } : writtenValueOf(machine, 'virtual_switches');
 }
 
 /**
@@ -91,6 +91,6 @@ function addSwitch(nodes: readonly ClusterNode[], name: string): readonly Fix[] 
     return list?.kind === 'list' ? [addToList(declaration, list, [writeString(name)])] : [];
   });
   if (edits.length < nodes.length) return [];
-  const names = listOf(nodes.map((node) => node.name));
+  const names = formatList(nodes.map((node) => node.name));
   return [{ title: `Add virtual switch ${name} to ${names}`, preferred: false, edits }];
 }

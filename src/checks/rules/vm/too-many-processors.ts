@@ -6,7 +6,7 @@ import { lacksProcessors } from '../../../model/processors';
 import { shortListOf } from '../../../model/words';
 import { anyKey } from '../../facts/said';
 import { looseMachinesIn, ofResources } from '../../names/elements';
-import { valueOf } from '../../names/written';
+import { writtenValueOf } from '../../names/written';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines with more virtual processors than a node that may run them has logical ones. */
@@ -30,7 +30,7 @@ export const tooManyProcessors: DeclarationRule = {
 };
 
 /** Maximum number of nodes to name in a finding. */
-const mostShown = 4;
+const maxShown = 4;
 
 function onNodes(machine: VirtualMachine, nodes: readonly ClusterNode[]): readonly Found[] {
   const tooSmall = nodes.filter((node) => lacksProcessors(node, machine));
@@ -39,10 +39,10 @@ function onNodes(machine: VirtualMachine, nodes: readonly ClusterNode[]): readon
   const fewest = Math.min(...tooSmall.map(({ values }) => values.processors ?? 0));
   return [
     {
-      message: `${machine.name} has ${machine.values.processors} virtual processors, more than the logical processors of ${shortListOf(names, mostShown)}: it cannot start there. Give it at most ${fewest}.`,
-      place: valueOf(machine, 'processors'),
-      related: tooSmall.slice(0, mostShown).map((node) => ({
-        place: valueOf(node, 'processors'),
+      message: `${machine.name} has ${machine.values.processors} virtual processors, more than the logical processors of ${shortListOf(names, maxShown)}: it cannot start there. Give it at most ${fewest}.`,
+      place: writtenValueOf(machine, 'processors'),
+      related: tooSmall.slice(0, maxShown).map((node) => ({
+        place: writtenValueOf(node, 'processors'),
         message: `The processors of ${node.name} are declared here.`,
       })),
     },

@@ -4,7 +4,7 @@ import type { VirtualMachine, Workload } from '../../../model/elements';
 import { attributeIn, attributeText, insertStatements } from '../../edits/statement';
 import { groupsIn } from '../../names/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, valueOf } from '../../names/written';
+import { headerOf, isBroken, writtenValueOf } from '../../names/written';
 
 /** Finds workloads that nothing monitors. Guest clusters and NLB clusters monitor their own. */
 export const workloadUnmonitored: DeclarationRule = {
@@ -27,7 +27,7 @@ function unwatched(machine: VirtualMachine, workload: Workload): readonly Found[
   return [
     {
       message: `Nothing monitors ${workload.name}: if it fails while ${machine.name} keeps running, the cluster does not react and no one is notified. Monitor it, or run it in a guest cluster or NLB cluster.`,
-      place: written ? valueOf(workload, 'monitored') : headerOf(workload),
+      place: written ? writtenValueOf(workload, 'monitored') : headerOf(workload),
       fixes: [monitor(workload)],
     },
   ];

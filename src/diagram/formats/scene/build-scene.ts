@@ -5,7 +5,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { ClusterState } from '../../../run/state';
 import type { ViewName } from '../../diagram';
 import { firstOfEach } from '../../ids';
-import { standingOf } from '../../standing';
+import { stateViewOf } from '../../standing';
 import { dependenciesScene } from './dependencies';
 import { overviewScene } from './overview';
 import type { Graph, Scene, SceneInput } from './scene';
@@ -24,6 +24,6 @@ export function buildScene(
   state?: ClusterState,
   findings: readonly Finding[] = [],
 ): Scene {
-  const { nodes, edges } = builders[view]({ cluster, standing: standingOf(cluster, state), findings });
+  const { nodes, edges } = builders[view]({ cluster, standing: stateViewOf(cluster, state), findings });
   return { view, title: cluster.name, nodes: firstOfEach(nodes), edges: firstOfEach(edges) };
 }

@@ -5,7 +5,7 @@ import type { Group, Resource, VirtualMachine } from '../../../model/elements';
 import type { Dependency } from '../../../model/values';
 import { ids, resourceId } from '../../ids';
 import { missingDependencies } from '../../views/missing-dependencies';
-import { line, resourceKinds, sayDuration, size, typeName } from '../../words';
+import { line, resourceKinds, formatDuration, size, typeName } from '../../words';
 import { containers, type Graph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Returns the most important property of a resource, shown after its type. */
@@ -35,7 +35,7 @@ function groupDetail(group: Group, { standing }: SceneInput): string {
   return line(
     owner === undefined ? 'no owner' : `on ${owner}`,
     group.guestCluster === undefined ? undefined : 'in a guest cluster',
-    threshold === undefined ? undefined : `fails over at most ${times} in ${sayDuration(period)}`,
+    threshold === undefined ? undefined : `fails over at most ${times} in ${formatDuration(period)}`,
   );
 }
 

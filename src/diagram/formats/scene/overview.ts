@@ -5,9 +5,9 @@ import { membersOf } from '../../../model/guest-clusters';
 import { bytesPerMb, nodeMb } from '../../../model/memory';
 import { possibleOwners, shouldRun } from '../../../model/owners';
 import { siteOf } from '../../../model/sites';
-import { countOf, listOf } from '../../../model/words';
+import { countOf, formatList } from '../../../model/words';
 import { ids, machineId, serviceId, servicesOf, type Service } from '../../ids';
-import type { Standing } from '../../standing';
+import type { StateView } from '../../standing';
 import { line, size } from '../../words';
 import { containers, type Graph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
@@ -37,7 +37,7 @@ function strandedOn(host: string, machine: VirtualMachine, { cluster, standing }
   const state = standing.machineState(machine);
   if (!owners.some((node) => standing.nodeState(node) !== 'down')) {
     const names = owners.map(({ name }) => name);
-    const repaired = names.length > 0 && names.length <= maxNamed ? listOf(names, 'or') : 'a possible owner';
+    const repaired = names.length > 0 && names.length <= maxNamed ? formatList(names, 'or') : 'a possible owner';
     return { home, state: 'down', words: `down until ${repaired} is repaired` };
   }
   if (state === 'queued') return { home, state, words: 'waits for memory' };
@@ -74,7 +74,7 @@ function serviceWords(service: Service, members: number): string {
 }
 
 /** Says which members run on the same node, and which are not running. */
-function spreadOf(members: readonly VirtualMachine[], standing: Standing): string {
+function spreadOf(members: readonly VirtualMachine[], standing: StateView): string {
   const byHost = new Map<string, string[]>();
   const nowhere: string[] = [];
   for (const machine of members) {
@@ -84,8 +84,8 @@ function spreadOf(members: readonly VirtualMachine[], standing: Standing): strin
   }
   const together = [...byHost].filter(([, names]) => names.length > 1);
   const parts = [
-    ...together.map(([host, names]) => `${listOf(names)} together on ${host}`),
-    ...(nowhere.length > 0 ? [`${listOf(nowhere)} not running`] : []),
+    ...together.map(([host, names]) => `${formatList(names)} together on ${host}`),
+    ...(nowhere.length > 0 ? [`${formatList(nowhere)} not running`] : []),
   ];
   return parts.length === 0 ? 'each on a different node' : parts.join(', ');
 }

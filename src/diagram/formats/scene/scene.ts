@@ -6,11 +6,11 @@
 import type { Finding } from '../../../language/finding';
 import type { Cluster } from '../../../model/cluster';
 import type { ShapeKind, ViewName } from '../../diagram';
-import type { Standing } from '../../standing';
+import type { StateView } from '../../standing';
 
 export interface SceneInput {
   readonly cluster: Cluster;
-  readonly standing: Standing;
+  readonly standing: StateView;
   readonly findings: readonly Finding[];
 }
 

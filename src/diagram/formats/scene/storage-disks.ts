@@ -80,7 +80,7 @@ export function containersUsed(used: ReadonlySet<string>, input: SceneInput): re
 }
 
 /** A longer text about memory leaves out the word "used". */
-const mostCharacters = 16;
+const maxCharacters = 16;
 
 /**
  * Returns a text such as `36 of 44 GB used`, rounded to GB. `whole` is in
@@ -90,7 +90,7 @@ function usedWords(usedMb: number, whole: number): string {
   const rounded = usedMb < mbPerGb ? usedMb : Math.round(usedMb / mbPerGb) * mbPerGb;
   const words = sizeOf(rounded * bytesPerMb, whole);
   const sentence = `${words} used`;
-  return sentence.length > mostCharacters ? words : sentence;
+  return sentence.length > maxCharacters ? words : sentence;
 }
 
 /** Returns a node. `usedMb`: memory in use by its virtual machines, in MB. */

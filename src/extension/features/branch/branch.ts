@@ -7,7 +7,7 @@ import { createDisposables } from '../../infrastructure/disposables';
 import { columnOfPages, pageOptions } from '../../infrastructure/page';
 import type { Feature } from '../../infrastructure/services';
 import { createBranchPanel } from './panel';
-import type { BranchPanel, Pair } from './panel';
+import type { BranchPanel, RunPair } from './panel';
 
 /**
  * Registers *Branch Here*. While a branch is running, both runs are shown side by side, at the current time of the one
@@ -19,7 +19,7 @@ export const registerBranch: Feature = (services) => {
   const panels = new Set<BranchPanel>();
   const running = new Map<string, vscode.DebugSession>();
   const activity = designs.follow(panels);
-  const show = (pair: Pair): void => {
+  const show = (pair: RunPair): void => {
     const uri = vscode.Uri.parse(String(pair.own.configuration['program']));
     const place = { viewColumn: columnOfPages(), preserveFocus: true };
     const webviewPanel = vscode.window.createWebviewPanel(
@@ -43,7 +43,7 @@ export const registerBranch: Feature = (services) => {
     });
     panels.add(panel);
   };
-  const sideOf = ({ pair }: BranchPanel, session: string): keyof Pair | undefined => {
+  const sideOf = ({ pair }: BranchPanel, session: string): keyof RunPair | undefined => {
     if (pair.own.id === session) return 'own';
     return pair.other.id === session ? 'other' : undefined;
   };

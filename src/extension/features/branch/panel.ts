@@ -2,23 +2,23 @@ import type * as vscode from 'vscode';
 import type { FromBranchPage, ToBranchPage } from '../../../protocol/difference';
 import { methods } from '../../../protocol/server';
 import { messageOf } from '../../infrastructure/boundary';
-import type { Ending } from '../../infrastructure/disposables';
+import type { Disposable } from '../../infrastructure/disposables';
 import { latestOnly } from '../../infrastructure/latest';
 import { fillPanel } from '../../infrastructure/page';
 import { pageInPanel } from '../../infrastructure/panel-page';
 import type { Services } from '../../infrastructure/services';
 import { parseFromBranch } from './messages';
-import { createTold } from './told';
+import { createRetainedMessages } from './told';
 
 type Side = 'own' | 'other';
 
 /** The original session and its branch. */
-export type Pair = Readonly<Record<Side, vscode.DebugSession>>;
+export type RunPair = Readonly<Record<Side, vscode.DebugSession>>;
 
 /** A panel that shows two runs side by side. */
-export interface BranchPanel extends Ending {
+export interface BranchPanel extends Disposable {
   readonly uri: vscode.Uri;
-  readonly pair: Pair;
+  readonly pair: RunPair;
   readonly active: boolean;
   /** Call this when one of the runs has moved to another step. Both are then shown at its time. */
   follow(side: Side): void;
@@ -30,7 +30,7 @@ export interface BranchPanel extends Ending {
 export interface BranchOwner {
   readonly activity: () => void;
   readonly closed: () => void;
-  readonly act: (message: Exclude<FromBranchPage, { readonly type: 'ready' | 'close' }>, pair: Pair) => void;
+  readonly act: (message: Exclude<FromBranchPage, { readonly type: 'ready' | 'close' }>, pair: RunPair) => void;
 }
 
 /** Creates the content of a webview panel. */
@@ -38,11 +38,11 @@ export function createBranchPanel(
   { extensionUri, log, server }: Services,
   panel: vscode.WebviewPanel,
   uri: vscode.Uri,
-  pair: Pair,
+  pair: RunPair,
   owner: BranchOwner,
 ): BranchPanel {
   const names = { own: pair.own.name, other: pair.other.name };
-  const told = createTold();
+  const told = createRetainedMessages();
   let lead: Side = 'other';
   let hasEnded = false;
 

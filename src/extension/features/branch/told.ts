@@ -1,14 +1,14 @@
 import type { ToBranchPage } from '../../../protocol/difference';
 
 /** Remembers the latest messages to a page, to send them again after the page is reloaded. */
-export interface Told {
+export interface RetainedMessages {
   note(message: ToBranchPage): void;
   /** Returns the messages that are still valid, in the order in which to send them. */
   all(): readonly ToBranchPage[];
 }
 
 /** A new comparison replaces the previous one and an earlier failure. The end of a session is always kept. */
-export function createTold(): Told {
+export function createRetainedMessages(): RetainedMessages {
   const last: Partial<Record<ToBranchPage['type'], ToBranchPage>> = {};
   return {
     note: (message) => {

@@ -82,15 +82,15 @@ function capacity({ hosts, memory }: Hosts, size: number): number {
 }
 
 /** Maximum number of virtual machines in a new design. */
-const mostMachines = 500;
+const maxMachines = 500;
 
 /** Parses the number of virtual machines. Returns an error message if it is invalid. */
 export function readMachines(text: string, { machinesOnHost }: Release, hosts: Hosts): number | string {
   const limit = Math.max(1, hosts.hosts - 1) * machinesOnHost;
-  const most = Math.min(mostMachines, limit, capacity(hosts, machineSizes[3]));
+  const most = Math.min(maxMachines, limit, capacity(hosts, machineSizes[3]));
   const count = /^\s*\d+\s*$/.test(text) ? Number(text) : NaN;
   if (count >= 0 && count <= most) return count;
-  if (Number.isNaN(count) || most === mostMachines) return `Enter a number from 0 to ${most}.`;
+  if (Number.isNaN(count) || most === maxMachines) return `Enter a number from 0 to ${most}.`;
   return `Enter a number from 0 to ${most}: more cannot run after the failure of one host.`;
 }
 

@@ -6,13 +6,13 @@ import type { ToPanel } from '../../../protocol/panel';
 import { methods } from '../../../protocol/server';
 import { messageOf } from '../../infrastructure/boundary';
 import { editorOf } from '../../infrastructure/designs';
-import type { Ending } from '../../infrastructure/disposables';
+import type { Disposable } from '../../infrastructure/disposables';
 import { latestOnly } from '../../infrastructure/latest';
 import type { Services } from '../../infrastructure/services';
 import { createRunFeed } from './run-feed';
 import type { RunFeed } from './run-feed';
 
-export interface PanelFeed extends Ending {
+export interface PanelFeed extends Disposable {
   readonly uri: vscode.Uri;
   /** Version of the document in the last diagram. */
   readonly version: number | null;

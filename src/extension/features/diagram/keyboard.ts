@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import type { FromPanel } from '../../../protocol/panel';
-import type { Ending } from '../../infrastructure/disposables';
+import type { Disposable } from '../../infrastructure/disposables';
 
 /** Detects when the debugger moves the focus away from a panel. */
-export interface KeyboardKeeper extends Ending {
+export interface KeyboardKeeper extends Disposable {
   /** Call this for each message from the panel. */
   asked(message: FromPanel): void;
 }

@@ -7,7 +7,7 @@ import { parsePosted } from '../../../protocol/parse';
 import { UserError, guard } from '../../infrastructure/boundary';
 import { commands } from '../../infrastructure/commands';
 import { editorOf, sameUri } from '../../infrastructure/designs';
-import type { Ending } from '../../infrastructure/disposables';
+import type { Disposable } from '../../infrastructure/disposables';
 import { fillPanel } from '../../infrastructure/page';
 import { pageInPanel } from '../../infrastructure/panel-page';
 import type { Services } from '../../infrastructure/services';
@@ -19,7 +19,7 @@ import { outdated } from './outdated';
 import type { ResultDocuments } from './result';
 import type { RunControl } from './run-control';
 
-export interface DiagramPanel extends Ending {
+export interface DiagramPanel extends Disposable {
   readonly uri: vscode.Uri;
   readonly active: boolean;
   readonly feed: PanelFeed;

@@ -4,10 +4,10 @@ import { languageId } from '../../../protocol/server';
 import { clusterThread } from '../../../protocol/sessions';
 import { UserError, messageOf } from '../../infrastructure/boundary';
 import { commands } from '../../infrastructure/commands';
-import type { Ending } from '../../infrastructure/disposables';
+import type { Disposable } from '../../infrastructure/disposables';
 
 /** Lets panels control the debug sessions of simulations. */
-export interface RunControl extends Ending {
+export interface RunControl extends Disposable {
   /**
    * Goes to the position after this number of events. If further requests arrive before the session has moved, only the
    * last one counts.

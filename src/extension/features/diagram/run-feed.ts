@@ -1,5 +1,5 @@
 import type * as vscode from 'vscode';
-import type { Moment } from '../../../protocol/diagram';
+import type { Step } from '../../../protocol/diagram';
 import type { ToPanel } from '../../../protocol/panel';
 import type { RunFromPanel, RunView } from '../../../protocol/run';
 import { methods } from '../../../protocol/server';
@@ -14,7 +14,7 @@ export interface RunFeed {
   /** Id of the displayed run. */
   readonly run: string | undefined;
   /** Call this with the step of each diagram; undefined if it shows no run. */
-  show(moment: Moment | undefined): void;
+  show(moment: Step | undefined): void;
   /** Sends the run again, after the page was reloaded. */
   repeat(): void;
   /** Answers a request, unless the run has ended in the meantime. */
@@ -24,7 +24,7 @@ export interface RunFeed {
 /** Creates the feed of one panel. `post` sends a message to its page. */
 export function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: (message: ToPanel) => void): RunFeed {
   const address = uri.toString();
-  let moment: Moment | undefined;
+  let moment: Step | undefined;
   let view: RunView | undefined;
   /** Id of the run that was requested last. */
   let asked: string | undefined;

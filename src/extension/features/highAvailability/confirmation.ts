@@ -2,13 +2,13 @@ import * as vscode from 'vscode';
 import type { HighAvailabilityCheck, HighAvailabilityPlan } from '../../../protocol/high-availability';
 
 /** The user's decision about the plan; undefined: cancel. */
-export type Answer =
+export type ConfirmationAnswer =
   | { readonly kind: 'do' }
   | { readonly kind: 'report' }
   | { readonly kind: 'go'; readonly check: HighAvailabilityCheck };
 
 interface Line extends vscode.QuickPickItem {
-  readonly answer?: Answer;
+  readonly answer?: ConfirmationAnswer;
 }
 
 const icons: Readonly<Record<HighAvailabilityCheck['severity'], string>> = {
@@ -56,7 +56,10 @@ function question({ checks }: HighAvailabilityPlan, isChanged: boolean): string 
 }
 
 /** Shows the plan and asks the user what to do. `isChanged`: the plan is shown again because the design has changed. */
-export async function confirm(plan: HighAvailabilityPlan, isChanged: boolean): Promise<Answer | undefined> {
+export async function askForConfirmation(
+  plan: HighAvailabilityPlan,
+  isChanged: boolean,
+): Promise<ConfirmationAnswer | undefined> {
   const picked = await vscode.window.showQuickPick(linesOf(plan), {
     title: `Make ${plan.machine} Highly Available`,
     placeHolder: question(plan, isChanged),

@@ -7,22 +7,22 @@ import { revealRange } from '../../infrastructure/designs';
 import type { Feature } from '../../infrastructure/services';
 import type { DesignServer } from '../../infrastructure/server';
 import { applyFiles, openDocument } from '../../infrastructure/edits';
-import { confirm } from './confirmation';
+import { askForConfirmation } from './confirmation';
 import { pickMachine } from './pick';
 
 const showReport = 'Show Report';
 
 /** Maximum number of phrases in the notification. The report contains all. */
-const mostPhrases = 3;
+const maxPhrases = 3;
 
 async function openReport({ report }: HighAvailabilityPlan): Promise<void> {
   const document = await vscode.workspace.openTextDocument({ language: 'markdown', content: report });
   await vscode.window.showTextDocument(document, { viewColumn: vscode.ViewColumn.Beside });
 }
 
-function summaryOf({ machine, summary }: HighAvailabilityPlan): string {
-  const more = summary.length - mostPhrases;
-  const shown = summary.slice(0, mostPhrases).join('. ');
+function summarizePlan({ machine, summary }: HighAvailabilityPlan): string {
+  const more = summary.length - maxPhrases;
+  const shown = summary.slice(0, maxPhrases).join('. ');
   return `${machine} is now highly available. ${shown}.${more > 0 ? ` And ${String(more)} more.` : ''}`;
 }
 
@@ -46,7 +46,7 @@ async function planFor(uri: vscode.Uri, machine: string, server: DesignServer): 
 async function makeHighlyAvailable(uri: vscode.Uri, machine: string, server: DesignServer): Promise<void> {
   for (let isChanged = false; ; isChanged = true) {
     const plan = await planFor(uri, machine, server);
-    const answer = await confirm(plan, isChanged);
+    const answer = await askForConfirmation(plan, isChanged);
     if (answer?.kind === 'report') return openReport(plan);
     if (answer?.kind === 'go') {
       const { start, end } = answer.check.range;
@@ -55,7 +55,7 @@ async function makeHighlyAvailable(uri: vscode.Uri, machine: string, server: Des
     }
     if (!answer) return;
     if (await applyFiles(plan.files)) {
-      const choice = await vscode.window.showInformationMessage(summaryOf(plan), showReport);
+      const choice = await vscode.window.showInformationMessage(summarizePlan(plan), showReport);
       if (choice === showReport) await openReport(plan);
       return;
     }

@@ -8,7 +8,7 @@ import { isDesign, revealLine, sameUri } from '../../infrastructure/designs';
 import { columnOfPages } from '../../infrastructure/page';
 import { saveBeside } from '../../infrastructure/save';
 import type { Services } from '../../infrastructure/services';
-import { chooseFiles, namesOf, readAll } from './files';
+import { chooseFiles, fileNamesOf, readAll } from './files';
 import { openPage } from './page';
 import type { PageOptions } from './page';
 
@@ -48,7 +48,7 @@ export async function showComparison(
       if ('refused' in result) return { type: 'refused', message: result.refused };
       ({ script } = result);
       if (textChanges === before) ({ edits } = result);
-      return { type: 'comparison', file: namesOf(files), comparison: result.comparison };
+      return { type: 'comparison', file: fileNamesOf(files), comparison: result.comparison };
     });
   };
   const change = async (index: number): Promise<void> => {

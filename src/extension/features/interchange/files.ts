@@ -55,7 +55,7 @@ export async function chooseFiles(
 }
 
 /** Names of files for a title. */
-export function namesOf(files: readonly string[]): string {
+export function fileNamesOf(files: readonly string[]): string {
   const [first] = files;
   return files.length === 1 && first !== undefined ? fileNameOf(vscode.Uri.parse(first)) : `${files.length} files`;
 }

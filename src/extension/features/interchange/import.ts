@@ -5,12 +5,12 @@ import { languageId, methods } from '../../../protocol/server';
 import { guard } from '../../infrastructure/boundary';
 import { commands } from '../../infrastructure/commands';
 import type { Services } from '../../infrastructure/services';
-import { chooseFiles, namesOf, readAll } from './files';
+import { chooseFiles, fileNamesOf, readAll } from './files';
 import { openPage } from './page';
 import type { PageOptions } from './page';
 
 const simulate = 'Simulate Failover…';
-const title = 'Import Cluster';
+const importTitle = 'Import Cluster';
 
 /** Opens the imported design without saving it, and says whether one host may fail. */
 async function createDesign({ text, verdict }: ImportReview): Promise<void> {
@@ -44,14 +44,14 @@ export async function showImport(
       const result = await server.request(methods.reviewImport, { uri: page.id, files, choices });
       if ('refused' in result) return { type: 'refused', message: result.refused };
       shown = result;
-      return { type: 'review', files: namesOf(state.files), review: result, choices };
+      return { type: 'review', files: fileNamesOf(state.files), review: result, choices };
     });
   };
   const receive = (message: FromInterchangePage): void => {
     if (message.type === 'choose') void review({ choices: message.choices });
     if (message.type === 'files')
       void guard(log, 'open the files', async () => {
-        const others = await chooseFiles(title, undefined);
+        const others = await chooseFiles(importTitle, undefined);
         if (others) await review({ files: others, choices: noChoices });
       });
     const design = shown;
@@ -61,12 +61,12 @@ export async function showImport(
         await createDesign(design);
       });
   };
-  const page = openPage(services, { kind: 'import', title, place, receive });
+  const page = openPage(services, { kind: 'import', title: importTitle, place, receive });
   await review({});
 }
 
 /** *Import Cluster…* */
 export async function importCluster(services: Services, given: unknown): Promise<void> {
-  const files = await chooseFiles(title, given);
+  const files = await chooseFiles(importTitle, given);
   if (files) await showImport(services, vscode.ViewColumn.Active, { files, choices: noChoices, design: null });
 }

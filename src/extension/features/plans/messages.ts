@@ -6,13 +6,13 @@ type NumberName = Exclude<keyof PlanValues, 'host' | 'order' | 'start'>;
 /** GB; more than any server has. */
 const mostMemory = 1_048_576;
 
-const mostFailures = 4;
+const maxFailures = 4;
 
 /** A week. */
-const mostMinutes = 10_080;
+const maxMinutes = 10_080;
 
 /** Gbit/s. */
-const mostSpeed = 1000;
+const maxSpeed = 1000;
 
 const timeOfDay = /^\d\d:\d\d$/;
 
@@ -26,11 +26,11 @@ export function parseValues(value: unknown): PlanValues {
   const { host, order, start } = value;
   return {
     ...numberIn('vmMemory', 1 / 64, mostMemory),
-    ...numberIn('failures', 0, mostFailures),
+    ...numberIn('failures', 0, maxFailures),
     ...numberIn('hostMemory', 1, mostMemory),
     ...numberIn('newMemory', 1, mostMemory),
-    ...numberIn('updateMinutes', 1, mostMinutes),
-    ...numberIn('speed', 1 / 1000, mostSpeed),
+    ...numberIn('updateMinutes', 1, maxMinutes),
+    ...numberIn('speed', 1 / 1000, maxSpeed),
     ...(typeof host === 'string' && { host }),
     ...(isTexts(order) && { order }),
     ...(typeof start === 'string' && timeOfDay.test(start) && { start }),

@@ -4,7 +4,7 @@ import { isRecord } from '../../../protocol/parse';
 import { methods } from '../../../protocol/server';
 import { clusterThread } from '../../../protocol/sessions';
 import { guard } from '../../infrastructure/boundary';
-import type { Ending } from '../../infrastructure/disposables';
+import type { Disposable } from '../../infrastructure/disposables';
 import type { Services } from '../../infrastructure/services';
 import { createConsoleKeyboard } from './console-keyboard';
 import type { ConsoleKeyboard } from './console-keyboard';
@@ -32,7 +32,7 @@ const letGo: vscode.DebugProtocolMessage & DebugProtocol.ThreadEvent = {
 /** Forwards the messages of one debug session to the server, which runs the simulation, and back. */
 export class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   private readonly sent = new vscode.EventEmitter<vscode.DebugProtocolMessage>();
-  private readonly listening: readonly Ending[];
+  private readonly listening: readonly Disposable[];
   /** The server has stopped, so there is no session left to end. */
   private isGone = false;
   private lastStop: Stop | undefined;

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
 import { methods } from '../../../protocol/server';
 import { guard } from '../../infrastructure/boundary';
-import type { Ending } from '../../infrastructure/disposables';
+import type { Disposable } from '../../infrastructure/disposables';
 import type { Services } from '../../infrastructure/services';
 import { ServerAdapter } from './adapter';
 import { ask } from './sessions';
 
 /** The debug adapters of the running simulations. */
-export interface Adapters extends Ending {
+export interface Adapters extends Disposable {
   create(session: vscode.DebugSession): ServerAdapter;
 }
 

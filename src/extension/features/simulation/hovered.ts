@@ -20,7 +20,7 @@ export interface Hovered {
 }
 
 /** Returns the name at a character of a line, with its kind if it is declared there. */
-export function nameAt(line: string, character: number): Hovered | undefined {
+export function hoveredNameAt(line: string, character: number): Hovered | undefined {
   for (const match of line.matchAll(named)) {
     const [whole, kind = '', name = ''] = match;
     const end = match.index + whole.length;
@@ -42,7 +42,7 @@ export function nameAt(line: string, character: number): Hovered | undefined {
 export const hoveredNames: vscode.EvaluatableExpressionProvider = {
   provideEvaluatableExpression: (document, position) => {
     const { line, character } = position;
-    const found = nameAt(document.lineAt(line).text, character);
+    const found = hoveredNameAt(document.lineAt(line).text, character);
     return (
       found && new vscode.EvaluatableExpression(new vscode.Range(line, found.start, line, found.end), found.expression)
     );

@@ -19,7 +19,7 @@ export interface LastRun {
 const key = 'lastSimulation';
 
 /** Number of designs whose last simulation is remembered. */
-const mostDesigns = 20;
+const maxDesigns = 20;
 
 /**
  * Properties that VS Code adds to a configuration, and the number of the test that a session belongs to. They are only
@@ -42,7 +42,7 @@ export function createLastRun(memory: vscode.Memento, server: DesignServer): Las
       if (configuration['branchOf'] !== undefined) return;
       const kept = Object.entries(configuration).filter(([name]) => !ofOneSession.test(name));
       const others = remembered().filter(({ program }) => program !== configuration['program']);
-      void memory.update(key, [Object.fromEntries(kept), ...others].slice(0, mostDesigns));
+      void memory.update(key, [Object.fromEntries(kept), ...others].slice(0, maxDesigns));
     },
     again: async (uri) => {
       const all = remembered();

@@ -7,7 +7,7 @@ import { launchValueAt } from './launch-text';
 import type { LaunchValue } from './launch-text';
 
 /** Maximum number of designs to search if a configuration does not specify one. */
-const mostDesigns = 20;
+const maxDesigns = 20;
 
 /** Where launch configurations are written. */
 export const launchFiles: vscode.DocumentSelector = { pattern: '**/launch.json' };
@@ -17,7 +17,7 @@ async function designsOf(document: vscode.TextDocument, program: string | undefi
   const folder = vscode.workspace.getWorkspaceFolder(document.uri)?.uri;
   const named = /^\$\{workspaceFolder\}[\\/](.+\.hacluster)$/.exec(program ?? '')?.[1];
   if (folder && named !== undefined) return [vscode.Uri.joinPath(folder, named.replaceAll('\\', '/'))];
-  return vscode.workspace.findFiles('**/*.hacluster', undefined, mostDesigns);
+  return vscode.workspace.findFiles('**/*.hacluster', undefined, maxDesigns);
 }
 
 function textFor({ group, action }: FaultChoice, setting: LaunchValue['setting']): string | undefined {

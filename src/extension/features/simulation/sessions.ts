@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
 import { UserError, messageOf } from '../../infrastructure/boundary';
 import { ofDesign } from '../../infrastructure/designs';
-import type { Ending } from '../../infrastructure/disposables';
+import type { Disposable } from '../../infrastructure/disposables';
 import type { DesignServer } from '../../infrastructure/server';
 
 /** The debug sessions of the running simulations. */
-export interface Sessions extends Ending {
+export interface Sessions extends Disposable {
   add(session: vscode.DebugSession): void;
   /** Returns the session with the id or, without an id, that of the design. Throws a UserError if there is none. */
   pick(uri: vscode.Uri, id: unknown): Promise<vscode.DebugSession>;

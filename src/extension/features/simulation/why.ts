@@ -33,7 +33,7 @@ function askedFor(given: unknown): object | undefined {
 const elementInExpression = /^(?:"[^"]*"|[^."])+/;
 
 /** A row of the Variables view, as VS Code passes it to a command in the context menu. */
-interface AskedVariable {
+interface VariableContext {
   readonly sessionId: string;
   /** Name of the element that the row belongs to. */
   readonly subject: string;
@@ -42,7 +42,7 @@ interface AskedVariable {
 /**
  * Returns the row of the Variables view that a command was called for, or undefined if it was called from elsewhere.
  */
-export function variableOf(given: unknown): AskedVariable | undefined {
+export function variableOf(given: unknown): VariableContext | undefined {
   if (!isRecord(given) || !isRecord(given['variable'])) return undefined;
   const { sessionId, variable } = given;
   const { evaluateName } = variable;

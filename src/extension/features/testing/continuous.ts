@@ -1,15 +1,15 @@
 import * as vscode from 'vscode';
-import type { Ending } from '../../infrastructure/disposables';
+import type { Disposable } from '../../infrastructure/disposables';
 import type { ScenarioItems } from './items';
-import type { Manner, TestRuns } from './runs';
+import type { TestMode, TestRuns } from './runs';
 
 /** Delay after the last change before scenarios run, in ms. */
 const quiet_ms = 400;
 
 /** Runs scenarios again whenever their design changes. */
-export interface ContinuousRuns extends Ending {
+export interface ContinuousRuns extends Disposable {
   /** Runs the requested scenarios after each change, until the request is canceled. */
-  follow(request: vscode.TestRunRequest, manner: Manner, token: vscode.CancellationToken): void;
+  follow(request: vscode.TestRunRequest, mode: TestMode, token: vscode.CancellationToken): void;
   /** Call this when designs have changed. `uris` are their files. */
   changed(uris: readonly string[]): void;
 }
@@ -17,7 +17,7 @@ export interface ContinuousRuns extends Ending {
 /** A continuous run, and the files that have changed since it last finished. */
 interface Followed {
   readonly request: vscode.TestRunRequest;
-  readonly manner: Manner;
+  readonly manner: TestMode;
   readonly changed: Set<string>;
   timer: ReturnType<typeof setTimeout> | undefined;
   round: vscode.CancellationTokenSource | undefined;
@@ -35,7 +35,7 @@ export function createContinuousRuns(items: ScenarioItems, runs: TestRuns): Cont
   };
   /** Cancels the previous round, which uses outdated text, and starts the next one. */
   const begin = (one: Followed): void => {
-    const { request, manner, changed } = one;
+    const { request, manner: mode, changed } = one;
     stop(one);
     const round = new vscode.CancellationTokenSource();
     one.round = round;
@@ -45,14 +45,14 @@ export function createContinuousRuns(items: ScenarioItems, runs: TestRuns): Cont
     if (these.length === 0) return;
     const include = these.map(({ item }) => item);
     const next = new vscode.TestRunRequest(include, request.exclude, request.profile, true);
-    void runs.runThese(these, next, manner, round.token).then(() => {
+    void runs.runThese(these, next, mode, round.token).then(() => {
       if (!round.token.isCancellationRequested) changed.clear();
     });
   };
 
   return {
-    follow: (request, manner, token) => {
-      const one: Followed = { request, manner, changed: new Set(), timer: undefined, round: undefined };
+    follow: (request, mode, token) => {
+      const one: Followed = { request, manner: mode, changed: new Set(), timer: undefined, round: undefined };
       all.add(one);
       token.onCancellationRequested(() => {
         all.delete(one);

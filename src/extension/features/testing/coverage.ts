@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { DeclaredThing, RunScenarioResult } from '../../../protocol/scenarios';
+import type { DeclaredElementName, RunScenarioResult } from '../../../protocol/scenarios';
 import { methods } from '../../../protocol/server';
 import type { DesignServer } from '../../infrastructure/server';
 import { rangeOf } from './items';
@@ -16,7 +16,7 @@ const details = new WeakMap<vscode.FileCoverage, readonly vscode.FileCoverageDet
 /** Returns the coverage of a file's declarations. Each counts as one declaration, and its header as one statement. */
 function detailsOf(
   file: string,
-  things: readonly DeclaredThing[],
+  things: readonly DeclaredElementName[],
   counts: ReadonlyMap<number, number>,
 ): vscode.FileCoverageDetail[] {
   return things.flatMap(({ name, uri, range }, position) => {

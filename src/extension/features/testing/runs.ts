@@ -9,16 +9,16 @@ import type { ScenarioItem, ScenarioItems } from './items';
 import { reportResult } from './report';
 
 /** How scenarios are run: normally, with coverage, or in the debugger. */
-export type Manner = 'run' | 'coverage' | 'debug';
+export type TestMode = 'run' | 'coverage' | 'debug';
 
 /** Runs the scenarios that are requested in the Test Explorer. */
 export interface TestRuns {
-  run(request: vscode.TestRunRequest, manner: Manner, token: vscode.CancellationToken): Promise<void>;
+  run(request: vscode.TestRunRequest, mode: TestMode, token: vscode.CancellationToken): Promise<void>;
   /** Runs only these scenarios and returns their results. */
   runThese(
     these: readonly ScenarioItem[],
     request: vscode.TestRunRequest,
-    manner: Manner,
+    mode: TestMode,
     token: vscode.CancellationToken,
   ): Promise<readonly RunScenarioResult[]>;
 }
@@ -32,29 +32,29 @@ export function createTestRuns(
 ): TestRuns {
   const judge = async (
     { uri, name }: ScenarioItem,
-    manner: Manner,
+    mode: TestMode,
     token: vscode.CancellationToken,
   ): Promise<RunScenarioResult> => {
     // The server only runs scenarios of open documents. This opens the file without showing it.
     await vscode.workspace.openTextDocument(uri);
     if (token.isCancellationRequested) return { kind: 'cancelled' };
-    const params = { uri: uri.toString(), name, ...(manner === 'coverage' && { coverage: true as const }) };
+    const params = { uri: uri.toString(), name, ...(mode === 'coverage' && { coverage: true as const }) };
     return server.request(methods.runScenario, params, token);
   };
   /** Runs one scenario. If an internal error occurs, the scenario is marked and the others still run. */
   const runOne = async (
     run: vscode.TestRun,
     scenario: ScenarioItem,
-    manner: Manner,
+    mode: TestMode,
     token: vscode.CancellationToken,
   ): Promise<RunScenarioResult> => {
     run.started(scenario.item);
     try {
-      if (manner === 'debug') await debugScenario(scenario, run);
+      if (mode === 'debug') await debugScenario(scenario, run);
       // VS Code cancels the test run when its debug session ends. The scenario still gets its result.
-      const judging = manner === 'debug' ? new vscode.CancellationTokenSource().token : token;
+      const judging = mode === 'debug' ? new vscode.CancellationTokenSource().token : token;
       const begun = performance.now();
-      const result = await judge(scenario, manner, judging);
+      const result = await judge(scenario, mode, judging);
       reportResult(run, scenario, result, performance.now() - begun);
       return result;
     } catch (error) {
@@ -67,7 +67,7 @@ export function createTestRuns(
       return { kind: 'unknown' };
     }
   };
-  const runThese: TestRuns['runThese'] = async (these, request, manner, token) => {
+  const runThese: TestRuns['runThese'] = async (these, request, mode, token) => {
     const run = controller.createTestRun(request);
     const coverage = createCoverage(server);
     const results: RunScenarioResult[] = [];
@@ -78,11 +78,11 @@ export function createTestRuns(
           run.skipped(scenario.item);
           continue;
         }
-        const result = await runOne(run, scenario, manner, token);
+        const result = await runOne(run, scenario, mode, token);
         coverage.note(scenario.uri, result);
         results.push(result);
       }
-      if (manner === 'coverage') await guard(log, 'load the test coverage', () => coverage.finish(run));
+      if (mode === 'coverage') await guard(log, 'load the test coverage', () => coverage.finish(run));
     } finally {
       run.end();
     }
@@ -91,9 +91,9 @@ export function createTestRuns(
 
   return {
     runThese,
-    run: async (request, manner, token) => {
+    run: async (request, mode, token) => {
       if (!request.include) await discovered();
-      await runThese(items.scenarios(request.include, request.exclude ?? []), request, manner, token);
+      await runThese(items.scenarios(request.include, request.exclude ?? []), request, mode, token);
     },
   };
 }

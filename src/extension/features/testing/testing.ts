@@ -12,12 +12,12 @@ import { detailsFor } from './coverage';
 import { createScenarioItems } from './items';
 import type { ScenarioItem } from './items';
 import { createTestRuns } from './runs';
-import type { Manner } from './runs';
+import type { TestMode } from './runs';
 
 const controllerId = 'hacluster.scenarios';
 
 /** Run profiles of the Test Explorer. */
-const profiles: readonly (readonly [Manner, string, vscode.TestRunProfileKind])[] = [
+const profiles: readonly (readonly [TestMode, string, vscode.TestRunProfileKind])[] = [
   ['run', 'Run Scenarios', vscode.TestRunProfileKind.Run],
   ['debug', 'Step Through Scenarios', vscode.TestRunProfileKind.Debug],
   ['coverage', 'Run Scenarios with Coverage', vscode.TestRunProfileKind.Coverage],
@@ -50,14 +50,14 @@ export const registerTesting: Feature = (services) => {
   controller.resolveHandler = (item) => (item ? undefined : guard(log, 'find the scenarios', discovered));
   controller.refreshHandler = () => guard(log, 'find the scenarios', () => list());
 
-  const [runProfile] = profiles.map(([manner, label, kind]) => {
+  const [runProfile] = profiles.map(([mode, label, kind]) => {
     const handle = (request: vscode.TestRunRequest, token: vscode.CancellationToken): Thenable<void> => {
-      if (request.continuous !== true) return guard(log, 'run the scenarios', () => runs.run(request, manner, token));
-      continuous.follow(request, manner, token);
+      if (request.continuous !== true) return guard(log, 'run the scenarios', () => runs.run(request, mode, token));
+      continuous.follow(request, mode, token);
       return Promise.resolve();
     };
-    const profile = controller.createRunProfile(label, kind, handle, manner !== 'debug', undefined, manner !== 'debug');
-    if (manner === 'coverage') profile.loadDetailedCoverage = (_, file) => Promise.resolve(detailsFor(file));
+    const profile = controller.createRunProfile(label, kind, handle, mode !== 'debug', undefined, mode !== 'debug');
+    if (mode === 'coverage') profile.loadDetailedCoverage = (_, file) => Promise.resolve(detailsFor(file));
     return disposables.add(profile);
   });
 

@@ -10,11 +10,11 @@ function isKind(word: string): word is FailingKind {
   return Object.hasOwn(kinds, word);
 }
 
-const mostFailures = 3;
+const maxFailures = 3;
 
 /** What is to be simulated, from a message or from what a page has kept; single failures for anything else. */
 export function parseChoice({ failures, kinds: chosen }: Readonly<Record<string, unknown>>): ToleranceChoice {
-  const count = isPosition(failures) ? Math.min(mostFailures, Math.max(1, failures)) : 1;
+  const count = isPosition(failures) ? Math.min(maxFailures, Math.max(1, failures)) : 1;
   return { failures: count, kinds: isTexts(chosen) ? chosen.filter(isKind) : undefined };
 }
 

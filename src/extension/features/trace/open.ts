@@ -10,14 +10,14 @@ import type { LocatedTrace } from './session';
 const asText = 'Open as Text';
 const again = 'Rerun with Current Design';
 
-async function sayDamaged({ message, at }: DamagedTrace, uri: vscode.Uri): Promise<void> {
+async function reportDamaged({ message, at }: DamagedTrace, uri: vscode.Uri): Promise<void> {
   const choice = await vscode.window.showErrorMessage(`${fileNameOf(uri)}: ${message}`, asText);
   if (choice !== asText) return;
   const { line, character } = at ?? { line: 0, character: 0 };
   await revealRange(uri, new vscode.Range(line, character, line, character));
 }
 
-async function sayStale(located: LocatedTrace): Promise<void> {
+async function reportStale(located: LocatedTrace): Promise<void> {
   const { uri, program } = located;
   const choice = await vscode.window.showWarningMessage(
     `${fileNameOf(program)} has changed since ${fileNameOf(uri)} was saved. The saved run is shown. Elements that did not change in it are shown as in the current design.`,
@@ -34,17 +34,17 @@ export async function openTrace({ log, server }: Services, uri: vscode.Uri): Pro
   const located = await locateTrace(server, uri);
   if (!located) return;
   if ('kind' in located) {
-    void guard(log, 'show the file', () => sayDamaged(located, uri));
+    void guard(log, 'show the file', () => reportDamaged(located, uri));
     return;
   }
   await startTrace(located, 'as it was');
-  if (located.trace.stale) void guard(log, 'rerun the trace', () => sayStale(located));
+  if (located.trace.stale) void guard(log, 'rerun the trace', () => reportStale(located));
 }
 
 /** Simulates the actions of a saved trace with the current design. */
 export async function runTraceAgain({ log, server }: Services, uri: vscode.Uri): Promise<void> {
   const located = await locateTrace(server, uri);
   if (!located) return;
-  if ('kind' in located) void guard(log, 'show the file', () => sayDamaged(located, uri));
+  if ('kind' in located) void guard(log, 'show the file', () => reportDamaged(located, uri));
   else await startTrace(located, 'again');
 }

@@ -20,11 +20,11 @@ const filters = { 'HA Cluster trace': [ending] };
  * Maximum length of the run's name in a file name. File systems allow 255 bytes, and the name of the design comes
  * first.
  */
-const mostLetters = 100;
+const maxLetters = 100;
 
 /** Converts a text to a file name that is valid on every operating system. */
 function asFileName(text: string): string {
-  const name = text.replace(/[^\p{L}\p{N}._-]+/gu, '-').slice(0, mostLetters);
+  const name = text.replace(/[^\p{L}\p{N}._-]+/gu, '-').slice(0, maxLetters);
   return name.replace(/^-+|-+$/g, '') || 'run';
 }
 

@@ -3,7 +3,7 @@ import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { isAssumed } from '../../../model/stated';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { withKnownNames } from './parts';
 import type { Part, Script } from './parts';
 import { isSpace, volumeName } from './spaces';
@@ -16,7 +16,7 @@ export function disksOf(script: Script): readonly Disk[] {
   const others = { smb: 'File shares', third_party: 'Disks of third-party storage' } as const;
   for (const [kind, what] of Object.entries(others)) {
     const names = cluster.disks.all.filter((disk) => kindOf(disk) === kind).map(({ name }) => name);
-    if (names.length > 0) missing.push(`${what}: ${listOf(names)}.`);
+    if (names.length > 0) missing.push(`${what}: ${formatList(names)}.`);
   }
   if (cluster.storages.all.some(({ values }) => values.kind === 'storage_spaces_direct'))
     missing.push(
@@ -38,7 +38,7 @@ export function noteVolumes(disks: readonly Disk[], { cluster, missing }: Script
   const drives = formatted.flatMap(({ name, values, volumes }) =>
     values.shared_volume ? [] : volumes.flatMap(({ path }) => (path ? [`${path.text} (${name})`] : [])),
   );
-  const letters = drives.length > 0 ? ` Drive letters and mount points: ${listOf(drives)}.` : '';
+  const letters = drives.length > 0 ? ` Drive letters and mount points: ${formatList(drives)}.` : '';
   missing.push(`Volumes: initialize and format new disks first.${letters}`);
 }
 

@@ -4,7 +4,7 @@ import { isConfiguration, isDiskResource, isVirtualMachine } from '../../../mode
 import type { Group, Resource, VirtualMachine } from '../../../model/elements';
 import { isAssumed, isStated } from '../../../model/stated';
 import type { Dependency, Ref } from '../../../model/values';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { creationOf, ownFiles } from './new-machine';
 import { initialParameters, resourceTypeOf, statedParameters } from './parameters';
 import type { Part, Script } from './parts';
@@ -98,7 +98,7 @@ function creationLines(resource: Resource, group: Group, { cluster, missing }: S
   const { parameters, lacking } = initialParameters(resource, cluster);
   if (lacking.length > 0)
     missing.push(
-      `Resource ${resource.name}: if it is new, set its ${listOf(lacking)} yourself, which the design lacks.`,
+      `Resource ${resource.name}: if it is new, set its ${formatList(lacking)} yourself, which the design lacks.`,
     );
   return [`Add-Resource ${name} ${literal(resourceTypeOf(resource) ?? '')} ${of} ${hashtable(parameters) ?? '@{}'}`];
 }

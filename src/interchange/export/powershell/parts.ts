@@ -2,7 +2,7 @@
 import type { Declaration } from '../../../language/declaration';
 import type { Block } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 
 /** A script that is being written. */
 export interface Script {
@@ -34,7 +34,7 @@ export function withKnownNames<T extends { readonly name: string }>(
   const names = all.filter(isMadeUp).map(({ name }) => name);
   if (names.length > 0)
     missing.push(
-      `${what} with names that an import has made up: ${listOf(names)}. Check the names, and remove assumed.`,
+      `${what} with names that an import has made up: ${formatList(names)}. Check the names, and remove assumed.`,
     );
   return all.filter((one) => !isMadeUp(one));
 }

@@ -5,7 +5,7 @@ import { isVirtualMachine } from '../../../model/elements';
 import type { ClusterNode, Group } from '../../../model/elements';
 import { modelOf } from '../../../model/quorum';
 import { isAssumed, isStated } from '../../../model/stated';
-import { listOf } from '../../../model/words';
+import { formatList } from '../../../model/words';
 import { isAtLeast } from '../../../language/schema/version';
 import { locatorOf } from '../../diagnostics';
 import { diskFunctions } from './disk-functions';
@@ -108,7 +108,8 @@ function machineParts(script: Script): readonly Part[] {
   const all = cluster.virtualMachines.all.filter(({ group }) => group === '');
   const outside = withKnownNames(all, (machine) => isAssumed(machine), 'Virtual machines', script);
   const homeless = outside.filter(({ values }) => values.host === undefined).map(({ name }) => name);
-  if (homeless.length > 0) missing.push(`Virtual machines whose host is missing in the design: ${listOf(homeless)}.`);
+  if (homeless.length > 0)
+    missing.push(`Virtual machines whose host is missing in the design: ${formatList(homeless)}.`);
   return outside.flatMap((machine): readonly Part[] => {
     const { host } = machine.values;
     if (!host) return [];
@@ -161,7 +162,7 @@ function noteAssumed({ cluster, missing }: Script): void {
       (values.assumed ?? []).flatMap((attribute) => (attribute === 'name' ? [] : `${attribute} of ${name}`)),
   );
   if (lists.length > 0)
-    missing.push(`What an import has only in part: ${listOf(lists)}. Complete it, and remove assumed.`);
+    missing.push(`What an import has only in part: ${formatList(lists)}. Complete it, and remove assumed.`);
 }
 
 function quorumLines({ cluster, missing }: Script): readonly string[] {
@@ -199,12 +200,12 @@ function clusterParts(script: Script): readonly Part[] {
 
 /** What happens inside virtual machines, or before the cluster exists. */
 function noteOthers({ cluster, hosts, missing }: Script): void {
-  const namesOf = (all: readonly { readonly name: string }[]): string => listOf(all.map(({ name }) => name));
+  const namesOf = (all: readonly { readonly name: string }[]): string => formatList(all.map(({ name }) => name));
   const inside = [...cluster.guestClusters.all, ...cluster.nlbClusters.all];
   if (inside.length > 0) missing.push(`Clusters inside virtual machines: ${namesOf(inside)}.`);
   const switches = new Set(cluster.nodes.all.flatMap(({ values }) => values.virtual_switches ?? []));
   if (switches.size > 0)
-    missing.push(`Virtual switches: create them on the nodes with New-VMSwitch first: ${listOf([...switches])}.`);
+    missing.push(`Virtual switches: create them on the nodes with New-VMSwitch first: ${formatList([...switches])}.`);
   const machines = cluster.virtualMachines.all;
   if (machines.length === 0) return;
   if (!hasHyperVCmdlets(cluster.version)) {
