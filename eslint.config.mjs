@@ -2,7 +2,7 @@ import js from '@eslint/js';
 import prettier from 'eslint-config-prettier';
 import globals from 'globals';
 import tseslint from 'typescript-eslint';
-import { pureFiles, pureRules, roomsPlugin } from './scripts/lib/rooms-rule.mjs';
+import { pureFiles, pureRules, layersPlugin } from './scripts/lib/layers-rule.mjs';
 
 export default tseslint.config(
   { ignores: ['dist/', 'out/', '**/node_modules/', '.vscode-test/', 'coverage/'] },
@@ -24,10 +24,10 @@ export default tseslint.config(
         tsconfigRootDir: import.meta.dirname,
       },
     },
-    plugins: { rooms: roomsPlugin },
+    plugins: { layers: layersPlugin },
     rules: {
-      'rooms/imports': 'error',
-      'rooms/cycles': 'error',
+      'layers/imports': 'error',
+      'layers/cycles': 'error',
       '@typescript-eslint/consistent-type-imports': 'error',
       '@typescript-eslint/no-import-type-side-effects': 'error',
       '@typescript-eslint/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
@@ -45,6 +45,6 @@ export default tseslint.config(
     rules: { 'no-console': 'off' },
   },
   { files: ['test/browser/**/*.mjs'], languageOptions: { globals: { ...globals.mocha, ...globals.browser } } },
-  { files: ['test/workbench/browser.mjs'], languageOptions: { globals: globals.browser } },
+  { files: ['scripts/workbench/browser.mjs'], languageOptions: { globals: globals.browser } },
   prettier,
 );

@@ -15,7 +15,7 @@ export default defineConfig({
     execArgv: ['--no-turbo-inlining', '--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32'],
     setupFiles: ['test/support/seed.ts'],
     include: ['test/**/*.test.ts'],
-    // These run inside VS Code, drive it, or are it.
-    exclude: ['test/host/**', 'test/browser/**', 'test/workbench/**'],
+    // These run inside VS Code, or drive it.
+    exclude: ['test/host/**', 'test/browser/**'],
   },
 });

@@ -1,16 +1,14 @@
 import { join } from 'node:path';
 import {
   DidOpenTextDocumentNotification,
-  InitializeRequest,
   InitializedNotification,
+  InitializeRequest,
   PublishDiagnosticsNotification,
+  type ProtocolConnection,
 } from 'vscode-languageserver/node';
-import type { ProtocolConnection } from 'vscode-languageserver/node';
 import { methods } from '../src/protocol/server';
-import { figureOf } from './measure';
-import type { Figure } from './measure';
-import { startServer } from './server-process';
-import type { ServerProcess } from './server-process';
+import { figureOf, type Figure } from './measure';
+import { startServer, type ServerProcess } from './server-process';
 
 /** Server processes that are started, and how long after the first diagnostics a session begins, ms: at once, and when somebody has had a look. */
 const sizes = { processes: 3, waits_ms: [0, 1000] } as const;

@@ -4,8 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { mixedDesign } from './generate';
-import { figureOf } from './measure';
-import type { Figure } from './measure';
+import { figureOf, type Figure } from './measure';
 import type { Places } from './rivals/measure';
 
 /** The designs, as numbers of nodes and virtual machines. */

@@ -1,12 +1,9 @@
 import { checkDesign } from '../src/checks/check';
 import { createChecker } from '../src/checks/incremental/checker';
-import { createDocument } from '../src/language/document';
-import type { Document } from '../src/language/document';
-import { createDesignReader } from '../src/model/design';
-import type { Design } from '../src/model/design';
+import { createDocument, type Document } from '../src/language/document';
+import { createDesignReader, type Design } from '../src/model/design';
 import { generateDesign } from './generate';
-import { time } from './measure';
-import type { Figure } from './measure';
+import { time, type Figure } from './measure';
 
 /** Where keystrokes are measured: a digit is typed and taken back behind what these find. */
 const places = [

@@ -1,14 +1,11 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { SimulationSession } from '../src/debug/session';
-import { createDocument } from '../src/language/document';
-import type { Document } from '../src/language/document';
-import { readDesign } from '../src/model/design';
-import type { Design } from '../src/model/design';
-import { warmUp } from '../src/server/runs/warm';
+import { createDocument, type Document } from '../src/language/document';
+import { readDesign, type Design } from '../src/model/design';
+import { warmUp } from '../src/server/features/simulation/warm-up';
 import { measureColdStarts } from './cold-start';
 import { generateDesign } from './generate';
-import { figureOf, processorTime } from './measure';
-import type { Figure } from './measure';
+import { figureOf, processorTime, type Figure } from './measure';
 import type { Places } from './rivals/measure';
 
 /** Repetitions, and the node failures of the long run: with 8,000 virtual machines it has 100,000 events. */

@@ -4,15 +4,15 @@
  */
 
 import { createChecker } from '../src/checks/incremental/checker';
-import { inputOfActions } from '../src/cli/scenario';
+import { inputOfActions } from '../src/cli/commands/common';
 import type { ViewName } from '../src/diagram/diagram';
 import { drawDiagram } from '../src/diagram/draw';
 import type { DiagramSource } from '../src/diagram/views/input';
 import { createDocument } from '../src/language/document';
 import { createDesignReader } from '../src/model/design';
 import { historyOf } from '../src/run/history';
-import { sourceAtStart, sourceInRun } from '../src/server/diagram/source';
-import { inlineLayout } from '../src/server/layout/inline';
+import { sourceAtStart, sourceInRun } from '../src/presentation/diagram-source';
+import { inlineLayout } from '../src/diagram/layout/engine';
 import { simulate } from '../src/simulation/simulate';
 import { typist } from './core';
 import { generateDesign } from './generate';

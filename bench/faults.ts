@@ -2,14 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { createDocument } from '../src/language/document';
 import { readDesign } from '../src/model/design';
-import { inputOfScenario } from '../src/run/input';
-import type { RunInput } from '../src/run/input';
+import { inputOfScenario, type RunInput } from '../src/run/input';
 import type { Run } from '../src/run/trace';
 import { simulate } from '../src/simulation/simulate';
 import { generateDesign } from './generate';
 import { inputOf, longRun } from './losses';
-import { figureOf, processorTime, time } from './measure';
-import type { Figure } from './measure';
+import { figureOf, processorTime, time, type Figure } from './measure';
 import type { Places } from './rivals/measure';
 import { measurePacemaker } from './rivals/pacemaker';
 

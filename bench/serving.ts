@@ -2,22 +2,22 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import {
   CompletionRequest,
+  createProtocolConnection,
   DidChangeTextDocumentNotification,
   DidOpenTextDocumentNotification,
   HoverRequest,
-  InitializeRequest,
   InitializedNotification,
+  InitializeRequest,
   PublishDiagnosticsNotification,
   StreamMessageReader,
   StreamMessageWriter,
-  createProtocolConnection,
+  type Position,
+  type ProtocolConnection,
 } from 'vscode-languageserver/node';
-import type { Position, ProtocolConnection } from 'vscode-languageserver/node';
 import { isRecord } from '../src/protocol/parse';
 import { languageId } from '../src/protocol/server';
 import { generateDesign } from './generate';
-import { figureOf, time } from './measure';
-import type { Figure } from './measure';
+import { figureOf, time, type Figure } from './measure';
 import type { Places } from './rivals/measure';
 
 const uri = 'file:///bench.hacluster';

@@ -2,16 +2,15 @@
 
 import { drawDiagram } from '../src/diagram/draw';
 import type { Cluster } from '../src/model/cluster';
-import type { ToPanel } from '../src/protocol/panel';
-import type { RunView } from '../src/protocol/run';
+import { sourceInRun } from '../src/presentation/diagram-source';
+import type { ToPanel } from '../src/protocol/diagram-panel';
+import type { RunView } from '../src/protocol/timeline';
 import { historyOf } from '../src/run/history';
 import type { Run } from '../src/run/trace';
-import { sourceInRun } from '../src/server/diagram/source';
-import { inlineLayout } from '../src/server/layout/inline';
+import { inlineLayout } from '../src/diagram/layout/engine';
 import type { Page } from '../test/webview/harness/browser.mjs';
 import { openHarness } from './harness';
-import { figureOf } from './measure';
-import type { Figure } from './measure';
+import { figureOf, type Figure } from './measure';
 
 export const identity = { run: 'bench', session: 'bench' } as const;
 export const nowhere = { event: () => null, place: () => null };

@@ -4,7 +4,7 @@
 import { cpSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { serverNode } from '../test/workbench/node.mjs';
+import { serverNode } from './workbench/node.mjs';
 import { startInstalledWorkbench } from './lib/installed-workbench.mjs';
 import { openAddress } from './lib/open-address.mjs';
 import { buildProject, installProject, installWorkbench } from './lib/prepare.mjs';

@@ -5,7 +5,7 @@ import { createWriteStream, mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
-import { copyInto, scratchFolder } from '../test/workbench/files.mjs';
+import { copyInto, scratchFolder } from './workbench/files.mjs';
 import { installWorkbench } from './lib/prepare.mjs';
 import { examplesFolder, inProject, root } from './lib/project.mjs';
 import { runMain } from './lib/run.mjs';
@@ -59,7 +59,7 @@ async function runOnDesktop(workspace) {
 /** @param {string} workspace */
 async function runWithoutDesktop(workspace) {
   installWorkbench();
-  const { runInWorkbench } = await import('../test/workbench/host-suite.mjs');
+  const { runInWorkbench } = await import('./workbench/host-suite.mjs');
   const code = await runInWorkbench({
     extensionFolder: root,
     testsEntry: inProject('out/host/index.js'),

@@ -1,8 +1,7 @@
 import { element, type Tree } from '../../src/diagram/paint/tree';
-import { toXml } from '../../src/interchange/xml';
-import { isVirtualMachine } from '../../src/model/elements';
+import { toXml } from '../../src/interchange/junit';
 import type { Cluster } from '../../src/model/cluster';
-import type { Group, Resource } from '../../src/model/elements';
+import { isVirtualMachine, type Group, type Resource } from '../../src/model/elements';
 import { machineMb, nodeMb } from '../../src/model/memory';
 
 /** An element of a CIB: attributes by `@name`, children by their tag. */

@@ -1,5 +1,4 @@
-import { createDocument } from '../../src/language/document';
-import type { Document } from '../../src/language/document';
+import { createDocument, type Document } from '../../src/language/document';
 
 /** Our own parser in the shape of the parsers beside it (others/parsers/): a text to whatever the parser makes of it. */
 export function parse(text: string): Document {

@@ -7,8 +7,7 @@ import { readDesign } from '../../src/model/design';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
 import { ownDesign } from '../generate';
-import { figureOf, processorTime } from '../measure';
-import type { Figure } from '../measure';
+import { figureOf, processorTime, type Figure } from '../measure';
 import { cibOf } from './cib';
 import { processorTimeOf } from './processes';
 

@@ -1,8 +1,7 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { figureOf } from '../measure';
-import type { Figure } from '../measure';
+import { figureOf, type Figure } from '../measure';
 import type { Designs } from './content';
 
 /** A parser, what it reads, and the module that calls it: under others/parsers/, or our own bundle. */

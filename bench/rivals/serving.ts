@@ -6,13 +6,13 @@ import {
   DidChangeConfigurationNotification,
   DidChangeTextDocumentNotification,
   DidOpenTextDocumentNotification,
-  InitializeRequest,
   InitializedNotification,
+  InitializeRequest,
   PublishDiagnosticsNotification,
+  type Diagnostic,
+  type ProtocolConnection,
 } from 'vscode-languageserver/node';
-import type { Diagnostic, ProtocolConnection } from 'vscode-languageserver/node';
-import { figureOf } from '../measure';
-import type { Figure } from '../measure';
+import { figureOf, type Figure } from '../measure';
 import { startServer } from '../server-process';
 
 /** A language server over standard input and output, and the design it is given. */

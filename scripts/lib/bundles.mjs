@@ -31,7 +31,7 @@ export const bundles = [
     alias: { events: './src/server/browser/events.ts', url: './src/server/browser/url.ts' },
   },
   {
-    entryPoints: ['src/server/layout/worker.ts'],
+    entryPoints: ['src/server/jobs/layout-worker.ts'],
     outfile: 'dist/layout-worker.js',
     ...node,
     plugins: [elkBesideBundle],
@@ -60,7 +60,7 @@ export const bundles = [
   // Draws without a browser, so it contains a renderer and fonts.
   { entryPoints: ['src/cli/png.ts'], outfile: 'dist/png.js', ...node, loader: { '.wasm': 'binary', '.ttf': 'binary' } },
   { entryPoints: ['elkjs/lib/elk.bundled.js'], outfile: 'dist/elk.js', ...node, plugins: [elkInside] },
-  { entryPoints: ['webview/main.ts'], outfile: 'dist/webview/panel.js', ...browser, format: 'iife' },
+  { entryPoints: ['webview/diagram/main.ts'], outfile: 'dist/webview/panel.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/moves/main.ts'], outfile: 'dist/webview/moves.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/tolerance/main.ts'], outfile: 'dist/webview/tolerance.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/interchange/main.ts'], outfile: 'dist/webview/interchange.js', ...browser, format: 'iife' },

@@ -1,8 +1,8 @@
 // Starts a VS Code server with the packaged extension, as users install it.
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { scratchFolder } from '../../test/workbench/files.mjs';
-import { installExtension, startServer } from '../../test/workbench/server.mjs';
+import { scratchFolder } from '../workbench/files.mjs';
+import { installExtension, startServer } from '../workbench/server.mjs';
 import { inProject } from './project.mjs';
 import { writeVsix } from './vsix.mjs';
 

@@ -13,7 +13,7 @@ export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '
 export const inProject = (...parts) => path.join(root, ...parts);
 
 /** The VS Code host: a separate npm package, installed only by `npm start` and `npm test`. */
-export const workbenchFolder = inProject('test/workbench');
+export const workbenchFolder = inProject('scripts/workbench');
 
 /** The example designs. */
 export const examplesFolder = inProject('examples');

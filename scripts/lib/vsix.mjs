@@ -1,7 +1,7 @@
 // Packages the extension. `.vscodeignore` determines the content, "vsce" in package.json the options.
 import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { scratchFolder } from '../../test/workbench/files.mjs';
+import { scratchFolder } from '../workbench/files.mjs';
 import { PlainError } from './plain-error.mjs';
 import { inProject } from './project.mjs';
 import { packageProgram, runQuietly } from './run.mjs';

@@ -1,21 +1,15 @@
 /** Scenarios as tests: running one, the events behind its verdicts, and the declarations that it covers. */
-import type { Declaration } from '../language/declaration';
-import type { Place } from '../language/finding';
+import type { Declaration, Place } from '../language/declaration';
 import type { Block } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import type { Scenario } from '../model/elements';
-import { runToEnd } from '../model/slices';
-import { inputOfScenario, problemsOfInput } from '../run/input';
-import type { RunInput } from '../run/input';
+import { inputOfScenario, problemsOfInput, type RunInput } from '../run/input';
 import type { Verdict } from '../run/outcome';
-import { candidatesOf } from '../run/placements';
-import type { PlacementHistory } from '../run/placements';
-import { declaredSubjects, findSubject } from '../run/subjects';
-import type { DeclaredSubject } from '../run/subjects';
-import { causesOf } from '../run/trace';
-import type { Run, Subject, SubjectKind, TraceEvent } from '../run/trace';
-import { simulateInSlices } from '../simulation/simulate';
-import type { RunProgress } from '../simulation/simulate';
+import { candidatesOf, type PlacementHistory } from '../run/placements';
+import { declaredSubjects, findSubject, type DeclaredSubject } from '../run/subjects';
+import { causesOf, type Run, type Subject, type SubjectKind, type TraceEvent } from '../run/trace';
+import { simulateInSlices, type RunProgress } from '../simulation/simulate';
+import { runToEnd } from '../util/slices';
 
 /** The result of a scenario: its run, with the verdicts; or why it cannot be run, with the place of the problem. */
 export type ScenarioRun = { readonly run: Run } | { readonly refused: string; readonly place: Place };

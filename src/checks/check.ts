@@ -1,18 +1,22 @@
-import type { Finding } from '../language/finding';
+import type { Finding } from '../language/declaration';
 import type { Design } from '../model/design';
-import { ofEach } from '../model/each';
-import { runToEnd } from '../model/slices';
-import { checksFor } from './asked';
+import { ofEach } from '../util/arrays';
+import { runToEnd } from '../util/slices';
 import { blocksSimulation } from './codes';
-import { checkedInSlices, checkedOf, declarationsInSlice } from './incremental/checked';
-import { checkDeclaration, checkWhole, isPart, listFindings } from './incremental/findings';
-import type { FindingsOfRules } from './incremental/findings';
 import type { DeclarationRule } from './rule';
+import { checksFor } from './rule-index';
 import { rules } from './rules';
-import { suppressingAt } from './shown/cover';
-import type { Suppressing } from './shown/cover';
-import { shownFindings } from './shown/show';
-import { suppressionsIn } from './shown/suppression';
+import {
+  checkDeclaration,
+  checkedInSlices,
+  checkedOf,
+  checkWhole,
+  declarationsInSlice,
+  isPart,
+  listFindings,
+  type FindingsOfRules,
+} from './run-rules';
+import { shownFindings, suppressingAt, suppressionsIn, type Suppressing } from './suppressions';
 
 /** A check in slices of a few milliseconds. */
 export type Slices = Generator<undefined, readonly Finding[], undefined>;

@@ -1,5 +1,5 @@
-import type { Finding, Severity } from '../language/finding';
-import { nearest } from '../model/words';
+import type { Finding, Severity } from '../language/declaration';
+import { nearest } from '../util/text';
 import type { Found } from './rule';
 import { rules } from './rules';
 

@@ -1,5 +1,5 @@
 import type { Document } from '../language/document';
-import type { Edit, Finding, Fix } from '../language/finding';
+import type { Edit, Finding, Fix } from '../language/declaration';
 import { createDesignReader } from '../model/design';
 import { createChecker } from './incremental/checker';
 

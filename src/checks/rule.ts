@@ -1,4 +1,4 @@
-import type { Finding, Severity } from '../language/finding';
+import type { Finding, Severity } from '../language/declaration';
 import type { BoundDeclaration } from '../model/bind/declaration';
 import type { SchemaWord } from '../model/bind/written-words';
 import type { Design } from '../model/design';

@@ -1,6 +1,6 @@
 import type { FaultKind } from '../analysis/failures/fault-kinds';
 import type { ViewName } from '../diagram/diagram';
-import { escapedJson, visible } from './terminal';
+import { escapedJson, visible } from './output';
 
 /** A command with its options, as plain data. A file is a path, or `-` for standard input. */
 export interface CheckCall {

@@ -1,8 +1,7 @@
-import { Unusable, defect, describeCall, refusal } from './call';
-import type { Call, CommandOutcome, OnProgress } from './call';
-import { matchingFiles } from './files';
-import { withNotes } from './notes';
-import { visible } from './terminal';
+import { defect, describeCall, refusal, Unusable, type Call, type CommandOutcome, type OnProgress } from './call';
+import { withNotes } from './io/notes';
+import { matchingFiles } from './io/read';
+import { visible } from './output';
 
 /** Loads the command of a call and runs it. What is not needed is not loaded. */
 async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): Promise<CommandOutcome> {
@@ -22,7 +21,7 @@ async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): 
     case 'verify':
       return (await import('./commands/verify')).verify(call, stdin, onProgress);
     case 'cutsets':
-      return (await import('./commands/cut-sets')).cutSets(call, stdin, onProgress);
+      return (await import('./commands/availability')).cutSets(call, stdin, onProgress);
     case 'availability':
       return (await import('./commands/availability')).availability(call, stdin, onProgress);
     case 'capacity':

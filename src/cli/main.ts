@@ -4,12 +4,19 @@ import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { fileLimits } from '../protocol/files';
 import { parseArguments } from './arguments';
-import { defect, describeCall, calledFiles, readsStandardInput, refusal } from './call';
-import type { Call, CommandOutcome, OnProgress } from './call';
-import { visible } from './terminal';
-import { isOutcome, isReport } from './work';
-import type { CommandWork } from './work';
-import { writeFiles } from './write';
+import {
+  calledFiles,
+  defect,
+  describeCall,
+  readsStandardInput,
+  refusal,
+  type Call,
+  type CommandOutcome,
+  type OnProgress,
+} from './call';
+import { writeFiles } from './io/write';
+import { visible } from './output';
+import { isOutcome, isReport, type CommandWork } from './worker';
 
 /** The bundle that holds the commands. */
 const workerFile = path.join(__dirname, 'cli-worker.js');

@@ -1,6 +1,5 @@
 import { InvalidArgumentError } from 'commander';
-import { faultKinds, isFaultKind } from '../analysis/failures/fault-kinds';
-import type { FaultKind } from '../analysis/failures/fault-kinds';
+import { faultKinds, isFaultKind, type FaultKind } from '../analysis/failures/fault-kinds';
 import { bytesOf, knownUnit, millisecondsOf } from '../language/schema/units';
 import type { CapacityCall } from './call';
 

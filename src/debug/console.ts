@@ -1,10 +1,24 @@
+import {
+  BreakpointEvent,
+  Event,
+  OutputEvent,
+  ProgressEndEvent,
+  ProgressStartEvent,
+  ProgressUpdateEvent,
+  StoppedEvent,
+} from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import { formatTime } from '../model/duration';
-import type { Logged } from './breakpoints/breakpoints';
-import { outputEvent } from './events';
-import type { Playback } from './playback';
-import { closingLines, eventLines } from './report';
-import type { ConsoleLine } from './report';
+import { formatDuration, formatTime } from '../model/duration';
+import { clusterThread, textChangedEvent } from '../protocol/simulation';
+import type { TimedAction } from '../run/input';
+import type { Outage, Run, TraceEvent } from '../run/trace';
+import { assumptionsIn } from '../simulation/rules';
+import type { RunProgress } from '../simulation/simulate';
+import { capitalised, formatState } from '../util/text';
+import type { Bound, Logged } from './breakpoints/breakpoints';
+import { sourceOf } from './declarations';
+import type { Playback, SourceLocation } from './playback';
+import { breakpointFor } from './requests/convert';
 
 /** Writes the events of a run to the debug console. Stepping back and forth does not write an event twice. */
 export interface RunConsole {
@@ -57,5 +71,180 @@ export function createConsole(send: (event: DebugProtocol.Event) => void): RunCo
       written = new Set([...written].filter((id) => id <= step));
       isClosed = false;
     },
+  };
+}
+
+/** One line of the debug console. */
+export interface ConsoleLine {
+  readonly text: string;
+  /** VS Code shows `stdout` as plain text, `console` as a warning, and `stderr` as an error. */
+  readonly category: 'stdout' | 'console' | 'stderr' | 'important';
+  readonly event?: TraceEvent;
+}
+
+/** Maximum number of events to write at once. If there are more, only the first and the last ones are written. */
+const maxLines = 500;
+
+function eventLine(event: TraceEvent): ConsoleLine {
+  return { text: `${formatTime(event.time_ms)}  ${event.text}`, category: 'stdout', event };
+}
+
+/** Formats events for the debug console, with their time. */
+export function eventLines(events: readonly TraceEvent[]): readonly ConsoleLine[] {
+  if (events.length <= maxLines) return events.map(eventLine);
+  const half = maxLines / 2;
+  const left = events.length - maxLines;
+  return [
+    ...events.slice(0, half).map(eventLine),
+    { text: `… ${left} events are not listed here.`, category: 'stdout' },
+    ...events.slice(-half).map(eventLine),
+  ];
+}
+
+function outageLine({ subject, from_ms, to_ms, reason }: Outage): ConsoleLine {
+  const is = reason ? 'cut off from clients' : 'down';
+  const who = `${capitalised(formatState(subject.kind))} ${subject.name}`;
+  if (to_ms === null)
+    return { text: `${who} is ${is} from ${formatTime(from_ms)} until the end of the run.`, category: 'stderr' };
+  return { text: `${who} was ${is} for ${formatDuration(to_ms - from_ms)}.`, category: 'console' };
+}
+
+function outageLines(outages: readonly Outage[]): readonly ConsoleLine[] {
+  const more = outages.length - maxLines;
+  if (more <= 0) return outages.map(outageLine);
+  return [
+    ...outages.slice(0, maxLines).map(outageLine),
+    { text: `… ${more} more outages are not listed here.`, category: 'console' },
+  ];
+}
+
+/** Returns the summary at the end of a run: outages, expectations, and whether the run was stopped early. */
+export function closingLines(run: Run): readonly ConsoleLine[] {
+  const passed = run.verdicts.filter((verdict) => verdict.passed).length;
+  return [
+    { text: `End of the run at ${formatTime(run.end_ms)}.`, category: 'stdout' },
+    ...outageLines(run.outages),
+    ...run.verdicts.map(({ text, passed: held, detail }): ConsoleLine => ({
+      text: `${held ? 'passed' : 'failed'}: ${text} (${detail})`,
+      category: held ? 'stdout' : 'stderr',
+    })),
+    ...(run.verdicts.length > 0
+      ? [{ text: `${passed} of ${run.verdicts.length} expectations passed.`, category: 'stdout' } as const]
+      : []),
+    ...assumptionsIn(run.events).map(({ text, page }): ConsoleLine => ({
+      text: `Assumption: ${text} (manual: ${page})`,
+      category: 'stdout',
+    })),
+    ...run.waiting.map((text): ConsoleLine => ({ text: `Repeats indefinitely: ${text}`, category: 'console' })),
+    ...(run.bounded
+      ? [{ text: 'The run was stopped: it reached the maximum number of events.', category: 'stderr' } as const]
+      : []),
+  ];
+}
+
+/** Maximum number of consequences in the answer to an action. The debug console and the time line show all. */
+const maxConsequenceLines = 8;
+
+/**
+ * Returns all direct and indirect consequences of an event, in order. Takes time proportional to the number of later
+ * events.
+ */
+export function eventConsequences({ events }: Run, id: number): readonly TraceEvent[] {
+  const reached = new Set([id]);
+  const found: TraceEvent[] = [];
+  for (let index = id; index < events.length; index += 1) {
+    const event = events[index];
+    if (!event?.cause || !reached.has(event.cause)) continue;
+    reached.add(event.id);
+    found.push(event);
+  }
+  return found;
+}
+
+/** Returns the event of an injected action. If there are equal actions at the same time, the last one. */
+export function injectedEvent({ events }: Run, { time_ms, text }: TimedAction): TraceEvent | undefined {
+  return events.findLast((event) => event.kind === 'action' && event.time_ms === time_ms && event.text === text);
+}
+
+/**
+ * Returns the step of the first consequence of an action if it happens at the same time, or else the step of the
+ * action.
+ */
+export function firstConsequence({ events }: Run, action: TraceEvent): number {
+  const first = events.slice(action.id).find(({ cause }) => cause === action.id);
+  return first?.time_ms === action.time_ms ? first.id : action.id;
+}
+
+/** Describes the consequences of an action in a few lines. */
+export function describeConsequences(run: Run, action: TraceEvent): string {
+  const events = eventConsequences(run, action.id);
+  const last = events.at(-1);
+  const head = `${formatTime(action.time_ms)}  ${action.text}`;
+  if (!last) return `${head}\nNo effect.`;
+  const lines = events.slice(0, maxConsequenceLines).map(({ time_ms, text }) => `  ${formatTime(time_ms)}  ${text}`);
+  const more = events.length - lines.length;
+  const rest = more > 0 ? [`  … and ${more} more, until ${formatTime(last.time_ms)}`] : [];
+  return [head, ...lines, ...rest].join('\n');
+}
+
+/** Where and why a session has stopped, for the debug client. */
+export interface StopInfo {
+  readonly reason: DebugProtocol.StoppedEvent['body']['reason'];
+  readonly description: string;
+  /** Text of the current event. */
+  readonly text: string | undefined;
+  readonly breakpoints: readonly number[];
+}
+
+/** Reports that the session has stopped. */
+export function stoppedEvent({ reason, description, text, breakpoints }: StopInfo): DebugProtocol.StoppedEvent {
+  const event: DebugProtocol.StoppedEvent = new StoppedEvent(reason, clusterThread);
+  event.body = {
+    reason,
+    description,
+    threadId: clusterThread,
+    allThreadsStopped: true,
+    ...(text !== undefined && { text }),
+    ...(breakpoints.length > 0 && { hitBreakpointIds: [...breakpoints] }),
+  };
+  return event;
+}
+
+/** Writes a line to the debug console, with a link to the declaration of the event's subject. */
+export function outputEvent(
+  { text, category }: ConsoleLine,
+  at: SourceLocation | undefined,
+): DebugProtocol.OutputEvent {
+  const event: DebugProtocol.OutputEvent = new OutputEvent(`${text}\n`, category);
+  if (at) {
+    event.body.source = sourceOf(at.uri);
+    event.body.line = at.range.start.line + 1;
+  }
+  return event;
+}
+
+/** Reports that a breakpoint has changed. */
+export function breakpointEvent(bound: Bound): Event {
+  return new BreakpointEvent('changed', breakpointFor(bound));
+}
+
+/** Reports that the design has changed since the run started. */
+export function textChanged(uri: string): Event {
+  return new Event(textChangedEvent, { uri });
+}
+
+/** Reports the progress of a long simulation. */
+export function progressEvents(id: string): {
+  readonly start: Event;
+  readonly update: (progress: RunProgress) => Event;
+  readonly end: Event;
+} {
+  const start = new ProgressStartEvent(id, 'Simulating');
+  Object.assign(start.body, { cancellable: true });
+  return {
+    start,
+    update: ({ time_ms, events }) =>
+      new ProgressUpdateEvent(id, `${events} events, ${formatDuration(time_ms)} of the run`),
+    end: new ProgressEndEvent(id),
   };
 }

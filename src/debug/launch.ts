@@ -1,6 +1,5 @@
 import { isRecord } from '../protocol/parse';
-import { stopGranularities } from '../protocol/sessions';
-import type { LaunchSettings } from '../protocol/sessions';
+import { stopGranularities, type LaunchSettings } from '../protocol/simulation';
 
 /** An error that the user can fix. The message is shown unchanged. */
 export class UserProblem extends Error {

@@ -1,8 +1,13 @@
-import type { LaunchSettings } from '../protocol/sessions';
+import type { Declaration, Finding, Place } from '../language/declaration';
+import type { Document } from '../language/document';
+import type { Range } from '../language/span';
+import type { Cluster } from '../model/cluster';
+import type { LaunchSettings } from '../protocol/simulation';
+import { historyOf, type History } from '../run/history';
 import type { ClusterState } from '../run/state';
-import { causesOf } from '../run/trace';
-import type { TraceEvent } from '../run/trace';
-import type { Recording } from './recording';
+import { causesOf, type Run, type Subject, type TraceEvent } from '../run/trace';
+import { declarationIndexOf, headOf, type DeclarationIndex } from './declarations';
+import type { ObservedStep } from './expression/evaluate';
 
 /** A run and the current position in it. Independent of the debug protocol. */
 export interface Playback {
@@ -32,4 +37,126 @@ export function playbackAt(recording: Recording, settings: LaunchSettings, wante
     event,
     chain: event ? causesOf(events, event) : [],
   };
+}
+
+/** A finished run with its indexes. It never changes. */
+export interface Recording {
+  readonly design: SimulatedDesign;
+  readonly run: Run;
+  readonly declarations: DeclarationIndex;
+  readonly history: History;
+  /** Returns the place of an action in the scenario; undefined for an action that was typed. */
+  readonly actionPlace: (event: TraceEvent) => Place | undefined;
+  /**
+   * Returns the declaration of an event's subject, or the line of an action. Without an event, returns the line of the
+   * first action.
+   */
+  readonly locate: (event: TraceEvent | undefined) => SourceLocation | undefined;
+  /** Returns the data that expressions can access after `step` events. */
+  observe(step: number, subject?: Subject): ObservedStep;
+}
+
+/** Creates the indexes of a run. Takes time proportional to the number of events. */
+export function recordingOf(design: SimulatedDesign, run: Run): Recording {
+  const declarations = declarationIndexOf(design.cluster);
+  const history = historyOf(run);
+  const places = actionPlaces(run);
+  const placeOf = (event: TraceEvent | undefined): Place | undefined => {
+    if (!event) return run.input.actions[0]?.place;
+    const written = places.get(event);
+    if (written) return written;
+    const found = declarations.find(event.subject);
+    return found && headOf(found);
+  };
+  let last = { step: 0, state: history.at(0) };
+  return {
+    design,
+    run,
+    declarations,
+    history,
+    actionPlace: (event) => places.get(event),
+    locate: (event) => {
+      const place = placeOf(event);
+      return place && design.locate(place);
+    },
+    observe: (step, subject) => {
+      // Reuse the state object of a step, because computed values are cached by it.
+      if (last.step !== step) last = { step, state: history.at(step) };
+      const time_ms = run.events[step - 1]?.time_ms ?? 0;
+      return { cluster: design.cluster, declarations, state: last.state, time_ms, subject };
+    },
+  };
+}
+
+/** A file and a range in it. */
+export interface SourceLocation {
+  readonly uri: string;
+  readonly range: Range;
+}
+
+/** A design as it was when the run started. */
+export interface SimulatedDesign {
+  readonly uri: string;
+  /** Version of its document. */
+  readonly version: number;
+  readonly cluster: Cluster;
+  /** Its files and findings. Needed to simulate suggested changes. */
+  readonly documents: readonly Document[];
+  readonly findings: readonly Finding[];
+  /** Messages about errors that prevent a simulation. */
+  readonly unclear: readonly string[];
+  /** Returns the current position of a place; undefined if it was edited since the run started. */
+  locate(place: Place): SourceLocation | undefined;
+  /**
+   * Returns the declaration at the end of a line, and the offset in it. `source` is a URI or a path; lines count from
+   * 0.
+   */
+  spotAt(source: string, line: number): { readonly declaration: Declaration; readonly offset: number } | undefined;
+}
+
+/** The step at which a session has stopped, with everything needed to display it. */
+export interface Presentation {
+  readonly design: SimulatedDesign;
+  readonly run: Run;
+  /** The state changes of the run by step. */
+  readonly history: History;
+  readonly scenario: string;
+  /** The number of events that have happened, and the total number. */
+  readonly step: number;
+  readonly steps: number;
+  /** The current event; undefined before the first one. */
+  readonly event: TraceEvent | undefined;
+  readonly state: ClusterState;
+  /** Returns the declaration of an event's subject, or the line of an action. */
+  locate(event: TraceEvent): SourceLocation | undefined;
+}
+
+/** What a session needs from its environment. */
+export interface SessionHost {
+  /** Returns the current version of the design at a URI or path; undefined if it is not open. */
+  open(program: string): SimulatedDesign | undefined;
+  /** Returns the run and position of another session; undefined if there is no such session. */
+  playbackOf(session: string): Playback | undefined;
+  /** Returns the run of a saved trace, to be shown with a design; undefined if the trace was not opened. */
+  savedRun?(trace: string, design: SimulatedDesign): Run | undefined;
+  /** Runs a function later, after other pending requests. */
+  soon(work: () => void): void;
+  /** Called when the session has moved to another step, or has ended (undefined). */
+  present(presentation: Presentation | undefined): void;
+  /** Reports an internal error. */
+  report(what: string, error: unknown): void;
+}
+
+/** Returns the place of each action in the scenario, by its event. Actions that were typed have no place. */
+export function actionPlaces({ input, events }: Run): ReadonlyMap<TraceEvent, Place> {
+  const places = new Map<TraceEvent, Place>();
+  const left = new Set(input.actions);
+  for (const event of events) {
+    if (event.kind !== 'action') continue;
+    const action = [...left].find(({ time_ms, text }) => time_ms === event.time_ms && text === event.text);
+    if (!action) continue;
+    left.delete(action);
+    if (action.place) places.set(event, action.place);
+  }
+  return places;
 }

@@ -1,27 +1,23 @@
-import { InitializedEvent } from '@vscode/debugadapter';
-import type { Event } from '@vscode/debugadapter';
+import { InitializedEvent, type Event } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
+import { formatDuration } from '../model/duration';
 import { phaseStop } from '../presentation/timeline/phases';
-import { sharedSteps } from './alike';
-import { createBreakpoints } from './breakpoints/breakpoints';
-import type { Breakpoints, Hit } from './breakpoints/breakpoints';
-import { createConsole } from './console';
-import { firstConsequence, injectedEvent, describeConsequences } from './consequences';
-import { breakpointEvent, stoppedEvent, textChanged } from './events';
-import type { StopInfo } from './events';
-import type { SessionHost } from './host';
-import { UserProblem, parseLaunch } from './launch';
-import { playbackAt } from './playback';
-import type { Playback } from './playback';
-import { recordingOf } from './recording';
-import { launchedBy } from './recordings';
-import type { Launched } from './recordings';
-import { runWith } from './runs';
-import { createRunMaker } from './run-maker';
-import type { RunCallback } from './run-maker';
-import { stopInfoAt } from './standstill';
-import { isBackwards, stepsBeforeActions, stepTarget } from './stepping';
-import type { Movement } from './stepping';
+import { sharedSteps } from '../run/history';
+import { createBreakpoints, type Breakpoints, type Hit, type Wanted } from './breakpoints/breakpoints';
+import {
+  breakpointEvent,
+  createConsole,
+  describeConsequences,
+  firstConsequence,
+  injectedEvent,
+  stoppedEvent,
+  textChanged,
+  type StopInfo,
+} from './console';
+import { parseLaunch, UserProblem } from './launch';
+import { playbackAt, recordingOf, type Playback, type SessionHost } from './playback';
+import { createRunMaker, launchedBy, runWith, type Launched, type RunCallback } from './runs';
+import { isBackwards, stepsBeforeActions, stepTarget, type Movement } from './stepping';
 
 /** Plays a run for one debug session. Debugger buttons, console and panel all control the run through it. */
 export interface Player {
@@ -206,4 +202,31 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     if (direction > 0) console.writeFrom(next, step, breakpoints.logged(step, next.step));
     stand(next, stopInfoAt(next, reached));
   }
+}
+
+const names: Readonly<Record<Wanted['kind'], readonly [reason: StopInfo['reason'], description: string]>> = {
+  line: ['breakpoint', 'Paused on breakpoint'],
+  function: ['function breakpoint', 'Paused on function breakpoint'],
+  data: ['data breakpoint', 'Paused on a changed value'],
+  filter: ['exception', 'Paused'],
+};
+
+function atEnd({ step, steps, recording }: Playback): string | undefined {
+  const { input, end_ms } = recording.run;
+  if (step < steps) return undefined;
+  return input.until_ms === undefined ? 'End of the run' : `Paused at the end of the run, ${formatDuration(end_ms)}`;
+}
+
+/** Describes why a session has stopped: at a breakpoint, at the end of the run, or after a step. */
+export function stopInfoAt(playback: Playback, hit: Hit | undefined): StopInfo {
+  const { event, step } = playback;
+  const first = hit?.bounds[0];
+  const text = event?.text;
+  if (hit && first) {
+    const [reason, description] = names[first.kind];
+    const breakpoints = hit.bounds.map(({ id }) => id);
+    return { reason, description, text: first.describe(step) ?? text, breakpoints };
+  }
+  if (step === 0) return { reason: 'entry', description: 'Before the first event', text, breakpoints: [] };
+  return { reason: 'step', description: atEnd(playback) ?? 'Paused', text, breakpoints: [] };
 }

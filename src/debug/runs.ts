@@ -1,17 +1,18 @@
+import type { DebugProtocol } from '@vscode/debugprotocol';
 import { parseAction } from '../language/parser/parse';
 import type { AtStatement, NumberValue } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { durationOf, formatDuration } from '../model/duration';
 import type { Scenario } from '../model/elements';
-import { formatList } from '../model/words';
-import type { LaunchSettings } from '../protocol/sessions';
-import { inputOfScenario, problemsOfInput } from '../run/input';
-import type { RunInput, TimedAction } from '../run/input';
+import type { LaunchSettings } from '../protocol/simulation';
+import { historyInSlices } from '../run/history';
+import { inputOfScenario, problemsOfInput, type RunInput, type TimedAction } from '../run/input';
 import type { Run } from '../run/trace';
-import { simulateInSlices } from '../simulation/simulate';
-import type { RunProgress } from '../simulation/simulate';
-import type { SimulatedDesign } from './host';
+import { simulateInSlices, type RunProgress } from '../simulation/simulate';
+import { formatList } from '../util/text';
+import { progressEvents } from './console';
 import { DesignProblem, UserProblem } from './launch';
+import { recordingOf, type Recording, type SessionHost, type SimulatedDesign } from './playback';
 
 /** A run that is being computed: yields its progress and returns the run. */
 export type RunSlices = Generator<RunProgress, Run>;
@@ -135,4 +136,176 @@ export function runWith(cluster: Cluster, { input }: Run, written: string, now_m
   const isNamed = cluster.scenarios.get(input.scenario.toLowerCase()) !== undefined;
   const scenario = isNamed ? input.scenario : `${input.scenario}, ${action.text}`;
   return { action, slices: simulateInSlices(cluster, { ...input, scenario, actions: [...input.actions, action] }) };
+}
+
+/** Receives a function that returns the run, or throws if the run failed or was canceled. Must not throw itself. */
+export type RunConsumer = (run: () => Run) => void;
+
+/** Computes a run in slices, so that it can be canceled. */
+export interface RunWork {
+  /**
+   * Starts to compute a run and cancels the previous one. `late` receives the progress after each round except the
+   * last.
+   */
+  begin(slices: RunSlices, done: RunConsumer, late: (progress: RunProgress) => void): void;
+  /** Cancels the current work. Its receiver gets `reason` as the error. */
+  giveUp(reason: Error): void;
+}
+
+/** Number of slices to compute before other requests can run. */
+const slicesInTurn = 4;
+
+type Turn = { readonly run: () => Run } | { readonly progress: RunProgress };
+
+function takeTurn(slices: RunSlices): Turn {
+  try {
+    for (let count = 1; ; count += 1) {
+      const slice = slices.next();
+      if (slice.done) return { run: () => slice.value };
+      if (count === slicesInTurn) return { progress: slice.value };
+    }
+  } catch (error) {
+    return {
+      run: () => {
+        throw error;
+      },
+    };
+  }
+}
+
+/** Creates the work queue. `soon` runs a function after other pending requests. */
+export function createWork(soon: (work: () => void) => void): RunWork {
+  let current: RunConsumer | undefined;
+  const cancel = (reason: Error): void => {
+    const callback = current;
+    current = undefined;
+    callback?.(() => {
+      throw reason;
+    });
+  };
+  return {
+    begin: (slices, done, late) => {
+      cancel(new Error('Another run was started.'));
+      current = done;
+      const turn = (): void => {
+        if (current !== done) return;
+        const taken = takeTurn(slices);
+        if ('run' in taken) {
+          current = undefined;
+          done(taken.run);
+        } else {
+          late(taken.progress);
+          soon(turn);
+        }
+      };
+      turn();
+    },
+    giveUp: cancel,
+  };
+}
+
+/** The run to play, and its settings. */
+export interface Launched {
+  readonly recording: Recording;
+  readonly settings: LaunchSettings;
+}
+
+function ofTrace(host: SessionHost, design: SimulatedDesign, trace: string): Recording {
+  const saved = host.savedRun?.(trace, design);
+  if (!saved) throw new UserProblem('The saved trace is not open. Open it with “HA Cluster: Open Trace…”.');
+  return recordingOf(design, saved);
+}
+
+/** Returns the run and position of another session, to continue from there independently. */
+function ofBranch(host: SessionHost, settings: LaunchSettings, session: string): Launched {
+  const other = host.playbackOf(session);
+  if (!other) throw new UserProblem('The simulation to branch from has ended. Start a new simulation.');
+  const { scenario, faults, until, trace } = other.settings;
+  const startAt = settings.startAt ?? other.step;
+  return {
+    recording: other.recording,
+    settings: { ...settings, scenario, faults, until, trace, startAt, branchOf: undefined },
+  };
+}
+
+/**
+ * Provides the run that the launch settings specify: a new run, a saved one, or that of another session. Throws a
+ * UserProblem if this is not possible.
+ */
+export function launchedBy(
+  host: SessionHost,
+  make: RunMaker['make'],
+  settings: LaunchSettings,
+  done: RunCallback<Launched>,
+): void {
+  if (settings.branchOf !== undefined) {
+    const launched = ofBranch(host, settings, settings.branchOf);
+    done(() => launched);
+    return;
+  }
+  const design = host.open(settings.program);
+  if (!design) throw new UserProblem('The design is not open. Open it in an editor and start again.');
+  if (settings.trace !== undefined) {
+    const recording = ofTrace(host, design, settings.trace);
+    done(() => ({ recording, settings }));
+    return;
+  }
+  make(runOf(design, settings), done, (run) => ({ recording: recordingOf(design, run), settings }));
+}
+
+/** Receives a function that returns the result, or throws if an error occurred. */
+export type RunCallback<T> = (answer: () => T) => void;
+
+/** Computes the runs of a session, one at a time. */
+export interface RunMaker {
+  /** Computes a run, converts it with `use` and passes the result to `done`. */
+  readonly make: <T>(slices: RunSlices, done: RunCallback<T>, use: (run: Run) => T) => void;
+  /** Cancels the current computation. */
+  readonly giveUp: () => void;
+}
+
+/** Also creates the index of the run, which can take a second for a long one. */
+function* indexed(slices: RunSlices): RunSlices {
+  const run = yield* slices;
+  const { end_ms, events } = run;
+  for (const history = historyInSlices(run); history.next().done !== true;)
+    yield { time_ms: end_ms, events: events.length };
+  return run;
+}
+
+/**
+ * Creates the object that computes runs. Progress is only reported if the client supports it and the run takes more
+ * than one round.
+ */
+export function createRunMaker(
+  host: SessionHost,
+  send: (event: DebugProtocol.Event) => void,
+  showsProgress: () => boolean,
+): RunMaker {
+  const work = createWork((turn) => {
+    host.soon(turn);
+  });
+  let count = 0;
+  return {
+    make: (slices, done, use) => {
+      count += 1;
+      const progress = progressEvents(`run ${count}`);
+      let isShown = false;
+      work.begin(
+        indexed(slices),
+        (run) => {
+          if (isShown) send(progress.end);
+          done(() => use(run()));
+        },
+        (far) => {
+          if (!showsProgress()) return;
+          send(isShown ? progress.update(far) : progress.start);
+          isShown = true;
+        },
+      );
+    },
+    giveUp: () => {
+      work.giveUp(new UserProblem('The simulation was canceled.'));
+    },
+  };
 }

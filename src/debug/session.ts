@@ -1,13 +1,11 @@
 import { DebugSession, Event, Handles, Response, TerminatedEvent } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import { countingOf, forClient, fromClient } from './counting';
-import type { SessionHost } from './host';
 import { DesignProblem, UserProblem } from './launch';
+import type { Playback, SessionHost } from './playback';
 import { createPlayer } from './player';
-import type { Playback } from './playback';
-import type { DebugAnswer } from './requests/answer';
+import { countingOf, forClient, fromClient, type Offered } from './requests/convert';
+import type { DebugAnswer } from './requests/handler';
 import { createAnswers } from './requests/requests';
-import type { Offered } from './wire';
 
 const defect = 'The simulation stopped because of an internal error. For details, run “HA Cluster: Show Log”.';
 

@@ -1,10 +1,10 @@
+import type { Cluster } from '../model/cluster';
+import { findGroup } from '../model/guest-clusters';
 import { phaseStop } from '../presentation/timeline/phases';
-import type { StopAt } from '../protocol/sessions';
-import { causesOf } from '../run/trace';
-import type { StateValue, TraceEvent } from '../run/trace';
-import { groupAt } from './at-hand';
+import type { StopAt } from '../protocol/simulation';
 import { countUpTo } from '../run/history';
-import type { Recording } from './recording';
+import { causesOf, type StateValue, type Subject, type TraceEvent } from '../run/trace';
+import type { Recording } from './playback';
 
 /** The requests that move through a run: those of the debugger, and the panel's Next and Back. */
 export const movements = [
@@ -112,4 +112,28 @@ export function stepTarget(recording: Recording, from: number, movement: Movemen
       if (stopAt === 'phase') return phaseStop(run, from, direction);
       return nearest(recording, from, direction, granularities[stopAt](recording));
   }
+}
+
+/**
+ * Returns the group that contains a resource, virtual machine, disk or workload. For a group, returns the group itself.
+ */
+export function groupAt(cluster: Cluster, { kind, name }: Subject): Subject | undefined {
+  const key = name.toLowerCase();
+  const groupKey = (): string | undefined => {
+    switch (kind) {
+      case 'group':
+        return key;
+      case 'resource':
+      case 'virtual_machine':
+        return cluster.resources.get(key)?.group;
+      case 'disk':
+        return cluster.diskResources.get(key)?.group;
+      case 'workload':
+        return cluster.virtualMachines.get(cluster.workloads.get(key)?.machine)?.group;
+      default:
+        return undefined;
+    }
+  };
+  const group = findGroup(cluster, groupKey());
+  return group && { kind: 'group', name: group.name };
 }

@@ -1,16 +1,14 @@
 /** Connects the text with the diagrams: where an element is declared, and which shape shows it in a view. */
 
-import type { Declaration } from '../language/declaration';
-import type { Finding, Place } from '../language/finding';
+import type { Declaration, Finding, Place } from '../language/declaration';
 import { touches } from '../language/span';
 import type { Cluster } from '../model/cluster';
-import { isConfiguration, isDiskResource, isVirtualMachine } from '../model/elements';
-import type { Group, VirtualMachine } from '../model/elements';
+import { isConfiguration, isDiskResource, isVirtualMachine, type Group, type VirtualMachine } from '../model/elements';
 import { allGroups } from '../model/guest-clusters';
 import { quorumSetup } from '../model/quorum';
 import type { FindingCount, ViewName } from './diagram';
 import { filesOf } from './files';
-import { groupBy } from './filter/group-by';
+import { groupBy } from './filter/merge';
 import { ids, machineId, resourceId, roleId, serviceId, servicesOf, soleMachineOf, volumeId } from './ids';
 
 interface Declared {

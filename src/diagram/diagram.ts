@@ -1,6 +1,6 @@
 /** What a diagram is asked for, and the finished diagram. The panel, the command line and the report all use these. */
 
-import type { Severity } from '../language/finding';
+import type { Severity } from '../language/declaration';
 import type { Tree } from './paint/tree';
 
 export type ViewName = 'overview' | 'dependencies' | 'storage';

@@ -1,12 +1,12 @@
 /** The files of virtual machines, and where they are stored. */
 
-import type { Place } from '../language/finding';
+import type { Place } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
 import type { VirtualMachine } from '../model/elements';
 import { resolveInGroup, type Resolution } from '../model/paths';
 import { shareOfPath } from '../model/shares';
 import type { PathValue } from '../model/values';
-import { groupBy } from './filter/group-by';
+import { groupBy } from './filter/merge';
 
 /** A file of a virtual machine. `parent` is the path of the parent of a differencing disk. */
 export interface MachineFile {

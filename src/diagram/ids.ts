@@ -1,8 +1,18 @@
 /** The ids by which diagrams, the panel and the editor refer to elements: kind and name, as declared. */
 
 import type { Cluster } from '../model/cluster';
-import { isConfiguration, isDiskResource, isVirtualMachine } from '../model/elements';
-import type { Disk, Group, GuestCluster, NlbCluster, Resource, VirtualMachine, Volume } from '../model/elements';
+import {
+  isConfiguration,
+  isDiskResource,
+  isVirtualMachine,
+  type Disk,
+  type Group,
+  type GuestCluster,
+  type NlbCluster,
+  type Resource,
+  type VirtualMachine,
+  type Volume,
+} from '../model/elements';
 
 export const ids = {
   cluster: (name: string) => `cluster:${name}`,

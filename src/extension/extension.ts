@@ -1,25 +1,24 @@
 import * as vscode from 'vscode';
-import { registerBranch } from './features/branch/branch';
-import { registerCollector } from './features/collector/collector';
-import { registerDesigns } from './features/design/design';
-import { registerRulePages } from './features/design/rule-pages';
+import { registerBranch } from './features/branch';
+import { registerCollector } from './features/collector';
 import { registerDiagram } from './features/diagram/diagram';
-import { registerHighAvailability } from './features/highAvailability/high-availability';
+import { registerHighAvailability } from './features/high-availability';
+import { registerInlineState } from './features/inline-state';
 import { registerInterchange } from './features/interchange/interchange';
-import { registerInlineState } from './features/inlineState/inline-state';
-import { registerMoves } from './features/moves/moves';
+import { registerRulePages } from './features/manual';
+import { registerMoves } from './features/moves';
+import { registerDesigns } from './features/new-design';
 import { registerCapacity, registerMaintenance } from './features/plans/plans';
-import { registerReports } from './features/report/report';
+import { registerReports } from './features/report';
 import { registerSimulation } from './features/simulation/simulation';
 import { registerTesting } from './features/testing/testing';
-import { registerTolerance } from './features/tolerance/tolerance';
-import { registerTraces } from './features/trace/trace';
-import { guard } from './infrastructure/boundary';
-import { createDesigns, isDesign } from './infrastructure/designs';
-import { rulePagesOf } from './infrastructure/rule-pages';
-import type { CreateClient } from './infrastructure/server';
-import { createDesignServer } from './infrastructure/server';
-import type { Feature } from './infrastructure/services';
+import { registerTolerance } from './features/tolerance';
+import { registerTraces } from './features/trace';
+import { createDesignServer, type CreateClient } from './shared/client';
+import { createDesigns, isDesign } from './shared/designs';
+import { guard } from './shared/errors';
+import { rulePagesOf } from './shared/manual';
+import type { Feature } from './shared/services';
 
 const features: readonly Feature[] = [
   registerDesigns,

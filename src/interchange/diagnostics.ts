@@ -1,5 +1,5 @@
 import type { Document } from '../language/document';
-import type { Finding, Place, Severity } from '../language/finding';
+import type { Finding, Place, Severity } from '../language/declaration';
 import type { Range } from '../language/span';
 
 /** A place in a file, as reports write it: lines and characters from 0, characters in UTF-16 units. */

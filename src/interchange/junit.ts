@@ -1,8 +1,7 @@
-import { element, type Attributes, type Tree } from '../diagram/paint/tree';
+import { element, notInXml, type Attributes, type Tree } from '../diagram/paint/tree';
 import { formatDuration } from '../model/duration';
+import type { Diagnostic, Location } from './diagnostics';
 import type { ScenarioResult } from './run-json';
-import type { FileResult, RefusedScenario, TestReport } from './test-report';
-import { toXml } from './xml';
 
 /** Milliseconds in the second that JUnit counts in. */
 const second = 1000;
@@ -112,4 +111,67 @@ export function toJunit(report: TestReport, times: TestTimes = new Map()): strin
       }),
     ),
   );
+}
+
+/** A scenario that could not be run, and the first reason: it names what is not there, or asks for what is not simulated. */
+export interface RefusedScenario extends Location {
+  readonly name: string;
+  readonly message: string;
+}
+
+/** What the scenarios of one file came to; `errors` where it could not be simulated, `refused` those that could not. */
+export interface FileResult {
+  readonly file: string;
+  readonly scenarios: readonly ScenarioResult[];
+  readonly errors?: readonly Diagnostic[];
+  readonly refused?: readonly RefusedScenario[];
+}
+
+/** What `test --format json` prints. `passed` and `failed` count scenarios. */
+export interface TestReport {
+  readonly version: 1;
+  readonly files: readonly FileResult[];
+  readonly passed: number;
+  readonly failed: number;
+}
+
+/** The report of several files. */
+export function testReport(files: readonly FileResult[]): TestReport {
+  const scenarios = files.flatMap((file) => file.scenarios);
+  const passed = scenarios.filter((scenario) => scenario.passed).length;
+  return { version: 1, files, passed, failed: scenarios.length - passed };
+}
+
+/**
+ * Characters that are written as references. A reader turns white space in an attribute into blanks, and a carriage
+ * return into a line feed, unless it is a reference (XML 1.0, 2.11 and 3.3.3).
+ */
+const special = { text: /[&<>\r]/g, attribute: /[&<>"\t\n\r]/g };
+
+const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+
+/** Text that is safe at the place named. Characters that XML forbids become U+FFFD. */
+function escape(text: string, place: keyof typeof special): string {
+  return text
+    .replace(notInXml, '\uFFFD')
+    .replace(special[place], (character) => entities[character] ?? `&#${character.charCodeAt(0)};`);
+}
+
+/** An element; each element inside it has its own line. */
+function write({ tag, attributes, children }: Tree, indent: string): string {
+  const written = Object.entries(attributes).flatMap(([name, value]) => {
+    return value === undefined ? [] : ` ${name}="${escape(String(value), 'attribute')}"`;
+  });
+  const start = `<${tag}${written.join('')}`;
+  if (children.length === 0) return `${start}/>`;
+  const inside = children.map((child) => {
+    return typeof child === 'string' ? escape(child, 'text') : `\n${indent}  ${write(child, `${indent}  `)}`;
+  });
+  const end = children.every((child) => typeof child === 'string') ? '' : `\n${indent}`;
+  return `${start}>${inside.join('')}${end}</${tag}>`;
+}
+
+/** The text of an XML file, laid out for people. */
+export function toXml(root: Tree): string {
+  return `<?xml version="1.0" encoding="UTF-8"?>\n${write(root, '')}\n`;
 }

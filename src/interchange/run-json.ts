@@ -1,13 +1,12 @@
-import type { Place } from '../language/finding';
+import type { Place } from '../language/declaration';
 import type { Range } from '../language/span';
 import type { Cluster } from '../model/cluster';
 import type { GuestCluster } from '../model/elements';
 import { membersOf } from '../model/guest-clusters';
 import type { Verdict } from '../run/outcome';
 import { detailsOf } from '../run/placements';
-import { endState } from '../run/state';
-import type { ClusterState } from '../run/state';
-import type { Outage, StateProperty, StateValue, Subject, SubjectKind, TraceEvent, Run } from '../run/trace';
+import { endState, type ClusterState } from '../run/state';
+import type { Outage, Run, StateProperty, StateValue, Subject, SubjectKind, TraceEvent } from '../run/trace';
 
 /** Properties of a subject that have a value, by name. */
 type Words = Readonly<Record<string, StateValue>>;

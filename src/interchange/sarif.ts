@@ -1,4 +1,4 @@
-import type { Severity } from '../language/finding';
+import type { Severity } from '../language/declaration';
 import type { Range } from '../language/span';
 import type { CheckReport, Diagnostic } from './diagnostics';
 

@@ -1,10 +1,9 @@
 import { describeDefault, describeRange, describeSince, describeType } from '../language/reference/describe';
 import { actionForms, expectedStates, subjectKinds } from '../language/schema/actions';
-import { blockSchema, blocks, mayContain } from '../language/schema/schema';
+import { blocks, blockSchema, mayContain } from '../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../language/schema/types';
 import { durationUnits, sizeUnits, speedUnits } from '../language/schema/units';
-import { defaultVersion, versions } from '../language/schema/version';
-import type { Version } from '../language/schema/version';
+import { defaultVersion, versions, type Version } from '../language/schema/version';
 
 /** A value that holds from a release on, until the next entry. */
 export interface DefaultFrom {

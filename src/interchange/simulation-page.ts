@@ -1,12 +1,10 @@
 import { describeDefault } from '../language/reference/describe';
 import { blockSchema } from '../language/schema/schema';
-import { sources } from '../language/sources';
-import type { Source } from '../language/sources';
+import { sources, type Source } from '../language/sources';
 import { formatDuration } from '../model/duration';
 import { machineOverheadMb } from '../model/memory';
 import { profileFor } from '../model/profile';
-import { balancing, quarantineShare, rules, sections, timings } from '../simulation/rules';
-import type { Section } from '../simulation/rules';
+import { balancing, quarantineShare, rules, sections, timings, type Section } from '../simulation/rules';
 
 /** A time or figure in the manual. Without `source` it is an estimate: Microsoft publishes no figure. */
 interface Figure {

@@ -1,12 +1,9 @@
-import type { Declaration } from './declaration';
+import { indexInList, spliced } from '../util/arrays';
+import type { Declaration, Place } from './declaration';
 import { binaryDeclaration, isBinary, withEncodingProblem } from './file-problems';
-import type { Place } from './finding';
 import { parseDeclaration } from './parser/parse';
-import { indexInList, spliced } from './row';
-import type { Position, Range } from './span';
-import { splitDeclarations } from './split';
-import { startsAfter, startsOf } from './starts';
-import type { Starts } from './starts';
+import { topKeywords } from './schema/schema';
+import { endOfLine, startOfLine, type Position, type Range } from './span';
 
 /** A position in a document: a declaration and the offset in it. Changes to earlier declarations do not affect it. */
 export interface Spot {
@@ -219,4 +216,102 @@ function coveredAfter(
   const inside = gone.length > come ? gone : covered;
   const length = inside.reduce((sum, { text }) => sum + text.length, 0);
   return removed >= length || inside.some((one) => now.has(one)) ? [] : inside;
+}
+
+/** The start of each declaration in UTF-16 code units and in lines, and the end of the text. */
+export interface Starts {
+  readonly offsets: Int32Array;
+  readonly lines: Int32Array;
+  readonly length: number;
+  /** Number of line breaks in the text. */
+  readonly lastLine: number;
+}
+
+const none: Starts = { offsets: new Int32Array(0), lines: new Int32Array(0), length: 0, lastLine: 0 };
+
+/** Computes the starts of all declarations. */
+export function startsOf(declarations: readonly Declaration[]): Starts {
+  return startsAfter(none, { declarations, start: 0, dropped: 0, added: declarations.length });
+}
+
+/** A list of declarations in which `added` ones, beginning at `start`, have replaced `dropped` others. */
+export interface Replaced {
+  readonly declarations: readonly Declaration[];
+  readonly start: number;
+  readonly dropped: number;
+  readonly added: number;
+}
+
+/** Measures only the new declarations and shifts the starts after them. */
+export function startsAfter(before: Starts, { declarations, start, dropped, added }: Replaced): Starts {
+  const offsets = new Int32Array(declarations.length);
+  const lines = new Int32Array(declarations.length);
+  offsets.set(before.offsets.subarray(0, start));
+  lines.set(before.lines.subarray(0, start));
+  let offset = before.offsets[start] ?? before.length;
+  let line = before.lines[start] ?? before.lastLine;
+  for (let index = start; index < start + added; index += 1) {
+    offsets[index] = offset;
+    lines[index] = line;
+    offset += declarations[index]?.text.length ?? 0;
+    line += (declarations[index]?.lineStarts.length ?? 1) - 1;
+  }
+  const behind = start + dropped;
+  const further = offset - (before.offsets[behind] ?? before.length);
+  const lower = line - (before.lines[behind] ?? before.lastLine);
+  for (let index = start + added, old = behind; index < declarations.length; index += 1, old += 1) {
+    offsets[index] = (before.offsets[old] ?? 0) + further;
+    lines[index] = (before.lines[old] ?? 0) + lower;
+  }
+  return { offsets, lines, length: before.length + further, lastLine: before.lastLine + lower };
+}
+
+/** The positions at which the declarations of a text begin. */
+export interface Split {
+  /** Offsets. The first is always 0, even if the text begins with comments. */
+  readonly starts: readonly number[];
+  /** Whether a block comment is open at the end. Text that is added later could close it and change the result. */
+  readonly openComment: boolean;
+}
+
+const header = new RegExp(`(?:${[...topKeywords].join('|')})(?![A-Za-z0-9_-]|[ \\t]*=)`);
+
+/** The line break before a header, or the start of a block comment. */
+const headerOrComment = new RegExp(`[\\r\\n](?=${header.source})|/\\*`, 'g');
+
+/** Strings and line comments, in which `/*` means nothing, the start of a block comment, and the end of a line. */
+const inLine = /"[^"\r\n]*"?|(?:#|\/\/)[^\r\n]*|\/\*|[\r\n]|$/g;
+
+/**
+ * Splits a text where a line starts a top-level block at column 1; blocks that are still open end there. Lines inside a block comment do
+ * not count, unless the comment is never closed.
+ */
+export function splitDeclarations(text: string): Split {
+  const starts = [0];
+  let openComment = false;
+  for (headerOrComment.lastIndex = 0; headerOrComment.test(text);) {
+    const end = headerOrComment.lastIndex;
+    if (text[end - 1] !== '*') {
+      starts.push(end);
+      continue;
+    }
+    const line = readLine(text, startOfLine(text, end));
+    openComment ||= line.openComment;
+    headerOrComment.lastIndex = line.end;
+  }
+  return { starts, openComment };
+}
+
+/** Finds the end of a line. Block comments that begin in it extend it to the line on which they end. */
+function readLine(text: string, start: number): { readonly end: number; readonly openComment: boolean } {
+  inLine.lastIndex = start;
+  for (let found = inLine.exec(text); found; found = inLine.exec(text)) {
+    const [part] = found;
+    if (part.trim() === '') return { end: found.index, openComment: false };
+    if (part !== '/*') continue;
+    const close = text.indexOf('*/', inLine.lastIndex);
+    if (close < 0) return { end: endOfLine(text, found.index), openComment: true };
+    inLine.lastIndex = close + 2;
+  }
+  return { end: text.length, openComment: false };
 }

@@ -1,5 +1,5 @@
 import type { Declaration, Problem } from './declaration';
-import { lineStartsOf } from './lines';
+import { lineStartsOf } from './span';
 
 /** The encoding of files that are not Unicode: the default of older Windows programs in Western Europe and America. */
 export const legacyEncoding = 'Windows-1252';

@@ -1,10 +1,8 @@
 import type { Comment, Problem } from './declaration';
-import { endOfLine } from './lines';
+import { lexHidden, lexInvalid, wordEndingAt, type Push, type ReportProblem } from './lexer-recovery';
 import { blocks } from './schema/schema';
-import { endOf, isNumber, match, punctuation } from './tokens';
-import type { Token, TokenKind } from './tokens';
-import { wordEndingAt, lexHidden, lexInvalid } from './unclear';
-import type { Push, ReportProblem } from './unclear';
+import { endOfLine } from './span';
+import { endOf, isNumber, match, punctuation, type Token, type TokenKind } from './tokens';
 
 /** The tokens of a text, followed by an `end` token, its comments, and its errors. */
 export interface Lexed {

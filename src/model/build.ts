@@ -1,16 +1,11 @@
-import { changedBetween } from '../language/row';
 import type { Version } from '../language/schema/version';
-import type { BoundDeclaration, Declared } from './bind/declaration';
+import { changedBetween, ofEach } from '../util/arrays';
+import type { BoundDeclaration, Declared, Parts } from './bind/declaration';
 import type { Cluster, Collection } from './cluster';
-import { collectionOf, withReplaced } from './collection';
-import type { KeyOf } from './collection';
-import { ofEach } from './each';
+import { collectionOf, withReplaced, type KeyOf } from './collection';
 import type { ClusterNode, Volume } from './elements';
-import { complete, isShort } from './implied/complete';
-import type { CompletedGroup } from './implied/complete';
-import type { Parts } from './parts';
-import { pathIndexOf, withNodes, withVolumes } from './paths';
-import type { PathIndex } from './paths';
+import { complete, isShort, type CompletedGroup } from './implied/complete';
+import { pathIndexOf, withNodes, withVolumes, type PathIndex } from './paths';
 import { profileFor } from './profile';
 
 type Name = Exclude<keyof Parts, 'looseMachines'>;

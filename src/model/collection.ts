@@ -1,4 +1,4 @@
-import { indexInList, spliced } from '../language/row';
+import { indexInList, spliced } from '../util/arrays';
 import type { Collection } from './cluster';
 
 interface Named {

@@ -1,17 +1,13 @@
 import type { Declaration } from '../language/declaration';
 import type { Document } from '../language/document';
-import { defaultVersion, isVersion } from '../language/schema/version';
-import type { Version } from '../language/schema/version';
-import { changedBetween, spliced } from '../language/row';
-import type { Changed } from '../language/row';
+import { defaultVersion, isVersion, type Version } from '../language/schema/version';
 import type { Block } from '../language/tree';
-import { bindDeclaration } from './bind/declaration';
-import type { BoundDeclaration } from './bind/declaration';
+import { changedBetween, spliced, type Changed } from '../util/arrays';
+import { bindDeclaration, type BoundDeclaration } from './bind/declaration';
 import type { Defaults } from './bind/read-values';
-import { buildCluster } from './build';
-import { hasCluster } from './includes';
-import type { Built } from './build';
+import { buildCluster, type Built } from './build';
 import type { Cluster } from './cluster';
+import { hasCluster } from './includes';
 
 /** A design, read from one or several files. */
 export interface Design {

@@ -1,7 +1,6 @@
-import { sources } from '../language/sources';
-import type { Source } from '../language/sources';
 import { sizeUnits } from '../language/schema/units';
 import type { Version } from '../language/schema/version';
+import { sources, type Source } from '../language/sources';
 
 const { GB, TB } = sizeUnits;
 

@@ -1,5 +1,24 @@
+import type { Version } from '../language/schema/version';
+import type { Block } from '../language/tree';
+import { bindElement, type Binding } from './bind/element';
+import { silentReporter } from './bind/report';
 import type { Cluster } from './cluster';
-import type { Group, GuestCluster, NlbCluster, VirtualMachine } from './elements';
+import { collectionOf } from './collection';
+import {
+  isDiskResource,
+  itemsOf,
+  type ClusterNode,
+  type ClusterSettings,
+  type Disk,
+  type Element,
+  type Group,
+  type GuestCluster,
+  type NlbCluster,
+  type Storage,
+  type VirtualMachine,
+} from './elements';
+import { isPool } from './pools';
+import { profileFor } from './profile';
 
 /** Returns all groups of a design, those of the host cluster first. Their names and those of their resources are unique. */
 export function allGroups(cluster: Cluster): readonly Group[] {
@@ -26,4 +45,124 @@ export function guestOf(cluster: Cluster, group: Group | undefined): GuestCluste
 export function membersOf(host: Cluster, { values }: GuestCluster | NlbCluster): readonly VirtualMachine[] {
   const machines = (values.members ?? []).map(({ key }) => host.virtualMachines.get(key));
   return [...new Set(machines)].filter((machine) => machine !== undefined);
+}
+
+/** Settings that a guest cluster takes from its host cluster if it does not set them. */
+const inherited = [
+  'same_subnet_delay',
+  'same_subnet_threshold',
+  'cross_subnet_delay',
+  'cross_subnet_threshold',
+  'dynamic_quorum',
+] as const;
+
+function bindingFor(version: Version, { declaration }: GuestCluster): Binding {
+  return { defaults: { version, blocks: new Map() }, reporter: silentReporter(declaration), uses: [], partial: true };
+}
+
+/** Returns an empty block of another kind at the same place: all its attributes have their defaults. */
+function blankBlock({ block }: { readonly block: Block }, keyword: string): Block {
+  return { ...block, keyword: { ...block.keyword, text: keyword }, items: [] };
+}
+
+/** Returns the settings of a guest cluster: its own, else those of the host cluster, else the defaults of its version. */
+function settingsOf(host: Cluster, guest: GuestCluster, version: Version): ClusterSettings {
+  const element: Element<'cluster'> = bindElement('cluster', blankBlock(guest, 'cluster'), bindingFor(version, guest));
+  const { settings } = host;
+  const given = inherited.flatMap((name) => {
+    const own = itemsOf(guest, name);
+    if (own.length > 0) return [{ name, value: guest.values[name], items: own }];
+    if (!settings || (name === 'dynamic_quorum' && !profileFor(version).dynamicQuorum)) return [];
+    const items = itemsOf(settings, name);
+    return items.length > 0 ? [{ name, value: settings.values[name], items }] : [];
+  });
+  return {
+    ...element,
+    name: guest.name,
+    key: guest.key,
+    block: { ...element.block, items: given.flatMap(({ items }) => items) },
+    values: { ...element.values, ...Object.fromEntries(given.map(({ name, value }) => [name, value])) },
+  };
+}
+
+function nodeOf(guest: GuestCluster, version: Version, machine: VirtualMachine, id: number, up: boolean): ClusterNode {
+  const element = bindElement('node', blankBlock(machine, 'node'), bindingFor(version, guest));
+  const { memory } = machine.values;
+  const state = up ? 'up' : 'down';
+  const { name, key, block, declaration } = machine;
+  return {
+    ...element,
+    name,
+    key,
+    block,
+    declaration,
+    id,
+    values: { ...element.values, memory, memory_reserve: 0, state },
+  };
+}
+
+function disksOf(host: Cluster, guest: GuestCluster): readonly Disk[] {
+  const keys = guest.groups.flatMap(({ resources }) => resources.filter(isDiskResource).map(({ disk }) => disk.key));
+  const witness = guest.quorum?.values.witness?.key;
+  return [...new Set(witness === undefined ? keys : [...keys, witness])]
+    .map((key) => host.disks.get(key))
+    .filter((disk) => disk !== undefined);
+}
+
+/**
+ * Returns the keys of the disks that guest clusters use themselves, as resources or as witness (*Using Guest
+ * Clustering for High Availability*).
+ */
+export function guestDisks(host: Cluster): ReadonlySet<string> {
+  return new Set(host.guestClusters.all.flatMap((guest) => disksOf(host, guest).map(({ key }) => key)));
+}
+
+/**
+ * Returns a storage as the members see it: all of them can access the storages that the guest cluster names, or all
+ * storages if it names none. A pool of Storage Spaces Direct consists of disks of the hosts, whose cluster reviews it.
+ */
+function storageFor(guest: GuestCluster, storage: Storage): Storage {
+  const named = guest.values.storage;
+  const used = named === undefined || named.some(({ key }) => key === storage.key);
+  const kind = isPool(storage) ? 'fibre_channel' : storage.values.kind;
+  return { ...storage, values: { ...storage.values, kind, nodes: used ? undefined : [] } };
+}
+
+/**
+ * Returns a guest cluster as a cluster of its own, so that it can be simulated like any other: its nodes are its
+ * members, up if `isUp` says so, with its own groups, quorum and version.
+ */
+export function guestModel(host: Cluster, guest: GuestCluster, isUp: (machine: VirtualMachine) => boolean): Cluster {
+  const version = guest.values.version ?? host.version;
+  const nodes = membersOf(host, guest).map((machine, index) =>
+    nodeOf(guest, version, machine, index + 1, isUp(machine)),
+  );
+  const resources = guest.groups.flatMap((group) => group.resources);
+  return {
+    name: guest.name,
+    settings: settingsOf(host, guest, version),
+    version,
+    profile: profileFor(version),
+    tolerates: 0,
+    quorum: guest.quorum,
+    rules: undefined,
+    networks: collectionOf([]),
+    nodes: collectionOf(nodes),
+    sites: collectionOf([]),
+    racks: collectionOf([]),
+    storages: collectionOf(host.storages.all.map((storage) => storageFor(guest, storage))),
+    disks: collectionOf(disksOf(host, guest)),
+    volumes: host.volumes,
+    groups: collectionOf(guest.groups),
+    affinityRules: collectionOf([]),
+    resources: collectionOf(resources),
+    virtualMachines: collectionOf([]),
+    workloads: collectionOf([]),
+    guestClusters: collectionOf([]),
+    nlbClusters: collectionOf([]),
+    scenarios: collectionOf([]),
+    diskResources: collectionOf(resources.filter(isDiskResource)),
+    paths: host.paths,
+    bound: [],
+  };
 }

@@ -1,8 +1,7 @@
 import { clusterBlocks } from '../language/schema/cluster';
 import { atVersion, isAtLeast } from '../language/schema/version';
 import type { Cluster } from './cluster';
-import { isVirtualMachine, itemsOf } from './elements';
-import type { ClusterNode, Network } from './elements';
+import { isVirtualMachine, itemsOf, type ClusterNode, type Network } from './elements';
 import { carriesClients, carriesHeartbeats, isConnected } from './networks';
 import { areInDifferentSites } from './sites';
 

@@ -1,7 +1,6 @@
-import type { Declaration } from '../language/declaration';
+import type { Declaration, Finding, Place } from '../language/declaration';
 import type { Document } from '../language/document';
-import type { Finding, Place } from '../language/finding';
-import { changedBetween } from '../language/row';
+import { changedBetween } from '../util/arrays';
 
 /** An `include` in a document. */
 export interface Include {

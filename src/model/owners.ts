@@ -1,8 +1,19 @@
+import { distinct, ofEach } from '../util/arrays';
 import type { Cluster } from './cluster';
-import { distinct, ofEach } from './each';
-import { isVirtualMachine } from './elements';
-import type { ClusterNode, Disk, Group, Resource, Storage, VirtualMachine } from './elements';
+import {
+  isDiskResource,
+  isVirtualMachine,
+  type AffinityRule,
+  type ClusterNode,
+  type Disk,
+  type Group,
+  type Resource,
+  type Storage,
+  type VirtualMachine,
+} from './elements';
 import { resolveInGroup } from './paths';
+import { lacksProcessors } from './processors';
+import type { PlacementPolicy } from './profile';
 import type { Dependency, Ref } from './values';
 
 /** Something that can own a resource: a name in a list, or a node. */
@@ -151,4 +162,84 @@ export function machinesOf(group: Group): readonly VirtualMachine[] {
 /** Whether the group should be online when a run starts. */
 export function shouldRun(group: Group): boolean {
   return (group.values.state ?? (group.values.priority === 'no_auto_start' ? 'offline' : 'online')) === 'online';
+}
+
+/**
+ * Whether the placement policy selects nodes by number, and not by load. Some policies depend on whether the group has
+ * preferred owners.
+ */
+const goesByNumber: Readonly<Record<PlacementPolicy, (hasPreferred: boolean) => boolean>> = {
+  next_in_list: () => true,
+  fewest_groups: (hasPreferred) => hasPreferred,
+  ranked: () => false,
+};
+
+/**
+ * Returns the node on which a group starts: its owner, or else the first node in its list that can own it. undefined if
+ * the placement policy selects the node by load, because it then depends on other groups.
+ */
+export function startingNode(cluster: Cluster, group: Group): ClusterNode | undefined {
+  const owner = cluster.nodes.get(group.values.owner?.key);
+  if (owner) return owner;
+  const preferred = (group.values.preferred_owners ?? []).map(({ key }) => cluster.nodes.get(key));
+  const byNumber = goesByNumber[cluster.profile.placement](preferred.length > 0);
+  if (preferred.length === 0 && !byNumber) return undefined;
+  const list = [...preferred, ...(byNumber ? cluster.nodes.all : [])];
+  const able = new Set(nodesThatCanTake(cluster, group).map(({ key }) => key));
+  return list.find((node) => node?.values.state === 'up' && able.has(node.key));
+}
+
+/** Returns the possible owners of a group that have enough processors and a path to its disks, in node order. */
+export function nodesThatCanTake(cluster: Cluster, group: Group): readonly ClusterNode[] {
+  const possible = possibleOwners(cluster, group);
+  const tooSmall = nodesLackingProcessors(possible, group);
+  const owners = tooSmall.length === 0 ? possible : possible.filter((node) => !tooSmall.includes(node));
+  const disks = group.resources.filter(isDiskResource).map(({ disk }) => cluster.disks.get(disk.key));
+  const reached = disks
+    .map((disk) => (disk ? nodesWithPath(cluster, disk) : cluster.nodes.all))
+    .filter((nodes) => nodes !== cluster.nodes.all);
+  return reached.length === 0 ? owners : owners.filter((node) => reached.every((nodes) => nodes.includes(node)));
+}
+
+/** Returns those of some nodes that have too few processors for a virtual machine of the group that should run. */
+export function nodesLackingProcessors(nodes: readonly ClusterNode[], group: Group): readonly ClusterNode[] {
+  const [largest] = startingMachines(group).toSorted((one, other) => other.values.processors - one.values.processors);
+  return largest ? nodes.filter((node) => lacksProcessors(node, largest)) : [];
+}
+
+/** Returns the virtual machines of a group that are running at the start. */
+export function startingMachines(group: Group): readonly VirtualMachine[] {
+  return shouldRun(group) ? group.resources.filter(isRunningMachine) : [];
+}
+
+function isRunningMachine(resource: Resource): resource is VirtualMachine {
+  return isVirtualMachine(resource) && resource.values.state === 'running';
+}
+
+const none: readonly never[] = [];
+
+/** Returns a function for the affinity rules that name a group, by its key. */
+export function affinityRulesOf({ affinityRules }: Cluster): (key: string) => readonly AffinityRule[] {
+  const rules = new Map<string, AffinityRule[]>();
+  for (const rule of affinityRules.all) {
+    for (const key of new Set(rule.values.groups?.map((group) => group.key))) {
+      const own = rules.get(key) ?? [];
+      own.push(rule);
+      rules.set(key, own);
+    }
+  }
+  return (key) => rules.get(key) ?? none;
+}
+
+/**
+ * Returns a function for the anti-affinity classes of a group, in lower case. A `different_node` rule works like a class. It is named with
+ * a line break, which no other class has.
+ */
+export function antiAffinityClassesOf(cluster: Cluster): (group: Group) => readonly string[] {
+  const rulesOf = affinityRulesOf(cluster);
+  return ({ key, values }) => {
+    const names = values.anti_affinity_class_names?.map((name) => name.toLowerCase()) ?? none;
+    const rules = rulesOf(key).filter((rule) => rule.values.kind === 'different_node');
+    return rules.length === 0 ? names : [...names, ...rules.map((rule) => `\n${rule.key}`)];
+  };
 }

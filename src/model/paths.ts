@@ -1,7 +1,14 @@
 import type { Cluster } from './cluster';
 import type { ClusterNode, Disk, Volume } from './elements';
-import { volumeByGuid, volumeByPath, volumeIndexAfter, volumeIndexOf, volumesByPath } from './volume-index';
-import type { Known, VolumeIndex } from './volume-index';
+import {
+  volumeByGuid,
+  volumeByPath,
+  volumeIndexAfter,
+  volumeIndexOf,
+  volumesByPath,
+  type Known,
+  type VolumeIndex,
+} from './volume-index';
 
 /** What a Windows path refers to. */
 export type Resolution =

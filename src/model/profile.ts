@@ -1,9 +1,7 @@
-import { sources } from '../language/sources';
-import type { Source } from '../language/sources';
 import type { quorumModels } from '../language/schema/cluster';
 import { sizeUnits } from '../language/schema/units';
-import { atVersion, versions } from '../language/schema/version';
-import type { ByVersion, Version } from '../language/schema/version';
+import { atVersion, versions, type ByVersion, type Version } from '../language/schema/version';
+import { sources, type Source } from '../language/sources';
 
 export type QuorumModel = (typeof quorumModels)[number];
 

@@ -1,4 +1,4 @@
-import type { Place } from '../language/finding';
+import type { Place } from '../language/declaration';
 import type { blocks, BlockName } from '../language/schema/schema';
 
 /** A reference to an element by name. The element is looked up by `key` when it is needed. */

@@ -1,5 +1,4 @@
-import { indexInList } from '../language/row';
-import { distinct } from './each';
+import { distinct, indexInList } from '../util/arrays';
 import type { Volume } from './elements';
 
 /** A volume found by GUID. `onlyOn` contains the nodes on which the GUID is valid; undefined: all nodes. */

@@ -1,12 +1,15 @@
 /** Expected downtime and cut sets as text. */
-import { availabilityAssumptions } from '../analysis/availability/availability';
-import type { Availability, Contribution, ExpectedDowntime } from '../analysis/availability/availability';
+import {
+  availabilityAssumptions,
+  type Availability,
+  type Contribution,
+  type ExpectedDowntime,
+} from '../analysis/availability/availability';
 import type { CutSets } from '../analysis/availability/cut-sets';
-import { isAssumedMirrored, isRedundant } from '../analysis/failures/faults';
-import type { Fault } from '../analysis/failures/faults';
+import { isAssumedMirrored, isRedundant, type Fault } from '../analysis/failures/faults';
 import type { Cluster } from '../model/cluster';
 import { formatDuration } from '../model/duration';
-import { countOf, formatCount, formatList, someOf } from '../model/words';
+import { countOf, formatCount, formatList, someOf } from '../util/text';
 import { describeMissingSites, describeUntested, formatFault } from './verdict';
 
 const { year_ms, administrator_ms } = availabilityAssumptions;

@@ -1,6 +1,6 @@
 /** How the failure of a node ends differently in two clusters, in a sentence. */
 import type { Consequence, ServiceOutage } from '../analysis/tolerance/compare';
-import { capitalised, shortListOf } from '../model/words';
+import { capitalised, shortListOf } from '../util/text';
 
 /** What the two clusters are called: `as designed`, or `in old.hacluster`. */
 export interface SideNames {

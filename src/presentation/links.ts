@@ -1,5 +1,5 @@
 /** Links from a page to declarations in the design. */
-import type { Place } from '../language/finding';
+import type { Place } from '../language/declaration';
 import type { Group } from '../model/elements';
 
 /** Where something is declared, for reading; undefined where the text has changed so much that it is gone. */

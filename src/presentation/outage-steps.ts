@@ -1,6 +1,5 @@
 /** What an outage consists of: the waits on the way to its end. */
-import { causesOf } from '../run/trace';
-import type { Outage, Run } from '../run/trace';
+import { causesOf, type Outage, type Run } from '../run/trace';
 
 /** An event on the way to the end of an outage. */
 export interface OutageStep {

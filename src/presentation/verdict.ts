@@ -1,16 +1,14 @@
 /** Phrases that every verdict shares: how services are named and counted, and what a verdict leaves out or assumes. */
 import type { Fault } from '../analysis/failures/faults';
-import { runningMachines, stoppedMachines } from '../analysis/failures/services';
-import type { Service, ServiceKind } from '../analysis/failures/services';
-import { missingSites } from '../analysis/failures/untested';
-import type { UntestedFaults } from '../analysis/failures/untested';
+import { runningMachines, stoppedMachines, type Service, type ServiceKind } from '../analysis/failures/services';
+import { missingSites, type UntestedFaults } from '../analysis/failures/untested';
 import { writeDuration } from '../language/schema/units';
 import type { Cluster } from '../model/cluster';
 import { formatDuration } from '../model/duration';
 import type { VirtualMachine } from '../model/elements';
-import { bytesPerMb, machineMb, formatMemory } from '../model/memory';
-import { formatCount, formatNumber, formatList, someOf } from '../model/words';
+import { bytesPerMb, formatMemory, machineMb } from '../model/memory';
 import type { TimedAction } from '../run/input';
+import { formatCount, formatList, formatNumber, someOf } from '../util/text';
 
 /** What each kind of service is called. */
 export const serviceNouns: Readonly<Record<ServiceKind, string>> = {

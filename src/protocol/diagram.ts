@@ -1,7 +1,7 @@
 /** Requests for the diagrams of a design, and the notification that they may have changed. */
 
 import type { Diagram, DiagramOptions, FindingCount, ViewName } from '../diagram/diagram';
-import type { WireRange } from './wire';
+import type { WireRange } from './files';
 
 export type { Diagram, DiagramOptions, ViewName } from '../diagram/diagram';
 

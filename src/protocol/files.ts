@@ -1,5 +1,3 @@
-import type { WireRange } from './wire';
-
 /**
  * `hacluster/readFile` (server to extension): the text of a file that no editor has open, or the reason why it cannot
  * be read.
@@ -32,4 +30,10 @@ export interface PlannedFile {
   readonly uri: string;
   readonly version: number | null;
   readonly edits: readonly { readonly range: WireRange; readonly newText: string }[];
+}
+
+/** A range in a message. Lines and characters count from 0. */
+export interface WireRange {
+  readonly start: { readonly line: number; readonly character: number };
+  readonly end: { readonly line: number; readonly character: number };
 }

@@ -1,5 +1,4 @@
-import type { PlannedFile } from './files';
-import type { WireRange } from './wire';
+import type { PlannedFile, WireRange } from './files';
 
 /** Requests for making a virtual machine highly available. */
 

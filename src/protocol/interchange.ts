@@ -1,4 +1,4 @@
-import type { WireRange } from './wire';
+import type { WireRange } from './files';
 
 /** A file that the user has chosen. `data` is its content in base64. */
 export interface ChosenFile {

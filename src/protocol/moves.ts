@@ -3,7 +3,7 @@
  * each node. The table is returned at once; its cells follow row by row while the moves are simulated. Indexes count
  * from 0.
  */
-import type { Refusal } from './verification';
+import type { Refusal } from './jobs';
 
 /** Result of a move: the group starts on the node, is already there, is not allowed there, or fails to start. */
 export type MoveTone = 'starts' | 'here' | 'barred' | 'fails';

@@ -1,9 +1,9 @@
 /** Validates messages from the other side of a channel. */
 
 import type { DiagramOptions, ViewName } from '../diagram/diagram';
-import type { FromPanel, PanelCommand, PanelState, Posted } from './panel';
-import type { SessionAction } from './run';
-import type { WireRange } from './wire';
+import type { FromPanel, PanelCommand, PanelState, Posted } from './diagram-panel';
+import type { SessionAction } from './timeline';
+import type { WireRange } from './files';
 
 const views: readonly ViewName[] = ['overview', 'dependencies', 'storage'];
 const panelCommands: readonly PanelCommand[] = ['newDesign', 'simulateFailover', 'exportPicture', 'showLog'];

@@ -1,6 +1,5 @@
 import type { Assumption } from '../simulation/rules';
-import type { ReportOptions } from './report';
-import type { CandidateRow, ExpectationRow, RunParams } from './run';
+import type { CandidateRow, ExpectationRow, RunParams } from './timeline';
 
 /**
  * The result of a run as shown on the result page of a panel. Times are simulated, in ms; texts are ready for display.
@@ -84,3 +83,20 @@ export interface RemedyEditParams extends RunParams {
   readonly saving: number;
 }
 export type RemedyEditResult = readonly { readonly uri: string; readonly text: string }[] | null;
+
+export type ReportFormat = 'html' | 'markdown';
+
+/** How a report is written. */
+export interface ReportOptions {
+  readonly format: ReportFormat;
+  /** Name of the program and date of the report, for its last line. */
+  readonly origin: string;
+}
+
+/** `hacluster/designReport`: creates the report of a design. */
+export interface DesignReportParams extends ReportOptions {
+  readonly uri: string;
+}
+
+/** `refused`: the reason why there is no report. */
+export type DesignReportResult = { readonly text: string } | { readonly refused: string };

@@ -1,4 +1,4 @@
-import type { WireRange } from './wire';
+import type { WireRange } from './files';
 
 /** Scenarios as tests: their list and their results. Ranges count from 0. */
 

@@ -1,18 +1,4 @@
-import type {
-  FaultsParams,
-  FaultsResult,
-  MoveTargetsParams,
-  MoveTargetsResult,
-  MovesParams,
-  MovesResult,
-} from './actions';
-import type { DifferenceParams, DifferenceResult } from './difference';
-import type {
-  HighAvailabilityPlanParams,
-  HighAvailabilityPlanResult,
-  LooseMachinesParams,
-  LooseMachinesResult,
-} from './high-availability';
+import type { DifferenceParams, DifferenceResult } from './branch';
 import type {
   DesignChangedParams,
   DiagramParams,
@@ -26,28 +12,13 @@ import type {
   ShapeDetailsParams,
   ShapeDetailsResult,
 } from './diagram';
-import type { DebugEndParams, DebugMessageParams, StepParams, SameDesignParams, SameDesignResult } from './sessions';
-import type {
-  ResultParams,
-  ResultReportParams,
-  ResultReportResult,
-  ResultResult,
-  RemedyEditParams,
-  RemedyEditResult,
-  RemediesParams,
-  RemediesResult,
-} from './result';
-import type { DesignReportParams, DesignReportResult } from './report';
-import type {
-  PlanActionParams,
-  PlanActionResult,
-  PlanParams,
-  PlanProgressParams,
-  PlanRequestResult,
-  StopPlanParams,
-} from './plans';
-import type { DesignParams, FindingsView, SingleFaultsResult } from './overview';
 import type { FindFilesParams, FindFilesResult, ReadFileParams, ReadFileResult } from './files';
+import type {
+  HighAvailabilityPlanParams,
+  HighAvailabilityPlanResult,
+  LooseMachinesParams,
+  LooseMachinesResult,
+} from './high-availability';
 import type {
   CompareParams,
   CompareResult,
@@ -56,7 +27,7 @@ import type {
   ImportReviewParams,
   ImportReviewResult,
 } from './interchange';
-import type { LineStatesParams, LineStatesResult } from './line-states';
+import type { OutdatedParams, StopParams } from './jobs';
 import type {
   MoveDetailsParams,
   MoveDetailsResult,
@@ -64,16 +35,27 @@ import type {
   VerifyMovesParams,
   VerifyMovesResult,
 } from './moves';
+import type { DesignParams, FindingsView, SingleFaultsResult } from './overview';
 import type {
-  FindToleranceParams,
-  ToleranceDetailsParams,
-  ToleranceDetailsResult,
-  ToleranceTable,
-  VerifyToleranceParams,
-  VerifyToleranceResult,
-} from './tolerance';
-import type { OutdatedParams, StopParams } from './verification';
-import type { OpenTraceParams, OpenTraceResult, SaveTraceParams, SaveTraceResult } from './traces';
+  PlanActionParams,
+  PlanActionResult,
+  PlanParams,
+  PlanProgressParams,
+  PlanRequestResult,
+  StopPlanParams,
+} from './plans';
+import type {
+  DesignReportParams,
+  DesignReportResult,
+  RemediesParams,
+  RemediesResult,
+  RemedyEditParams,
+  RemedyEditResult,
+  ResultParams,
+  ResultReportParams,
+  ResultReportResult,
+  ResultResult,
+} from './result';
 import type {
   DeclaredParams,
   DeclaredResult,
@@ -83,7 +65,41 @@ import type {
   ScenariosParams,
   ScenariosResult,
 } from './scenarios';
-import type { RunEventParams, RunEventResult, RunEventsParams, RunEventsResult, RunParams, RunResult } from './run';
+import type {
+  DebugEndParams,
+  DebugMessageParams,
+  FaultsParams,
+  FaultsResult,
+  LineStatesParams,
+  LineStatesResult,
+  MovesParams,
+  MovesResult,
+  MoveTargetsParams,
+  MoveTargetsResult,
+  OpenTraceParams,
+  OpenTraceResult,
+  SameDesignParams,
+  SameDesignResult,
+  SaveTraceParams,
+  SaveTraceResult,
+  StepParams,
+} from './simulation';
+import type {
+  RunEventParams,
+  RunEventResult,
+  RunEventsParams,
+  RunEventsResult,
+  RunParams,
+  RunResult,
+} from './timeline';
+import type {
+  FindToleranceParams,
+  ToleranceDetailsParams,
+  ToleranceDetailsResult,
+  ToleranceTable,
+  VerifyToleranceParams,
+  VerifyToleranceResult,
+} from './tolerance';
 
 /**
  * Requests and notifications between extension and language server that are not part of the Language Server Protocol.

@@ -2,7 +2,7 @@
  * The page of *Verify Failure Tolerance…*: a row for each failure, a column for each service. While failures are simulated, the
  * server sends the whole table again; in large designs it combines rows and columns that are alike, so that it stays short.
  */
-import type { Refusal } from './verification';
+import type { Refusal } from './jobs';
 
 /** Elements that can fail, as `hacluster verify --kinds` names them. */
 export type FailingKind = 'node' | 'disk' | 'storage' | 'network' | 'witness' | 'site' | 'rack';

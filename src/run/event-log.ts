@@ -1,10 +1,9 @@
 /** The events of a run and their changes, kept as numbers. */
 
-import { NumberTable, ObjectList, Register, countWhile, rowsInBlock } from './columns';
+import { countWhile, NumberTable, ObjectList, Register, rowsInBlock } from './columns';
 import type { PlacementRecord } from './placements';
 import { RecordedEvent } from './recorded-event';
-import { at, propertyNames } from './state';
-import type { ClusterState, Present, SubjectNumbers } from './state';
+import { at, propertyNames, type ClusterState, type Present, type SubjectNumbers } from './state';
 import type { Change, DetailValue, EventKind, StateValue, Subject, TraceEvent } from './trace';
 
 /** The text of events of one sort, created from the event when it is read, which most never are. */

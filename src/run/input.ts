@@ -1,11 +1,11 @@
 /** What a run is asked: its actions and expectations, from a scenario or typed, and what prevents its simulation. */
-import type { Place } from '../language/finding';
+import type { Place } from '../language/declaration';
 import type { ActionPhrase, AtStatement, ExpectStatement, ExpectTerm, SubjectPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { durationOf } from '../model/duration';
 import type { Scenario } from '../model/elements';
 import { findGroup, guestOf } from '../model/guest-clusters';
-import { formatState } from '../model/words';
+import { formatState } from '../util/text';
 import { declaredSubject, findSubject, kindsOfSlots } from './subjects';
 
 /** An action at a time of the run, in ms. `place` is undefined for an action that was typed. */

@@ -5,8 +5,7 @@
  */
 
 import type { Cluster } from '../model/cluster';
-import { isVirtualMachine } from '../model/elements';
-import type { Group, VirtualMachine } from '../model/elements';
+import { isVirtualMachine, type Group, type VirtualMachine } from '../model/elements';
 import { findGroup, guestOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
 import type { ClusterState } from './state';

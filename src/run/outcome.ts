@@ -1,20 +1,17 @@
 /** What a run comes to: the outages of services, and whether expectations were met. */
 
-import type { Place } from '../language/finding';
+import type { Place } from '../language/declaration';
 import type { ExpectTerm, ExpectTime } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { durationOf, formatDuration } from '../model/duration';
-import { isOtherRole } from '../model/elements';
-import type { VirtualMachine } from '../model/elements';
+import { isOtherRole, type VirtualMachine } from '../model/elements';
 import { shouldRun } from '../model/owners';
-import { formatState } from '../model/words';
+import { formatState } from '../util/text';
 import type { EventLog } from './event-log';
 import type { TimedExpectation } from './input';
-import { at, createTable } from './state';
-import type { ClusterState } from './state';
+import { at, createTable, type ClusterState } from './state';
 import { findSubject, isIn, isOn, isOutOfReach, machineSubject, placeOf, stateOf } from './subjects';
-import { subjectOf } from './trace';
-import type { Outage, StateValue, Subject, SubjectKind } from './trace';
+import { subjectOf, type Outage, type StateValue, type Subject, type SubjectKind } from './trace';
 
 /** A run from the state before the first event to its end. */
 interface Story {

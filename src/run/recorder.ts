@@ -1,10 +1,8 @@
 /** Records events. Every change of the visible state belongs to one. */
 
-import { EventLog } from './event-log';
-import type { Wording } from './event-log';
+import { EventLog, type Wording } from './event-log';
 import type { PlacementRecord } from './placements';
-import { at } from './state';
-import type { ClusterState, MutableClusterState, Present, SubjectNumbers } from './state';
+import { at, type ClusterState, type MutableClusterState, type Present, type SubjectNumbers } from './state';
 import type { DetailValue, EventKind, StateProperty, StateValue, Subject } from './trace';
 
 export type { Wording } from './event-log';

@@ -8,8 +8,7 @@ import type { VirtualMachine } from '../model/elements';
 import { allGroups, findGroup, guestOf } from '../model/guest-clusters';
 import { machineMb, nodeMb } from '../model/memory';
 import type { ClusterState } from './state';
-import { subjectOf } from './trace';
-import type { StateValue, Subject, SubjectKind } from './trace';
+import { subjectOf, type StateValue, type Subject, type SubjectKind } from './trace';
 
 /** Something that a run can be about, and its declaration. */
 export interface DeclaredSubject {

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { ProposedFeatures, createConnection } from 'vscode-languageserver/node';
-import { nodeFiles } from './files/node';
+import { nodeFiles } from './workspace/node-files';
 import { threadInterchange } from './interchange/thread';
 import { threadLate } from './late/thread';
-import { threadLayout } from './layout/thread';
-import { lifeCycle } from './life-cycle';
+import { threadLayout } from './jobs/layout-thread';
+import { lifeCycle } from './lifecycle';
 import { threadTrials } from './scenarios/thread';
 import { serve } from './server';
 import { threadVerification } from './verification/thread';

@@ -1,31 +1,27 @@
 import type { Connection } from 'vscode-languageserver';
-import { mermaidWarning } from '../diagram/formats/mermaid';
-import type { FaultsParams } from '../protocol/actions';
+import { mermaidWarning } from '../diagram/formats/text';
 import type { StopPlanParams } from '../protocol/plans';
-import { methods } from '../protocol/server';
-import type { ServerRequests } from '../protocol/server';
-import type { ErrorBoundary } from './boundary';
-import { differenceOf } from './branch/difference';
-import { faultChoices } from './runs/faults';
-import { createHighAvailability } from './editing/high-availability';
-import { createInterchange } from './interchange/interchange';
+import { methods, type ServerRequests } from '../protocol/server';
+import type { FaultsParams } from '../protocol/simulation';
+import type { ErrorBoundary } from './errors';
+import { differenceOf } from './features/branch';
+import type { Diagrams } from './features/diagram/diagram';
+import { createHighAvailability } from './features/high-availability';
+import { lineStates } from './features/inline-state';
+import { createInterchange } from './features/interchange/interchange';
+import { summarizeFindings, type SingleFaultsService } from './features/overview';
+import { designReport } from './features/report';
+import { createResults } from './features/result';
+import { faultChoices } from './features/simulation/faults';
+import { createMoves } from './features/simulation/moves';
+import { isSameDesign, type Simulations } from './features/simulation/sessions';
+import { createRuns } from './features/simulation/timeline';
+import { saveTrace, type Traces } from './features/simulation/traces';
+import type { Warming } from './features/simulation/warm-up';
 import type { InterchangeWork } from './interchange/work';
-import { lineStates } from './line-states/line-states';
-import { createMoves } from './runs/moves';
-import type { Diagrams } from './diagram/diagrams';
-import type { LayoutService } from './layout/layout';
+import type { LayoutEngine } from '../diagram/layout/engine';
 import { createPlans } from './plans/service';
-import { designReport } from './report/service';
-import { createResults } from './result/service';
-import { summarizeFindings } from './overview/overview';
-import type { SingleFaultsService } from './overview/overview';
-import { createRuns } from './runs/runs';
-import { isSameDesign } from './runs/simulations';
-import type { Simulations } from './runs/simulations';
-import { saveTrace } from './runs/traces';
-import type { Traces } from './runs/traces';
-import type { Warming } from './runs/warm';
-import type { Workspace } from './workspace';
+import type { Workspace } from './workspace/workspace';
 
 /** The document or session in the parameters of a request. */
 export type RequestTask =
@@ -41,7 +37,7 @@ export interface OwnServices {
   readonly singleFaults: SingleFaultsService;
   readonly traces: Traces;
   readonly warming: Warming;
-  readonly layout: LayoutService;
+  readonly layout: LayoutEngine;
   readonly interchangeWork: InterchangeWork;
 }
 

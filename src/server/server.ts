@@ -1,46 +1,47 @@
-import { TextDocumentSyncKind } from 'vscode-languageserver';
-import type { ClientCapabilities, Connection, InitializeResult } from 'vscode-languageserver';
+import {
+  TextDocumentSyncKind,
+  type ClientCapabilities,
+  type Connection,
+  type InitializeResult,
+} from 'vscode-languageserver';
 import { isRecord } from '../protocol/parse';
-import { methods } from '../protocol/server';
-import type { ServerOptions } from '../protocol/server';
-import type { DebugEndParams, DebugMessageParams } from '../protocol/sessions';
-import { createBoundary, traceOf } from './boundary';
-import { diagnosticSupport, pullsDiagnostics } from './diagnostics/diagnostics';
-import { editingCapabilities, registerEditing } from './editing/editing';
-import type { VerdictOf } from './features/lenses';
-import { featureCapabilities, registerFeatures } from './features/register';
-import { clientFiles } from './files/client';
-import type { FileReader } from './files/files';
-import { inlineInterchange } from './interchange/work';
-import type { InterchangeWork } from './interchange/work';
-import { inTurn } from './work/in-turn';
+import { methods, type ServerOptions } from '../protocol/server';
+import type { DebugEndParams, DebugMessageParams } from '../protocol/simulation';
+import { createBoundary, traceOf } from './errors';
+import { createDiagrams } from './features/diagram/diagram';
+import { registerMoveVerification } from './features/moves';
+import { createSingleFaults } from './features/overview';
+import { createScenarios, registerScenarios } from './features/scenarios';
+import { createSimulations } from './features/simulation/sessions';
+import { createTraces } from './features/simulation/traces';
+import { createWarming } from './features/simulation/warm-up';
+import { registerToleranceVerification } from './features/tolerance';
+import { inlineInterchange, type InterchangeWork } from './interchange/work';
+import type { LayoutEngine } from '../diagram/layout/engine';
+import { inTurn } from './jobs/scheduling';
 import { inlineLate } from './late/inline';
 import type { LateService } from './late/late';
 import { withLateFindings } from './late/workspace';
-import type { LayoutService } from './layout/layout';
-import { answerRefused } from './life-cycle';
-import { createSingleFaults } from './overview/overview';
-import { registerOwnRequests } from './own-requests';
-import type { RequestTask } from './own-requests';
-import { clientSettings } from './personal/configuration';
+import { answerRefused, foldersOf, watchFiles } from './lifecycle';
+import type { VerdictOf } from './lsp/code-lens';
+import {
+  answerDiagnostics,
+  diagnosticSupport,
+  notifyChangedFiles,
+  pullsDiagnostics,
+  pushDiagnostics,
+  refreshShown,
+} from './lsp/diagnostics';
+import { editingCapabilities, featureCapabilities, registerEditing, registerFeatures } from './lsp/register';
+import { registerOwnRequests, type RequestTask } from './own-requests';
 import { withPersonalRules } from './personal/workspace';
-import { createDiagrams } from './diagram/diagrams';
-import { answerDiagnostics } from './diagnostics/pull';
-import { pushDiagnostics } from './diagnostics/push';
-import { refreshShown, notifyChangedFiles } from './diagnostics/refresh';
 import { inlineTrials } from './scenarios/inline';
-import { registerScenarios } from './scenarios/register';
-import { createScenarios } from './scenarios/scenarios';
 import type { TrialService } from './scenarios/trials';
-import { createSimulations } from './runs/simulations';
-import { createTraces } from './runs/traces';
 import { inlineVerification } from './verification/inline';
 import type { VerificationService } from './verification/service';
-import { registerMoveVerification } from './verify-moves/register';
-import { registerToleranceVerification } from './verify-tolerance/register';
-import { createWarming } from './runs/warm';
-import { foldersOf, watchFiles } from './watch';
-import { createWorkspace } from './workspace';
+import { clientFiles, type FileReader } from './workspace/files';
+import { clientSettings } from './workspace/settings';
+import { createWorkspace } from './workspace/workspace';
 
 const diagnosticProvider = { identifier: 'hacluster', interFileDependencies: true, workspaceDiagnostics: false };
 
@@ -77,7 +78,7 @@ function optionsOf(given: unknown): ServerOptions {
  */
 export function serve(
   connection: Connection,
-  layout: LayoutService,
+  layout: LayoutEngine,
   files: (ofClient: FileReader) => FileReader = (ofClient) => ofClient,
   late: LateService = inlineLate(),
   trials: TrialService = inlineTrials(),
@@ -198,7 +199,6 @@ export function serve(
     tolerance.dispose();
     singleFaults.dispose();
     simulations.dispose();
-    layout.dispose();
   });
 
   answerRefused(connection);

@@ -1,6 +1,6 @@
 import { BrowserMessageReader, BrowserMessageWriter, createConnection } from 'vscode-languageserver/browser';
-import { inlineLayout } from './layout/inline';
-import { lifeCycle } from './life-cycle';
+import { inlineLayout } from '../diagram/layout/engine';
+import { lifeCycle } from './lifecycle';
 import { serve } from './server';
 
 declare const self: DedicatedWorkerGlobalScope;

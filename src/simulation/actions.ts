@@ -5,8 +5,7 @@ import type { Cluster } from '../model/cluster';
 import { quorumSetup } from '../model/quorum';
 import type { TimedAction } from '../run/input';
 import { declaredSubject, kindsOfSlots } from '../run/subjects';
-import { subjectOf } from '../run/trace';
-import type { Subject } from '../run/trace';
+import { subjectOf, type Subject } from '../run/trace';
 import { drainNode, pauseNode, resumeNode } from './cluster/drain';
 import {
   disconnectClusterNetworks,
@@ -33,11 +32,9 @@ import {
   stopMachine,
 } from './groups/orders';
 import { drainNlbHost } from './guests/nlb-cluster';
-import { orderLocalMachine } from './machines/unclustered';
-import type { LocalOrder } from './machines/unclustered';
+import { orderLocalMachine, type LocalOrder } from './machines/unclustered';
 import { failWorkload, repairWorkload } from './resources/health';
-import { record, recordRefusal } from './state/engine';
-import type { Engine } from './state/engine';
+import { record, recordRefusal, type Engine } from './state/engine';
 import { schedule } from './state/planning';
 import type { GroupRun, MachineRun, NodeRun, ResourceRun, WorkloadRun } from './state/records';
 

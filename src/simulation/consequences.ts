@@ -61,8 +61,7 @@ import { haveUngroupedDisksChanged } from './questions/storage';
 import { checkAddresses, watchFailedWorkloads } from './resources/health';
 import { checkDiskUsers, followNeededResources } from './resources/storage-loss';
 import type { Engine, GuestRun } from './state/engine';
-import { noteContactChange, noteMembershipChange } from './state/planning';
-import type { Consequences } from './state/planning';
+import { noteContactChange, noteMembershipChange, type Consequences } from './state/planning';
 import { moveUngroupedDisks, planUngroupedDiskMoves, recordDisks } from './storage/disks';
 import { reviewPool } from './storage/pools';
 

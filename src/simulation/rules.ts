@@ -1,6 +1,5 @@
 /** The times, limits and assumptions of the simulation, with their sources. */
-import { sources } from '../language/sources';
-import type { Source } from '../language/sources';
+import { sources, type Source } from '../language/sources';
 import type { TraceEvent } from '../run/trace';
 
 /**

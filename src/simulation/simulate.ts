@@ -1,17 +1,16 @@
 /** The main loop of a run, and its result. */
 import type { Cluster } from '../model/cluster';
 import type { ClusterNode } from '../model/elements';
-import { runToEnd } from '../model/slices';
 import type { RunInput, TimedAction } from '../run/input';
 import { checkExpectations, outagesOf } from '../run/outcome';
 import type { ClusterState } from '../run/state';
 import type { Outage, Run, TraceEvent } from '../run/trace';
+import { runToEnd } from '../util/slices';
 import { planActions } from './actions';
 import { balancePeriodically } from './cluster/load-balancing';
 import { reactToTask } from './consequences';
 import { timings } from './rules';
-import { startInSlices, startRun } from './start/run';
-import type { StartedRun } from './start/run';
+import { startInSlices, startRun, type StartedRun } from './start/run';
 import type { Engine } from './state/engine';
 import type { Task } from './state/planning';
 

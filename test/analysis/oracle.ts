@@ -1,9 +1,8 @@
 /** The definition of *survives*, written a second time on plain `simulate`, without the analyses and their shortcuts. */
 import type { Fault } from '../../src/analysis/failures/faults';
-import { inputOfActions } from '../../src/cli/scenario';
+import { inputOfActions } from '../../src/cli/commands/common';
 import type { Cluster } from '../../src/model/cluster';
-import { isOtherRole } from '../../src/model/elements';
-import type { Group } from '../../src/model/elements';
+import { isOtherRole, type Group } from '../../src/model/elements';
 import { possibleOwners, shouldRun } from '../../src/model/owners';
 import { endState } from '../../src/run/state';
 import type { Run, Subject } from '../../src/run/trace';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { examplesFolder, inProject } from '../../scripts/lib/project.mjs';
-import { launchBrowser } from '../workbench/browser.mjs';
+import { launchBrowser } from '../../scripts/workbench/browser.mjs';
 import { serveFolder } from './driver/static-server.mjs';
 
 /** The finding of the unchanged design: one of its hosts has no group. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checksFor } from '../../src/checks/asked';
+import { checksFor } from '../../src/checks/rule-index';
 import { factTables } from '../../src/checks/facts/facts';
-import { checkedOf } from '../../src/checks/incremental/checked';
+import { checkedOf } from '../../src/checks/run-rules';
 import { rules } from '../../src/checks/rules';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';

@@ -1,12 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { attributeIn, attributeText, insertStatements, removeStatement } from '../../src/checks/edits/statement';
-import { addToList } from '../../src/checks/edits/list';
 import { writeTerm } from '../../src/checks/edits/dependency';
+import {
+  addToList,
+  attributeIn,
+  attributeText,
+  insertStatements,
+  removeStatement,
+  type BlockAt,
+} from '../../src/checks/edits/text';
 import { applyEdits } from '../../src/checks/fix';
-import { createDocument } from '../../src/language/document';
-import type { Document } from '../../src/language/document';
-import type { Edit } from '../../src/language/finding';
-import type { BlockAt } from '../../src/checks/edits/statement';
+import type { Edit } from '../../src/language/declaration';
+import { createDocument, type Document } from '../../src/language/document';
 
 function blockOf(text: string): BlockAt & { readonly document: Document } {
   const document = createDocument('test.hacluster', text);

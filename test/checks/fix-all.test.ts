@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { applyEdits, fixAll } from '../../src/checks/fix';
 import { createDocument } from '../../src/language/document';
-import type { Edit } from '../../src/language/finding';
+import type { Edit } from '../../src/language/declaration';
 import { disks, errorsOf, fabric, fixText, goodGroup } from './support';
 
 const right = fabric + disks + goodGroup('VM1', 'LUN1', 'F:') + goodGroup('VM2', 'LUN2', 'G:');

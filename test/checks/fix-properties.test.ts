@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../src/language/finding';
+import type { Finding } from '../../src/language/declaration';
 import { codes, groupIndex, kinds, plans, render } from './designs';
 import { commentsOf, errorsOf, findingsOf, fixText, fixed } from './support';
 

@@ -1,5 +1,4 @@
-import { testFixes } from './fix-rows';
-import type { Row } from './fix-rows';
+import { testFixes, type Row } from './fix-rows';
 import { base, good, machineOf, vm1, vm2 } from './places';
 import { fabric } from './support';
 

@@ -1,5 +1,4 @@
-import { testFixes } from './fix-rows';
-import type { Row } from './fix-rows';
+import { testFixes, type Row } from './fix-rows';
 import { disks, fabric, goodGroup } from './support';
 
 const base = fabric + disks;

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { planHighAvailability } from '../../src/checks/high-availability/plan';
-import type { HighAvailabilityPlan } from '../../src/checks/high-availability/plan';
-import { reportOf, summarizePlan } from '../../src/checks/high-availability/report';
-import { checkedOf } from '../../src/checks/incremental/checked';
+import {
+  planHighAvailability,
+  reportOf,
+  summarizePlan,
+  type HighAvailabilityPlan,
+} from '../../src/checks/high-availability/plan';
+import { checkedOf } from '../../src/checks/run-rules';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
 import { commentsOf, disks, errorsOf, fabric, findingOf, findingsOf, fixed, goodGroup } from './support';

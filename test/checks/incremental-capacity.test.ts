@@ -2,12 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../src/checks/check';
 import { createChecker } from '../../src/checks/incremental/checker';
-import { machineGroup as group, sharedVolume } from '../support/shared-volume';
-import { createDocument } from '../../src/language/document';
-import type { Document } from '../../src/language/document';
-import type { Finding } from '../../src/language/finding';
+import type { Finding } from '../../src/language/declaration';
+import { createDocument, type Document } from '../../src/language/document';
 import { createDesignReader, readDesign } from '../../src/model/design';
 import { propertyRuns } from '../support/property-runs';
+import { machineGroup as group, sharedVolume } from '../support/shared-volume';
 import { summaryOf } from './support';
 
 const apart = ['anti_affinity_class_names = ["one"]'];

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../src/checks/check';
-import { createCells } from '../../src/checks/incremental/cells';
 import { createChecker } from '../../src/checks/incremental/checker';
-import { createFactBook } from '../../src/checks/incremental/fact-book';
-import type { Statement } from '../../src/checks/incremental/fact-book';
-import { checkedOf } from '../../src/checks/incremental/checked';
-import { checksFor } from '../../src/checks/asked';
+import { createCells } from '../../src/checks/incremental/dependencies';
+import { createFactBook, type Statement } from '../../src/checks/incremental/fact-store';
+import { checksFor } from '../../src/checks/rule-index';
+import { checkedOf } from '../../src/checks/run-rules';
 import { createDocument } from '../../src/language/document';
 import { createDesignReader, readDesign } from '../../src/model/design';
 

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { versions } from '../../src/language/schema/version';
-import type { Version } from '../../src/language/schema/version';
-import { checkedOf } from '../../src/checks/incremental/checked';
 import { limit } from '../../src/checks/rules/version/limit';
 import { generation } from '../../src/checks/rules/vm/generation';
+import { checkedOf } from '../../src/checks/run-rules';
+import { versions, type Version } from '../../src/language/schema/version';
 import { designOf } from '../support/design';
 
 /** The limits of each release. Undefined if the release does not have the feature. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../src/checks/check';
 import { applyEdits } from '../../src/checks/fix';
-import type { Finding } from '../../src/language/finding';
+import type { Finding } from '../../src/language/declaration';
 import { readDesign } from '../../src/model/design';
 import { documentOf } from '../support/design';
 

@@ -5,8 +5,8 @@ import { filesFromRulePages, readRulePages } from '../../scripts/lib/rule-pages.
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
 import { knownCodes, blocksSimulation, pageFile } from '../../src/checks/codes';
-import type { Finding } from '../../src/language/finding';
-import { runToEnd } from '../../src/model/slices';
+import type { Finding } from '../../src/language/declaration';
+import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
 import { ruleExamples } from '../support/rule-pages';
 

@@ -1,6 +1,5 @@
 import { machineGroup as group, sharedVolume } from '../support/shared-volume';
-import { testPlaces } from './places';
-import type { Row } from './places';
+import { testPlaces, type Row } from './places';
 
 const code = 'affinity/rule-without-effect';
 const groups = ['A', 'B', 'C'].map((name) => group(name, { owner: 'HostA' })).join('');

@@ -1,6 +1,5 @@
 import { machineGroup as group, sharedVolume } from '../support/shared-volume';
-import { testPlaces } from './places';
-import type { Row } from './places';
+import { testPlaces, type Row } from './places';
 
 const small = { HostA: 'memory = 18GB', HostB: 'memory = 34GB' };
 const marked = { HostA: 'memory = «18GB»', HostB: 'memory = 34GB' };

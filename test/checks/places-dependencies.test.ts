@@ -2,8 +2,7 @@ import { expect, it } from 'vitest';
 import { checkDesign } from '../../src/checks/check';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
-import { base, good, machineOf, testPlaces, vm1, vm2 } from './places';
-import type { Row } from './places';
+import { base, good, machineOf, testPlaces, vm1, vm2, type Row } from './places';
 import { fabric, goodGroup } from './support';
 
 const group = (resources: string): string => `${fabric}group G {\n${resources}\n}\n`;

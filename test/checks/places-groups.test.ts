@@ -1,5 +1,4 @@
-import { base, testPlaces, vm1, vm2 } from './places';
-import type { Row } from './places';
+import { base, testPlaces, vm1, vm2, type Row } from './places';
 import { fabric } from './support';
 
 const group = (attributes: string, resources = 'generic_service S'): string =>

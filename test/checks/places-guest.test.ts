@@ -1,6 +1,5 @@
 import { machineGroup as group, sharedVolume } from '../support/shared-volume';
-import { base, testPlaces } from './places';
-import type { Row } from './places';
+import { base, testPlaces, type Row } from './places';
 
 const apart = ['anti_affinity_class_names = ["SQL"]'];
 const pair = (a: readonly string[], b: readonly string[] = a, owner = 'HostB'): string =>

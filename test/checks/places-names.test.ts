@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
-import { checkedOf } from '../../src/checks/incremental/checked';
 import { unresolvedReference } from '../../src/checks/rules/language/unresolved-reference';
+import { checkedOf } from '../../src/checks/run-rules';
 import { designOf } from '../support/design';
-import { base, good, machineOf, testPlaces, vm1, vm2 } from './places';
-import type { Row } from './places';
+import { base, good, machineOf, testPlaces, vm1, vm2, type Row } from './places';
 import { disks, fabric } from './support';
 
 const rows: readonly Row[] = [

@@ -1,5 +1,4 @@
-import { testPlaces } from './places';
-import type { Row } from './places';
+import { testPlaces, type Row } from './places';
 import { disks, fabric, goodGroup } from './support';
 
 const vm1 = goodGroup('VM1', 'LUN1', 'F:');

@@ -1,5 +1,4 @@
-import { testPlaces } from './places';
-import type { Row } from './places';
+import { testPlaces, type Row } from './places';
 import { goodGroup } from './support';
 
 const nodes = (count: number, lines: readonly string[] = []): string =>

@@ -1,6 +1,5 @@
 import { machineGroup as group, sharedVolume } from '../support/shared-volume';
-import { testPlaces } from './places';
-import type { Row } from './places';
+import { testPlaces, type Row } from './places';
 
 const nodes = { HostA: 'memory = 32GB', HostB: 'memory = 32GB  state = paused', HostC: 'memory = 32GB  state = down' };
 const scenario = (lines: string): string =>

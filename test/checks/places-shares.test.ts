@@ -1,5 +1,4 @@
-import { base, good, machineOf, testPlaces, vm1, vm2 } from './places';
-import type { Row } from './places';
+import { base, good, machineOf, testPlaces, vm1, vm2, type Row } from './places';
 import { fabric } from './support';
 
 const modern = fabric.replace('2008', '2022').replace(/^storage.*\n/m, '');

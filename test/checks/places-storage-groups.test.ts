@@ -1,5 +1,4 @@
-import { base, testPlaces, vm1, vm2 } from './places';
-import type { Row } from './places';
+import { base, testPlaces, vm1, vm2, type Row } from './places';
 import { fabric, goodGroup } from './support';
 
 /** Returns two disks. The second is mounted in a folder of the first. */

@@ -1,5 +1,4 @@
-import { base, good, machineOf, testPlaces, vm1, vm2 } from './places';
-import type { Row } from './places';
+import { base, good, machineOf, testPlaces, vm1, vm2, type Row } from './places';
 import { disks, fabric, goodGroup } from './support';
 
 /** A cluster with a Cluster Shared Volume. */

@@ -1,5 +1,4 @@
-import { base, good, machineOf, testPlaces, vm1, vm2 } from './places';
-import type { Row } from './places';
+import { base, good, machineOf, testPlaces, vm1, vm2, type Row } from './places';
 import { fabric, goodGroup } from './support';
 
 /** Returns a virtual machine with files on two disks, which depends on the given disks. */

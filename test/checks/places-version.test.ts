@@ -1,7 +1,6 @@
-import { testPlaces } from './places';
-import type { Row } from './places';
-import { disks, fabric, findingOf, fixed, goodGroup } from './support';
 import { describe, expect, it } from 'vitest';
+import { testPlaces, type Row } from './places';
+import { disks, fabric, findingOf, fixed, goodGroup } from './support';
 
 const nodes = 'node A { memory = 32GB }\nnode B { memory = 32GB }\n';
 const cluster = (version: string, rest = ''): string =>

@@ -1,12 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../src/checks/check';
-import { useDefaults } from '../../src/checks/edits/use-defaults';
-import { writeOut } from '../../src/checks/edits/write-out';
+import { useDefaults, writeOut } from '../../src/checks/edits/short-form';
 import { applyEdits } from '../../src/checks/fix';
 import { createDocument } from '../../src/language/document';
-import { readDesign } from '../../src/model/design';
-import type { Design } from '../../src/model/design';
+import { readDesign, type Design } from '../../src/model/design';
 import { machinesOf } from '../../src/model/owners';
 import { runOf } from '../simulation/support';
 import { findingsOf } from './support';

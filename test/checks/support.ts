@@ -1,8 +1,7 @@
-import { createDocument } from '../../src/language/document';
-import type { Document } from '../../src/language/document';
-import type { Finding, Fix, Place } from '../../src/language/finding';
 import { checkDesign } from '../../src/checks/check';
 import { applyEdits, fixAll } from '../../src/checks/fix';
+import type { Finding, Fix, Place } from '../../src/language/declaration';
+import { createDocument, type Document } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
 
 /** A text without its « » marks, and the offsets that they enclosed. */

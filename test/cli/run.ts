@@ -5,7 +5,7 @@ import { afterAll } from 'vitest';
 import { parseArguments } from '../../src/cli/arguments';
 import type { CommandOutcome } from '../../src/cli/call';
 import { runCall } from '../../src/cli/commands';
-import { writeFiles } from '../../src/cli/write';
+import { writeFiles } from '../../src/cli/io/write';
 
 /** Runs a command in this process and returns its result. */
 export async function run(args: readonly string[], stdin: string | Uint8Array = ''): Promise<CommandOutcome> {

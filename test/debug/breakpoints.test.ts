@@ -2,8 +2,7 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import { describe, expect, it } from 'vitest';
 import { figure1 } from '../server/figure1';
 import { at, eachSession, lastStop, source } from './figure1-session';
-import { sessionOver } from './session-client';
-import type { SessionClient } from './session-client';
+import { sessionOver, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'], stopOnEntry: true };
 const scenario = { scenario: 'HostA loses power', stopOnEntry: true };

@@ -1,12 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isAction } from '../../src/debug/asking/actions';
+import { isAction } from '../../src/debug/repl';
 import { runToJson } from '../../src/interchange/run-json';
 import type { Run } from '../../src/run/trace';
 import { figure1 } from '../server/figure1';
 import { eachSession } from './figure1-session';
-import { sessionOver } from './session-client';
-import type { SessionClient } from './session-client';
+import { sessionOver, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'] };
 

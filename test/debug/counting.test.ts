@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { figure1, lineOf } from '../server/figure1';
 import { eachSession, source } from './figure1-session';
-import { uri } from './session-client';
-import type { SessionClient } from './session-client';
+import { uri, type SessionClient } from './session-client';
 
 let session: SessionClient;
 

@@ -1,13 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { evaluate } from '../../src/debug/expression/evaluate';
-import type { ObservedStep } from '../../src/debug/expression/moment';
-import { parseExpression } from '../../src/debug/expression/parse';
-import { formatValue } from '../../src/debug/expression/values';
-import { expressionStates } from '../../src/debug/expression/words';
-import { historyOf } from '../../src/run/history';
-import { declarationIndexOf } from '../../src/debug/things';
+import { declarationIndexOf } from '../../src/debug/declarations';
+import { evaluate, formatValue, type ObservedStep } from '../../src/debug/expression/evaluate';
+import { expressionStates, parseExpression } from '../../src/debug/expression/parse';
 import { readDesign } from '../../src/model/design';
+import { historyOf } from '../../src/run/history';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
 import { figure1 } from '../server/figure1';

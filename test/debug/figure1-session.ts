@@ -1,8 +1,7 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { afterEach, beforeEach, expect } from 'vitest';
 import { figure1, lineOf } from '../server/figure1';
-import { sessionOver } from './session-client';
-import type { SessionClient } from './session-client';
+import { sessionOver, type SessionClient } from './session-client';
 
 /** The file of the design, as sent by a client. */
 export const source = { path: '/designs/figure1.hacluster' };

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { textChangedEvent } from '../../src/protocol/sessions';
 import { generateDesign } from '../../bench/generate';
+import { textChangedEvent } from '../../src/protocol/simulation';
 import { figure1 } from '../server/figure1';
 import { at, eachSession, lastStop, source } from './figure1-session';
-import { sessionOver, uri } from './session-client';
-import type { SessionClient } from './session-client';
+import { sessionOver, uri, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'] };
 const scenario = { scenario: 'HostA loses power' };

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { sameAddress, sourceOf } from '../../src/debug/sources';
-import { declarationIndexOf } from '../../src/debug/things';
+import { declarationIndexOf, sameAddress, sourceOf } from '../../src/debug/declarations';
+import { readDesign } from '../../src/model/design';
 import { figure1 } from '../server/figure1';
 import { documentOf } from '../support/design';
-import { readDesign } from '../../src/model/design';
 
 describe('addresses', () => {
   it.each([

@@ -1,5 +1,4 @@
-import { createServer } from 'node:net';
-import type { AddressInfo, Server } from 'node:net';
+import { createServer, type AddressInfo, type Server } from 'node:net';
 import { DebugClient } from '@vscode/debugadapter-testsupport';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { SimulationSession } from '../../src/debug/session';

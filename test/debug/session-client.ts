@@ -1,12 +1,10 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import type { Presentation, SimulatedDesign } from '../../src/debug/host';
-import type { Playback } from '../../src/debug/playback';
+import { sameAddress } from '../../src/debug/declarations';
+import type { Playback, Presentation, SimulatedDesign } from '../../src/debug/playback';
 import { SimulationSession } from '../../src/debug/session';
-import { sameAddress } from '../../src/debug/sources';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
-import type { textChangedEvent } from '../../src/protocol/sessions';
-import type { WhyAnswer } from '../../src/protocol/sessions';
+import type { textChangedEvent, WhyAnswer } from '../../src/protocol/simulation';
 import type { Run } from '../../src/run/trace';
 
 export const uri = 'file:///designs/figure1.hacluster';

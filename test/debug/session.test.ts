@@ -3,8 +3,7 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { figure1 } from '../server/figure1';
 import { at, eachSession, lastStop, source } from './figure1-session';
-import { sessionOver, uri } from './session-client';
-import type { SessionClient } from './session-client';
+import { sessionOver, uri, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'] };
 const scenario = { scenario: 'HostA loses power' };

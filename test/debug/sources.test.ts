@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { sameAddress } from '../../src/debug/sources';
-import { addressOf, keyOf } from '../../src/server/designs/addresses';
+import { sameAddress } from '../../src/debug/declarations';
+import { addressOf, keyOf } from '../../src/server/workspace/includes';
 
 const main = 'C:\\Designs\\Köln 1\\main.hacluster';
 const shared = '\\\\server\\designs\\main.hacluster';

@@ -1,8 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Run } from '../../src/run/trace';
 import { figure1 } from '../server/figure1';
-import { sessionOver } from './session-client';
-import type { SessionClient } from './session-client';
+import { sessionOver, type SessionClient } from './session-client';
 
 const launch = { faults: ['0s fail node HostA'], stopOnEntry: true };
 const fromHereOn = 'The saved run ends here. From here on the simulation uses the current design.';

@@ -1,7 +1,7 @@
 /** Draws designs the way the server does. */
 
 import { checkDesign } from '../../src/checks/check';
-import { inputOfActions } from '../../src/cli/scenario';
+import { inputOfActions } from '../../src/cli/commands/common';
 import type { Diagram, DiagramOptions, Shape, ViewName } from '../../src/diagram/diagram';
 import { drawDiagram } from '../../src/diagram/draw';
 import { buildScene } from '../../src/diagram/formats/scene/build-scene';
@@ -9,8 +9,8 @@ import type { Scene } from '../../src/diagram/formats/scene/scene';
 import type { DiagramSource } from '../../src/diagram/views/input';
 import { historyOf } from '../../src/run/history';
 import { endState, type ClusterState } from '../../src/run/state';
-import { sourceAtStart, sourceInRun } from '../../src/server/diagram/source';
-import { inlineLayout } from '../../src/server/layout/inline';
+import { sourceAtStart, sourceInRun } from '../../src/presentation/diagram-source';
+import { inlineLayout } from '../../src/diagram/layout/engine';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf, designOf } from '../support/design';
 

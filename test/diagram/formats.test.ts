@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { toDot } from '../../src/diagram/formats/dot';
-import { sceneToJson } from '../../src/diagram/formats/json';
-import { mermaidWarning, toMermaid } from '../../src/diagram/formats/mermaid';
 import { scaleFor } from '../../src/diagram/formats/pixels';
-import { figure1 } from './figure1';
+import { mermaidWarning, sceneToJson, toDot, toMermaid } from '../../src/diagram/formats/text';
 import { sceneOf } from './draw';
+import { figure1 } from './figure1';
 
 const range = { start: { line: 1, character: 0 }, end: { line: 1, character: 5 } };
 

@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { toDot } from '../../src/diagram/formats/dot';
-import { sceneToJson } from '../../src/diagram/formats/json';
-import { toMermaid } from '../../src/diagram/formats/mermaid';
+import { sceneToJson, toDot, toMermaid } from '../../src/diagram/formats/text';
 import type { ClusterState } from '../../src/run/state';
 import { sceneOf, stateAfter } from './draw';
 import { fullHosts } from './full-hosts';

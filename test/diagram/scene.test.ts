@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { buildScene } from '../../src/diagram/formats/scene/build-scene';
-import type { Finding } from '../../src/language/finding';
+import type { Finding } from '../../src/language/declaration';
 import { emptyState } from '../../src/run/state';
 import type { StateProperty, StateValue, SubjectKind } from '../../src/run/trace';
 import { clusterOf } from '../support/design';

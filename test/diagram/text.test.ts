@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { widthOf, wrap } from '../../src/diagram/paint/text';
-import { formatRange } from '../../src/diagram/words';
+import { formatRange } from '../../src/diagram/labels';
 
 const style = { size: 12 } as const;
 

@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { inputOfActions } from '../../src/cli/scenario';
+import { inputOfActions } from '../../src/cli/commands/common';
 import { createDocument } from '../../src/language/document';
 import { format } from '../../src/language/format/format';
 import { readDesign } from '../../src/model/design';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createRetainedMessages } from '../../src/extension/features/branch/told';
-import type { Difference, ToBranchPage } from '../../src/protocol/difference';
+import { createRetainedMessages } from '../../src/extension/features/branch';
+import type { Difference, ToBranchPage } from '../../src/protocol/branch';
 
 const names = { own: 'One', other: 'Two' };
 const first: ToBranchPage = { type: 'difference', names, difference: { time_ms: 1 } as Difference };

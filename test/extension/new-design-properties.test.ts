@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
-import { designText, readMachines, releases, storageFor } from '../../src/extension/features/design/new-design';
-import type { Answers } from '../../src/extension/features/design/new-design';
+import { designText, readMachines, releases, storageFor, type Answers } from '../../src/extension/features/new-design';
 import { format } from '../../src/language/format/format';
 import { readDesign } from '../../src/model/design';
-import { runToEnd } from '../../src/model/slices';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
+import { runToEnd } from '../../src/util/slices';
 import { documentOf } from '../support/design';
 
 const sizes = [

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { WebviewPanel } from 'vscode';
-import { pageInPanel } from '../../src/extension/infrastructure/panel-page';
+import { pageInPanel } from '../../src/extension/shared/page-panel';
 
 type Listener = (value: unknown) => void;
 

@@ -1,13 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { checkDesign } from '../../src/checks/check';
 import { createChecker } from '../../src/checks/incremental/checker';
-import { createDocument } from '../../src/language/document';
-import type { Document } from '../../src/language/document';
-import type { Finding, Place } from '../../src/language/finding';
+import type { Finding, Place } from '../../src/language/declaration';
+import { createDocument, type Document } from '../../src/language/document';
 import { format } from '../../src/language/format/format';
 import { createDesignReader, readDesign } from '../../src/model/design';
-import { changed, mutationOf } from '../support/mutations';
-import type { Dice } from '../support/mutations';
+import { changed, mutationOf, type Dice } from '../support/mutations';
 
 /**
  * Number of consecutive mutations before the original text is used again. After more, the text hardly resembles a

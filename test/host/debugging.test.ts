@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import * as vscode from 'vscode';
-import { hoveredNameAt } from '../../src/extension/features/simulation/hovered';
+import { hoveredNameAt } from '../../src/extension/features/simulation/adapter';
 import { figure1, lineOf } from '../server/figure1';
 import { closeAll, showFile } from './support/designs';
 import { activeSession, endSimulations, simulate } from './support/simulation';

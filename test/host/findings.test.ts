@@ -5,7 +5,7 @@ import { checkDesign } from '../../src/checks/check';
 import { diagnosticsOf } from '../../src/interchange/diagnostics';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
-import { runToEnd } from '../../src/model/slices';
+import { runToEnd } from '../../src/util/slices';
 import { figure1, lineOf } from '../server/figure1';
 import { headOf, machineGroup } from '../simulation/support';
 import { closeAll, showFile, showUntitled, withChange } from './support/designs';

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { branchPanelType } from '../../src/protocol/difference';
+import { branchPanelType } from '../../src/protocol/branch';
 import { movesPanelType } from '../../src/protocol/moves';
 import { figure1 } from '../server/figure1';
 import { closeAll, showFile } from './support/designs';

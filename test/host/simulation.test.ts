@@ -3,8 +3,7 @@ import * as vscode from 'vscode';
 import { figure1, lineOf } from '../server/figure1';
 import { closeAll, showFile, showUntitled } from './support/designs';
 import { pictureTabs } from './support/pictures';
-import { activeSession, endSimulations, simulate } from './support/simulation';
-import type { Place, Simulation } from './support/simulation';
+import { activeSession, endSimulations, simulate, type Place, type Simulation } from './support/simulation';
 import { until } from './support/until';
 
 const failHostA = { faults: ['0s fail node HostA'] };

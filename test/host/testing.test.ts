@@ -1,12 +1,10 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { createContinuousRuns } from '../../src/extension/features/testing/continuous';
-import { createCoverage, detailsFor } from '../../src/extension/features/testing/coverage';
-import { createScenarioItems } from '../../src/extension/features/testing/items';
-import type { ScenarioItem } from '../../src/extension/features/testing/items';
-import { messageFor } from '../../src/extension/features/testing/report';
+import { createScenarioItems, type ScenarioItem } from '../../src/extension/features/testing/items';
+import { createCoverage, detailsFor, messageFor } from '../../src/extension/features/testing/runs';
+import { createContinuousRuns } from '../../src/extension/features/testing/testing';
+import type { DesignServer } from '../../src/extension/shared/client';
 import type { JudgedScenario, ListedFile, RunScenarioResult } from '../../src/protocol/scenarios';
-import type { DesignServer } from '../../src/extension/infrastructure/server';
 import { figure1, lineOf } from '../server/figure1';
 import { closeAll, showFile, withChange } from './support/designs';
 import { verdicts, verdictsOf } from './support/lenses';

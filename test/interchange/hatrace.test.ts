@@ -1,9 +1,15 @@
-import fc from 'fast-check';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readTrace, isStale, replayedRun, savedTrace, writeTrace } from '../../src/interchange/hatrace';
-import type { SavedTrace } from '../../src/interchange/hatrace';
+import {
+  isStale,
+  readTrace,
+  replayedRun,
+  savedTrace,
+  writeTrace,
+  type SavedTrace,
+} from '../../src/interchange/hatrace';
 import { createDocument } from '../../src/language/document';
 import type { Cluster } from '../../src/model/cluster';
 import { readDesign } from '../../src/model/design';

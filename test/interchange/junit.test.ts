@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { toJunit } from '../../src/interchange/junit';
-import { testReport } from '../../src/interchange/test-report';
-import type { FileResult } from '../../src/interchange/test-report';
+import { testReport, toJunit, type FileResult } from '../../src/interchange/junit';
 import { readXml } from '../support/xml';
 
 const range = { start: { line: 6, character: 2 }, end: { line: 6, character: 20 } };

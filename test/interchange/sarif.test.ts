@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../src/checks/check';
 import { knownCodes } from '../../src/checks/codes';
-import { sarifRules } from '../../src/cli/sarif-rules';
+import { sarifRules } from '../../src/cli/commands/check';
 import { checkReport, diagnosticsOf } from '../../src/interchange/diagnostics';
 import { toSarif } from '../../src/interchange/sarif';
 import { createDocument } from '../../src/language/document';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { element } from '../../src/diagram/paint/tree';
-import { toXml } from '../../src/interchange/xml';
+import { toXml } from '../../src/interchange/junit';
 import { readXml } from '../support/xml';
 
 /** An element with the text as an attribute and inside another element. */

@@ -1,8 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createDocument } from '../../src/language/document';
-import type { Document } from '../../src/language/document';
-import { splitDeclarations } from '../../src/language/split';
+import { createDocument, splitDeclarations, type Document } from '../../src/language/document';
 
 const design = `# a design
 cluster "C" {

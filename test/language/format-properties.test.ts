@@ -2,10 +2,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Edit } from '../../src/language/declaration';
 import type { Document } from '../../src/language/document';
-import type { Edit } from '../../src/language/finding';
-import { formatEdits } from '../../src/language/format/edits';
-import { format } from '../../src/language/format/format';
+import { format, formatEdits } from '../../src/language/format/format';
 import { documentOf } from '../support/design';
 
 /** Returns a syntax tree without positions and with all units in the same case. */

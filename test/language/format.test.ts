@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createDocument } from '../../src/language/document';
-import { formatEdits } from '../../src/language/format/edits';
-import { format } from '../../src/language/format/format';
+import { format, formatEdits } from '../../src/language/format/format';
 import { documentOf } from '../support/design';
 
 const text = (...lines: readonly string[]): string => `${lines.join('\n')}\n`;

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { applyEdits } from '../../src/checks/fix';
-import { readDesign } from '../../src/model/design';
-import type { Design } from '../../src/model/design';
+import { readDesign, type Design } from '../../src/model/design';
 import { clusterOf, documentOf } from '../support/design';
 
 interface Row {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Resolution } from '../../src/model/paths';
-import { guidInPath, hostVolumeOf, resolvePath } from '../../src/model/paths';
+import { guidInPath, hostVolumeOf, resolvePath, type Resolution } from '../../src/model/paths';
 import { clusterOf } from '../support/design';
 
 const cluster = clusterOf(`cluster C { }

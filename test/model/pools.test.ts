@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { defaultResiliency, serversOf, survives, unsuitable } from '../../src/model/pools';
-import type { PoolServers, Resiliency } from '../../src/model/pools';
+import {
+  defaultResiliency,
+  serversOf,
+  survives,
+  unsuitable,
+  type PoolServers,
+  type Resiliency,
+} from '../../src/model/pools';
 import { clusterOf } from '../support/design';
 
 /** Creates a pool with the nodes A, B, C and so on. Each character of `racks` is the rack of one node. */

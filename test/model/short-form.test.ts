@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createDocument } from '../../src/language/document';
 import type { Cluster } from '../../src/model/cluster';
-import { isDiskResource } from '../../src/model/elements';
-import type { Resource } from '../../src/model/elements';
 import { createDesignReader, readDesign } from '../../src/model/design';
+import { isDiskResource, type Resource } from '../../src/model/elements';
 import type { Dependency } from '../../src/model/values';
 
 const ground = `cluster C { version = "2022"  quorum { witness = Witness } }

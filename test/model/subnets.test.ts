@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isInSubnet, networkOfAddress } from '../../src/model/subnets';
-import { networksOfMachine } from '../../src/model/switches';
+import { isInSubnet, networkOfAddress, networksOfMachine } from '../../src/model/networks';
 import { clusterOf } from '../support/design';
 
 describe('subnets', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { distance, nearest } from '../../src/model/words';
+import { distance, nearest } from '../../src/util/text';
 
 describe('distance of words', () => {
   it.each([

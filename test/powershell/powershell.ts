@@ -2,10 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { compareSettings, fixScript } from '../../src/interchange/compare';
-import type { ComparedSide } from '../../src/interchange/compare';
-import { importBlocks } from '../../src/interchange/import';
-import type { ImportedBlocks } from '../../src/interchange/import';
+import { compareSettings, fixScript, type ComparedSide } from '../../src/interchange/compare';
+import { importBlocks, type ImportedBlocks } from '../../src/interchange/import';
 
 const installed = path.join(homedir(), '.dotnet/tools/pwsh');
 const powershell = existsSync(installed) ? installed : 'pwsh';

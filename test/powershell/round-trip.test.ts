@@ -1,10 +1,9 @@
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { compareSettings, designSide, importedSide } from '../../src/interchange/compare';
-import type { Difference } from '../../src/interchange/compare';
+import { compareSettings, designSide, importedSide, type Difference } from '../../src/interchange/compare';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { clusterOf, designOf } from '../support/design';
 import { hostileDesigns } from './hostile';

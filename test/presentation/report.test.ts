@@ -6,7 +6,7 @@ import { element } from '../../src/diagram/paint/tree';
 import { clusterReport } from '../../src/presentation/report/content';
 import type { ReportDocument } from '../../src/presentation/report/document';
 import { htmlReport, markdownReport } from '../../src/presentation/report/render';
-import { runToEnd } from '../../src/model/slices';
+import { runToEnd } from '../../src/util/slices';
 import { headOf, machineGroup, nodeName } from '../simulation/support';
 import { clusterOf } from '../support/design';
 

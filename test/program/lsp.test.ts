@@ -1,5 +1,4 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
@@ -7,24 +6,26 @@ import { pathToFileURL } from 'node:url';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import {
   CompletionRequest,
+  createProtocolConnection,
   DidChangeTextDocumentNotification,
   DidOpenTextDocumentNotification,
   ErrorCodes,
   ExitNotification,
   HoverRequest,
-  InitializeRequest,
   InitializedNotification,
+  InitializeRequest,
   PublishDiagnosticsNotification,
   RenameRequest,
   ResponseError,
   ShutdownRequest,
   StreamMessageReader,
   StreamMessageWriter,
-  createProtocolConnection,
+  type InitializeResult,
+  type ProtocolConnection,
+  type PublishDiagnosticsParams,
 } from 'vscode-languageserver/node';
-import type { InitializeResult, ProtocolConnection, PublishDiagnosticsParams } from 'vscode-languageserver/node';
-import { bundleProgram } from './program';
 import { put, temporaryFolder } from '../cli/run';
+import { bundleProgram } from './program';
 
 const folder = temporaryFolder();
 const program = path.join(folder, 'cli.js');

@@ -1,5 +1,4 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -7,8 +6,8 @@ import type { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type * as Png from '../../src/cli/png';
-import { bundleProgram } from './program';
 import { put, run, soundDesign, temporaryFolder } from '../cli/run';
+import { bundleProgram } from './program';
 
 const folder = temporaryFolder();
 const program = path.join(folder, 'cli.js');

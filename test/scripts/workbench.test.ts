@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } f
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { linkPackages } from '../workbench/server.mjs';
+import { linkPackages } from '../../scripts/workbench/server.mjs';
 
 const scratch = mkdtempSync(path.join(tmpdir(), 'hacluster-links-'));
 const packages = path.join(scratch, 'project/node_modules');

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { sharedSteps } from '../../src/debug/alike';
+import { sharedSteps } from '../../src/run/history';
 import { inputOfScenario } from '../../src/run/input';
 import type { Run } from '../../src/run/trace';
-import { alignedStep } from '../../src/server/branch/align';
+import { alignedStep } from '../../src/server/features/branch';
 import { simulate } from '../../src/simulation/simulate';
 import { headOf, machineGroup } from '../simulation/support';
 import { clusterOf } from '../support/design';

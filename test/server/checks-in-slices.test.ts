@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Slices } from '../../src/checks/check';
-import type { Finding } from '../../src/language/finding';
-import { createAnalyses } from '../../src/server/designs/analyses';
-import { createCheck } from '../../src/server/designs/checks';
+import type { Finding } from '../../src/language/declaration';
 import { createDocument } from '../../src/language/document';
 import { gather } from '../../src/model/includes';
+import { createAnalyses, createCheck } from '../../src/server/workspace/analyses';
 
 /** A check with `count` slices. Each slice is recorded in `done`. */
 function* slices(name: string, count: number, done: string[], fails = false): Slices {

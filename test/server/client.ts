@@ -1,47 +1,43 @@
 import { PassThrough } from 'node:stream';
 import {
   CodeActionRequest,
+  createConnection,
+  createProtocolConnection,
+  DiagnosticRefreshRequest,
   DidChangeTextDocumentNotification,
   DidCloseTextDocumentNotification,
-  DiagnosticRefreshRequest,
   DidOpenTextDocumentNotification,
   DocumentDiagnosticRequest,
   DocumentFormattingRequest,
   DocumentRangeFormattingRequest,
   DocumentSymbolRequest,
-  InitializeRequest,
   InitializedNotification,
+  InitializeRequest,
   LogMessageNotification,
   PublishDiagnosticsNotification,
   StreamMessageReader,
   StreamMessageWriter,
-  createConnection,
-  createProtocolConnection,
+  type ClientCapabilities,
+  type CodeAction,
+  type Command,
+  type Diagnostic,
+  type DocumentDiagnosticReport,
+  type DocumentSymbol,
+  type InitializeParams,
+  type InitializeResult,
+  type ProtocolConnection,
+  type PublishDiagnosticsParams,
+  type Range,
+  type SymbolInformation,
+  type TextDocumentContentChangeEvent,
+  type TextEdit,
 } from 'vscode-languageserver/node';
-import type {
-  ClientCapabilities,
-  CodeAction,
-  Command,
-  Diagnostic,
-  DocumentDiagnosticReport,
-  DocumentSymbol,
-  InitializeParams,
-  InitializeResult,
-  ProtocolConnection,
-  PublishDiagnosticsParams,
-  Range,
-  SymbolInformation,
-  TextDocumentContentChangeEvent,
-  TextEdit,
-} from 'vscode-languageserver/node';
-import { languageId, methods } from '../../src/protocol/server';
-import type { ServerOptions, ServerRequests } from '../../src/protocol/server';
-import type { DebugMessageParams, StepParams } from '../../src/protocol/sessions';
-import type { FileReader } from '../../src/server/files/files';
-import type { LayoutService } from '../../src/server/layout/layout';
-import { inlineLayout } from '../../src/server/layout/inline';
+import { inlineLayout, type LayoutEngine } from '../../src/diagram/layout/engine';
+import { languageId, methods, type ServerOptions, type ServerRequests } from '../../src/protocol/server';
+import type { DebugMessageParams, StepParams } from '../../src/protocol/simulation';
 import { serve } from '../../src/server/server';
 import type { VerificationService } from '../../src/server/verification/service';
+import type { FileReader } from '../../src/server/workspace/files';
 
 /** The capabilities of VS Code that the server uses. */
 export const vscodeCapabilities: ClientCapabilities = {
@@ -82,7 +78,7 @@ export interface TestClient {
 
 /** Options for starting a client. */
 export interface StartOptions {
-  readonly layout?: LayoutService;
+  readonly layout?: LayoutEngine;
   /** Verifies moves and failures; by default in this thread. */
   readonly verification?: VerificationService;
   /** Reads files; by default there are none. */
@@ -184,7 +180,6 @@ export async function startClient(
     },
     stop: () => {
       connection.dispose();
-      layout.dispose();
     },
   };
 }

@@ -1,10 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { methods } from '../../src/protocol/server';
+import { inlineLayout, type LayoutEngine } from '../../src/diagram/layout/engine';
 import type { DiagramResult } from '../../src/protocol/diagram';
-import type { LayoutService } from '../../src/server/layout/layout';
-import { inlineLayout } from '../../src/server/layout/inline';
-import { startClient, vscodeCapabilities } from './client';
-import type { TestClient } from './client';
+import { methods } from '../../src/protocol/server';
+import { startClient, vscodeCapabilities, type TestClient } from './client';
 import { figure1, lineOf } from './figure1';
 
 const uri = 'untitled:Untitled-1';
@@ -64,7 +62,7 @@ describe('diagrams', () => {
       openGate = resolve;
     });
     let runs = 0;
-    const layout: LayoutService = {
+    const layout: LayoutEngine = {
       ...inner,
       layout: async (graph) => {
         runs += 1;
@@ -88,7 +86,7 @@ describe('diagrams', () => {
   it('fail alone: the log has the version, and the next one works', async () => {
     const inner = inlineLayout();
     let broken = true;
-    const layout: LayoutService = {
+    const layout: LayoutEngine = {
       ...inner,
       layout: (graph) => (broken ? Promise.reject(new Error('out of paper')) : inner.layout(graph)),
     };

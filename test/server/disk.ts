@@ -1,4 +1,4 @@
-import type { FileReader } from '../../src/server/files/files';
+import type { FileReader } from '../../src/server/workspace/files';
 
 /** Simulates a disk with files in memory. Tests can change the files. */
 export interface Disk extends FileReader {

@@ -1,9 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import type { CodeAction, Diagnostic, DocumentSymbol, TextEdit } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
+import type { CodeAction, Diagnostic, DocumentSymbol, TextEdit } from 'vscode-languageserver/node';
 import { marked, positionIn } from '../support/markers';
-import { startClient, vscodeCapabilities } from './client';
-import type { TestClient } from './client';
+import { startClient, vscodeCapabilities, type TestClient } from './client';
 import { figure1 } from './figure1';
 
 const uri = 'file:///designs/a.hacluster';

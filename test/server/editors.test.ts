@@ -3,6 +3,8 @@ import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, it } from 'vitest';
 import {
   ConfigurationRequest,
+  createConnection,
+  createProtocolConnection,
   DiagnosticRefreshRequest,
   DidChangeTextDocumentNotification,
   DidOpenTextDocumentNotification,
@@ -10,16 +12,14 @@ import {
   RegistrationRequest,
   StreamMessageReader,
   StreamMessageWriter,
-  createConnection,
-  createProtocolConnection,
+  type ClientCapabilities,
+  type Diagnostic,
 } from 'vscode-languageserver/node';
-import type { ClientCapabilities, Diagnostic } from 'vscode-languageserver/node';
-import { noFiles } from '../../src/server/files/files';
-import type { ClientFolders } from '../../src/server/watch';
-import { createWorkspace } from '../../src/server/workspace';
+import type { ClientFolders } from '../../src/server/lifecycle';
+import { noFiles } from '../../src/server/workspace/files';
+import { createWorkspace } from '../../src/server/workspace/workspace';
 import { headOf, machineGroup } from '../simulation/support';
-import { startClient, vscodeCapabilities } from './client';
-import type { TestClient } from './client';
+import { startClient, vscodeCapabilities, type TestClient } from './client';
 import { diskOf } from './disk';
 import { disks, folder, head, whole } from './several-files';
 

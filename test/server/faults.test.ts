@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { endState } from '../../src/run/state';
-import { faultChoices } from '../../src/server/runs/faults';
+import { faultChoices } from '../../src/server/features/simulation/faults';
 import { runOf } from '../simulation/support';
 import { clusterOf } from '../support/design';
 

@@ -4,9 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { FileReader } from '../../src/server/files/files';
-import { noFiles } from '../../src/server/files/files';
-import { nodeFiles } from '../../src/server/files/node';
+import { noFiles, type FileReader } from '../../src/server/workspace/files';
+import { nodeFiles } from '../../src/server/workspace/node-files';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-'));
 const folderUri = pathToFileURL(folder).href;

@@ -3,8 +3,8 @@ import { runInNewContext } from 'node:vm';
 import { expect, it, vi } from 'vitest';
 import { checkDesign } from '../../src/checks/check';
 import type { DiagramResult } from '../../src/protocol/diagram';
-import { createDiagrams } from '../../src/server/diagram/diagrams';
-import { inlineLayout } from '../../src/server/layout/inline';
+import { createDiagrams } from '../../src/server/features/diagram/diagram';
+import { inlineLayout } from '../../src/diagram/layout/engine';
 import { designOf, documentOf } from '../support/design';
 
 const uri = 'file:///large.hacluster';

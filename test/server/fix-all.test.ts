@@ -1,12 +1,16 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { CodeActionResolveRequest } from 'vscode-languageserver/node';
-import type { ClientCapabilities, CodeAction, Range, TextEdit } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
+import {
+  CodeActionResolveRequest,
+  type ClientCapabilities,
+  type CodeAction,
+  type Range,
+  type TextEdit,
+} from 'vscode-languageserver/node';
 import { fixAll } from '../../src/checks/fix';
 import { createDocument } from '../../src/language/document';
 import { positionIn } from '../support/markers';
-import { startClient, vscodeCapabilities } from './client';
-import type { TestClient } from './client';
+import { startClient, vscodeCapabilities, type TestClient } from './client';
 import { diskOf } from './disk';
 import { figure1 } from './figure1';
 

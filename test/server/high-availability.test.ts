@@ -1,11 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { CodeAction } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { methods } from '../../src/protocol/server';
+import type { CodeAction } from 'vscode-languageserver/node';
 import type { HighAvailabilityPlan } from '../../src/protocol/high-availability';
+import { methods } from '../../src/protocol/server';
 import { positionIn } from '../support/markers';
-import { startClient } from './client';
-import type { TestClient } from './client';
+import { startClient, type TestClient } from './client';
 import { diskOf } from './disk';
 import { figure1 } from './figure1';
 

@@ -9,8 +9,7 @@ import {
   WorkspaceSymbolRequest,
 } from 'vscode-languageserver/node';
 import { methods } from '../../src/protocol/server';
-import { startClient, vscodeCapabilities } from './client';
-import type { TestClient } from './client';
+import { startClient, vscodeCapabilities, type TestClient } from './client';
 import { diskOf } from './disk';
 import { disks, head, openMarked, other, whole } from './several-files';
 

@@ -1,10 +1,14 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { DiagnosticRefreshRequest, DidChangeWatchedFilesNotification, RequestType } from 'vscode-languageserver/node';
-import type { ClientCapabilities, Diagnostic } from 'vscode-languageserver/node';
-import { methods } from '../../src/protocol/server';
+import {
+  DiagnosticRefreshRequest,
+  DidChangeWatchedFilesNotification,
+  RequestType,
+  type ClientCapabilities,
+  type Diagnostic,
+} from 'vscode-languageserver/node';
 import type { FindFilesResult, ReadFileParams, ReadFileResult } from '../../src/protocol/files';
-import { startClient, vscodeCapabilities } from './client';
-import type { TestClient } from './client';
+import { methods } from '../../src/protocol/server';
+import { startClient, vscodeCapabilities, type TestClient } from './client';
 import { diskOf } from './disk';
 import { disks, folder, head, other, storage, whole } from './several-files';
 

@@ -6,8 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bundles } from '../../scripts/lib/bundles.mjs';
 import { noChoices } from '../../src/protocol/interchange';
 import { threadInterchange } from '../../src/server/interchange/thread';
-import { inlineInterchange } from '../../src/server/interchange/work';
-import type { InterchangeWork } from '../../src/server/interchange/work';
+import { inlineInterchange, type InterchangeWork } from '../../src/server/interchange/work';
 
 const scratch = mkdtempSync(path.join(tmpdir(), 'interchange-'));
 const script = path.join(scratch, 'interchange-worker.js');

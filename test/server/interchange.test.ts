@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { designOf } from '../support/design';
+import {
+  noChoices,
+  type ChosenFile,
+  type HostChoice,
+  type ImportChoices,
+  type ImportReviewResult,
+} from '../../src/protocol/interchange';
+import { compareDesign } from '../../src/server/features/interchange/compare';
+import { decodeText, reviewImport } from '../../src/server/features/interchange/import';
 import { collected, group, machineResources } from '../interchange/import/collected';
-import { compareDesign } from '../../src/server/interchange/comparison';
-import { decodeText } from '../../src/server/interchange/files';
-import { reviewImport } from '../../src/server/interchange/review';
-import { noChoices } from '../../src/protocol/interchange';
-import type { ChosenFile, HostChoice, ImportChoices, ImportReviewResult } from '../../src/protocol/interchange';
+import { designOf } from '../support/design';
 
 function fileOf(name: string, content: string): ChosenFile {
   return { name, data: Buffer.from(content).toString('base64') };

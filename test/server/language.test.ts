@@ -22,8 +22,7 @@ import {
   WorkspaceSymbolRequest,
 } from 'vscode-languageserver/node';
 import { positionIn } from '../support/markers';
-import { startClient, vscodeCapabilities } from './client';
-import type { TestClient } from './client';
+import { startClient, vscodeCapabilities, type TestClient } from './client';
 import { diskOf } from './disk';
 import { figure1 } from './figure1';
 

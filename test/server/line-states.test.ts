@@ -1,8 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { LineState } from '../../src/protocol/line-states';
 import { methods } from '../../src/protocol/server';
-import { startClient } from './client';
-import type { TestClient } from './client';
+import type { LineState } from '../../src/protocol/simulation';
+import { startClient, type TestClient } from './client';
 import { figure1, lineOf } from './figure1';
 
 const uri = 'file:///designs/figure1.hacluster';

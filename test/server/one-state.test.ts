@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { formatState } from '../../src/model/words';
 import { methods } from '../../src/protocol/server';
-import { startClient } from './client';
-import type { TestClient } from './client';
+import { formatState } from '../../src/util/text';
+import { startClient, type TestClient } from './client';
 import { lineOf } from './figure1';
 
 const uri = 'file:///designs/design.hacluster';

@@ -4,11 +4,11 @@ import {
   DiagnosticRefreshRequest,
   DidChangeConfigurationNotification,
   RegistrationRequest,
+  type ClientCapabilities,
+  type CodeAction,
 } from 'vscode-languageserver/node';
-import type { ClientCapabilities, CodeAction } from 'vscode-languageserver/node';
-import { settingName } from '../../src/server/personal/setting';
-import { startClient, vscodeCapabilities } from './client';
-import type { TestClient } from './client';
+import { settingName } from '../../src/server/workspace/settings';
+import { startClient, vscodeCapabilities, type TestClient } from './client';
 import { figure1 } from './figure1';
 
 const uri = 'file:///designs/a.hacluster';

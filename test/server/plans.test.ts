@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Design } from '../../src/model/design';
-import { runToEnd } from '../../src/model/slices';
+import { runToEnd } from '../../src/util/slices';
 import { parseFromPlan } from '../../src/extension/features/plans/messages';
 import type { PlanAction, PlanActionResult, PlanValues } from '../../src/protocol/plans';
 import { planAction } from '../../src/server/plans/actions';

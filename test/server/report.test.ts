@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
-import type { Finding } from '../../src/language/finding';
+import type { Finding } from '../../src/language/declaration';
 import { createDocument } from '../../src/language/document';
-import { readDesign } from '../../src/model/design';
-import type { Design } from '../../src/model/design';
-import { runToEnd } from '../../src/model/slices';
-import { simulateForReport } from '../../src/server/report/report';
+import { readDesign, type Design } from '../../src/model/design';
+import { simulateForReport } from '../../src/presentation/report/report';
+import { runToEnd } from '../../src/util/slices';
 import { soundDesign } from '../cli/run';
 
 const tooLarge = soundDesign.replaceAll(/memory( +)= 2GB/g, 'memory$1= 5GB');

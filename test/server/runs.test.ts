@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { methods } from '../../src/protocol/server';
-import { startClient } from './client';
-import type { TestClient } from './client';
+import { startClient, type TestClient } from './client';
 import { figure1 } from './figure1';
 
 const uri = 'file:///designs/figure1.hacluster';

@@ -9,14 +9,13 @@ import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
 import type { JudgedScenario, RunScenarioResult, ScenariosResult } from '../../src/protocol/scenarios';
 import { methods } from '../../src/protocol/server';
+import { listScenarios } from '../../src/server/features/scenarios';
 import { inlineTrials } from '../../src/server/scenarios/inline';
-import { listScenarios } from '../../src/server/scenarios/listed';
 import { threadTrials } from '../../src/server/scenarios/thread';
 import type { TrialService } from '../../src/server/scenarios/trials';
 import { run as runCommand } from '../cli/run';
 import { headOf, machineGroup } from '../simulation/support';
-import { startClient, vscodeCapabilities } from './client';
-import type { StartOptions, TestClient } from './client';
+import { startClient, vscodeCapabilities, type StartOptions, type TestClient } from './client';
 import { diskOf } from './disk';
 import { lineOf } from './figure1';
 

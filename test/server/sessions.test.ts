@@ -1,15 +1,14 @@
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
-import type { DifferenceResult } from '../../src/protocol/difference';
+import type { DifferenceResult } from '../../src/protocol/branch';
 import { isRecord } from '../../src/protocol/parse';
 import { methods } from '../../src/protocol/server';
-import { textChangedEvent } from '../../src/protocol/sessions';
-import { faultChoices } from '../../src/server/runs/faults';
-import { startClient } from './client';
-import type { TestClient } from './client';
+import { textChangedEvent } from '../../src/protocol/simulation';
+import { faultChoices } from '../../src/server/features/simulation/faults';
+import { startClient, type TestClient } from './client';
 import { figure1 } from './figure1';
 
 const uri = 'file:///designs/figure1.hacluster';

@@ -1,9 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { methods } from '../../src/protocol/server';
 import type { Shape } from '../../src/diagram/diagram';
 import { isRecord } from '../../src/protocol/parse';
-import { startClient } from './client';
-import type { TestClient } from './client';
+import { methods } from '../../src/protocol/server';
+import { startClient, type TestClient } from './client';
 import { figure1, lineOf } from './figure1';
 
 const uri = 'file:///designs/figure1.hacluster';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { createDocument } from '../../src/language/document';
-import { editsTo } from '../../src/server/editing/text-edits';
+import { editsTo } from '../../src/server/lsp/edits';
 
 const uri = 'file:///a.hacluster';
 

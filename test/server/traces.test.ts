@@ -1,11 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { isRecord } from '../../src/protocol/parse';
 import { methods } from '../../src/protocol/server';
-import type { OpenTraceResult } from '../../src/protocol/traces';
-import { startClient } from './client';
-import type { TestClient } from './client';
-import { diskOf } from './disk';
-import type { Disk } from './disk';
+import type { OpenTraceResult } from '../../src/protocol/simulation';
+import { startClient, type TestClient } from './client';
+import { diskOf, type Disk } from './disk';
 import { figure1 } from './figure1';
 
 const folder = 'file:///designs';

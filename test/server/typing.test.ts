@@ -1,8 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { DocumentOnTypeFormattingRequest } from 'vscode-languageserver/node';
 import { marked, positionIn } from '../support/markers';
-import { startClient } from './client';
-import type { TestClient } from './client';
+import { startClient, type TestClient } from './client';
 
 const uri = 'file:///designs/a.hacluster';
 let client: TestClient;

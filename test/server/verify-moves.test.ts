@@ -6,18 +6,14 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { bundles } from '../../scripts/lib/bundles.mjs';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
-import { verdictPlace } from '../../src/protocol/moves';
-import type { MoveTable, MovesTriedParams } from '../../src/protocol/moves';
+import { moveDetails, rowsInTurn, type TriedRows } from '../../src/presentation/moves';
+import { verdictPlace, type MovesTriedParams, type MoveTable } from '../../src/protocol/moves';
 import { methods } from '../../src/protocol/server';
-import { moveDetails } from '../../src/server/verify-moves/details';
-import { rowsInTurn } from '../../src/server/verify-moves/rows';
-import type { TriedRows } from '../../src/server/verify-moves/rows';
 import { inlineVerification } from '../../src/server/verification/inline';
 import type { VerificationService } from '../../src/server/verification/service';
 import { threadVerification } from '../../src/server/verification/thread';
 import { headOf, machineGroup } from '../simulation/support';
-import { startClient } from './client';
-import type { TestClient } from './client';
+import { startClient, type TestClient } from './client';
 
 const uri = 'file:///designs/moves.hacluster';
 

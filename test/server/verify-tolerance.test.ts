@@ -3,10 +3,9 @@ import { methods } from '../../src/protocol/server';
 import type { ToleranceDetails, ToleranceTable, VerifyToleranceParams } from '../../src/protocol/tolerance';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
-import { clusterOf } from '../support/design';
 import { atOnce, headOf, machineGroup, runOf } from '../simulation/support';
-import { startClient } from './client';
-import type { TestClient } from './client';
+import { clusterOf } from '../support/design';
+import { startClient, type TestClient } from './client';
 
 const uri = 'file:///designs/tolerance.hacluster';
 

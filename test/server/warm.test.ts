@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
-import type { Finding } from '../../src/language/finding';
-import type { Analysis, OpenDesign, Workspace, WorkspaceChange } from '../../src/server/workspace';
+import type { Finding } from '../../src/language/declaration';
+import type { Analysis, OpenDesign, Workspace, WorkspaceChange } from '../../src/server/workspace/workspace';
 import { figure1 } from './figure1';
 
 vi.mock('../../src/simulation/structure/structure', { spy: true });
 // Test files share loaded modules. The reset ensures that this test observes the first import.
 vi.resetModules();
 const { structureInSlices } = await import('../../src/simulation/structure/structure');
-const { createWarming } = await import('../../src/server/runs/warm');
+const { createWarming } = await import('../../src/server/features/simulation/warm-up');
 
 const uri = 'file:///designs/figure1.hacluster';
 const clear: readonly Finding[] = [];

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finalOf, runToJson, scenarioResult } from '../../src/interchange/run-json';
-import type { Locate } from '../../src/interchange/run-json';
+import { finalOf, runToJson, scenarioResult, type Locate } from '../../src/interchange/run-json';
 import { inputOfScenario, problemsOfInput } from '../../src/run/input';
 import type { Run } from '../../src/run/trace';
 import { rules } from '../../src/simulation/rules';

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { endState } from '../../src/run/state';
 import { clusterOf } from '../support/design';
-import { checkExample, none, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, none, share, type Example } from './membership-support';
 import { headOf, nodeName, runOf } from './support';
 
 interface Design {

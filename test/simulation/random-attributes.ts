@@ -1,6 +1,5 @@
 import fc from 'fast-check';
-import { isAtLeast } from '../../src/language/schema/version';
-import type { Version } from '../../src/language/schema/version';
+import { isAtLeast, type Version } from '../../src/language/schema/version';
 import { share } from './membership-support';
 
 /** An attribute or declaration, empty in releases that do not have it. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { versions } from '../../src/language/schema/version';
-import { startingNode } from '../../src/model/start';
+import { startingNode } from '../../src/model/owners';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 import { createTimeline } from '../support/timeline';

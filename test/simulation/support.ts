@@ -1,9 +1,8 @@
 import { parseAction } from '../../src/language/parser/parse';
 import type { Cluster } from '../../src/model/cluster';
 import { durationOf } from '../../src/model/duration';
-import { inputOfScenario } from '../../src/run/input';
-import type { RunInput, TimedAction } from '../../src/run/input';
-import type { TraceEvent, Run } from '../../src/run/trace';
+import { inputOfScenario, type RunInput, type TimedAction } from '../../src/run/input';
+import type { Run, TraceEvent } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 

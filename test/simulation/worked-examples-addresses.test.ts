@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, share, type Example } from './membership-support';
 import { headOf } from './support';
 
 interface Plan {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, designOf, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, share, type Example } from './membership-support';
 import { atOnce, headOf, machineGroup, runOf } from './support';
 
 interface Plan {

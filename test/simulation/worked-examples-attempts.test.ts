@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, designOf, none, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, none, service, share, type Example } from './membership-support';
 import { headOf, machineGroup, runOf, serviceGroup } from './support';
 
 const two = [

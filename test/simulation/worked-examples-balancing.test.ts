@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, designOf, share } from './membership-support';
-import type { Example, Shape } from './membership-support';
+import { checkExample, designOf, share, type Example, type Shape } from './membership-support';
 import { atOnce, machineGroup, runOf } from './support';
 
 /** Two hosts of 32 GB, and virtual machines of 4 GB on the first: from the sixth on it uses more than 80 % of its memory. */

@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample, designOf, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, service, share, type Example } from './membership-support';
 import { atOnce, headOf } from './support';
 
 const losses = ['at 0s fail node HV-01', 'at 0s fail node HV-02', 'at 0s fail node HV-03'];

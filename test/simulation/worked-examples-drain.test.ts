@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, designOf, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, service, share, type Example } from './membership-support';
 import { atOnce, headOf, machineGroup, runOf, withLocalParent } from './support';
 
 const examples: readonly Example[] = [

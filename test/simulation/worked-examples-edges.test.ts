@@ -1,7 +1,6 @@
 import { describe, it } from 'vitest';
 import { guestDesign } from './guests-support';
-import { checkExample, designOf, none, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, none, service, share, type Example } from './membership-support';
 import { headOf, machineGroup } from './support';
 
 const volumes = [1, 2, 3, 4].map(

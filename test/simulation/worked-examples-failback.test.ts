@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, designOf, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, service, share, type Example } from './membership-support';
 import { atOnce, machineGroup, runOf } from './support';
 
 const home = 'owner = HV-01  preferred_owners = [HV-01]  auto_failback = true';

@@ -1,7 +1,6 @@
 import { describe, it } from 'vitest';
 import { guestDesign } from './guests-support';
-import { checkExample, networks, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, networks, share, type Example } from './membership-support';
 import { headOf } from './support';
 
 const three = guestDesign({ version: '2022', hosts: [1, 2, 3] });

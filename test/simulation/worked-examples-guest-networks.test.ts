@@ -1,8 +1,6 @@
 import { describe, it } from 'vitest';
-import { farmDesign, guestDesign } from './guests-support';
-import type { GuestPlan } from './guests-support';
-import { checkExample, share } from './membership-support';
-import type { Example } from './membership-support';
+import { farmDesign, guestDesign, type GuestPlan } from './guests-support';
+import { checkExample, share, type Example } from './membership-support';
 
 const networks = 'network LAN { role = client  virtual_switches = ["Production"] }\nnetwork Ring { role = cluster }\n';
 

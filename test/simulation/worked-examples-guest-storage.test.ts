@@ -1,7 +1,6 @@
 import { describe, it } from 'vitest';
 import { guestDesign } from './guests-support';
-import { checkExample } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, type Example } from './membership-support';
 
 /** A guest cluster of A, B and D whose service needs a disk on a storage of this kind. */
 const withData = (kind: string, storage = '', guest = ''): string => {

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
 import { farmDesign, guestDesign } from './guests-support';
-import { checkExample, designOf, onShare, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, onShare, share, type Example } from './membership-support';
 import { headOf, machineGroup, runOf } from './support';
 
 const machine = (name: string, group: string, more = ''): string => machineGroup({ name, group, machine: more });

@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample, designOf, onShare, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, onShare, service, share, type Example } from './membership-support';
 import { machineGroup } from './support';
 
 const isolations = ['at 0s isolate node HV-01', 'at 1m rejoin node HV-01', 'at 10m isolate node HV-01'];

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, designOf } from './membership-support';
-import type { Example, Shape } from './membership-support';
+import { checkExample, designOf, type Example, type Shape } from './membership-support';
 import { machineGroup, runOf } from './support';
 
 const machines = ['K', 'L', 'M'].map((name) => machineGroup({ name, group: 'owner = HV-01' }));

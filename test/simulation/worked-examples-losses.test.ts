@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample, designOf, none, onShare, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, none, onShare, service, share, type Example } from './membership-support';
 
 /** Two sites, whose nodes may miss 20 heartbeats of each other; within a site 10. */
 const sites = [

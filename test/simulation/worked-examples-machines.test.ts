@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample, designOf, onShare } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, onShare, type Example } from './membership-support';
 import { machineGroup } from './support';
 
 const watched = 'workload Shop { monitored = true }';

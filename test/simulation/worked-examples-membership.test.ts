@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { finalOf } from '../../src/interchange/run-json';
 import { clusterOf } from '../support/design';
-import { checkExample, designOf, networks, none, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, networks, none, service, share, type Example } from './membership-support';
 import { headOf, machineGroup, runOf } from './support';
 
 const twoSites = [

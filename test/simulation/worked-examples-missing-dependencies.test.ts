@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample, none } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, none, type Example } from './membership-support';
 import { atOnce, headOf, machineGroup } from './support';
 
 /** A machine V with its only file on the disk E, which it does not depend on, nor on a configuration; `after` puts the disk behind it in the file. */

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, type Example } from './membership-support';
 import { headOf, machineGroup, runOf } from './support';
 
 /** Virtual machine V is on HV-01; the node with the most memory, HV-03, lacks what V needs. */

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, type Example } from './membership-support';
 import { headOf, machineGroup, readable, runOf } from './support';
 
 /** A client network for each site, each with a virtual switch of the same name; V and W are on the first node. */

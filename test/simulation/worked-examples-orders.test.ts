@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, designOf, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, service, share, type Example } from './membership-support';
 import { machineGroup, runOf } from './support';
 
 /** A group that does not fail over by itself. */

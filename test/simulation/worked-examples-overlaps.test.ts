@@ -1,7 +1,6 @@
 import { describe, it } from 'vitest';
 import { farmDesign, guestDesign } from './guests-support';
-import { checkExample, designOf, networks, none, onShare, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, networks, none, onShare, service, share, type Example } from './membership-support';
 import { headOf, machineGroup } from './support';
 
 const onVolume = [

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, share, type Example } from './membership-support';
 import { headOf, runOf } from './support';
 
 /** A virtual machine on a Cluster Shared Volume, with an application, and one on the same host outside the cluster. */

@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, type Example } from './membership-support';
 import { atOnce, machineGroup } from './support';
 
 /** Two sites of two nodes. The node with the most free memory is in the east. */

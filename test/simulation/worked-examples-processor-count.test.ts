@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { tryMoves } from '../../src/analysis/moves/moves';
-import { runToEnd } from '../../src/model/slices';
+import { runToEnd } from '../../src/util/slices';
 import { endState } from '../../src/run/state';
 import { clusterOf } from '../support/design';
 import { runOf } from './support';

@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample, designOf, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, share, type Example } from './membership-support';
 import { machineGroup } from './support';
 
 const groups = ['V', 'L', 'Own'].map((name) =>

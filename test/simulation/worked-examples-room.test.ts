@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, designOf, none, service, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, none, service, share, type Example } from './membership-support';
 import { atOnce, headOf, machineGroup, runOf } from './support';
 
 /** The attributes of the group of a virtual machine, and the memory of the virtual machine. */

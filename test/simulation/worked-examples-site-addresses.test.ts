@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, share, type Example } from './membership-support';
 import { headOf } from './support';
 
 /** A role with an IP address on each node; each site has a subnet for clients, and all share a ring for heartbeats. */

@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, type Example } from './membership-support';
 import { headOf } from './support';
 
 const volume = [

@@ -1,6 +1,5 @@
 import { describe, it } from 'vitest';
-import { checkExample, designOf } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, type Example } from './membership-support';
 import { atOnce, machineGroup } from './support';
 
 /** A database D and a server E that starts after it, on a host that fails. */

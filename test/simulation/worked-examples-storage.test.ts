@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, none } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, none, type Example } from './membership-support';
 import { atOnce, headOf, machineGroup, runOf } from './support';
 
 function onVolume(nodes: string, version = '2022'): string {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, service } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, service, type Example } from './membership-support';
 import { machineGroup, nodeName, runOf } from './support';
 
 interface Unlike {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, share, type Example } from './membership-support';
 import { atOnce, headOf, runOf } from './support';
 
 interface Plan {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../support/design';
-import { checkExample, designOf, onShare, share } from './membership-support';
-import type { Example } from './membership-support';
+import { checkExample, designOf, onShare, share, type Example } from './membership-support';
 import { atOnce, headOf, machineGroup, runOf } from './support';
 
 /** High takes the memory of Low when HV-01 has failed; Idle is off. */

@@ -1,8 +1,6 @@
-import { createDocument } from '../../src/language/document';
-import type { Document } from '../../src/language/document';
+import { createDocument, type Document } from '../../src/language/document';
 import type { Cluster } from '../../src/model/cluster';
-import { readDesign } from '../../src/model/design';
-import type { Design } from '../../src/model/design';
+import { readDesign, type Design } from '../../src/model/design';
 
 /** Creates a document from a text. */
 export function documentOf(text: string): Document {

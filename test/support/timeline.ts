@@ -1,5 +1,4 @@
-import { applyChanges, overlay } from '../../src/run/state';
-import type { ClusterState, MutableClusterState } from '../../src/run/state';
+import { applyChanges, overlay, type ClusterState, type MutableClusterState } from '../../src/run/state';
 import type { Change, Run } from '../../src/run/trace';
 
 /**

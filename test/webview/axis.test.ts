@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { widthOf } from '../../src/diagram/paint/text';
-import { foldsOf } from '../../src/server/run-view/folds';
+import { foldsOf } from '../../src/presentation/timeline/view';
 import { axisOf, within } from '../../webview/shared/axis';
 import { ticksOf, tickWord } from '../../webview/shared/ticks';
 import { example, ran } from '../server/run-view/support';

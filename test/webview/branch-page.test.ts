@@ -2,10 +2,10 @@ import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { historyOf } from '../../src/run/history';
-import type { FromBranchPage, ToBranchPage } from '../../src/protocol/difference';
+import type { FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
 import { inputOfScenario } from '../../src/run/input';
-import { differenceOf } from '../../src/server/branch/difference';
-import type { RunningSimulation, Simulations } from '../../src/server/runs/simulations';
+import { differenceOf } from '../../src/server/features/branch';
+import type { RunningSimulation, Simulations } from '../../src/server/features/simulation/sessions';
 import { simulate } from '../../src/simulation/simulate';
 import { headOf, machineGroup } from '../simulation/support';
 import { clusterOf } from '../support/design';
@@ -58,7 +58,7 @@ const own = sessionAt('own', 'Fail node HV-01', 12);
 const branch = sessionAt('other', 'Branch');
 
 /** Opens the page in a browser. This test takes the role of the extension. */
-describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs test/workbench)', () => {
+describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/workbench)', () => {
   let browser: Browser;
   let served: Awaited<ReturnType<typeof serve>>;
 

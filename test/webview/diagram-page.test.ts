@@ -49,7 +49,7 @@ describe('the fault of an element', () => {
   });
 });
 
-describe.skipIf(!hasBrowser)('the page of a design (needs test/workbench)', () => {
+describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', () => {
   const open = usePanels();
 
   it.each(allThemes)('is accessible in every view in the %s theme', async (theme) => {

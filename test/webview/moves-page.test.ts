@@ -1,15 +1,10 @@
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { letterOf, moveDetails, rowsInTurn, tableOf } from '../../src/presentation/moves';
 import type { FromMovesPage, MoveTable, ToMovesPage } from '../../src/protocol/moves';
-import { moveDetails } from '../../src/server/verify-moves/details';
-import { rowsInTurn } from '../../src/server/verify-moves/rows';
-import { tableOf } from '../../src/server/verify-moves/table';
-import { letterOf } from '../../src/server/verify-moves/verdicts';
-import { cellAfter } from '../../webview/grid/keys';
-import type { CellAt } from '../../webview/grid/keys';
-import { nothingShown, verdictAt } from '../../webview/moves/state';
-import { coverageOf } from '../../webview/moves/words';
+import { coverageOf, nothingShown, verdictAt } from '../../webview/moves/state';
+import { cellAfter, type CellAt } from '../../webview/shared/Grid';
 import { headOf, machineGroup } from '../simulation/support';
 import { clusterOf } from '../support/design';
 import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
@@ -94,7 +89,7 @@ describe('the next failure', () => {
 });
 
 /** Opens the page of moves in a browser. This test takes the role of the extension. */
-describe.skipIf(!hasBrowser)('the page of moves in a browser (needs test/workbench)', () => {
+describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/workbench)', () => {
   let browser: Browser;
   let served: Awaited<ReturnType<typeof serve>>;
 

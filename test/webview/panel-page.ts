@@ -3,11 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import type { DiagramOptions } from '../../src/protocol/diagram';
-import type { FromPanel, ToPanel, ViewName } from '../../src/protocol/panel';
+import type { FromPanel, ToPanel, ViewName } from '../../src/protocol/diagram-panel';
 import { parsePosted } from '../../src/protocol/parse';
 import { methods } from '../../src/protocol/server';
-import { startClient } from '../server/client';
-import type { TestClient } from '../server/client';
+import { startClient, type TestClient } from '../server/client';
 import { launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
 

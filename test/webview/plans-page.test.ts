@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { runToEnd } from '../../src/model/slices';
+import { runToEnd } from '../../src/util/slices';
 import type { FromPlanPage, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/plans';
 import { CapacityPlanner } from '../../src/server/plans/capacity';
 import { MaintenancePlanner } from '../../src/server/plans/maintenance';
@@ -28,7 +28,7 @@ function answersTo(view: View, values: PlanValues): readonly PlanResult[] {
 }
 
 /** The planning pages in a browser, with this test for the extension. */
-describe.skipIf(!hasBrowser)('the planning pages in a browser (needs test/workbench)', () => {
+describe.skipIf(!hasBrowser)('the planning pages in a browser (needs scripts/workbench)', () => {
   let browser: Browser;
   let served: Awaited<ReturnType<typeof serve>>;
 

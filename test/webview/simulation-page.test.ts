@@ -42,7 +42,7 @@ const smallExamples = readdirSync('examples')
   .map((name) => [name, clusterOf(exampleText(name)).nodes.all.map((node) => node.name)] as const)
   .filter(([, nodes]) => nodes.length <= 4);
 
-describe.skipIf(!hasBrowser)('the page of a simulation (needs test/workbench)', () => {
+describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)', () => {
   const open = usePanels();
 
   describe.each([

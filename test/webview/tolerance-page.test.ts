@@ -70,7 +70,7 @@ const large = toleranceTable(
 ).table;
 
 /** The page of *Verify Failure Tolerance…* in a browser, with this test for the extension. */
-describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs test/workbench)', () => {
+describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs scripts/workbench)', () => {
   let browser: Browser;
   let served: Awaited<ReturnType<typeof serve>>;
 

@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
 import { useCallback, useEffect, useReducer } from 'preact/hooks';
-import type { ComparedRun, Difference, FromBranchPage, ToBranchPage } from '../../src/protocol/difference';
-import { formatDuration } from '../../src/diagram/words';
-import type { PageHost } from '../page-host';
-import { StateGlyph } from '../simulation/StateGlyph';
-import { LinkButton, ToolButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
+import type { ComparedRun, Difference, FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
+import { formatDuration } from '../../src/diagram/labels';
+import type { PageHost } from '../shared/host';
+import { StateGlyph } from '../simulation/rows';
+import { LinkButton, ToolButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
 import { Outages } from './Outages';
 
 type Side = 'own' | 'other';

@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { panelInk } from '../../src/diagram/paint/theme';
-import type { ComparedBar, ComparedOutage, Difference } from '../../src/protocol/difference';
-import { formatDuration } from '../../src/diagram/words';
+import type { ComparedBar, ComparedOutage, Difference } from '../../src/protocol/branch';
+import { formatDuration } from '../../src/diagram/labels';
 import { axisOf, within, type Axis } from '../shared/axis';
 import { BarPatterns, barLook } from '../shared/looks';
-import { useSeen } from '../simulation/measure';
+import { useSeen } from '../shared/measure';
 import { ticksOf } from '../shared/ticks';
 
 const sizes = { head: 32, row: 32, bar: 12, least: 3 } as const;

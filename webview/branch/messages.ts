@@ -1,10 +1,4 @@
-import type {
-  ComparedOutage,
-  ComparedRun,
-  Difference,
-  DifferenceRow,
-  ToBranchPage,
-} from '../../src/protocol/difference';
+import type { ComparedOutage, ComparedRun, Difference, DifferenceRow, ToBranchPage } from '../../src/protocol/branch';
 import type { Step } from '../../src/protocol/diagram';
 import {
   isEither,
@@ -17,8 +11,8 @@ import {
   isText,
   isTrue,
   isUndefined,
+  type Guard,
 } from '../guards';
-import type { Guard } from '../guards';
 
 const isMoment: Guard<Step> = isObject({
   ...{ run: isText, scenario: isText, text: isText },

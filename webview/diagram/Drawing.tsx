@@ -1,7 +1,6 @@
 /** Shows the SVG that the server has drawn, and makes its shapes buttons for mouse, keyboard and screen reader. */
 
-import { h } from 'preact';
-import type { VNode } from 'preact';
+import { h, type VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Diagram, Shape } from '../../src/diagram/diagram';
 import type { Tree } from '../../src/diagram/paint/tree';

@@ -3,19 +3,18 @@
 import type { VNode } from 'preact';
 import { useEffect, useErrorBoundary, useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import type { DiagramOptions } from '../../src/protocol/diagram';
-import type { ToPanel } from '../../src/protocol/panel';
+import type { ToPanel } from '../../src/protocol/diagram-panel';
+import { Button, LinkButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
 import { RunControls } from '../simulation/RunControls';
-import { Headline, Simulation, layoutOf } from '../simulation/Simulation';
-import { Button, LinkButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
+import { Headline, layoutOf, Simulation } from '../simulation/Simulation';
 import { Drawing } from './Drawing';
-import type { Host, Send } from './host';
 import { Findings, SingleFaults } from './Lists';
-import { toPng } from './png';
 import { SelectionDetails } from './Selection';
-import { initialState, reduce } from './state';
-import type { Action, PanelState } from './state';
 import { DesignControls, SearchField, ViewTabs } from './Toolbar';
+import type { Host, Send } from './host';
+import { toPng } from './png';
+import { initialState, reduce, type Action, type PanelState } from './state';
 
 function useWindowSize(): { readonly width: number; readonly height: number } {
   const read = () => ({ width: window.innerWidth, height: window.innerHeight });

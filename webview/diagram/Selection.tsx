@@ -3,8 +3,8 @@
 import type { VNode } from 'preact';
 import type { Diagram } from '../../src/protocol/diagram';
 import { KindIcon } from '../shared/KindIcon';
-import { Button, IconButton, LinkButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
+import { Button, IconButton, LinkButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
 import { faultOf } from './faults';
 import type { Send } from './host';
 import { Finding } from './Lists';

@@ -1,8 +1,8 @@
 /** The connection of the panel to the extension. */
 
-import type { About, FromPanel, PanelState, Posted, ToPanel } from '../../src/protocol/panel';
+import type { About, FromPanel, PanelState, Posted, ToPanel } from '../../src/protocol/diagram-panel';
 import { isRecord, isTexts, parsePanelState } from '../../src/protocol/parse';
-import { connectPage } from '../page-host';
+import { connectPage } from '../shared/host';
 
 export type Send = (message: FromPanel) => void;
 

@@ -1,11 +1,10 @@
 /** Everything that the panel shows: what the extension has sent, and what the user has chosen. */
 
-import type { Diagram, ShapeDetailsResult } from '../../src/protocol/diagram';
+import type { Diagram, ShapeDetailsResult, Step } from '../../src/protocol/diagram';
+import type { ToPanel, ViewName } from '../../src/protocol/diagram-panel';
 import type { FindingsView, SingleFaultsView } from '../../src/protocol/overview';
-import type { Step } from '../../src/protocol/diagram';
-import type { ToPanel, ViewName } from '../../src/protocol/panel';
-import type { ResultView, RemedyRow } from '../../src/protocol/result';
-import type { EventDetails, EventPage, RunView } from '../../src/protocol/run';
+import type { RemedyRow, ResultView } from '../../src/protocol/result';
+import type { EventDetails, EventPage, RunView } from '../../src/protocol/timeline';
 import type { Saved } from './host';
 
 /** A simulation. Its step is always that of the diagram; the rest arrives later, or on request. */

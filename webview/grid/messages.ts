@@ -1,6 +1,5 @@
-import type { Refusal } from '../../src/protocol/verification';
-import { isEither, isList, isNull, isNumber, isObject, isText } from '../guards';
-import type { Guard } from '../guards';
+import type { Refusal } from '../../src/protocol/jobs';
+import { isEither, isList, isNull, isNumber, isObject, isText, type Guard } from '../guards';
 
 const isPlace = isObject({ uri: isText, line: isNumber });
 

@@ -1,12 +1,16 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { noChoices } from '../../src/protocol/interchange';
-import type { ComparisonView, Outcome, SettingGroup, SettingVerdict } from '../../src/protocol/interchange';
-import { StateGlyph } from '../simulation/StateGlyph';
-import { Button, FilterField, LinkButton, ToolButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
-import { Notice, VerdictLine, figure, useContent } from './parts';
-import type { PageProps, Send } from './parts';
+import {
+  noChoices,
+  type ComparisonView,
+  type Outcome,
+  type SettingGroup,
+  type SettingVerdict,
+} from '../../src/protocol/interchange';
+import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
+import { figure, Notice, useContent, VerdictLine, type PageProps, type Send } from '../shared/parts';
+import { StateGlyph } from '../simulation/rows';
 
 interface PartProps {
   readonly comparison: ComparisonView;

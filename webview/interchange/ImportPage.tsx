@@ -1,13 +1,11 @@
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { ImportChoices, ImportReview } from '../../src/protocol/interchange';
-import { Button, LinkButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
+import { Button, LinkButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
+import { figure, Notice, useContent, VerdictLine, type PageProps, type Send } from '../shared/parts';
+import { Preview, type ShownLine } from './Preview';
 import { Choice, Hosts, NewCluster } from './choices';
-import { Notice, VerdictLine, figure, useContent } from './parts';
-import type { PageProps, Send } from './parts';
-import { Preview } from './Preview';
-import type { ShownLine } from './Preview';
 
 const headings = [
   ['missing', 'Not in the files', 'The design has a comment where each belongs.'],

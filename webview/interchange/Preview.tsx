@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { figure } from './parts';
+import { figure } from '../shared/parts';
 
 /** Lines that are shown. */
 const maxLines = 400;

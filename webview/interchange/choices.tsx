@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { HostChoice, ImportChoices, ImportReview } from '../../src/protocol/interchange';
-import { Field } from '../ui/Field';
-import { figure } from './parts';
+import { Field } from '../shared/Field';
+import { figure } from '../shared/parts';
 
 /** How long to wait after a keystroke before the fields are sent, ms. */
 const pause = 400;

@@ -1,15 +1,14 @@
 import { h, render } from 'preact';
 import type { FromInterchangePage, ToInterchangePage } from '../../src/protocol/interchange';
 import { isRecord } from '../../src/protocol/parse';
-import { connectPage } from '../page-host';
-import type { KeepingHost } from '../page-host';
+import { connectPage, type KeepingHost } from '../shared/host';
 import '../styles/roles.css';
 import '../styles/page.css';
 import '../styles/tool-bar.css';
 import '../styles/bars.css';
 import '../styles/sheet.css';
 import './interchange.css';
-import { registerControls } from '../ui/controls';
+import { registerControls } from '../shared/controls';
 import { ComparePage } from './ComparePage';
 import { ImportPage } from './ImportPage';
 

@@ -1,17 +1,22 @@
 import type { VNode } from 'preact';
 import { useCallback, useEffect, useMemo, useReducer } from 'preact/hooks';
 import type { FromMovesPage, MoveVerdict, ToMovesPage } from '../../src/protocol/moves';
-import { Grid } from '../grid/Grid';
-import type { GridCell, GridProps } from '../grid/Grid';
-import type { CellAt } from '../grid/keys';
-import { Links, Outdated, Refused } from '../grid/parts';
-import type { PageHost } from '../page-host';
-import { StateGlyph } from '../simulation/StateGlyph';
-import { Button, FilterField, LinkButton, ToolButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
-import { nothingShown, reduceMoves, rowsShown, verdictAt } from './state';
-import type { MovesAction, MovesShown } from './state';
-import { coverageOf, figure, verdictOf } from './words';
+import { Grid, Links, Outdated, Refused, type CellAt, type GridCell, type GridProps } from '../shared/Grid';
+import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
+import type { PageHost } from '../shared/host';
+import { Icon } from '../shared/icons';
+import { StateGlyph } from '../simulation/rows';
+import {
+  coverageOf,
+  figure,
+  nothingShown,
+  reduceMoves,
+  rowsShown,
+  verdictAt,
+  verdictOf,
+  type MovesAction,
+  type MovesShown,
+} from './state';
 
 type Send = (message: FromMovesPage) => void;
 

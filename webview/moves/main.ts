@@ -1,12 +1,12 @@
 import { h, render } from 'preact';
-import { connectPage } from '../page-host';
+import { connectPage } from '../shared/host';
 import '../styles/roles.css';
 import '../styles/page.css';
 import '../styles/tool-bar.css';
 import '../styles/bars.css';
 import '../grid/grid.css';
 import './moves.css';
-import { registerControls } from '../ui/controls';
+import { registerControls } from '../shared/controls';
 import { parseToMoves } from './messages';
 import { MovesPage } from './MovesPage';
 

@@ -1,14 +1,13 @@
 import type {
   MoveDetails,
   MoveProgress,
+  MovesTriedParams,
   MoveTable,
   MoveTone,
-  MovesTriedParams,
   ToMovesPage,
 } from '../../src/protocol/moves';
-import { isEither, isList, isMessage, isNameIn, isNull, isNumber, isObject, isText } from '../guards';
-import type { Guard } from '../guards';
 import { isLinks, isRefusal } from '../grid/messages';
+import { isEither, isList, isMessage, isNameIn, isNull, isNumber, isObject, isText, type Guard } from '../guards';
 
 const isTone = isNameIn<MoveTone>({ starts: true, here: true, barred: true, fails: true });
 

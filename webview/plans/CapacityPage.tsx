@@ -1,11 +1,10 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { CapacityHosts, CapacityMore, CapacityReplaced, PlanAction, PlanValues } from '../../src/protocol/plans';
-import { Notice, figure } from '../interchange/parts';
-import { Button, LinkButton } from '../ui/controls';
-import { Amount, ExplainedRow, Choice, Question, Reply, Work } from './parts';
-import { usePlan } from './state';
-import type { PlanHost } from './state';
+import { Button, LinkButton } from '../shared/controls';
+import { figure, Notice } from '../shared/parts';
+import { Amount, Choice, ExplainedRow, Question, Reply, Work } from './parts';
+import { usePlan, type PlanHost } from './state';
 
 /** Sizes of virtual machines and servers on the sliders, and the most that can be typed, GB. */
 const sizes = {

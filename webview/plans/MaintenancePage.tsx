@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { MaintenanceStepView, MaintenanceView, NameList, PlanAction, PlanValues } from '../../src/protocol/plans';
-import { Notice, VerdictLine, figure } from '../interchange/parts';
-import { Button, IconButton, LinkButton, ToolButton } from '../ui/controls';
-import { Field } from '../ui/Field';
-import { Icon } from '../ui/icons';
+import { Notice, VerdictLine, figure } from '../shared/parts';
+import { Button, IconButton, LinkButton, ToolButton } from '../shared/controls';
+import { Field } from '../shared/Field';
+import { Icon } from '../shared/icons';
 import { Amount, Explanation, Why, Work } from './parts';
 import { usePlan } from './state';
 

@@ -1,14 +1,14 @@
 import { h, render } from 'preact';
 import { isRecord } from '../../src/protocol/parse';
 import type { ToPlanPage } from '../../src/protocol/plans';
-import { connectPage } from '../page-host';
+import { connectPage } from '../shared/host';
 import '../styles/roles.css';
 import '../styles/page.css';
 import '../styles/tool-bar.css';
 import '../styles/bars.css';
 import '../styles/sheet.css';
 import './plans.css';
-import { registerControls } from '../ui/controls';
+import { registerControls } from '../shared/controls';
 import { CapacityPage } from './CapacityPage';
 import { MaintenancePage } from './MaintenancePage';
 import type { PlanHost } from './state';

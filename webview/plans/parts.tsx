@@ -1,9 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Explained, PlanAnswer, PlanReason } from '../../src/protocol/plans';
-import { ToolButton } from '../ui/controls';
-import { Field } from '../ui/Field';
-import { Icon } from '../ui/icons';
+import { ToolButton } from '../shared/controls';
+import { Field } from '../shared/Field';
+import { Icon } from '../shared/icons';
 import type { PlanHost, PlanShown } from './state';
 
 interface WorkProps {

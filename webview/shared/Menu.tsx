@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { Icon } from '../ui/icons';
+import { Icon } from './icons';
 
 const directions: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 

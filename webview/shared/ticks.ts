@@ -1,5 +1,5 @@
 import { widthOf } from '../../src/diagram/paint/text';
-import { formatDuration } from '../../src/diagram/words';
+import { formatDuration } from '../../src/diagram/labels';
 import type { Axis, AxisPart } from './axis';
 
 const second = 1000;

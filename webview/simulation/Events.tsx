@@ -2,14 +2,14 @@
 
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { formatDuration } from '../../src/diagram/words';
-import type { EventDetails, EventLink } from '../../src/protocol/run';
+import { formatDuration } from '../../src/diagram/labels';
+import type { EventDetails, EventLink } from '../../src/protocol/timeline';
 import type { Send } from '../diagram/host';
 import type { RunState } from '../diagram/state';
-import { FilterField, LinkButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
+import { FilterField, LinkButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
 import { Assumptions, Candidates, Disclosure, Expectations } from './parts';
-import { StateGlyph } from './StateGlyph';
+import { StateGlyph } from './rows';
 
 /** Events that are listed at once. */
 const pageSize = 100;

@@ -1,7 +1,7 @@
 /** Explains a phase: its decisions with the nodes that were considered, and its events. */
 
 import type { VNode } from 'preact';
-import type { PhaseView } from '../../src/protocol/run';
+import type { PhaseView } from '../../src/protocol/timeline';
 import type { Send } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { Candidates, Disclosure } from './parts';

@@ -1,7 +1,7 @@
 /** The phases of a run: a stepper below the diagram or, in a wide panel, a list beside it. */
 
 import type { ComponentChildren, VNode } from 'preact';
-import type { PhaseView, RunView } from '../../src/protocol/run';
+import type { PhaseView, RunView } from '../../src/protocol/timeline';
 
 interface PhasesProps {
   readonly view: RunView;

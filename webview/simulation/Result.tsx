@@ -5,8 +5,8 @@ import { useEffect } from 'preact/hooks';
 import type { RemedyRow } from '../../src/protocol/result';
 import type { Send } from '../diagram/host';
 import type { RunState } from '../diagram/state';
-import { Button, LinkButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
+import { Button, LinkButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
 import { Assumptions, Candidates, Disclosure, Expectations } from './parts';
 
 interface RemediesProps {

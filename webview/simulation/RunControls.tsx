@@ -2,12 +2,12 @@
 
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { SessionAction } from '../../src/protocol/run';
+import type { SessionAction } from '../../src/protocol/timeline';
 import type { Send } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { Menu } from '../shared/Menu';
-import { Button, IconButton, ToolButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
+import { Button, IconButton, ToolButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
 
 /** How long *Play* shows a phase, in ms. */
 const phase_ms = 2500;

@@ -2,17 +2,17 @@
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { formatDuration } from '../../src/diagram/words';
-import type { PhaseView } from '../../src/protocol/run';
+import { formatDuration } from '../../src/diagram/labels';
+import type { PhaseView } from '../../src/protocol/timeline';
 import type { Send } from '../diagram/host';
 import type { RunState } from '../diagram/state';
-import { LinkButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
+import { LinkButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
 import { AllEvents } from './Events';
 import { Explanation } from './Explanation';
 import { PhaseList, Stepper } from './Phases';
 import { Result } from './Result';
-import { StateGlyph } from './StateGlyph';
+import { StateGlyph } from './rows';
 import { Timeline } from './Timeline';
 
 export interface Layout {

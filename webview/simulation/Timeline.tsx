@@ -2,16 +2,15 @@
 
 import type { VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
+import type { ShapeKind } from '../../src/diagram/diagram';
+import { formatDuration } from '../../src/diagram/labels';
 import { stateLook } from '../../src/diagram/paint/states';
 import { widthOf } from '../../src/diagram/paint/text';
-import type { ShapeKind } from '../../src/diagram/diagram';
-import { formatDuration } from '../../src/diagram/words';
-import type { RunView, TimelineRow } from '../../src/protocol/run';
-import { axisOf, within } from '../shared/axis';
-import type { Axis } from '../shared/axis';
+import type { RunView, TimelineRow } from '../../src/protocol/timeline';
 import { KindIcon } from '../shared/KindIcon';
+import { axisOf, within, type Axis } from '../shared/axis';
+import { useSeen } from '../shared/measure';
 import { ticksOf } from '../shared/ticks';
-import { useSeen } from './measure';
 
 const font = { size: 11 } as const;
 

@@ -2,11 +2,11 @@
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { CandidateRow, EventDetails, ExpectationRow } from '../../src/protocol/run';
+import type { CandidateRow, EventDetails, ExpectationRow } from '../../src/protocol/timeline';
 import type { Send } from '../diagram/host';
-import { LinkButton } from '../ui/controls';
-import { Icon } from '../ui/icons';
-import { StateGlyph } from './StateGlyph';
+import { LinkButton } from '../shared/controls';
+import { Icon } from '../shared/icons';
+import { StateGlyph } from './rows';
 
 interface DisclosureProps {
   readonly title: string;

@@ -1,15 +1,11 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useCallback, useEffect, useMemo, useReducer } from 'preact/hooks';
-import type { FromTolerancePage, ToTolerancePage, ToleranceTable, ToleranceTone } from '../../src/protocol/tolerance';
-import { Grid } from '../grid/Grid';
-import type { GridCell } from '../grid/Grid';
-import type { CellAt } from '../grid/keys';
-import { Outdated, Refused } from '../grid/parts';
-import type { KeepingHost } from '../page-host';
-import { StateGlyph } from '../simulation/StateGlyph';
-import { LinkButton } from '../ui/controls';
-import { ToolBar, verifyAgain } from './Choices';
-import { Side } from './Side';
+import type { FromTolerancePage, ToleranceTable, ToleranceTone, ToTolerancePage } from '../../src/protocol/tolerance';
+import { Grid, Outdated, Refused, type CellAt, type GridCell } from '../shared/Grid';
+import { LinkButton } from '../shared/controls';
+import type { KeepingHost } from '../shared/host';
+import { StateGlyph } from '../simulation/rows';
+import { Side, ToolBar, verifyAgain } from './Side';
 import { cellAt, isFailure, linesOf, nothingShown, reduceTolerance } from './state';
 
 /** The glyph of what happens to a service. */

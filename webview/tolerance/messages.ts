@@ -1,14 +1,24 @@
 import type {
   FailingKind,
-  ToTolerancePage,
   ToleranceDetails,
   ToleranceFact,
   ToleranceTable,
   ToleranceTone,
+  ToTolerancePage,
 } from '../../src/protocol/tolerance';
-import { isBoolean, isEither, isList, isMessage, isNameIn, isNull, isNumber, isObject, isText } from '../guards';
-import type { Guard } from '../guards';
 import { isLinks, isRefusal } from '../grid/messages';
+import {
+  isBoolean,
+  isEither,
+  isList,
+  isMessage,
+  isNameIn,
+  isNull,
+  isNumber,
+  isObject,
+  isText,
+  type Guard,
+} from '../guards';
 
 const isKind = isNameIn<FailingKind>({
   ...{ node: true, disk: true, storage: true, network: true },

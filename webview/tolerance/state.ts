@@ -6,8 +6,8 @@ import type {
   ToleranceRow,
   ToleranceTable,
 } from '../../src/protocol/tolerance';
-import type { Refusal } from '../../src/protocol/verification';
-import type { CellAt } from '../grid/keys';
+import type { Refusal } from '../../src/protocol/jobs';
+import type { CellAt } from '../shared/Grid';
 
 /** All that the page shows. */
 export interface ToleranceShown {

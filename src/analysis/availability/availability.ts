@@ -4,13 +4,10 @@ import { isPool } from '../../model/pools';
 import type { Run, Subject } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import type { FaultKind } from '../failures/fault-kinds';
-import { faultAction, faultsOf, repairAction } from '../failures/faults';
-import type { Fault } from '../failures/faults';
+import { faultAction, faultsOf, repairAction, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
-import { timeAfter } from '../failures/simulator';
-import type { FailureSimulator } from '../failures/simulator';
-import { untestedAmong } from '../failures/untested';
-import type { UntestedFaults } from '../failures/untested';
+import { timeAfter, type FailureSimulator } from '../failures/simulator';
+import { untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 
 /** What the calculation takes for granted. */

@@ -1,21 +1,17 @@
 /** Minimal cut sets: the smallest sets of simultaneous faults after which one element stays unavailable. */
 import type { Cluster } from '../../model/cluster';
-import { startingMachines } from '../../model/start';
+import { startingMachines } from '../../model/owners';
 import { endState } from '../../run/state';
 import { isInService } from '../../run/subjects';
 import type { Subject } from '../../run/trace';
 import { countOfSets, setsOf } from '../failures/combinations';
 import type { FaultKind } from '../failures/fault-kinds';
-import { faultsOf } from '../failures/faults';
-import type { Fault } from '../failures/faults';
-import { findService } from '../failures/services';
-import type { Service } from '../failures/services';
+import { faultsOf, type Fault } from '../failures/faults';
+import { findService, type Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
-import { includesAll, untestedAmong } from '../failures/untested';
-import type { UntestedFaults } from '../failures/untested';
+import { includesAll, untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
-import { structureFunctionOf } from './structure-function';
-import type { StructureFunction } from './structure-function';
+import { structureFunctionOf, type StructureFunction } from './structure-function';
 
 /** The element and the faults to look at. */
 export interface CutSetsRequest {

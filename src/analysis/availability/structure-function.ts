@@ -7,8 +7,7 @@ import type { Subject } from '../../run/trace';
 import { preemptionBounds } from '../../simulation/rules';
 import type { Fault } from '../failures/faults';
 import type { GroupTraits } from '../failures/group-traits';
-import { SurvivalProof } from '../failures/proof';
-import type { Damage } from '../failures/proof';
+import { SurvivalProof, type Damage } from '../failures/proof';
 import type { FailureSimulator } from '../failures/simulator';
 import { disksOfGroup } from '../placement/disks';
 

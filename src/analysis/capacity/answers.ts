@@ -3,12 +3,9 @@ import type { Design, DesignReader } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb } from '../../model/memory';
 import type { Progress } from '../progress';
-import { hostsNeeded, smallestHostMb } from './hosts-needed';
-import type { HostsNeeded } from './hosts-needed';
-import { capacity, withNodeMemory } from './more-machines';
-import type { Capacity, CapacityRequest } from './more-machines';
-import { startAll } from './stopped-machines';
-import type { AllStarted } from './stopped-machines';
+import { hostsNeeded, smallestHostMb, type HostsNeeded } from './hosts-needed';
+import { capacity, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
+import { startAll, type AllStarted } from './stopped-machines';
 
 /** Memory in bytes. */
 export interface CapacityQuestions extends CapacityRequest {

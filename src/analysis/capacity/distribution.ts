@@ -2,12 +2,11 @@
  * Proposes on which nodes to put extra virtual machines, and guesses how many will fit. These are only candidates: the
  * forecast knows neither quorum nor the load balancer, and every answer is verified.
  */
-import { antiAffinityClassesOf } from '../../model/affinity';
 import type { ClusterNode } from '../../model/elements';
+import { antiAffinityClassesOf } from '../../model/owners';
 import { priorities } from '../../simulation/rules';
 import type { Fault } from '../failures/faults';
-import { placementProblem } from '../placement/snapshot';
-import type { NodeLoad, PlacementProblem, PlacementSnapshot } from '../placement/snapshot';
+import { placementProblem, type NodeLoad, type PlacementProblem, type PlacementSnapshot } from '../placement/snapshot';
 
 /** Extra virtual machines of one size. */
 interface Extra {

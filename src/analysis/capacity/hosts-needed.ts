@@ -6,10 +6,8 @@ import { runningMachines, servicesOf } from '../failures/services';
 import { pack } from '../placement/packing';
 import { enforcedClasses, groupMb } from '../placement/snapshot';
 import type { Progress } from '../progress';
-import { equalNodes } from './equal-nodes';
-import type { EqualNodes } from './equal-nodes';
-import { createLimitFinder } from './limit';
-import type { Limit } from './limit';
+import { equalNodes, type EqualNodes } from './equal-nodes';
+import { createLimitFinder, type Limit } from './limit';
 import { findBoundary } from './search';
 
 /** Why a number of nodes is not enough. */

@@ -2,17 +2,15 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { machineMb } from '../../model/memory';
-import { nodesThatCanTake } from '../../model/start';
-import { unpluggedFinder } from '../../model/switches';
+import { unpluggedFinder } from '../../model/networks';
+import { nodesThatCanTake } from '../../model/owners';
 import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import type { Fault } from '../failures/faults';
 import type { Why } from '../failures/reasons';
 import type { Service } from '../failures/services';
-import { FailureSimulator } from '../failures/simulator';
-import type { FailureOutcome } from '../failures/simulator';
-import { freeMemoryIn, groupMb } from '../placement/snapshot';
-import type { FreeMemory } from '../placement/snapshot';
+import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
+import { freeMemoryIn, groupMb, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { findCounterexample } from '../tolerance/verify';
 

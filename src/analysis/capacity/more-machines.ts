@@ -1,25 +1,21 @@
 /** How many more virtual machines fit. Every number is that of a design which has been verified. */
-import { setAttribute } from '../../checks/edits/attribute';
+import { setAttribute } from '../../checks/edits/text';
 import { edited } from '../../checks/fix';
 import type { Document } from '../../language/document';
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
-import { createDesignReader } from '../../model/design';
-import type { DesignReader } from '../../model/design';
+import { createDesignReader, type DesignReader } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, machineOverheadMb, mbPerGb } from '../../model/memory';
 import { setsOf } from '../failures/combinations';
-import { faultsOf } from '../failures/faults';
-import type { Fault } from '../failures/faults';
+import { faultsOf, type Fault } from '../failures/faults';
 import { runningMachines } from '../failures/services';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, snapshotOf } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { distributions } from './distribution';
-import { createExtender, extraNames } from './extra-machines';
-import type { Owners } from './extra-machines';
-import { createLimitFinder } from './limit';
-import type { Limit } from './limit';
+import { createExtender, extraNames, type Owners } from './extra-machines';
+import { createLimitFinder, type Limit } from './limit';
 import { findBoundary } from './search';
 
 export interface CapacityRequest {

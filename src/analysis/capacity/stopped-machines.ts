@@ -1,15 +1,13 @@
 /** Whether a design would still survive if its stopped virtual machines were started. */
-import { setAttribute } from '../../checks/edits/attribute';
+import { setAttribute } from '../../checks/edits/text';
 import { edited } from '../../checks/fix';
 import type { Document } from '../../language/document';
-import { readDesign } from '../../model/design';
-import type { Design } from '../../model/design';
+import { readDesign, type Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
 import { shouldRun } from '../../model/owners';
 import { stoppedMachines } from '../failures/services';
 import type { Progress } from '../progress';
-import { createLimitFinder } from './limit';
-import type { Limit } from './limit';
+import { createLimitFinder, type Limit } from './limit';
 
 export interface AllStarted {
   /** Number of virtual machines that are off or saved now. */

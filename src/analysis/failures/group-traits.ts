@@ -2,8 +2,14 @@
 import { clusterBlocks } from '../../language/schema/cluster';
 import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
-import { isConfiguration, isDiskResource, isVirtualMachine } from '../../model/elements';
-import type { ClusterNode, Group, GuestCluster } from '../../model/elements';
+import {
+  isConfiguration,
+  isDiskResource,
+  isVirtualMachine,
+  type ClusterNode,
+  type Group,
+  type GuestCluster,
+} from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { isConnected } from '../../model/networks';
 import { disksOfMachine } from '../../model/owners';

@@ -2,18 +2,15 @@
  * Proves that a combination of faults needs no run of its own: the cluster keeps quorum, and every group that moves finds memory wherever the
  * others go. This saves most runs in a large cluster. Where nothing is proved, the faults are simulated.
  */
-import { attachments } from '../../model/heartbeats';
 import type { ClusterNode } from '../../model/elements';
+import { attachments } from '../../model/heartbeats';
 import { nodeMb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
-import { endState } from '../../run/state';
-import type { ClusterState } from '../../run/state';
+import { endState, type ClusterState } from '../../run/state';
 import type { Subject } from '../../run/trace';
 import { ownerIn, unclusteredMb } from '../placement/snapshot';
-import { elementsFailedBy } from './faults';
-import type { Fault } from './faults';
-import { designTraits } from './group-traits';
-import type { DesignTraits, GroupTraits } from './group-traits';
+import { elementsFailedBy, type Fault } from './faults';
+import { designTraits, type DesignTraits, type GroupTraits } from './group-traits';
 import { needsAnyDisk } from './reasons';
 import type { FailureOutcome, FailureSimulator } from './simulator';
 

@@ -1,13 +1,10 @@
 /** Why a service stays down at the end of a run. */
 import type { Cluster } from '../../model/cluster';
-import { isConfiguration, isDiskResource } from '../../model/elements';
-import type { Group } from '../../model/elements';
-import { disksOfMachine, possibleOwners } from '../../model/owners';
+import { isConfiguration, isDiskResource, type Group } from '../../model/elements';
+import { disksOfMachine, nodesLackingProcessors, nodesThatCanTake, possibleOwners } from '../../model/owners';
 import { lacksProcessors } from '../../model/processors';
-import { nodesLackingProcessors, nodesThatCanTake } from '../../model/start';
 import { candidatesOf } from '../../run/placements';
-import { endState } from '../../run/state';
-import type { ClusterState } from '../../run/state';
+import { endState, type ClusterState } from '../../run/state';
 import type { Rejection, Run, TraceEvent } from '../../run/trace';
 import { disksOfGroup } from '../placement/disks';
 import type { Service } from './services';

@@ -1,9 +1,7 @@
 /** The services of a design: what clients use and what should run. Every verdict is about these. */
 import type { Cluster } from '../../model/cluster';
-import { isOtherRole } from '../../model/elements';
-import type { Group, VirtualMachine } from '../../model/elements';
-import { possibleOwners, shouldRun } from '../../model/owners';
-import { startingMachines } from '../../model/start';
+import { isOtherRole, type Group, type VirtualMachine } from '../../model/elements';
+import { possibleOwners, shouldRun, startingMachines } from '../../model/owners';
 import type { Subject } from '../../run/trace';
 
 /** As in the outages of a run; `group` is a role without virtual machines. */

@@ -5,17 +5,13 @@
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
 import { isAvailable } from '../../run/outcome';
-import { endState } from '../../run/state';
-import type { ClusterState } from '../../run/state';
+import { endState, type ClusterState } from '../../run/state';
 import type { Outage, Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
-import { elementsFailedBy, faultAction, faultsOf } from './faults';
-import type { FailedElements, Fault } from './faults';
-import { createExplainer, needsAnyDisk } from './reasons';
-import type { Why } from './reasons';
-import { exemptServices, findService, servicesOf } from './services';
-import type { Service } from './services';
+import { elementsFailedBy, faultAction, faultsOf, type FailedElements, type Fault } from './faults';
+import { createExplainer, needsAnyDisk, type Why } from './reasons';
+import { exemptServices, findService, servicesOf, type Service } from './services';
 
 /** A service that stays down, and why. */
 export interface Loss {

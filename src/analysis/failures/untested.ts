@@ -1,15 +1,12 @@
 /** What a design leaves open: faults whose effect it does not describe, and what verdicts assume in place of a missing attribute. */
 import type { Cluster } from '../../model/cluster';
 import type { Network, Storage } from '../../model/elements';
-import { carriesClients, carriesHeartbeats } from '../../model/networks';
+import { carriesClients, carriesHeartbeats, networksBySwitch } from '../../model/networks';
 import { isShare, quorumSetup, serverOfShare } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
-import { networksBySwitch } from '../../model/switches';
-import { isAssumedMirrored } from './faults';
-import type { Fault } from './faults';
+import { isAssumedMirrored, type Fault } from './faults';
 import { needsAnyDisk } from './reasons';
-import { servicesOf } from './services';
-import type { Service } from './services';
+import { servicesOf, type Service } from './services';
 
 /** Networks whose joint failure the simulation cannot judge. Such faults are neither survived nor a counterexample. */
 export interface UntestedFaults {

@@ -4,11 +4,9 @@ import { isPool } from '../../model/pools';
 import { isAvailable } from '../../run/outcome';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import type { Why } from '../failures/reasons';
-import { findService } from '../failures/services';
-import type { Service } from '../failures/services';
+import { findService, type Service } from '../failures/services';
 import type { FailureOutcome } from '../failures/simulator';
-import { machineNames } from './update-host';
-import type { HostUpdate } from './update-host';
+import { machineNames, type HostUpdate } from './update-host';
 
 /**
  * Why a service is interrupted, the gravest first. These words are part of the JSON output.

@@ -5,19 +5,22 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import type { TimedAction } from '../../run/input';
-import { endState } from '../../run/state';
-import type { ClusterState } from '../../run/state';
+import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
-import { FailureSimulator, lossesOf, stateAtStart } from '../failures/simulator';
-import type { Loss } from '../failures/simulator';
+import { FailureSimulator, lossesOf, stateAtStart, type Loss } from '../failures/simulator';
 import type { Progress } from '../progress';
-import { breakdownsIn, createReasonFinder, interruptionsIn, waitingFor } from './interruptions';
-import type { Breakdown, PlannedOutage, InterruptionReason } from './interruptions';
-import { SecondFailures } from './second-failure';
-import type { StepRisks } from './second-failure';
-import { bringBack, takeDown } from './update-host';
-import type { Departure, HostUpdate } from './update-host';
+import {
+  breakdownsIn,
+  createReasonFinder,
+  interruptionsIn,
+  waitingFor,
+  type Breakdown,
+  type InterruptionReason,
+  type PlannedOutage,
+} from './interruptions';
+import { SecondFailures, type StepRisks } from './second-failure';
+import { bringBack, takeDown, type Departure, type HostUpdate } from './update-host';
 
 export interface MaintenanceRequest {
   /** Names of the hosts in their order; undefined: those with the fewest groups of high priority first. */

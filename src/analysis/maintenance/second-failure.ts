@@ -1,11 +1,9 @@
 /** Whether a second node may fail while one is in maintenance. */
 import type { TimedAction } from '../../run/input';
-import { applyChanges, overlay } from '../../run/state';
-import type { ClusterState } from '../../run/state';
+import { applyChanges, overlay, type ClusterState } from '../../run/state';
 import type { Run, Subject } from '../../run/trace';
 import { balancing } from '../../simulation/rules';
-import { faultAction, faultsOf } from '../failures/faults';
-import type { Fault } from '../failures/faults';
+import { faultAction, faultsOf, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import type { Why } from '../failures/reasons';
 import type { Service } from '../failures/services';

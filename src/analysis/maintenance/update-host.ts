@@ -2,8 +2,7 @@
 import { parseAction } from '../../language/parser/parse';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import { isOtherRole } from '../../model/elements';
-import type { ClusterNode, Group } from '../../model/elements';
+import { isOtherRole, type ClusterNode, type Group } from '../../model/elements';
 import { machinesOf } from '../../model/owners';
 import type { TimedAction } from '../../run/input';
 import type { ClusterState } from '../../run/state';

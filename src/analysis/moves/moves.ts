@@ -1,18 +1,14 @@
 /** Planned moves: whether each group starts on each node that may own it. */
-import { antiAffinityClassesOf } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
-import { machinesOf, possibleOwners, shouldRun } from '../../model/owners';
-import { startingMachines } from '../../model/start';
+import { antiAffinityClassesOf, machinesOf, possibleOwners, shouldRun, startingMachines } from '../../model/owners';
 import type { TimedAction } from '../../run/input';
 import { candidatesOf } from '../../run/placements';
-import { endState } from '../../run/state';
-import type { ClusterState } from '../../run/state';
+import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { actionPhrase } from '../failures/faults';
-import { groupHistories, whyAfterFailure, whyOffline } from '../failures/reasons';
-import type { WhyOffline } from '../failures/reasons';
+import { groupHistories, whyAfterFailure, whyOffline, type WhyOffline } from '../failures/reasons';
 import { stateAtStart } from '../failures/simulator';
 import { foreignDisks, looseDisks } from '../placement/disks';
 import { groupMb, isMachineRunning, ownerIn, snapshotOf } from '../placement/snapshot';

@@ -1,11 +1,15 @@
 /** Groups and nodes without their names, so that equivalent moves are simulated only once. */
-import { affinityRulesOf } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
-import { isConfiguration, isVirtualMachine } from '../../model/elements';
-import type { ClusterNode, Disk, Group } from '../../model/elements';
-import { filesOf } from '../../model/owners';
-import { guidInPath, hiddenFrom, hostVolumeOf, resolvePath, sharedVolumePath } from '../../model/paths';
-import type { Resolution } from '../../model/paths';
+import { isConfiguration, isVirtualMachine, type ClusterNode, type Disk, type Group } from '../../model/elements';
+import { affinityRulesOf, filesOf } from '../../model/owners';
+import {
+  guidInPath,
+  hiddenFrom,
+  hostVolumeOf,
+  resolvePath,
+  sharedVolumePath,
+  type Resolution,
+} from '../../model/paths';
 import { shareOfPath } from '../../model/shares';
 import { disksOfGroup } from '../placement/disks';
 

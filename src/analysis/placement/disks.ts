@@ -1,13 +1,12 @@
 /** The disks that groups need. */
 import type { Cluster } from '../../model/cluster';
-import { ofEach } from '../../model/each';
-import { isConfiguration, isDiskResource, isVirtualMachine } from '../../model/elements';
-import type { Disk, Group } from '../../model/elements';
+import { isConfiguration, isDiskResource, isVirtualMachine, type Disk, type Group } from '../../model/elements';
 import { disksOfMachine } from '../../model/owners';
 import { resolveInGroup } from '../../model/paths';
 import { sharedDisksOf, shareOfPath } from '../../model/shares';
 import type { ResourcePart } from '../../simulation/structure/groups';
 import { structureOf } from '../../simulation/structure/structure';
+import { ofEach } from '../../util/arrays';
 
 function diskOfPath(cluster: Cluster, path: string | undefined, group: Group): string | undefined {
   const found = path === undefined ? undefined : resolveInGroup(cluster, path, group.key);

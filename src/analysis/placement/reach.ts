@@ -1,9 +1,9 @@
 /** The nodes on which a group can run, whatever memory they have free. */
 import type { Cluster } from '../../model/cluster';
-import { ofEach } from '../../model/each';
+import { ofEach } from '../../util/arrays';
 import type { ClusterNode, Group } from '../../model/elements';
-import { nodesThatCanTake } from '../../model/start';
-import { unpluggedFinder } from '../../model/switches';
+import { nodesThatCanTake } from '../../model/owners';
+import { unpluggedFinder } from '../../model/networks';
 import type { FilePlace } from '../../simulation/structure/dependencies';
 import { structureOf } from '../../simulation/structure/structure';
 

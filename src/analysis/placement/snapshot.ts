@@ -1,18 +1,14 @@
 /** Where the groups are at one point in time, how much memory is free, and whether groups that have lost their node fit on the others. */
-import { antiAffinityClassesOf } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
-import { startingMachines } from '../../model/start';
+import { antiAffinityClassesOf, startingMachines } from '../../model/owners';
 import type { ClusterState } from '../../run/state';
-import { elementsFailedBy } from '../failures/faults';
-import type { Fault } from '../failures/faults';
+import { elementsFailedBy, type Fault } from '../failures/faults';
 import { whyUnprotected } from '../failures/services';
 import { disksOfGroup } from './disks';
-import { pack } from './packing';
-import type { Item, Packing, Place } from './packing';
-import { createReach } from './reach';
-import type { Reach } from './reach';
+import { pack, type Item, type Packing, type Place } from './packing';
+import { createReach, type Reach } from './reach';
 
 /** A node with the groups of virtual machines that it owns. */
 export interface NodeLoad {

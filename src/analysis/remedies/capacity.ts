@@ -1,18 +1,14 @@
 /** Remedies for missing memory: larger nodes, smaller virtual machines, or another node. */
-import { setAttribute } from '../../checks/edits/attribute';
-import { addToList } from '../../checks/edits/list';
-import { attributeIn } from '../../checks/edits/statement';
-import type { BlockAt } from '../../checks/edits/statement';
-import { insertion } from '../../checks/edits/text';
-import type { Edit } from '../../language/finding';
+import { addToList, attributeIn, insertion, setAttribute, type BlockAt } from '../../checks/edits/text';
+import type { Edit } from '../../language/declaration';
 import { writeSize } from '../../language/schema/units';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb, machineOverheadMb, mbPerGb, formatMemory } from '../../model/memory';
+import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb } from '../../model/memory';
 import { machinesOf } from '../../model/owners';
 import type { Candidate } from '../../run/trace';
-import type { Remedy, RemedyKind, AffectedGroup } from './remedy';
+import type { AffectedGroup, Remedy, RemedyKind } from './remedy';
 
 /** Number of nodes with too little memory that are tried, those that lack the least first. */
 const maxNodes = 4;

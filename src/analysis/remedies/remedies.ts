@@ -1,18 +1,16 @@
 /** Finds changes of a design that would have prevented or shortened the outages of a run. The run is repeated with each. */
 import { edited } from '../../checks/fix';
+import type { Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
-import type { Finding } from '../../language/finding';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader } from '../../model/design';
 import type { Outage, Run } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
-import { FailureSimulator } from '../failures/simulator';
-import type { FailureOutcome } from '../failures/simulator';
+import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
 import { snapshotOf } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { anotherNode, largerNodes, smallerMachines } from './capacity';
-import { affectedGroupsOf } from './remedy';
-import type { Remedy, RemedyKind } from './remedy';
+import { affectedGroupsOf, type Remedy, type RemedyKind } from './remedy';
 import {
   addPossibleOwner,
   advice,

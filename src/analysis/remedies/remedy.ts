@@ -1,5 +1,5 @@
 /** A remedy is one change of a design that might have prevented the outages of a run. It is looked for among the groups that the run affected. */
-import type { Edit, Finding } from '../../language/finding';
+import type { Edit, Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { candidatesOf } from '../../run/placements';

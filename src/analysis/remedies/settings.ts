@@ -1,20 +1,18 @@
 /** Remedies that change a setting: owners, restart policies, the resiliency period, or a witness. */
-import { setAttribute } from '../../checks/edits/attribute';
-import { addToList } from '../../checks/edits/list';
 import { setQuorum } from '../../checks/edits/quorum';
-import { attributeIn } from '../../checks/edits/statement';
-import { splitOf } from '../../checks/scope/guest-quorum';
+import { addToList, attributeIn, setAttribute } from '../../checks/edits/text';
+import { splitOf } from '../../checks/queries/quorum';
 import { writeDuration } from '../../language/schema/units';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode, Group } from '../../model/elements';
 import { machinesOf, possibleOwners } from '../../model/owners';
-import { countOf, formatList } from '../../model/words';
 import type { Run } from '../../run/trace';
+import { countOf, formatList } from '../../util/text';
 import { groupMb } from '../placement/snapshot';
 import { shortagesOf } from './capacity';
-import type { RemedyContext, Remedy, RemedyKind, Shortening, AffectedGroup } from './remedy';
+import type { AffectedGroup, Remedy, RemedyContext, RemedyKind, Shortening } from './remedy';
 
 /** Changes of one kind that are tried for one group. */
 const maxTries = 3;

@@ -1,8 +1,8 @@
 /** The rules that need simulations. Their findings come later than the others. */
 import { checkDesign } from '../../checks/check';
 import { blocksSimulation } from '../../checks/codes';
-import { shownLater } from '../../checks/shown/show';
-import type { Finding } from '../../language/finding';
+import { shownLater } from '../../checks/suppressions';
+import type { Finding } from '../../language/declaration';
 import type { Design } from '../../model/design';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';

@@ -1,19 +1,17 @@
 /** Simulates the node failures that a cluster claims to tolerate, and sorts those that it does not survive by the rule that reports them. */
-import { attributeIn } from '../../checks/edits/statement';
-import { headerOf, writtenValueOf } from '../../checks/names/written';
-import type { Place } from '../../language/finding';
+import { attributeIn } from '../../checks/edits/text';
+import { headerOf, writtenValueOf } from '../../checks/queries/syntax';
+import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
-import { countOf, formatList } from '../../model/words';
+import { countOf, formatList } from '../../util/text';
 import type { FailureSimulator } from '../failures/simulator';
 import { pack } from '../placement/packing';
-import { placementProblem, snapshotOf } from '../placement/snapshot';
-import type { PlacementProblem } from '../placement/snapshot';
+import { placementProblem, snapshotOf, type PlacementProblem } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { checkNodeFailures } from '../tolerance/node-failures';
 import { snapshotBefore, waitingGroups } from '../tolerance/shortage';
-import { counterexampleAtRest } from '../tolerance/verify';
-import type { Counterexample } from '../tolerance/verify';
+import { counterexampleAtRest, type Counterexample } from '../tolerance/verify';
 
 /** After these faults the groups do not fit, however they are placed. */
 export interface Shortfall {

@@ -2,8 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import { faultsOf } from '../failures/faults';
 import type { Service } from '../failures/services';
-import { FailureSimulator } from '../failures/simulator';
-import type { FailureOutcome } from '../failures/simulator';
+import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
 import type { Progress } from '../progress';
 
 /** The outage of a service after the failure of a node. */

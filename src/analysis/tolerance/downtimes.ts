@@ -1,11 +1,9 @@
 /** The work behind the page of failure tolerance: the effects of the faults, then the downtime that they cause in a year. */
 import type { Cluster } from '../../model/cluster';
-import { expectAvailability, ratedFaults } from '../availability/availability';
-import type { ExpectedDowntime } from '../availability/availability';
+import { expectAvailability, ratedFaults, type ExpectedDowntime } from '../availability/availability';
 import { faultsOf } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
-import { failureEffects } from './effects';
-import type { EffectsRequest, EffectsStep } from './effects';
+import { failureEffects, type EffectsRequest, type EffectsStep } from './effects';
 
 /** The services with the most downtime first, or why there is no estimate. */
 export type Downtimes = 'no mtbf' | 'too many combinations' | readonly ExpectedDowntime[];

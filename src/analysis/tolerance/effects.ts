@@ -2,12 +2,10 @@
 import type { Cluster } from '../../model/cluster';
 import { countOfSets, setsOf, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../failures/fault-kinds';
-import { faultsOf } from '../failures/faults';
-import type { Fault } from '../failures/faults';
+import { faultsOf, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import type { Why } from '../failures/reasons';
-import { servicesOf } from '../failures/services';
-import type { Service } from '../failures/services';
+import { servicesOf, type Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 
 /** What some faults do to one service, from the start that is worse for it. */

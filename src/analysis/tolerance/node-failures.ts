@@ -1,12 +1,10 @@
 /** Node failures at once, with a limit on the work, for findings and reports that nobody waits minutes for. */
-import { faultsOf } from '../failures/faults';
-import type { Fault } from '../failures/faults';
+import { faultsOf, type Fault } from '../failures/faults';
 import type { FailureSimulator } from '../failures/simulator';
-import type { Progress } from '../progress';
 import { groupMb } from '../placement/snapshot';
+import type { Progress } from '../progress';
 import { snapshotBefore } from './shortage';
-import { checkSets, counterexampleOf } from './verify';
-import type { Counterexample } from './verify';
+import { checkSets, counterexampleOf, type Counterexample } from './verify';
 
 /** What was found within the limits. */
 export interface NodeTolerance {

@@ -2,19 +2,14 @@
 import type { VirtualMachine } from '../../model/elements';
 import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
-import { assumptionsIn } from '../../simulation/rules';
-import type { Assumption } from '../../simulation/rules';
+import { assumptionsIn, type Assumption } from '../../simulation/rules';
 import { faultKinds } from '../failures/fault-kinds';
 import type { Fault } from '../failures/faults';
-import { longestInterruption, stateAtStart } from '../failures/simulator';
-import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
-import { freeMemoryIn, hostIn, isMachineRunning } from '../placement/snapshot';
-import type { FreeMemory } from '../placement/snapshot';
+import { longestInterruption, stateAtStart, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
+import { freeMemoryIn, hostIn, isMachineRunning, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
-import { checkNodeFailures } from './node-failures';
-import type { NodeTolerance } from './node-failures';
-import { listSingleFaults } from './single-faults';
-import type { SingleFault, SingleFaults } from './single-faults';
+import { checkNodeFailures, type NodeTolerance } from './node-failures';
+import { listSingleFaults, type SingleFault, type SingleFaults } from './single-faults';
 
 /** The failure of one node. */
 export interface NodeLoss extends SingleFault {

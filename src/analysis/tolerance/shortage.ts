@@ -1,10 +1,8 @@
 /** Whether a counterexample is the fault of the design or of the placement policy: would any placement have run all groups? */
-import { endState } from '../../run/state';
 import type { Group } from '../../model/elements';
-import { stateAtStart } from '../failures/simulator';
-import type { FailureSimulator } from '../failures/simulator';
-import { placementExists, snapshotOf } from '../placement/snapshot';
-import type { PlacementSnapshot } from '../placement/snapshot';
+import { endState } from '../../run/state';
+import { stateAtStart, type FailureSimulator } from '../failures/simulator';
+import { placementExists, snapshotOf, type PlacementSnapshot } from '../placement/snapshot';
 import type { Counterexample } from './verify';
 
 type Situation = Pick<Counterexample, 'faults' | 'isAfterSettling'>;

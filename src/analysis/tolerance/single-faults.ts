@@ -2,13 +2,16 @@
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
 import type { FaultKind } from '../failures/fault-kinds';
-import { elementsFailedBy, faultsOf, isRedundant } from '../failures/faults';
-import type { Fault } from '../failures/faults';
+import { elementsFailedBy, faultsOf, isRedundant, type Fault } from '../failures/faults';
 import type { Service } from '../failures/services';
-import { lossesOf } from '../failures/simulator';
-import type { FailureOutcome, FailureSimulator, Interruption, Loss } from '../failures/simulator';
-import { untestedAmong } from '../failures/untested';
-import type { UntestedFaults } from '../failures/untested';
+import {
+  lossesOf,
+  type FailureOutcome,
+  type FailureSimulator,
+  type Interruption,
+  type Loss,
+} from '../failures/simulator';
+import { untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 
 /** The worst outcome of one fault, without its run and without the services that are down anyway. */

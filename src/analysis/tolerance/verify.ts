@@ -2,15 +2,11 @@
 import type { TimedAction } from '../../run/input';
 import { countOfSets, setsOf, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../failures/fault-kinds';
-import { faultAction, faultsKey, faultsOf } from '../failures/faults';
-import type { Fault } from '../failures/faults';
+import { faultAction, faultsKey, faultsOf, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
-import { exemptServices } from '../failures/services';
-import type { Service } from '../failures/services';
-import { lossesOf, timeAfter } from '../failures/simulator';
-import type { FailureOutcome, FailureSimulator, Loss } from '../failures/simulator';
-import { includesAll, untestedAmong } from '../failures/untested';
-import type { UntestedFaults } from '../failures/untested';
+import { exemptServices, type Service } from '../failures/services';
+import { lossesOf, timeAfter, type FailureOutcome, type FailureSimulator, type Loss } from '../failures/simulator';
+import { includesAll, untestedAmong, type UntestedFaults } from '../failures/untested';
 import type { Progress } from '../progress';
 
 /** What is to be verified. */

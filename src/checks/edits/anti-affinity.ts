@@ -1,9 +1,8 @@
-import type { Edit, Fix } from '../../language/finding';
+import type { Edit, Fix } from '../../language/declaration';
 import { writeString } from '../../language/tokens';
 import type { Group } from '../../model/elements';
-import { formatList } from '../../model/words';
-import { addToList } from './list';
-import { attributeIn, attributeText, insertStatements } from './statement';
+import { formatList } from '../../util/text';
+import { addToList, attributeIn, attributeText, insertStatements } from './text';
 
 /** Returns the anti-affinity classes of a group. */
 export function classesOf(group: Group): readonly string[] {

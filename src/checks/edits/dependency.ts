@@ -1,11 +1,16 @@
+import type { Edit, Place } from '../../language/declaration';
 import { isBareName, writeString } from '../../language/tokens';
-import type { Edit, Place } from '../../language/finding';
-import { hasImpliedDependencies } from '../../model/elements';
-import type { Resource } from '../../model/elements';
+import { hasImpliedDependencies, type Resource } from '../../model/elements';
 import type { Dependency } from '../../model/values';
-import { attributeIn, attributeText, insertStatements, removeStatement } from './statement';
-import { insertion, removal } from './text';
-import { containsComment } from './comments';
+import {
+  attributeIn,
+  attributeText,
+  containsComment,
+  insertion,
+  insertStatements,
+  removal,
+  removeStatement,
+} from './text';
 
 const operators: ReadonlySet<string> = new Set(['and', 'or']);
 

@@ -1,7 +1,7 @@
-import type { Edit } from '../../language/finding';
+import type { Edit } from '../../language/declaration';
 import type { QuorumModel } from '../../model/profile';
-import type { QuorumScope } from '../scope/quorum-scope';
-import { attributeIn, attributeText, insertStatements, removeStatement } from './statement';
+import type { QuorumScope } from '../queries/quorum';
+import { attributeIn, attributeText, insertStatements, removeStatement } from './text';
 
 /**
  * Sets the quorum model and witness of a cluster. `witness` is inserted unchanged; undefined for models without a

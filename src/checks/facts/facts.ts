@@ -1,20 +1,16 @@
-import { affinityFacts } from './affinity';
-import type { AffinityFacts } from './affinity';
-import { capacityFacts, loadFacts } from './capacity';
-import type { CapacityFacts } from './capacity';
-import { fileFacts } from './files';
-import type { FileFacts } from './files';
-import { groupFacts } from './groups';
-import type { GroupFacts } from './groups';
-import { machineFacts } from './machines';
-import type { MachineFacts } from './machines';
-import { nameFacts } from './names';
-import type { NameFacts } from './names';
-import { nodeFacts } from './nodes';
-import type { NodeFacts } from './nodes';
-import type { FactTable } from './said';
-import { storageFacts, zoningFacts } from './storage';
-import type { StorageFacts } from './storage';
+import type { FactTable } from './fact';
+import { groupFacts, machineFacts, type GroupFacts, type MachineFacts } from './groups';
+import { nameFacts, type NameFacts } from './names';
+import {
+  affinityFacts,
+  capacityFacts,
+  loadFacts,
+  nodeFacts,
+  type AffinityFacts,
+  type CapacityFacts,
+  type NodeFacts,
+} from './placement';
+import { fileFacts, storageFacts, zoningFacts, type FileFacts, type StorageFacts } from './storage';
 
 /** Facts that declarations state about each other, by kind. A lookup by key returns them in the order of the declarations. */
 export interface FactTypes
@@ -29,3 +25,35 @@ export const factTables: readonly FactTable<FactTypes>[] = [
   { ...nameFacts, ...nodeFacts, ...storageFacts, ...groupFacts, ...machineFacts, ...capacityFacts, ...affinityFacts },
   { ...zoningFacts, ...loadFacts },
 ];
+
+/** Names of all kinds of facts. Other tables refer to a kind by its index here. */
+export const factNames: readonly string[] = factTables.flatMap((table) => Object.keys(table));
+
+/** The facts of one kind, by key. */
+export interface FactTableRow {
+  get(key: string): readonly unknown[] | undefined;
+}
+
+const none: readonly never[] = [];
+
+/** An object with a lookup function for each kind of fact. Implements `Facts`. */
+class Answers {
+  constructor(readonly rows: readonly FactTableRow[]) {}
+}
+
+for (const [place, name] of factNames.entries()) {
+  Object.defineProperty(Answers.prototype, name, {
+    value(this: Answers, key: string): readonly unknown[] {
+      return this.rows[place]?.get(key) ?? none;
+    },
+  });
+}
+
+/**
+ * Creates functions that look up facts in `rows`, which are in the order of `factNames`. All instances share these functions, so that the
+ * JavaScript engine can keep the compiled code of the rules.
+ */
+export function factsIn(rows: readonly FactTableRow[]): Facts {
+  // The object has the functions that `Facts` requires, but TypeScript cannot derive this from the names.
+  return new Answers(rows) as unknown as Facts;
+}

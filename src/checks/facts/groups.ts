@@ -1,10 +1,11 @@
-import { ofEach } from '../../model/each';
+import type { Cluster } from '../../model/cluster';
 import type { Resource, VirtualMachine } from '../../model/elements';
+import { ofEach } from '../../util/arrays';
 import { classKeysOf } from '../edits/anti-affinity';
-import { waitsForItself } from '../owners/dependencies';
-import { groupsIn, machinesIn, resourcesIn } from '../names/elements';
-import { all } from './said';
-import type { FactTable } from './said';
+import { waitsForItself } from '../queries/dependencies';
+import { elementsIn, groupsIn, looseMachinesIn, machinesIn, resourcesIn } from '../queries/elements';
+import { loosePathsOf } from '../queries/files';
+import { all, type FactTable } from './fact';
 
 /** Facts about groups and their resources. */
 export interface GroupFacts {
@@ -33,3 +34,36 @@ export const groupFacts: FactTable<GroupFacts> = {
     collect: (bound, { cluster }) => all(resourcesIn(bound).filter((one) => waitsForItself(cluster, one))),
   },
 };
+
+/** Facts about virtual machines. */
+export interface MachineFacts {
+  /** By virtual machine key: one entry if it belongs to a guest cluster or NLB cluster. */
+  readonly memberships: true;
+  /** By disk key: virtual machines outside groups with a file on the disk, or with the disk as a pass-through disk. */
+  readonly looseOnDisk: VirtualMachine;
+}
+
+export const machineFacts: FactTable<MachineFacts> = {
+  memberships: {
+    about: ['guest_cluster', 'nlb_cluster'],
+    collect: (bound) =>
+      [...elementsIn(bound, 'guest_cluster'), ...elementsIn(bound, 'nlb_cluster')].flatMap(({ values }) =>
+        (values.members ?? []).map(({ key }) => [key, true] as const),
+      ),
+  },
+  looseOnDisk: {
+    about: ['virtual_machine'],
+    collect: (bound, { cluster }) =>
+      ofEach(looseMachinesIn(bound), (machine) =>
+        [...diskKeysOf(cluster, machine)].map((key) => [key, machine] as const),
+      ),
+  },
+};
+
+function diskKeysOf(cluster: Cluster, machine: VirtualMachine): ReadonlySet<string> {
+  const keys = new Set(machine.passthroughDisks.map(({ disk }) => disk.key));
+  for (const { resolution } of loosePathsOf(machine, cluster)) {
+    if (resolution.kind === 'volume') keys.add(resolution.disk.key);
+  }
+  return keys;
+}

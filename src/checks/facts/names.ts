@@ -1,20 +1,15 @@
 import type { Declaration } from '../../language/declaration';
 import { lostBytes } from '../../language/tokens';
-import { ofEach, together } from '../../model/each';
-import { hostVolumeOf, resolvePath } from '../../model/paths';
-import type { Resolution } from '../../model/paths';
 import type { BoundDeclaration } from '../../model/bind/declaration';
+import { hostVolumeOf, resolvePath, type Resolution } from '../../model/paths';
 import { shareOfPath } from '../../model/shares';
-import { elementsIn, looseMachinesIn, resourcesIn } from '../names/elements';
-import { filesIn } from '../storage/files';
-import type { Namespace } from '../names/names';
-import { danglingIn, referencesIn } from '../names/references';
-import type { Reference } from '../names/references';
+import { ofEach, together } from '../../util/arrays';
+import { elementsIn, looseMachinesIn, resourcesIn } from '../queries/elements';
+import { filesIn } from '../queries/files';
+import { danglingIn, referencesIn, type Namespace, type Reference } from '../queries/names';
+import { brokenTextIn, unknownKeywordsIn, unknownLabelsIn, type BrokenText } from '../queries/unparsed';
 import type { Checked } from '../rule';
-import { brokenTextIn, unknownKeywordsIn, unknownLabelsIn } from '../names/unread';
-import type { BrokenText } from '../names/unread';
-import { all, nothing } from './said';
-import type { FactTable } from './said';
+import { all, nothing, type FactTable } from './fact';
 
 /** Facts about names: which are used, which are not declared, and which may be declared in text that could not be read. */
 export interface NameFacts {

@@ -1,18 +1,18 @@
-import { ofEach } from '../../model/each';
-import { isDiskResource } from '../../model/elements';
-import type { Disk, DiskResource, Vhd, VirtualMachine, Volume } from '../../model/elements';
+import {
+  isDiskResource,
+  type Disk,
+  type DiskResource,
+  type Vhd,
+  type VirtualMachine,
+  type Volume,
+} from '../../model/elements';
 import { resolvePath } from '../../model/paths';
 import type { PathValue } from '../../model/values';
-import { isInRing } from '../storage/chain';
-import { disksIn, elementsIn, groupsIn, machinesIn, ofResources } from '../names/elements';
-import { filesIn, storedPathsIn } from '../storage/files';
-import type { ClusteredFile } from '../storage/files';
-import { isLettered } from '../storage/letters';
-import { mountHostOf } from '../storage/mounts';
-import { disksByStorage, isPartial } from '../storage/zoning';
-import type { DisksOfGroup } from '../storage/zoning';
-import { all, anyKey, nothing } from './said';
-import type { FactTable } from './said';
+import { ofEach } from '../../util/arrays';
+import { disksByStorage, isLettered, isPartial, mountHostOf, type DisksOfGroup } from '../queries/disks';
+import { allGroupsIn, disksIn, elementsIn, groupsIn, machinesIn, ofResources } from '../queries/elements';
+import { filesIn, isInRing, resolvedFiles, storedPathsIn, type ClusteredFile } from '../queries/files';
+import { all, anyKey, nothing, type FactTable } from './fact';
 
 /** Facts about disks, files and storage. */
 export interface StorageFacts {
@@ -119,5 +119,24 @@ export const zoningFacts: FactTable<StorageFacts> = {
       design.facts.partialStorages(anyKey).length === 0
         ? nothing
         : ofEach(groupsIn(bound), (group) => disksByStorage(design, group)),
+  },
+};
+
+/** The files of clustered virtual machines. */
+export interface FileFacts {
+  /** By resource key: its files and the volumes that contain them. Used by `filesOf`. */
+  readonly files: ClusteredFile;
+}
+
+/** Computed first, because many facts and rules need the same files, and resolving paths is slow. */
+export const fileFacts: FactTable<FileFacts> = {
+  files: {
+    about: ['vhd', 'virtual_machine_configuration'],
+    collect: (bound, { cluster }) =>
+      ofEach(allGroupsIn(bound), (group) =>
+        ofEach(group.resources, (resource) =>
+          resolvedFiles(cluster, group, resource).map((file) => [resource.key, file] as const),
+        ),
+      ),
   },
 };

@@ -1,12 +1,28 @@
-import type { Edit, Place } from '../../language/finding';
+import type { Edit, Place } from '../../language/declaration';
+import { endOfLine, type Span } from '../../language/span';
+import { writeName, writeString } from '../../language/tokens';
 import type { ClusterNode, Disk, Group, VirtualMachine } from '../../model/elements';
+import { plainMarkdown as plain } from '../../model/markdown';
+import { formatList } from '../../util/text';
+import { endWithComments, insertAtEnd, leadingLines, removeBlock } from '../edits/groups';
+import { addDiskResources, configurationBlock, nameConfiguration } from '../edits/resources';
+import {
+  deeper,
+  editedText,
+  indentationOf,
+  innerIndentation,
+  insertion,
+  isBlank,
+  leadingComments,
+  lineBreakOf,
+  removal,
+  removeStatement,
+  startOfLine,
+} from '../edits/text';
+import { diskResourceKeyword } from '../queries/disks';
 import type { Checked } from '../rule';
-import { groupContentsOf } from './belongings';
-import { buildEdits } from './build';
-import { confirmPlan } from './confirmation';
-import { plannedPartsOf } from './parts';
-import type { MachineParts } from './parts';
-import { targetGroupOf } from './target';
+import { groupContentsOf, plannedPartsOf, type MachineParts } from './parts';
+import { confirmPlan, targetGroupOf } from './validate';
 
 /** One result of the checks before the change. An error prevents the change; a warning does not. */
 export interface PlanCheck {
@@ -50,4 +66,174 @@ export function planHighAvailability(design: Checked, machine: VirtualMachine): 
     checks,
     edits: isPossible ? buildEdits(design, target, contents.disks, parts) : [],
   };
+}
+
+/** Attributes that are only allowed outside groups. */
+const looseOnly: ReadonlySet<string> = new Set(['host', 'configuration_path']);
+
+/**
+ * Returns the edits that move the virtual machines into their group, with the disks and configurations they need. All
+ * comments are kept.
+ */
+export function buildEdits(
+  design: Checked,
+  target: TargetGroup,
+  disks: readonly Disk[],
+  parts: readonly MachineParts[],
+): readonly Edit[] {
+  return target.kind === 'existing' ? joinGroup(design, target, disks, parts) : newGroup(design, target, disks, parts);
+}
+
+function joinGroup(
+  { cluster, documents }: Checked,
+  { group }: Extract<TargetGroup, { kind: 'existing' }>,
+  disks: readonly Disk[],
+  parts: readonly MachineParts[],
+): readonly Edit[] {
+  const indentation = innerIndentation(group);
+  const lines = parts.flatMap((one) => [
+    ...configurationLines(one, indentation),
+    ...leadingLines(documents, one.machine).map((line) => indentation + line),
+    ...machineLines(one, indentation),
+  ]);
+  return [
+    ...(disks.length > 0 ? [addDiskResources(cluster, group, disks)] : []),
+    insertAtEnd(group, lines),
+    ...parts.flatMap(({ machine }) => removeBlock(documents, machine)),
+  ];
+}
+
+/** Inserts the group in place of the selected virtual machine. Comments above the virtual machine stay above the group. */
+function newGroup(
+  design: Checked,
+  { name, owner }: Extract<TargetGroup, { kind: 'new' }>,
+  disks: readonly Disk[],
+  parts: readonly MachineParts[],
+): readonly Edit[] {
+  const [chosen, ...others] = parts;
+  if (!chosen) return [];
+  const { block, declaration } = chosen.machine;
+  const isAlone = others.length === 0;
+  const base = startsLine(chosen.machine) ? indentationOf(declaration.text, block.span.start) : '';
+  const indentation = deeper(base);
+  const comments = (machine: VirtualMachine): readonly string[] =>
+    isAlone ? [] : leadingLines(design.documents, machine);
+  const lines = [
+    `group ${writeName(name)} {`,
+    ...(owner ? [`${indentation}owner = ${writeName(owner.name)}`] : []),
+    ...disks.map((disk) => `${indentation}${diskResourceKeyword(design.cluster, disk)} ${writeName(disk.name)}`),
+    ...parts.flatMap((one) => [
+      ...configurationLines(one, indentation),
+      ...comments(one.machine).map((line) => indentation + line),
+      ...machineLines(one, indentation, base),
+    ]),
+    `${base}}`,
+  ];
+  const span = { start: block.span.start, end: endWithComments(chosen.machine) };
+  const leading = isAlone ? undefined : leadingComments(design.documents, declaration, block);
+  return [
+    ...(leading ? [removal(leading.declaration, leading.span)] : []),
+    { place: { declaration, span }, newText: lines.join(lineBreakOf(declaration)) },
+    ...others.flatMap(({ machine }) => removeBlock(design.documents, machine)),
+  ];
+}
+
+function startsLine({ block, declaration: { text } }: VirtualMachine): boolean {
+  return isBlank(text, { start: startOfLine(text, block.span.start), end: block.span.start });
+}
+
+function configurationLines({ configuration }: MachineParts, indentation: string): readonly string[] {
+  if (configuration?.path === undefined) return [];
+  const { name, path, provider } = configuration;
+  return configurationBlock(name, path, provider)
+    .split('\n')
+    .map((line) => indentation + line);
+}
+
+/**
+ * Returns the block of a virtual machine for its group, including comments after it. `base` is its current indentation.
+ */
+function machineLines(
+  { machine, configuration, providers, paths }: MachineParts,
+  indentation: string,
+  base = indentationOf(machine.declaration.text, machine.block.span.start),
+): readonly string[] {
+  const { declaration, block } = machine;
+  const removed = block.items.filter((item) => item.kind === 'attribute' && looseOnly.has(item.name.text));
+  const kept = { ...machine, block: { ...block, items: block.items.filter((item) => !removed.includes(item)) } };
+  const changes = [
+    ...removed.map((item) => removeStatement(declaration, item.span)),
+    ...(configuration ? nameConfiguration(kept, configuration.name, providers) : []),
+    ...paths.map(({ old, managed }): Edit => ({ place: old.place, newText: writeString(managed) })),
+  ];
+  const span = { start: block.span.start, end: endWithComments(machine) };
+  return [indentation + shifted(machine, span, changes, indentation.slice(base.length))];
+}
+
+/**
+ * Returns the text of a span after the edits, with all lines except the first indented by `by`. Lines inside a comment
+ * stay unchanged.
+ */
+function shifted({ declaration }: VirtualMachine, span: Span, changes: readonly Edit[], by: string): string {
+  const { text, comments, lineStarts } = declaration;
+  const moved = changes.map((edit) => ({ ...edit, newText: edit.newText.replaceAll('\n', `\n${by}`) }));
+  const isInside = (offset: number, { start, end }: Span): boolean => start < offset && offset < end;
+  const isRemoved = (offset: number): boolean =>
+    changes.some(({ place }) => place.span.start <= offset && offset < place.span.end);
+  const starts = lineStarts
+    .filter((start) => span.start < start && start < span.end)
+    .filter((start) => !isBlank(text, { start, end: endOfLine(text, start) }))
+    .filter((start) => !isRemoved(start) && !comments.some((comment) => isInside(start, comment.span)));
+  return editedText(declaration, span, [...moved, ...starts.map((start) => insertion(declaration, start, by))]);
+}
+
+/** Describes the changes as short phrases, for the confirmation and for the notification afterwards. */
+export function summarizePlan({ target, disks, parts, edits }: HighAvailabilityPlan): readonly string[] {
+  if (!target || edits.length === 0) return [];
+  const group =
+    target.kind === 'existing'
+      ? `Group ${target.name}, which already has the disks`
+      : `New group ${target.name}${target.owner ? `, owned by ${target.owner.name}` : ''}`;
+  return [
+    group,
+    ...disks.map(({ name }) => `Disk ${name}, from Available Storage, as a resource of the group`),
+    ...parts.flatMap(({ machine, shared, configuration, providers, paths }) => [
+      ...(configuration?.path === undefined
+        ? []
+        : [
+            `Configuration resource ${configuration.name}, with the file ${configuration.path}${configuration.provider === undefined ? '' : `, which depends on ${configuration.provider}`}`,
+          ]),
+      `Virtual machine ${machine.name}, which depends on ${formatList([...(configuration ? [configuration.name] : []), ...providers])}`,
+      ...(shared ? [`${machine.name}, because it shares disk ${shared.name}`] : []),
+      ...paths.map(
+        ({ old, managed }) => `Path ${old.text} of ${machine.name} as ${managed}, which is valid on every node`,
+      ),
+    ]),
+  ];
+}
+
+/** Creates the report as a Markdown document: what was checked, and the new configuration. Names and paths appear as in the file. */
+export function reportOf(plan: HighAvailabilityPlan): string {
+  const { machine, checks, edits } = plan;
+  const errors = checks.filter(({ severity }) => severity === 'error');
+  const warnings = checks.filter(({ severity }) => severity === 'warning');
+  const outcome = edits.length > 0 ? '' : 'Nothing was changed. Fix the problems below first.\n\n';
+  return [
+    `# Make ${plain(machine.name)} highly available\n\n${outcome}`,
+    section('Problems', errors.map(sentenceOf), edits.length > 0 ? 'Nothing.' : undefined),
+    section('Warnings', warnings.map(sentenceOf), 'None.'),
+    section('New configuration', summarizePlan(plan), 'Nothing.'),
+    edits.length > 0
+      ? `The virtual machine is in ${plain(writeName(plan.target?.name ?? ''))}. To test it, move the group to every node once.\n`
+      : '',
+  ].join('');
+}
+
+function sentenceOf({ message }: PlanCheck): string {
+  return message;
+}
+
+function section(title: string, lines: readonly string[], none: string | undefined): string {
+  const list = lines.length > 0 ? lines.map((line) => `- ${plain(line)}\n`).join('') : `${none ?? 'Nothing.'}\n`;
+  return `## ${title}\n\n${list}\n`;
 }

@@ -1,29 +1,19 @@
-import type { Finding } from '../../language/finding';
-import { changedBetween, withoutKept } from '../../language/row';
+import type { Finding } from '../../language/declaration';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Design } from '../../model/design';
-import { runToEnd } from '../../model/slices';
-import { checksFor } from '../asked';
-import { checkInSlices as checkOnce, checkPart } from '../check';
-import type { Slices } from '../check';
-import type { ApplicableChecks } from '../asked';
+import { changedBetween, withoutKept } from '../../util/arrays';
+import { runToEnd } from '../../util/slices';
+import { checkInSlices as checkOnce, checkPart, type Slices } from '../check';
+import { nothing } from '../facts/fact';
 import { factTables } from '../facts/facts';
-import { nothing } from '../facts/said';
 import type { Checked, DesignRule } from '../rule';
-import { suppressingAt } from '../shown/cover';
-import { shownFindings } from '../shown/show';
-import { suppressionsIn } from '../shown/suppression';
-import type { Suppression } from '../shown/suppression';
-import { createCells } from './cells';
-import type { CellReader } from './cells';
-import { createFactBook } from './fact-book';
-import type { Statement } from './fact-book';
-import { checkDeclaration, checkRule, designRules, isPart, listFindings } from './findings';
-import type { FindingsOfRules } from './findings';
-import { createPositions } from './positions';
-import { touchedBetween } from './touched';
-import { watchedDesign } from './watched';
-import { createNodeWatch } from './watched-nodes';
+import { checksFor, type ApplicableChecks } from '../rule-index';
+import { checkDeclaration, checkRule, designRules, isPart, listFindings, type FindingsOfRules } from '../run-rules';
+import { shownFindings, suppressingAt, suppressionsIn, type Suppression } from '../suppressions';
+import { touchedBetween } from './changes';
+import { createCells, type CellReader } from './dependencies';
+import { createFactBook, createPositions, type Statement } from './fact-store';
+import { createNodeWatch, watchedDesign } from './tracked-design';
 
 /** Checks successive versions of a design and reuses earlier results. */
 export interface Checker {

@@ -1,14 +1,15 @@
-import { availabilityAssumptions as assumptions, expectAvailability } from '../../analysis/availability/availability';
-import type { Availability, ExpectedDowntime } from '../../analysis/availability/availability';
+import {
+  availabilityAssumptions as assumptions,
+  expectAvailability,
+  type Availability,
+  type ExpectedDowntime,
+} from '../../analysis/availability/availability';
+import { cutSets as search, type CutSets } from '../../analysis/availability/cut-sets';
 import { FailureSimulator } from '../../analysis/failures/simulator';
-import { availabilityText } from '../../presentation/availability';
-import { answer, json } from '../call';
-import type { AvailabilityCall, CommandOutcome, OnProgress } from '../call';
-import { readToRun } from '../design';
-import { readSource } from '../files';
-import { notRun } from '../not-run';
-import { runWithProgress } from '../progress';
-import { namedJson, untestedJson } from '../verdict-json';
+import { availabilityText, cutSetsText } from '../../presentation/availability';
+import { answer, json, type AvailabilityCall, type CommandOutcome, type CutSetsCall, type OnProgress } from '../call';
+import { readSource, readToRun } from '../io/read';
+import { namedJson, notRun, runWithProgress, subjectOfText, untestedJson } from './common';
 
 const minute_ms = 60_000;
 
@@ -63,4 +64,35 @@ export function availability(call: AvailabilityCall, stdin: Uint8Array, onProgre
     onProgress,
   );
   return answer(call.format === 'json' ? json(report(found)) : availabilityText(cluster, found), true);
+}
+
+/** Creates the JSON output. Every combination up to the order is checked, so the list is complete. */
+function describeCutSets({ of, order, sets, untested }: CutSets): unknown {
+  const named = sets.map((set) => set.map(({ kind, name }) => `${kind} ${name}`));
+  return {
+    version: 1,
+    of: { kind: of.kind, name: of.name },
+    order,
+    complete: true,
+    cut_sets: named,
+    not_tested: untested.map(untestedJson),
+  };
+}
+
+/** `hacluster cutsets`: lists the smallest combinations of faults that make an element unavailable. The exit status is always 0. */
+export function cutSets(call: CutSetsCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+  const { design, errors } = readToRun(readSource(call.file, stdin));
+  const { cluster, documents } = design;
+  if (errors.length > 0) return notRun(call.format, documents[0]?.file ?? call.file, errors);
+  const { order, kinds } = call;
+  const of = subjectOfText(cluster, call.of, call.file);
+  const found = runWithProgress(
+    search(new FailureSimulator(cluster), { of, order, kinds }),
+    'combinations checked',
+    onProgress,
+  );
+  return answer(
+    call.format === 'json' ? json(describeCutSets(found)) : cutSetsText(cluster, found, kinds.includes('site')),
+    true,
+  );
 }

@@ -1,25 +1,18 @@
 /** `hacluster capacity`: says how many nodes are needed, and how many more virtual machines fit. */
-import { answerCapacity } from '../../analysis/capacity/answers';
-import type { CapacityAnswers } from '../../analysis/capacity/answers';
+import { answerCapacity, type CapacityAnswers } from '../../analysis/capacity/answers';
 import { largestNode } from '../../analysis/capacity/equal-nodes';
 import { isForQuorum } from '../../analysis/capacity/hosts-needed';
 import type { Limit } from '../../analysis/capacity/limit';
-import { capacityRequest, countsByNode } from '../../analysis/capacity/more-machines';
-import type { Capacity } from '../../analysis/capacity/more-machines';
+import { capacityRequest, countsByNode, type Capacity } from '../../analysis/capacity/more-machines';
 import { exemptServices } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader } from '../../model/design';
 import { bytesPerMb } from '../../model/memory';
-import { capacityText } from '../../presentation/capacity/text';
-import type { CapacityTopic } from '../../presentation/capacity/text';
+import { capacityText, type CapacityTopic } from '../../presentation/capacity/text';
 import { formatAction } from '../../presentation/verdict';
-import { Unusable, answer, json } from '../call';
-import type { CapacityCall, CommandOutcome, OnProgress } from '../call';
-import { readToRun } from '../design';
-import { readSource } from '../files';
-import { hostNamed } from '../hosts';
-import { notRun } from '../not-run';
-import { runWithProgress } from '../progress';
+import { answer, json, Unusable, type CapacityCall, type CommandOutcome, type OnProgress } from '../call';
+import { readSource, readToRun } from '../io/read';
+import { hostNamed, notRun, runWithProgress } from './common';
 
 function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: Limit): object {
   return {

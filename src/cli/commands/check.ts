@@ -1,16 +1,13 @@
 import { simulationFindings } from '../../analysis/rules/rules';
-import { checkReport, diagnosticsOf } from '../../interchange/diagnostics';
-import type { CheckReport, FileDiagnostics } from '../../interchange/diagnostics';
-import { toSarif } from '../../interchange/sarif';
-import { runToEnd } from '../../model/slices';
-import { answer, json } from '../call';
-import type { CheckCall, CommandOutcome } from '../call';
-import { checkSource } from '../design';
-import type { LoadedDesign } from '../design';
-import { importHint, readSource } from '../files';
-import { sarifRules } from '../sarif-rules';
-import { countsLine, diagnosticLines } from '../text/diagnostics';
+import { knownCodes } from '../../checks/codes';
+import texts from '../../checks/rule-pages.json';
+import { checkReport, diagnosticsOf, type CheckReport, type FileDiagnostics } from '../../interchange/diagnostics';
+import { toSarif, type SarifRule } from '../../interchange/sarif';
+import { runToEnd } from '../../util/slices';
+import { answer, json, type CheckCall, type CommandOutcome } from '../call';
+import { checkSource, importHint, readSource, type LoadedDesign } from '../io/read';
 import { version } from '../version';
+import { countsLine, diagnosticLines } from './diagnostics';
 
 function textOf({ files, counts }: CheckReport): string {
   return [...files.flatMap(diagnosticLines), countsLine(counts, files.length), ''].join('\n');
@@ -35,4 +32,12 @@ export function check({ files, format, maxWarnings }: CheckCall, stdin: Uint8Arr
   const hints = sources.flatMap(({ name }) => importHint(name) ?? []);
   const stderr = hints.map((hint) => `hacluster: ${hint}\n`).join('');
   return { ...answer(print(report, format), report.counts.error === 0 && !tooMany), stderr };
+}
+
+/** Describes each rule with the text of its page in docs/rules. */
+export function sarifRules(): ReadonlyMap<string, SarifRule> {
+  const severities = new Map(knownCodes.map(({ code, severity }) => [code, severity]));
+  return new Map(
+    texts.map(({ code, finds, help }) => [code, { finds, help, severity: severities.get(code) ?? 'warning' }]),
+  );
 }

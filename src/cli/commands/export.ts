@@ -1,13 +1,13 @@
+import type { Diagnostic } from '../../interchange/diagnostics';
 import { designToJson } from '../../interchange/export/design';
 import { buildScript } from '../../interchange/export/powershell/script';
-import type { Diagnostic } from '../../interchange/diagnostics';
-import { answer, json } from '../call';
-import type { ExportCall, CommandOutcome, OnProgress } from '../call';
-import { checkSource, errorsBeforeRun } from '../design';
-import type { LoadedDesign } from '../design';
-import { readSource, refuseInputAsOutput } from '../files';
-import { notRun } from '../not-run';
-import { reportText } from './report';
+import { simulateForReport, writeReport } from '../../presentation/report/report';
+import type { ReportFormat } from '../../protocol/result';
+import { inlineLayout } from '../../diagram/layout/engine';
+import { answer, json, type CommandOutcome, type ExportCall, type OnProgress } from '../call';
+import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput, type LoadedDesign } from '../io/read';
+import { version } from '../version';
+import { notRun, runWithProgress } from './common';
 
 /** Errors that make the meaning of a design unclear. Missing values are left out of the export. */
 function errorsBeforeExport(checked: LoadedDesign): readonly Diagnostic[] {
@@ -51,4 +51,16 @@ export async function exportCommand(
   if (output === undefined)
     return { ...answer(content, true), ...(to === 'powershell' && { isFileText: true }), stderr };
   return { ...answer('', true), stderr, writes: [{ file: output, bytes: new TextEncoder().encode(content) }] };
+}
+
+/** Writes the report of a design; `today` is a date such as `2026-12-20`. */
+export function reportText(
+  { design, findings }: LoadedDesign,
+  format: ReportFormat,
+  today: string,
+  onProgress: OnProgress,
+): Promise<string> {
+  const simulated = runWithProgress(simulateForReport(design, findings), 'failures simulated', onProgress);
+  const origin = `Made with HA Cluster Designer ${version} on ${today}.`;
+  return writeReport({ ...simulated, origin }, format, inlineLayout());
 }

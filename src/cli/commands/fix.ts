@@ -1,14 +1,17 @@
-import { FILE_HEADERS_ONLY, createTwoFilesPatch } from 'diff';
-import { fixAll } from '../../checks/fix';
-import type { AppliedFix } from '../../checks/fix';
+import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
+import { fixAll, type AppliedFix } from '../../checks/fix';
 import { rules } from '../../checks/rules';
-import { formatList, nearest } from '../../model/words';
-import { Unusable, answer, json } from '../call';
-import type { FixCall, CommandOutcome } from '../call';
-import { binaryErrors, gatherSources } from '../design';
-import { encodeSources, readSource, refuseStandardInput } from '../files';
-import type { SourceFile } from '../files';
-import { notRun } from '../not-run';
+import { formatList, nearest } from '../../util/text';
+import { answer, json, Unusable, type CommandOutcome, type FixCall } from '../call';
+import {
+  binaryErrors,
+  encodeSources,
+  gatherSources,
+  readSource,
+  refuseStandardInput,
+  type SourceFile,
+} from '../io/read';
+import { notRun } from './common';
 
 /** Areas of findings that the parser reports; all others come from `rules`. */
 const readingAreas = /^(?:language|version)\//;

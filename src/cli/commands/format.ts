@@ -1,13 +1,10 @@
 import { createDocument } from '../../language/document';
 import { format as formatDocument } from '../../language/format/format';
-import { countOf } from '../../model/words';
-import { answer, json } from '../call';
-import type { FormatCall, CommandOutcome } from '../call';
-import { binaryErrors } from '../design';
-import { encodeSources, readSource, refuseStandardInput } from '../files';
-import type { SourceFile } from '../files';
-import { notRun } from '../not-run';
-import { visibleInLine } from '../terminal';
+import { countOf } from '../../util/text';
+import { answer, json, type CommandOutcome, type FormatCall } from '../call';
+import { binaryErrors, encodeSources, readSource, refuseStandardInput, type SourceFile } from '../io/read';
+import { visibleInLine } from '../output';
+import { notRun } from './common';
 
 interface Formatted {
   readonly source: SourceFile;

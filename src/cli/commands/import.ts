@@ -1,12 +1,9 @@
-import { importFiles } from '../../interchange/import';
-import type { Imported, Remark } from '../../interchange/import';
+import { importFiles, type Imported, type Remark } from '../../interchange/import';
 import { writeSize } from '../../language/schema/units';
-import { countOf } from '../../model/words';
-import { answer, json } from '../call';
-import type { ImportCall, CommandOutcome } from '../call';
-import { refuseInputAsOutput, standardInput } from '../files';
-import { designFilesIn, importing, readInputs } from '../inputs';
-import { keepReplaced } from '../replaced';
+import { countOf } from '../../util/text';
+import { answer, json, type CommandOutcome, type ImportCall } from '../call';
+import { designFilesIn, importing, readInputs, refuseInputAsOutput, standardInput } from '../io/read';
+import { keepReplaced } from '../io/write';
 
 const headings: readonly (readonly [Remark['kind'], string])[] = [
   ['missing', 'Missing in the input'],

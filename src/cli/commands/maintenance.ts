@@ -1,19 +1,18 @@
 /** `hacluster maintenance`: plans updates of all nodes. */
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
-import { planMaintenance, timeWithoutReserve } from '../../analysis/maintenance/plan';
-import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
-import { machineNames } from '../../analysis/maintenance/update-host';
-import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
+import {
+  planMaintenance,
+  timeWithoutReserve,
+  type Maintenance,
+  type MaintenanceStep,
+} from '../../analysis/maintenance/plan';
+import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { maintenanceChecklist, maintenanceScenario } from '../../interchange/export/maintenance';
 import { describeObstacles } from '../../presentation/maintenance/sentences';
 import { maintenanceText } from '../../presentation/maintenance/text';
-import { answer, json } from '../call';
-import type { MaintenanceCall, CommandOutcome, OnProgress } from '../call';
-import { readToRun } from '../design';
-import { readSource } from '../files';
-import { hostNamed } from '../hosts';
-import { notRun } from '../not-run';
-import { runWithProgress } from '../progress';
+import { answer, json, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
+import { readSource, readToRun } from '../io/read';
+import { hostNamed, notRun, runWithProgress } from './common';
 
 function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
   return { vm: machine, to, mode, ms };

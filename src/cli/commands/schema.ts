@@ -1,6 +1,5 @@
 import { schemaToJson, schemaToText } from '../../interchange/schema';
-import { answer, json } from '../call';
-import type { CommandOutcome, SchemaCall } from '../call';
+import { answer, json, type CommandOutcome, type SchemaCall } from '../call';
 
 /** `hacluster schema`: the language as data for other tools, or as text. */
 export function schema({ format }: SchemaCall): CommandOutcome {

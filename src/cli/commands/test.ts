@@ -1,17 +1,18 @@
 import { tryScenario } from '../../analysis/scenarios';
 import { locatorOf } from '../../interchange/diagnostics';
-import { toJunit } from '../../interchange/junit';
-import type { TestTimes } from '../../interchange/junit';
-import { testReport } from '../../interchange/test-report';
-import type { FileResult, RefusedScenario, TestReport } from '../../interchange/test-report';
-import { scenarioResult } from '../../interchange/run-json';
-import type { ScenarioResult } from '../../interchange/run-json';
-import { answer, json, refusal } from '../call';
-import type { CommandOutcome, TestCall } from '../call';
-import { readToRun } from '../design';
-import { readSource } from '../files';
-import type { SourceFile } from '../files';
-import { testText } from '../text/tests';
+import {
+  testReport,
+  toJunit,
+  type FileResult,
+  type RefusedScenario,
+  type TestReport,
+  type TestTimes,
+} from '../../interchange/junit';
+import { scenarioResult, type JudgedExpectation, type ScenarioResult } from '../../interchange/run-json';
+import { countOf } from '../../util/text';
+import { answer, json, refusal, type CommandOutcome, type TestCall } from '../call';
+import { readSource, readToRun, type SourceFile } from '../io/read';
+import { diagnosticLines } from './diagnostics';
 
 /** Runs the scenarios of a file and records the real time of each in `times`. */
 function resultOf(source: SourceFile, times: Map<ScenarioResult, number>): FileResult {
@@ -57,4 +58,32 @@ export function test({ files, format }: TestCall, stdin: Uint8Array): CommandOut
   const told = answer(printers[format](report, times), isFine);
   const refused = report.files.flatMap((file) => file.refused ?? []);
   return refused.length === 0 ? told : { ...refusal(reportRefused(refused)), stdout: told.stdout };
+}
+
+function expectationLine({ file, range, text, detail, lapsed }: JudgedExpectation): string {
+  const place = `  ${file}:${range.start.line + 1}:${range.start.character + 1}`;
+  return lapsed
+    ? `${place}: note: ${text} only held at first: ${detail}. To check the end, use 'at'.`
+    : `${place}: expected ${text}: ${detail}`;
+}
+
+function scenarioLines({ name, passed, expectations }: ScenarioResult): readonly string[] {
+  const told = expectations.filter((expectation) => !expectation.passed || expectation.lapsed);
+  return [`${passed ? 'passed' : 'FAILED'}: ${name}`, ...told.map(expectationLine)];
+}
+
+function refusedLines({ name, file, range, message }: RefusedScenario): readonly string[] {
+  return [`NOT RUN: ${name}`, `  ${file}:${range.start.line + 1}:${range.start.character + 1}: ${message}`];
+}
+
+function fileLines({ file, scenarios, errors = [], refused = [] }: FileResult): readonly string[] {
+  if (errors.length > 0) return [...diagnosticLines({ file, diagnostics: errors }), `${file}: not simulated.`];
+  return [...scenarios.flatMap(scenarioLines), ...refused.flatMap(refusedLines)];
+}
+
+/** A test report for people: a line for each scenario, below a failed one what did not hold; the last line counts. */
+export function testText({ files, passed, failed }: TestReport): string {
+  const refused = files.reduce((sum, file) => sum + (file.refused?.length ?? 0), 0);
+  const sum = `${countOf(passed, 'scenario')} passed, ${failed} failed${refused > 0 ? `, ${refused} not run` : ''}.`;
+  return [...files.flatMap(fileLines), sum, ''].join('\n');
 }

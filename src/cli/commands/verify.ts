@@ -1,19 +1,13 @@
 import { FailureSimulator } from '../../analysis/failures/simulator';
-import { tryMoves } from '../../analysis/moves/moves';
-import type { MoveTest } from '../../analysis/moves/moves';
+import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
 import { reserveOf } from '../../analysis/tolerance/reserve';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
-import { verify as verifyDesign } from '../../analysis/tolerance/verify';
-import type { Verification } from '../../analysis/tolerance/verify';
+import { verify as verifyDesign, type Verification } from '../../analysis/tolerance/verify';
 import { verificationText } from '../../presentation/tolerance/text';
 import { describeMissingSites, formatAction } from '../../presentation/verdict';
-import { answer, json } from '../call';
-import type { CommandOutcome, OnProgress, VerifyCall } from '../call';
-import { readToRun } from '../design';
-import { readSource } from '../files';
-import { notRun } from '../not-run';
-import { runWithProgress } from '../progress';
-import { namedJson, untestedJson } from '../verdict-json';
+import { answer, json, type CommandOutcome, type OnProgress, type VerifyCall } from '../call';
+import { readSource, readToRun } from '../io/read';
+import { namedJson, notRun, runWithProgress, untestedJson } from './common';
 
 function verificationJson(
   simulator: FailureSimulator,

@@ -1,6 +1,9 @@
-import type { Recording } from '../recording';
-import { bind, nearestStep } from './bound';
-import type { Bound, Wanted } from './bound';
+import { countUpTo } from '../../run/history';
+import type { Subject } from '../../run/trace';
+import { evaluate, formatValue, isTrue } from '../expression/evaluate';
+import { parseExpression } from '../expression/parse';
+import type { Recording } from '../playback';
+import { dataPointOf, describeWatched, filterOf, stepsOf, watchedAt, type Watched } from './targets';
 
 /** A step at which breakpoints stop, and these breakpoints. */
 export interface Hit {
@@ -73,4 +76,203 @@ export function createBreakpoints(first: Recording): Breakpoints {
         )
         .sort((one, other) => one.step - other.step),
   };
+}
+
+/** Settings that every kind of breakpoint can have. */
+export interface Refinement {
+  readonly condition: string | undefined;
+  readonly hitCondition: string | undefined;
+  readonly logMessage: string | undefined;
+}
+
+/** A breakpoint as requested by the debug client. Lines count from 0. */
+export type Wanted = Refinement &
+  (
+    | { readonly kind: 'line'; readonly source: string; readonly line: number }
+    | { readonly kind: 'function'; readonly name: string }
+    | { readonly kind: 'data'; readonly dataId: string }
+    | { readonly kind: 'filter'; readonly filter: string }
+  );
+
+/**
+ * A breakpoint that was looked up in a run: its actual line, the steps at which it stops, or the reason why it cannot
+ * stop.
+ */
+export interface Bound {
+  readonly id: number;
+  readonly kind: Wanted['kind'];
+  /** From 0; undefined if the breakpoint does not belong to a line. */
+  readonly line: number | undefined;
+  readonly verified: boolean;
+  readonly message: string | undefined;
+  /** In ascending order. */
+  readonly steps: readonly number[];
+  /** For a logpoint: the message to write instead of stopping. */
+  readonly log: LogMessage | undefined;
+  /** Describes a stop at this breakpoint. */
+  readonly describe: (step: number) => string | undefined;
+}
+
+interface Aim {
+  readonly watched: Watched | undefined;
+  readonly line: number | undefined;
+  readonly steps: readonly number[];
+  readonly describe?: (step: number) => string | undefined;
+}
+
+type Aimed = Aim | { readonly problem: string };
+
+function atWatched(recording: Recording, watched: Watched): Aim {
+  return { watched, line: undefined, steps: stepsOf(recording, watched) };
+}
+
+function aimOf(recording: Recording, wanted: Wanted): Aimed {
+  switch (wanted.kind) {
+    case 'line': {
+      const found = watchedAt(recording, wanted.source, wanted.line);
+      if (!found) return { problem: 'No element that changes in a simulation is declared here.' };
+      const line = recording.design.locate(found.place)?.range.start.line ?? wanted.line;
+      return { ...atWatched(recording, found.watched), line };
+    }
+    case 'function': {
+      const [, kind, quoted, bare] = functionForm.exec(wanted.name) ?? [];
+      const element = recording.declarations.named(quoted ?? bare ?? wanted.name.trim(), kind);
+      if (!element) return { problem: `The design has no element “${wanted.name}”. Enter a name such as group VM2.` };
+      return atWatched(recording, { kind: 'thing', subject: element.subject, property: undefined });
+    }
+    case 'data': {
+      const point = dataPointOf(wanted.dataId);
+      if (!point || !recording.declarations.find(point.subject))
+        return { problem: 'This element is no longer declared in the design.' };
+      return atWatched(recording, { kind: 'thing', ...point });
+    }
+    case 'filter': {
+      const filter = filterOf(wanted.filter);
+      if (!filter) return { problem: `“${wanted.filter}” is not a known breakpoint filter.` };
+      const troubles = filter.find(recording).filter(({ step }) => step > 0);
+      const steps = [...new Set(troubles.map(({ step }) => step))].sort((one, other) => one - other);
+      const describe = (at: number): string | undefined => {
+        const text = troubles.filter(({ step }) => step === at).map((trouble) => trouble.text);
+        return text.length > 0 ? `${filter.label}: ${text.join('; ')}` : undefined;
+      };
+      return { watched: undefined, line: undefined, steps, describe };
+    }
+  }
+}
+
+const functionForm = /^\s*(?:([a-z_]+)\s+)?(?:"([^"]+)"|([A-Za-z_][A-Za-z0-9_-]*))\s*$/;
+
+function remark(wanted: Wanted, { watched, line, steps }: Aim, left: readonly number[]): string | undefined {
+  const moved =
+    wanted.kind === 'line' && watched && line !== undefined && line !== wanted.line
+      ? [`Moved to the declaration of ${describeWatched(watched)}.`]
+      : [];
+  const never =
+    left.length > 0 ? [] : [steps.length > 0 ? 'This run does not reach it again.' : 'It does not change in this run.'];
+  const all = [...moved, ...(wanted.kind === 'filter' ? [] : never)];
+  return all.length > 0 ? all.join(' ') : undefined;
+}
+
+/** Determines what a breakpoint watches, and the steps at which it stops. */
+export function bind(recording: Recording, wanted: Wanted, id: number): Bound {
+  const unbound = (message: string): Bound => ({
+    id,
+    kind: wanted.kind,
+    line: wanted.kind === 'line' ? wanted.line : undefined,
+    verified: false,
+    message,
+    steps: [],
+    log: undefined,
+    describe: () => undefined,
+  });
+  const aim = aimOf(recording, wanted);
+  if ('problem' in aim) return unbound(aim.problem);
+  const { condition, hitCondition, logMessage } = wanted;
+  const subject = aim.watched?.kind === 'thing' ? aim.watched.subject : undefined;
+  const sieves: readonly StepFilter[] = [
+    ...(condition === undefined ? [] : [conditionFilter(recording, condition, subject)]),
+    ...(hitCondition === undefined ? [] : [hitCountFilter(hitCondition)]),
+  ];
+  let steps = aim.steps;
+  for (const filter of sieves) {
+    if ('problem' in filter) return unbound(filter.problem);
+    steps = filter(steps);
+  }
+  return {
+    id,
+    kind: wanted.kind,
+    line: aim.line,
+    verified: true,
+    message: remark(wanted, aim, steps),
+    steps,
+    log: logMessage === undefined ? undefined : logMessageOf(recording, logMessage, subject),
+    describe: aim.describe ?? ((): undefined => undefined),
+  };
+}
+
+/** Returns the nearest step at which a breakpoint stops, in one direction. */
+export function nearestStep({ steps }: Bound, from: number, direction: 1 | -1): number | undefined {
+  if (direction > 0) return steps[countUpTo(steps, from)];
+  return steps[countUpTo(steps, from - 1) - 1];
+}
+
+/** Filters the steps at which a breakpoint stops, or contains the error in its condition. */
+export type StepFilter = ((steps: readonly number[]) => readonly number[]) | { readonly problem: string };
+
+/**
+ * Parses a condition, which is evaluated on the state after each step. Properties without a name belong to `subject`.
+ * Unknown names are reported immediately; otherwise the breakpoint would silently never stop.
+ */
+export function conditionFilter(recording: Recording, text: string, subject: Subject | undefined): StepFilter {
+  const parsed = parseExpression(text);
+  if ('problem' in parsed) return parsed;
+  const at = (step: number): ReturnType<typeof evaluate> =>
+    evaluate(recording.observe(step, subject), parsed.expression);
+  const first = at(0);
+  if ('problem' in first) return first;
+  return (steps) =>
+    steps.filter((step) => {
+      const result = at(step);
+      return 'value' in result && isTrue(result.value);
+    });
+}
+
+const hitForm = /^\s*(==|=|>=|>|<=|<|%)?\s*(\d+)\s*$/;
+
+const counts: Readonly<Record<string, (hit: number, wanted: number) => boolean>> = {
+  '==': (hit, wanted) => hit === wanted,
+  '=': (hit, wanted) => hit === wanted,
+  '>=': (hit, wanted) => hit >= wanted,
+  '>': (hit, wanted) => hit > wanted,
+  '<=': (hit, wanted) => hit <= wanted,
+  '<': (hit, wanted) => hit < wanted,
+  '%': (hit, wanted) => wanted > 0 && hit % wanted === 0,
+};
+
+/**
+ * Parses a hit count (`3`, `>= 3`, `% 2`). Hits are counted from the start of the run, so stepping back does not change
+ * them.
+ */
+export function hitCountFilter(text: string): StepFilter {
+  const match = hitForm.exec(text);
+  const holds = match && counts[match[1] ?? '=='];
+  if (!holds) return { problem: `“${text}” is not a valid hit count. Enter a number such as 3, >= 3 or % 2.` };
+  const wanted = Number(match[2]);
+  return (steps) => steps.filter((_, index) => holds(index + 1, wanted));
+}
+
+/** Returns the message of a logpoint at a step. */
+export type LogMessage = (step: number) => string;
+
+const braces = /\{([^{}]*)\}/g;
+
+/** Replaces the expressions in braces by their values. Invalid expressions remain as written. */
+export function logMessageOf(recording: Recording, text: string, subject: Subject | undefined): LogMessage {
+  return (step) =>
+    text.replaceAll(braces, (written, inner: string) => {
+      const parsed = parseExpression(inner);
+      if ('problem' in parsed) return written;
+      const result = evaluate(recording.observe(step, subject), parsed.expression);
+      return 'value' in result ? formatValue(result.value) : written;
+    });
 }

@@ -1,12 +1,14 @@
-import { nearest } from '../../model/words';
-import type { Subject } from '../../run/trace';
-import { kindOf } from './kinds';
-import type { ObservedStep } from './moment';
-import { expressionProperties, expressionPropertyOf } from './properties';
-import type { ComparisonOperator, Expression } from './tree';
-import { valueText, textValue } from './values';
-import type { ExpressionValue } from './values';
-import { isStateWord } from './words';
+import type { Cluster } from '../../model/cluster';
+import { formatDuration } from '../../model/duration';
+import type { ClusterNode } from '../../model/elements';
+import { findGroup } from '../../model/guest-clusters';
+import { bytesPerMb, formatMemory, machineMb, nodeMb } from '../../model/memory';
+import type { ClusterState } from '../../run/state';
+import { freeMemory } from '../../run/subjects';
+import type { StateProperty, StateValue, Subject, SubjectKind } from '../../run/trace';
+import { formatState, nearest } from '../../util/text';
+import { kindOf, type DeclarationIndex } from '../declarations';
+import { isStateWord, type ComparisonOperator, type Expression } from './parse';
 
 /** The value of an expression, or an error message. */
 export type Evaluated = { readonly value: ExpressionValue } | { readonly problem: string };
@@ -128,4 +130,177 @@ export function evaluate(moment: ObservedStep, expression: Expression): Evaluate
       return 'problem' in of ? of : boolean(!isTrue(of.value));
     }
   }
+}
+
+/** The properties in the state of a run, by kind of element, in display order. */
+export const stateProperties: Readonly<Record<SubjectKind, readonly StateProperty[]>> = {
+  node: ['state', 'status', 'votes', 'reason'],
+  group: ['state', 'owner', 'status', 'reason'],
+  resource: ['state', 'on', 'status', 'reason'],
+  disk: ['state', 'owner', 'reachable'],
+  virtual_machine: ['state'],
+  workload: ['state', 'on'],
+  cluster: ['state', 'votes', 'present', 'needed'],
+  guest_cluster: ['state', 'votes', 'present', 'needed'],
+  nlb_cluster: ['state', 'present', 'needed'],
+  network: ['state'],
+  storage: ['state'],
+  witness: ['state', 'votes'],
+  site: ['state'],
+  rack: ['state'],
+};
+
+type Derived = (moment: ObservedStep, subject: Subject) => ExpressionValue | undefined;
+
+function groupOf({ cluster }: ObservedStep, name: string): string | undefined {
+  return findGroup(cluster, cluster.resources.get(name.toLowerCase())?.group)?.name;
+}
+
+/** A resource has the owner of its group. A virtual machine outside groups runs on its declared host. */
+const ownerOfResource: Derived = (moment, { name }) => {
+  const group = groupOf(moment, name);
+  if (group !== undefined) return valueOf(moment, moment.state.get('group', group, 'owner'));
+  return valueOf(moment, moment.cluster.virtualMachines.get(name.toLowerCase())?.values.host?.name ?? null);
+};
+
+const memoryOfMachine: Derived = ({ cluster }, { name }) => {
+  const machine = cluster.virtualMachines.get(name.toLowerCase());
+  return machine && memoryValue(machineMb(machine) * bytesPerMb);
+};
+
+const groupOfResource: Derived = (moment, { name }) => {
+  const group = groupOf(moment, name);
+  return group === undefined ? undefined : { kind: 'thing', subjects: [{ kind: 'group', name: group }] };
+};
+
+/** Properties that are computed from the state and the design. */
+const derived: Readonly<Partial<Record<SubjectKind, Readonly<Record<string, Derived>>>>> = {
+  node: {
+    memory: ({ cluster }, { name }) => {
+      const node = cluster.nodes.get(name.toLowerCase());
+      return node && memoryValue(nodeMb(node) * bytesPerMb);
+    },
+    free_memory: ({ cluster, state }, { name }) => {
+      const node = cluster.nodes.get(name.toLowerCase());
+      return node && memoryValue(freeMbOf(cluster, state, node) * bytesPerMb);
+    },
+  },
+  resource: { owner: ownerOfResource, group: groupOfResource, memory: memoryOfMachine },
+  virtual_machine: { owner: ownerOfResource, group: groupOfResource, memory: memoryOfMachine },
+};
+
+/** Converts a value of the state. The name of a node becomes the node itself. */
+function valueOf({ declarations }: ObservedStep, value: StateValue): ExpressionValue {
+  if (value === null) return { kind: 'none' };
+  if (typeof value === 'number') return { kind: 'number', value, unit: undefined };
+  if (typeof value === 'boolean') return { kind: 'boolean', value };
+  const node = declarations.named(value, 'node');
+  return node ? { kind: 'thing', subjects: [node.subject] } : textValue(value);
+}
+
+/** Returns the names of all properties of a kind. */
+export function expressionProperties(kind: SubjectKind): readonly string[] {
+  return [...stateProperties[kind], ...Object.keys(derived[kind] ?? {}), 'name'];
+}
+
+/** Checks whether the state of a run contains this property for this kind. */
+export function isStateProperty(kind: SubjectKind, word: string): word is StateProperty {
+  return stateProperties[kind].some((property) => property === word);
+}
+
+/** Returns the value of a property, or undefined if elements of this kind do not have it. */
+export function expressionPropertyOf(
+  moment: ObservedStep,
+  subject: Subject,
+  property: string,
+): ExpressionValue | undefined {
+  const { kind, name, cluster } = subject;
+  const own = derived[kind];
+  if (own && Object.hasOwn(own, property)) return own[property]?.(moment, subject) ?? { kind: 'none' };
+  if (property === 'name') return textValue(name);
+  if (!isStateProperty(kind, property)) return undefined;
+  const value = moment.state.get(kind, name, property, cluster);
+  return property === 'owner' || property === 'on' ? valueOf(moment, value) : plain(value);
+}
+
+function plain(value: StateValue): ExpressionValue {
+  if (value === null) return { kind: 'none' };
+  if (typeof value === 'number') return { kind: 'number', value, unit: undefined };
+  return typeof value === 'boolean' ? { kind: 'boolean', value } : textValue(value);
+}
+
+/**
+ * The value of an expression. If several elements have the same name, the value contains all of them, the most likely
+ * one first.
+ */
+export type ExpressionValue =
+  | { readonly kind: 'thing'; readonly subjects: readonly Subject[] }
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'number'; readonly value: number; readonly unit: 'memory' | 'time' | undefined }
+  | { readonly kind: 'boolean'; readonly value: boolean }
+  | { readonly kind: 'none' };
+
+export function textValue(text: string): ExpressionValue {
+  return { kind: 'text', text };
+}
+
+/** Creates the value for an amount of memory, in bytes. */
+export function memoryValue(bytes: number): ExpressionValue {
+  return { kind: 'number', value: bytes, unit: 'memory' };
+}
+
+function formatNumericValue(value: number, unit: 'memory' | 'time' | undefined): string {
+  if (unit === 'memory') return formatMemory(value / bytesPerMb);
+  return unit === 'time' ? formatDuration(value) : String(value);
+}
+
+/** Formats a value for display. Elements are shown by name. */
+export function formatValue(value: ExpressionValue): string {
+  switch (value.kind) {
+    case 'thing':
+      return value.subjects[0]?.name ?? 'none';
+    case 'text':
+      return value.text === '' ? 'none' : formatState(value.text);
+    case 'number':
+      return formatNumericValue(value.value, value.unit);
+    case 'boolean':
+      return String(value.value);
+    case 'none':
+      return 'none';
+  }
+}
+
+/** Returns the text for comparing values. It ignores case, and `none` equals an empty text. */
+export function valueText(value: ExpressionValue): string {
+  switch (value.kind) {
+    case 'thing':
+      return value.subjects[0]?.name.toLowerCase() ?? '';
+    case 'text':
+      return value.text.toLowerCase();
+    case 'number':
+    case 'boolean':
+      return String(value.value);
+    case 'none':
+      return '';
+  }
+}
+
+/** Cache for each state, because breakpoint conditions evaluate several expressions for the same one. */
+const known = new WeakMap<ClusterState, ReadonlyMap<string, number>>();
+
+/** Returns the free memory of a node in MB. */
+export function freeMbOf(cluster: Cluster, state: ClusterState, node: ClusterNode): number {
+  const free = known.get(state) ?? freeMemory(cluster, state);
+  known.set(state, free);
+  return free.get(node.key) ?? 0;
+}
+
+/** The data that an expression can access: a design and its state at a simulated time, in ms. */
+export interface ObservedStep {
+  readonly cluster: Cluster;
+  readonly declarations: DeclarationIndex;
+  readonly state: ClusterState;
+  readonly time_ms: number;
+  /** The element whose properties can be used without its name. */
+  readonly subject: Subject | undefined;
 }

@@ -1,8 +1,6 @@
+import { expectedStates } from '../../language/schema/actions';
 import { bytesOf, millisecondsOf } from '../../language/schema/units';
-import { kindOf } from './kinds';
-import { tokensOf } from './tokens';
-import type { ExpressionToken } from './tokens';
-import type { ComparisonOperator, Expression, ParsedExpression } from './tree';
+import { kindOf } from '../declarations';
 
 const comparisons: Readonly<Record<string, ComparisonOperator>> = {
   '==': '==',
@@ -155,4 +153,86 @@ export function parseExpression(text: string): ParsedExpression {
     if (error instanceof Unreadable) return { problem: `${cannot}: ${error.message}` };
     throw error;
   }
+}
+
+/** A token of an expression. `text` has no quotation marks. */
+export interface ExpressionToken {
+  readonly kind: 'name' | 'string' | 'number' | 'sign' | 'end';
+  readonly text: string;
+  readonly start: number;
+  readonly end: number;
+}
+
+/**
+ * Pattern for each kind of token. Names have the same syntax as in designs. A unit after a number is a separate name
+ * token.
+ */
+const pieces =
+  /(?<blank>\s+)|(?<name>[A-Za-z_][A-Za-z0-9_-]*)|"(?<string>(?:[^"]|"")*)"|(?<number>-?\d+(?:\.\d+)?)|(?<sign>==|!=|<=|>=|&&|\|\||[=<>!().])/uy;
+
+/**
+ * Splits an expression into tokens, followed by one of kind `end`. If a character is invalid, returns that character
+ * and its offset.
+ */
+export function tokensOf(text: string): readonly ExpressionToken[] | { readonly bad: string; readonly at: number } {
+  const tokens: ExpressionToken[] = [];
+  let at = 0;
+  while (at < text.length) {
+    pieces.lastIndex = at;
+    const groups = pieces.exec(text)?.groups;
+    if (!groups) return { bad: text.charAt(at), at };
+    const start = at;
+    at = pieces.lastIndex;
+    for (const kind of ['name', 'string', 'number', 'sign'] as const) {
+      const found = groups[kind];
+      if (found === undefined) continue;
+      tokens.push({ kind, text: kind === 'string' ? found.replaceAll('""', '"') : found, start, end: at });
+    }
+  }
+  tokens.push({ kind: 'end', text: '', start: text.length, end: text.length });
+  return tokens;
+}
+
+export type ComparisonOperator = '==' | '!=' | '<' | '<=' | '>' | '>=';
+
+/** A parsed expression, for example `owner == "HostB" and HostB.free_memory < 4 GB`. Names are not looked up yet. */
+export type Expression =
+  /** A name, optionally with its kind. `quoted`: it can also be a string. */
+  | { readonly kind: 'name'; readonly of: string | undefined; readonly name: string; readonly quoted: boolean }
+  | { readonly kind: 'number'; readonly value: number; readonly unit: 'memory' | 'time' | undefined }
+  | { readonly kind: 'property'; readonly of: Expression; readonly property: string }
+  | {
+      readonly kind: 'compare';
+      readonly sign: ComparisonOperator;
+      readonly left: Expression;
+      readonly right: Expression;
+    }
+  | { readonly kind: 'and' | 'or'; readonly left: Expression; readonly right: Expression }
+  | { readonly kind: 'not'; readonly of: Expression };
+
+/** A parsed expression, or an error message. */
+export type ParsedExpression = { readonly expression: Expression } | { readonly problem: string };
+
+/** States in a run that cannot be used in expectations. */
+const otherStates = [
+  'isolated',
+  'quarantined',
+  'running',
+  'stopped',
+  'starting',
+  'cut_off',
+  'queued',
+  'unmonitored',
+] as const;
+
+/** States that can be used in expressions without quotation marks. */
+export const expressionStates: readonly string[] = [
+  ...new Set([...expectedStates, ...otherStates, 'anti_affinity_conflict']),
+];
+
+const known: ReadonlySet<string> = new Set(expressionStates);
+
+/** Checks whether a word is a state. */
+export function isStateWord(word: string): boolean {
+  return known.has(word.toLowerCase());
 }

@@ -1,11 +1,14 @@
+import type { DebugProtocol } from '@vscode/debugprotocol';
 import { isRecord } from '../../protocol/parse';
+import { clusterThread } from '../../protocol/simulation';
+import { countUpTo } from '../../run/history';
+import { filters, stepsOf, watchedAt } from '../breakpoints/targets';
 import { UserProblem } from '../launch';
-import type { RequestContext, DebugReply } from './answer';
-import { replHandlers } from './asking';
-import { breakingHandlers } from './breaking';
-import { lifeHandlers } from './life';
-import { movingHandlers } from './moving';
-import { showingHandlers } from './showing';
+import type { Playback } from '../playback';
+import { movements, type Movement } from '../stepping';
+import { frameOf, numberIn, sourceIn, textIn, type RequestFields } from './convert';
+import type { DebugAnswer, DebugReply, Handlers, RequestContext } from './handler';
+import { breakingHandlers, replHandlers, showingHandlers } from './inspect';
 
 const families = [lifeHandlers, movingHandlers, breakingHandlers, showingHandlers, replHandlers] as const;
 
@@ -21,5 +24,144 @@ export function createAnswers(context: RequestContext): (command: string, given:
     if (quick) reply(() => quick(fields));
     else if (slow) slow(fields, reply);
     else throw new UserProblem(`A simulation does not support the request “${command}”.`);
+  };
+}
+
+const capabilities: DebugProtocol.Capabilities = {
+  supportsConfigurationDoneRequest: true,
+  supportsStepBack: true,
+  supportsRestartRequest: true,
+  supportsTerminateRequest: true,
+  supportsCancelRequest: true,
+  supportsGotoTargetsRequest: true,
+  supportsEvaluateForHovers: true,
+  supportsCompletionsRequest: true,
+  completionTriggerCharacters: ['.', ' '],
+  supportsBreakpointLocationsRequest: true,
+  supportsConditionalBreakpoints: true,
+  supportsHitConditionalBreakpoints: true,
+  supportsLogPoints: true,
+  supportsFunctionBreakpoints: true,
+  supportsDataBreakpoints: true,
+  supportsExceptionFilterOptions: true,
+  supportsExceptionInfoRequest: true,
+  exceptionBreakpointFilters: filters.map(({ id, label, description }) => ({
+    filter: id,
+    label,
+    description,
+    default: false,
+    supportsCondition: true,
+    conditionDescription: 'Pauses only if this is true, for example HostB.state == up',
+  })),
+};
+
+/** Handles the requests that start, restart and end a session. */
+export function lifeHandlers(context: RequestContext): Handlers {
+  const { player, end } = context;
+  return {
+    atOnce: {
+      initialize: (fields) => {
+        context.initialize(fields);
+        return { body: capabilities };
+      },
+      configurationDone: () => ({
+        then: () => {
+          player.begin();
+        },
+      }),
+      threads: () => ({
+        body: { threads: [{ id: clusterThread, name: player.current?.recording.run.input.scenario ?? 'Simulation' }] },
+      }),
+      cancel: (fields) => {
+        // Only requests with a progress notification can be canceled; the others have been answered already.
+        if (textIn(fields, 'progressId') !== undefined) player.giveUp();
+        return {};
+      },
+      terminate: () => ({ then: end }),
+      disconnect: () => ({ then: end }),
+    },
+    inTime: {
+      launch: (fields, reply) => {
+        player.launch(fields, (ready) => {
+          reply(() => {
+            ready();
+            return {};
+          });
+        });
+      },
+      restart: (fields, reply) => {
+        player.restart(fields['arguments'], (ready) => {
+          reply(() => {
+            ready();
+            return {
+              then: () => {
+                player.begin();
+              },
+            };
+          });
+        });
+      },
+    },
+  };
+}
+
+/** Maximum number of events that *Jump to Cursor* offers for a line. */
+const maxTargets = 20;
+
+/** Returns the events at a line: first those after the current step, then those before it, the nearest first. */
+function targetsAt({ recording, step }: Playback, fields: RequestFields): readonly DebugProtocol.GotoTarget[] {
+  const line = numberIn(fields, 'line');
+  const found = watchedAt(recording, sourceIn(fields), line - 1);
+  if (!found) return [];
+  const steps = stepsOf(recording, found.watched);
+  const here = countUpTo(steps, step);
+  return [...steps.slice(here), ...steps.slice(0, here).toReversed()].slice(0, maxTargets).map((id) => {
+    const event = recording.run.events[id - 1];
+    return { id, label: frameOf(recording, event).name, line };
+  });
+}
+
+function stepIn(fields: RequestFields): number {
+  const { step } = fields;
+  if (typeof step === 'number' && Number.isInteger(step) && step >= 0) return step;
+  throw new UserProblem('“step” must be a number of events.');
+}
+
+/** Handles the requests that move a session to another step. */
+export function movingHandlers({ player }: RequestContext): Handlers {
+  const moving =
+    (movement: Movement): (() => DebugAnswer) =>
+    () => {
+      player.playing();
+      const isRun = movement === 'continue' || movement === 'reverseContinue';
+      return {
+        ...(isRun && { body: { allThreadsContinued: true } }),
+        then: () => {
+          player.move(movement);
+        },
+      };
+    };
+  const going = (step: number, reason: 'goto' | 'pause' = 'goto'): DebugAnswer => {
+    player.playing();
+    return {
+      then: () => {
+        player.goTo(step, reason);
+      },
+    };
+  };
+  return {
+    atOnce: {
+      ...Object.fromEntries(movements.map((movement) => [movement, moving(movement)])),
+      // A run never moves on its own, so there is nothing to pause.
+      pause: () => going(player.playing().step, 'pause'),
+      gotoTargets: (fields) => ({ body: { targets: targetsAt(player.playing(), fields) } }),
+      goto: (fields) => going(numberIn(fields, 'targetId')),
+      goToStep: (fields) => going(stepIn(fields)),
+      show: () => ({
+        then: () => {
+          player.show();
+        },
+      }),
+    },
   };
 }

@@ -2,7 +2,7 @@
 
 import type { DependencyGraph, Unit } from '../views/dependency-graph';
 import type { Vertex } from '../views/dependency-vertices';
-import { groupBy } from './group-by';
+import { groupBy } from './merge';
 
 /** Returns the ids of the vertices that are lost, or cannot do without what is lost. */
 export function lostVertices(vertices: readonly Vertex[], isLostAlready: (id: string) => boolean): ReadonlySet<string> {

@@ -1,11 +1,11 @@
 /** Turns placed cards and lines into the shapes and the SVG tree of a diagram. */
 
-import { countOf } from '../../model/words';
+import { countOf } from '../../util/text';
 import { addFindings } from '../anchors';
 import type { Diagram, FindingCount, Shape } from '../diagram';
 import type { Canvas, PlacedCard } from '../layout/blocks';
 import type { ViewInput } from '../views/input';
-import { kindNames } from '../words';
+import { kindNames } from '../labels';
 import { isFormer, paintCard } from './cards';
 import { dimmedOpacity, paintLines } from './lines';
 import { stateLook } from './states';

@@ -2,7 +2,7 @@
 
 import { carriesHeartbeats } from '../../model/networks';
 import { quorumSetup } from '../../model/quorum';
-import { formatCount, formatList } from '../../model/words';
+import { formatCount, formatList } from '../../util/text';
 import { ids } from '../ids';
 import { cardBlock, centered, stack, type Block } from '../layout/blocks';
 import type { Card } from '../layout/card';

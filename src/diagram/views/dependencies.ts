@@ -3,14 +3,14 @@
  * cluster itself needs. A selection marks everything that needs the element.
  */
 
-import { capitalised, formatCount, formatNumber, formatList, someOf } from '../../model/words';
+import { capitalised, formatCount, formatNumber, formatList, someOf } from '../../util/text';
 import { lostUnits, lostVertices } from '../filter/dependents';
 import type { Entry } from '../filter/merge';
 import { stack } from '../layout/blocks';
 import type { LayoutEngine } from '../layout/engine';
 import type { GraphNode } from '../layout/layers';
 import { legend, type LegendItem } from '../layout/legend';
-import { line } from '../words';
+import { line } from '../labels';
 import { clusterSection } from './cluster-needs';
 import { dependencyGraphOf, type DependencyGraph, type Unit } from './dependency-graph';
 import { isUniform, itemsOf, mergedCard, mergeItems, type Item } from './dependency-merging';

@@ -4,12 +4,19 @@
  */
 
 import type { Cluster } from '../../model/cluster';
-import { isDiskResource, isVirtualMachine } from '../../model/elements';
-import type { Disk, Group, Network, Resource, Storage, VirtualMachine } from '../../model/elements';
+import {
+  isDiskResource,
+  isVirtualMachine,
+  type Disk,
+  type Group,
+  type Network,
+  type Resource,
+  type Storage,
+  type VirtualMachine,
+} from '../../model/elements';
 import { findGroup, membersOf } from '../../model/guest-clusters';
+import { networkOfAddress, networksBySwitch, ofClients } from '../../model/networks';
 import { neededOf } from '../../model/quorum';
-import { networkOfAddress } from '../../model/subnets';
-import { networksBySwitch, ofClients } from '../../model/switches';
 import type { Dependency } from '../../model/values';
 import { frameOrCardId, isOneCard } from '../anchors';
 import { locationOf, locationsOfMachine, type FileLocation, type Root } from '../files';

@@ -1,10 +1,9 @@
 /** Decides which units of the Dependencies view share a card, and makes that card. */
 
-import { formatCount } from '../../model/words';
-import { groupBy } from '../filter/group-by';
-import { merge, type Entry } from '../filter/merge';
+import { formatCount } from '../../util/text';
+import { groupBy, merge, type Entry } from '../filter/merge';
+import { formatRange, kindNames } from '../labels';
 import type { Card } from '../layout/card';
-import { formatRange, kindNames } from '../words';
 import type { DependencyGraph, Unit } from './dependency-graph';
 import { verticesOf } from './dependency-vertices';
 import type { ViewInput } from './input';

@@ -1,11 +1,11 @@
 /** What a selection means in the Dependencies view: everything that needs the element, as a list and as a sentence. */
 
-import { formatCount, formatNumber, formatList } from '../../model/words';
+import { formatCount, formatNumber, formatList } from '../../util/text';
 import { frameOrCardId } from '../anchors';
 import type { Dependent, Diagram } from '../diagram';
 import { lostUnits, lostVertices } from '../filter/dependents';
 import type { Card } from '../layout/card';
-import { kindNames } from '../words';
+import { kindNames } from '../labels';
 import type { DependencyGraph, Unit } from './dependency-graph';
 import { verticesOf } from './dependency-vertices';
 import { groupOfElement, type View, type ViewInput } from './input';

@@ -1,12 +1,11 @@
 /** Expands a unit of the dependency graph into the cards and gates that show it, with their current states. */
 
 import type { Cluster } from '../../model/cluster';
-import { isDiskResource, isVirtualMachine } from '../../model/elements';
-import type { Group, Resource, VirtualMachine } from '../../model/elements';
+import { isDiskResource, isVirtualMachine, type Group, type Resource, type VirtualMachine } from '../../model/elements';
 import type { Dependency } from '../../model/values';
 import { firstOfEach, ids, machineId, resourceId } from '../ids';
+import { formatRange, kindNames, line, resourceKinds, size, typeName } from '../labels';
 import type { Card } from '../layout/card';
-import { formatRange, kindNames, line, resourceKinds, size, typeName } from '../words';
 import { impliedBy, neededByGroup, unitId, type Unit, type UnitElement } from './dependency-graph';
 import { elementCard, networkCard, networkRoles, ownedDisk, serviceCard, storageCard } from './elements';
 import type { ViewInput } from './input';

@@ -5,11 +5,11 @@ import { membersOf } from '../../model/guest-clusters';
 import { isConnected } from '../../model/networks';
 import { reaches } from '../../model/owners';
 import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
-import { formatCount } from '../../model/words';
+import { formatCount } from '../../util/text';
 import { ids, serviceId, type Service } from '../ids';
 import type { Card } from '../layout/card';
 import type { ShapeKind } from '../diagram';
-import { line } from '../words';
+import { line } from '../labels';
 import { steadyCache, type ViewInput } from './input';
 import { roleOf } from './roles';
 

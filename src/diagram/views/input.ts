@@ -1,6 +1,6 @@
 /** What every view is drawn from: the design, its state, its findings and the choices of the reader. */
 
-import type { Finding } from '../../language/finding';
+import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
@@ -12,7 +12,7 @@ import { anchorsOf, findingCounts, frameOrCardId, isOneCard } from '../anchors';
 import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { parseId, resourceId, roleId } from '../ids';
 import type { Block } from '../layout/blocks';
-import { stateViewOf, type StateView } from '../standing';
+import { stateViewOf, type StateView } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
 
 export interface NodeStop {

@@ -1,14 +1,13 @@
 /** The dependencies that a group should have according to its findings. */
 
-import type { Finding } from '../../language/finding';
+import type { Finding } from '../../language/declaration';
 import { touches } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
-import type { Group, Resource } from '../../model/elements';
-import { isDiskResource, isVirtualMachine } from '../../model/elements';
+import { isDiskResource, isVirtualMachine, type Group, type Resource } from '../../model/elements';
 import { resolvePath } from '../../model/paths';
 import type { Dependency } from '../../model/values';
 import { filesOf } from '../files';
-import { groupBy } from '../filter/group-by';
+import { groupBy } from '../filter/merge';
 import { resourceId } from '../ids';
 
 /** Codes of the rules that report a missing dependency between resources. */

@@ -3,18 +3,26 @@
 import type { ClusterNode, Rack, Site } from '../../model/elements';
 import { mbPerGb, nodeMb } from '../../model/memory';
 import { siteOf } from '../../model/sites';
-import { formatCount, formatNumber } from '../../model/words';
-import { groupBy } from '../filter/group-by';
-import { merge, type Entry } from '../filter/merge';
+import { formatCount, formatNumber } from '../../util/text';
+import { groupBy, merge, type Entry } from '../filter/merge';
 import { ids } from '../ids';
-import { cardBlock, columnsFor, frame, grid, markBlock, padding, stack } from '../layout/blocks';
-import type { Block, Canvas } from '../layout/blocks';
+import { formatDuration, formatRange, size } from '../labels';
+import {
+  cardBlock,
+  columnsFor,
+  frame,
+  grid,
+  markBlock,
+  padding,
+  stack,
+  type Block,
+  type Canvas,
+} from '../layout/blocks';
 import { detailStyle, nameWidth, naturalWidth, wordWidth, type Card } from '../layout/card';
 import { moveArrows, type MoveEnd } from '../layout/moves';
 import { label, memoryBar } from '../paint/marks';
 import { worst } from '../paint/states';
 import { widthOf } from '../paint/text';
-import { formatRange, formatDuration, size } from '../words';
 import { elementCard } from './elements';
 import type { NodeStop, ViewInput } from './input';
 import { ghostCard, ghostOf, isGhost, memoryOf, roleCard, roleKey, stateDetail, type Role } from './roles';

@@ -2,19 +2,19 @@
 
 import type { Storage } from '../../model/elements';
 import { quorumSetup, witnessKinds } from '../../model/quorum';
-import { formatCount, someOf } from '../../model/words';
-import { groupBy } from '../filter/group-by';
-import { merge, type Entry } from '../filter/merge';
+import { formatCount, someOf } from '../../util/text';
+import { groupBy, merge, type Entry } from '../filter/merge';
 import { ids, serviceId, servicesOf, type Service } from '../ids';
+import { formatRange, line } from '../labels';
 import {
   cardBlock,
   cardGap,
   cardGrid,
   columnsFor,
-  minCardWidth,
   frame,
   grid,
   markBlock,
+  minCardWidth,
   padding,
   row,
   space,
@@ -25,9 +25,16 @@ import { detailStyle, type Card } from '../layout/card';
 import { label } from '../paint/marks';
 import { worst } from '../paint/states';
 import { wrap } from '../paint/text';
-import { formatRange, line } from '../words';
-import { countDisks, disksOf, elementCard, hasPath, serviceCard, storageCard, votesOf } from './elements';
-import type { OwnedDisk } from './elements';
+import {
+  countDisks,
+  disksOf,
+  elementCard,
+  hasPath,
+  serviceCard,
+  storageCard,
+  votesOf,
+  type OwnedDisk,
+} from './elements';
 import type { ViewInput } from './input';
 import type { Folding } from './overview-nodes';
 import { roleCard, roleOf, stateDetail } from './roles';

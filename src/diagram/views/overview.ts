@@ -4,14 +4,13 @@
  */
 
 import type { Network } from '../../model/elements';
-import { formatCount, formatNumber } from '../../model/words';
+import { formatCount, formatNumber } from '../../util/text';
 import type { Box } from '../diagram';
 import { merge, type Entry } from '../filter/merge';
-import { cardBlock, cardGrid, frame, padding, stack } from '../layout/blocks';
-import type { Block, Canvas, LineStyle } from '../layout/blocks';
+import { line } from '../labels';
+import { cardBlock, cardGrid, frame, padding, stack, type Block, type Canvas, type LineStyle } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { stateLook } from '../paint/states';
-import { line } from '../words';
 import { isOnNetwork, networkCard, networkRoles } from './elements';
 import { margins, viewInputOf, type View, type ViewInput } from './input';
 import { hostsOf, nodeArea, roleEntries, type Folding, type Host, type Terminal } from './overview-nodes';

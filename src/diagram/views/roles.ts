@@ -1,21 +1,20 @@
 /** The roles of a design with their nodes and states, and their cards. Virtual machines outside any group count too. */
 
 import type { Cluster } from '../../model/cluster';
-import { isDiskResource } from '../../model/elements';
-import type { Group, Resource, VirtualMachine } from '../../model/elements';
+import { isDiskResource, type Group, type Resource, type VirtualMachine } from '../../model/elements';
 import { machineMb } from '../../model/memory';
 import { machinesOf, shouldRun } from '../../model/owners';
-import { formatCount, formatNumber, formatList } from '../../model/words';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
+import { formatCount, formatList, formatNumber } from '../../util/text';
+import type { ShapeKind } from '../diagram';
 import type { Entry } from '../filter/merge';
 import { ids, machineId, roleId, soleMachineOf } from '../ids';
+import { line, size } from '../labels';
 import type { Card } from '../layout/card';
 import { stateLook, worst } from '../paint/states';
 import type { Role as Color } from '../paint/theme';
-import type { ShapeKind } from '../diagram';
-import type { StateView } from '../standing';
-import { line, size } from '../words';
+import type { StateView } from '../state-view';
 import { steadyCache, type ViewInput } from './input';
 
 /** What does not change during a run. */

@@ -5,10 +5,10 @@
 
 import type { ClusterNode, Storage } from '../../model/elements';
 import { groupOfDisk, possibleOwners } from '../../model/owners';
-import { formatCount } from '../../model/words';
-import { groupBy } from '../filter/group-by';
-import { merge } from '../filter/merge';
+import { formatCount } from '../../util/text';
+import { groupBy, merge } from '../filter/merge';
 import { ids } from '../ids';
+import { line } from '../labels';
 import { cardBlock, flow, markBlock, padding, stack, type Block, type Canvas } from '../layout/blocks';
 import { detailStyle, naturalWidth, type Card } from '../layout/card';
 import { filledBox, label, noPathCross, pathRing, stroke } from '../paint/marks';
@@ -16,7 +16,6 @@ import { stateLook, worst } from '../paint/states';
 import { widthOf } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
 import { element } from '../paint/tree';
-import { line } from '../words';
 import { countDisks, hasPath, type OwnedDisk } from './elements';
 import type { ViewInput } from './input';
 import { ghostCard, ghostOf, isOff, roleCard, roleKey, roleNoun, type Role } from './roles';

@@ -1,9 +1,9 @@
 /** What the Storage view shows of a disk: the roles that use it, and the files that unfold under it. */
 
-import type { Disk, VirtualMachine } from '../../model/elements';
-import { isDiskResource } from '../../model/elements';
+import type { Cluster } from '../../model/cluster';
+import { isDiskResource, type Disk, type VirtualMachine } from '../../model/elements';
 import { hostVolumeOf } from '../../model/paths';
-import { formatCount } from '../../model/words';
+import { formatCount } from '../../util/text';
 import {
   distinctLocations,
   inTreeOrder,
@@ -16,11 +16,10 @@ import {
 } from '../files';
 import { merge } from '../filter/merge';
 import { firstOfEach, ids, volumeId } from '../ids';
+import { line, size } from '../labels';
 import { cardBlock, row, space, stack, type Block } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { stroke } from '../paint/marks';
-import type { Cluster } from '../../model/cluster';
-import { line, size } from '../words';
 import type { ViewInput } from './input';
 import type { Role, RoleInfo } from './roles';
 

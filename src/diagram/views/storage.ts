@@ -1,11 +1,11 @@
 /** The Storage view: one matrix, in which nodes are columns and disks are rows inside their storage. */
 
 import type { ClusterNode, Storage } from '../../model/elements';
-import { formatCount, formatList } from '../../model/words';
+import { formatCount, formatList } from '../../util/text';
 import { locationKey, type Root } from '../files';
-import { groupBy } from '../filter/group-by';
-import { merge, type Entry } from '../filter/merge';
+import { groupBy, merge, type Entry } from '../filter/merge';
 import { ids } from '../ids';
+import { formatRange, line, size, sizeOf } from '../labels';
 import { cardBlock, cardGrid, frame, row as sideBySide, space, stack, type Block } from '../layout/blocks';
 import { detailStyle, naturalWidth, setText, wordWidth, type Card } from '../layout/card';
 import { legend, type LegendItem } from '../layout/legend';
@@ -15,7 +15,6 @@ import { stateGlyph, stateLook } from '../paint/states';
 import { widthOf } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
 import { element } from '../paint/tree';
-import { formatRange, line, size, sizeOf } from '../words';
 import { countDisks, diskNoun, disksOf, elementCard, hasPath, storageCard, type OwnedDisk } from './elements';
 import type { View, ViewInput } from './input';
 import { roleCard, roleKey, roleNoun, roleOf, rolesOf, stateDetail, type Role } from './roles';

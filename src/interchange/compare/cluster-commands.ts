@@ -1,8 +1,16 @@
 import { versions } from '../../language/schema/version';
 import { ruleTypes } from '../export/powershell/script';
 import { literal, literals } from '../export/powershell/text';
-import { changesIn, exchangeNames, findNetwork, namesIn, refName, setOwners, unlessExists } from './command';
-import type { Command } from './command';
+import {
+  changesIn,
+  exchangeNames,
+  findNetwork,
+  namesIn,
+  refName,
+  setOwners,
+  unlessExists,
+  type Command,
+} from './command';
 import type { ComparedElement } from './elements';
 
 /** The cmdlets that return the elements at top level. */

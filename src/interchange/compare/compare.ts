@@ -1,21 +1,15 @@
-import type { Edit, Place } from '../../language/finding';
+import type { Edit, Place } from '../../language/declaration';
 import type { BlockName } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
 import { isStated } from '../../model/stated';
 import { properties } from '../export/powershell/settings';
-import { adoptElement, adoptSetting } from './adopt';
-import { adoptionOf } from './adopted-text';
-import type { Adoption } from './adopted-text';
+import { adoptElement, adoptionOf, adoptSetting, type Adoption } from './adopt';
 import type { Fix } from './command';
-import { elementsOf, isCheckpoint } from './elements';
-import type { ComparedElement } from './elements';
+import { elementsOf, isCheckpoint, type ComparedElement } from './elements';
 import { fixOf } from './fix';
-import { nameIn, otherNames, withOtherKeys } from './other-names';
-import type { OtherNames } from './other-names';
-import { pairsOf, regrouped } from './pairs';
-import type { Pair } from './pairs';
-import { attributesOf, namesOf, settingOf } from './setting';
-import type { Names, Setting, ShownValue } from './setting';
+import { nameIn, otherNames, withOtherKeys, type OtherNames } from './other-names';
+import { pairsOf, regrouped, type Pair } from './pairs';
+import { attributesOf, namesOf, settingOf, type Names, type Setting, type ShownValue } from './setting';
 import type { Snapshot } from './snapshot';
 
 /** One side of a comparison. */

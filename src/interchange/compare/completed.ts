@@ -2,12 +2,9 @@ import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import type { Cluster } from '../../model/cluster';
 import type { Dependency, Ref } from '../../model/values';
-import { writeBlocks } from '../import';
-import type { ImportedBlocks } from '../import';
-import { plainText, writeName } from '../import/draft';
-import type { Draft, DraftValue } from '../import/draft';
-import { elementsOf } from './elements';
-import type { ComparedElement } from './elements';
+import { writeBlocks, type ImportedBlocks } from '../import';
+import { plainText, writeName, type Draft, type DraftValue } from '../import/draft';
+import { elementsOf, type ComparedElement } from './elements';
 
 function withInner(element: ComparedElement): readonly ComparedElement[] {
   return [element, ...element.inner.flatMap(withInner)];

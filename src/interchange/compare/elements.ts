@@ -2,8 +2,17 @@ import type { Declaration } from '../../language/declaration';
 import type { BlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
-import { isConfiguration, isVirtualMachine } from '../../model/elements';
-import type { Disk, Group, Quorum, Rack, Resource, Site, VirtualMachine } from '../../model/elements';
+import {
+  isConfiguration,
+  isVirtualMachine,
+  type Disk,
+  type Group,
+  type Quorum,
+  type Rack,
+  type Resource,
+  type Site,
+  type VirtualMachine,
+} from '../../model/elements';
 import { shouldRun } from '../../model/owners';
 import { modelOf } from '../../model/quorum';
 

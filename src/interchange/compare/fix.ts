@@ -4,7 +4,7 @@ import { versions } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { isAssumed } from '../../model/stated';
 import { hasAssumedName } from '../export/powershell/groups';
-import { sharingOf } from '../export/powershell/new-machine';
+import { sharingOf } from '../export/powershell/machines';
 import { isIpv6, statedParameters } from '../export/powershell/parameters';
 import { quorumChange } from '../export/powershell/quorum';
 import { hashtable, properties, propertyOf } from '../export/powershell/settings';
@@ -22,10 +22,9 @@ import {
   mergeByHand,
 } from './by-hand';
 import { additions, clearing, cmdlets, commands, exchangeDisks, moveGroup, newRule } from './cluster-commands';
-import { changesIn, find, findMachineResource, namesIn, refName, setOwners } from './command';
-import type { Fix } from './command';
-import { configurationKey, isCheckpoint } from './elements';
-import type { ComparedElement } from './elements';
+import { changesIn, find, findMachineResource, namesIn, refName, setOwners, type Fix } from './command';
+import { missingVolume, newDisk, newGroup, newResource, pathAttributes, realDependencies } from './create';
+import { configurationKey, isCheckpoint, type ComparedElement } from './elements';
 import {
   addDisk,
   addPassthroughDisk,
@@ -34,11 +33,7 @@ import {
   machineCommands,
   machineOutside,
 } from './machine-commands';
-import { missingVolume, pathAttributes } from './missing-volume';
-import { newDisk } from './new-disk';
-import { newGroup, newResource, realDependencies } from './new-group';
-import { nameIn, pathIn } from './other-names';
-import type { OtherNames } from './other-names';
+import { nameIn, pathIn, type OtherNames } from './other-names';
 import { folderOf } from './pairs';
 import { hasOwners, hasProperty, readBackElement, readBackSetting } from './read-back';
 import { lackingIn, oldestRelease } from './releases';

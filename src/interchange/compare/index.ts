@@ -1,8 +1,7 @@
 import { createDocument } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
-import { writeBlocks } from '../import';
-import type { ImportedBlocks } from '../import';
+import { writeBlocks, type ImportedBlocks } from '../import';
 import type { Side } from './compare';
 import { writeCompleted } from './completed';
 import { snapshotOf, withoutMadeUp } from './snapshot';

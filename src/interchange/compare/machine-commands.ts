@@ -1,13 +1,11 @@
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
-import { creationOf, sharingOf } from '../export/powershell/new-machine';
+import { creationOf, sharingOf } from '../export/powershell/machines';
 import { literal, literals } from '../export/powershell/text';
-import { changesIn, machineNamed, pathText } from './command';
-import type { Command } from './command';
+import { changesIn, machineNamed, pathText, type Command } from './command';
 import type { ComparedElement } from './elements';
-import { pathIn } from './other-names';
-import type { OtherNames } from './other-names';
+import { pathIn, type OtherNames } from './other-names';
 import { withoutFile } from './setting';
 
 const isOff = '  # The virtual machine must be off.';

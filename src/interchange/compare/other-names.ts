@@ -1,5 +1,4 @@
-import { configurationKey } from './elements';
-import type { ComparedElement } from './elements';
+import { configurationKey, type ComparedElement } from './elements';
 import type { Pair } from './pairs';
 
 /** The names that elements of a cluster have in the other one, by kind and key. Elements with the same name in both are left out. */

@@ -1,8 +1,7 @@
 /** Which commands a release of Windows Server lacks. */
 import { blocks } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
-import { isAtLeast } from '../../language/schema/version';
-import type { Version } from '../../language/schema/version';
+import { isAtLeast, type Version } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 
 /** Properties that are set by assignment. */

@@ -1,14 +1,11 @@
-import type { BlockName } from '../../language/schema/schema';
-import { attributeSchema, blockSchema } from '../../language/schema/schema';
+import { attributeSchema, blockSchema, type BlockName } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import { writeDuration, writeSize } from '../../language/schema/units';
 import { atVersion } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import type { Dependency, Ref } from '../../model/values';
-import { configurationKey } from './elements';
-import type { ComparedElement } from './elements';
-import { nameIn, pathIn } from './other-names';
-import type { OtherNames } from './other-names';
+import { configurationKey, type ComparedElement } from './elements';
+import { nameIn, pathIn, type OtherNames } from './other-names';
 
 /** A value as the language writes it: sizes and durations with their unit, names as texts. Null: nothing is set. */
 export type ShownValue = string | number | boolean | null | readonly string[];

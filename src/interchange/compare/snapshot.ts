@@ -1,9 +1,8 @@
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
-import type { Draft } from '../import/draft';
-import { isAccepted, plainText } from '../import/draft';
-import { withoutDanglingReferences } from '../import/references';
-import type { ComparedElement } from './elements';
+import { withoutDanglingReferences } from '../import/cluster/cluster';
+import { isAccepted, plainText, type Draft } from '../import/draft';
 import type { NamedElement } from './compare';
+import type { ComparedElement } from './elements';
 
 /** What the files of an import contain, as opposed to what is merely the default in the design made from them. */
 export interface Snapshot {

@@ -1,11 +1,16 @@
 import type { Cluster, Collection } from '../../model/cluster';
-import { isDiskResource, isVirtualMachine } from '../../model/elements';
-import type { Disk, Group, Resource, VirtualMachine } from '../../model/elements';
+import {
+  isDiskResource,
+  isVirtualMachine,
+  type Disk,
+  type Group,
+  type Resource,
+  type VirtualMachine,
+} from '../../model/elements';
 import { isConnected } from '../../model/networks';
 import { shouldRun } from '../../model/owners';
 import { modelOf } from '../../model/quorum';
-import { dependencyText, fieldsOf } from './values';
-import type { Data, Fields } from './values';
+import { dependencyText, fieldsOf, type Data, type Fields } from './values';
 
 type Table<T = Fields> = Readonly<Record<string, T>>;
 

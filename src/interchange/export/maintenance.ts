@@ -1,6 +1,5 @@
 /** A maintenance plan as a scenario, and as a checklist of PowerShell commands. Both have the actions of its run. */
-import { servicesOf } from '../../analysis/failures/services';
-import type { Service } from '../../analysis/failures/services';
+import { servicesOf, type Service } from '../../analysis/failures/services';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { writeDuration } from '../../language/schema/units';
 import type { Version } from '../../language/schema/version';

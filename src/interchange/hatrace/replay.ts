@@ -1,10 +1,8 @@
-import type { Place } from '../../language/finding';
+import type { Place } from '../../language/declaration';
 import { parseAction } from '../../language/parser/parse';
 import type { Cluster } from '../../model/cluster';
-import { inputOfScenario } from '../../run/input';
-import type { RunInput, TimedAction } from '../../run/input';
-import { overlay } from '../../run/state';
-import type { ClusterState } from '../../run/state';
+import { inputOfScenario, type RunInput, type TimedAction } from '../../run/input';
+import { overlay, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import type { SavedAction, SavedTrace } from './format';
 import { savedFiles } from './write';

@@ -1,9 +1,7 @@
 import type { Cluster } from '../../model/cluster';
-import type { TraceEvent, Run } from '../../run/trace';
+import type { Run, TraceEvent } from '../../run/trace';
 import { eventToJson } from '../run-json';
-import { digestOf } from './digest';
-import { traceFormat, traceVersion } from './format';
-import type { SavedEvent, SavedFile, SavedTrace } from './format';
+import { digestOf, traceFormat, traceVersion, type SavedEvent, type SavedFile, type SavedTrace } from './format';
 
 function nameOf(file: string): string {
   const name = file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);

@@ -1,12 +1,10 @@
 import { writeLines } from '../../language/format/format';
-import type { FormattedLine } from '../../language/format/line';
-import { step, widest } from '../../language/format/structure';
-import { attributeSchema, blockSchema } from '../../language/schema/schema';
-import type { BlockName } from '../../language/schema/schema';
+import type { FormattedLine } from '../../language/format/layout';
+import { step, widest } from '../../language/format/spacing';
+import { attributeSchema, blockSchema, type BlockName } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import { writeDuration, writeSize, writeSpeed } from '../../language/schema/units';
-import { atVersion } from '../../language/schema/version';
-import type { Version } from '../../language/schema/version';
+import { atVersion, type Version } from '../../language/schema/version';
 import { isBareName, writeString } from '../../language/tokens';
 
 /**

@@ -1,7 +1,7 @@
-import { countOf } from '../../model/words';
+import { countOf } from '../../util/text';
 import type { Version } from '../../language/schema/version';
 import type { Draft } from './draft';
-import { withoutDanglingReferences } from './references';
+import { withoutDanglingReferences } from './cluster/cluster';
 import type { Remark, Report } from './remark';
 
 /** New hosts in place of those in the input. */

@@ -1,22 +1,16 @@
-import { defaultVersion, isVersion } from '../../language/schema/version';
-import type { Version } from '../../language/schema/version';
-import { chooseCluster, newestSnapshots } from './cluster-choice';
-import { clusterDrafts } from './cluster';
-import { withDefaults, writeDesign } from './draft';
-import type { Draft } from './draft';
-import { withNewCluster, withNewHosts } from './hosts';
-import type { NewCluster, NewHosts } from './hosts';
-import { InputReader } from './inputs';
-import type { InputFile } from './inputs';
-import { readInventory } from './inventory';
-import { inventoryDrafts } from './inventory-drafts';
-import { withoutCommonValues } from './node-blocks';
-import { withoutDanglingReferences } from './references';
-import { ImportError, Report } from './remark';
-import type { Remark } from './remark';
+import { defaultVersion, isVersion, type Version } from '../../language/schema/version';
+import { chooseCluster, newestSnapshots } from './cluster/choice';
+import { clusterDrafts, withoutDanglingReferences } from './cluster/cluster';
+import { withoutCommonValues } from './cluster/nodes';
+import { withDefaults, writeDesign, type Draft } from './draft';
+import { withNewCluster, withNewHosts, type NewCluster, type NewHosts } from './hosts';
+import { inventoryDrafts } from './inventory/drafts';
+import { readInventory } from './inventory/inventory';
+import { InputReader, type InputFile } from './read/inputs';
+import { ImportError, Report, type Remark } from './remark';
 
 export type { NewHosts } from './hosts';
-export type { InputFile } from './inputs';
+export type { InputFile } from './read/inputs';
 export { ImportError } from './remark';
 export type { Remark } from './remark';
 

@@ -1,4 +1,4 @@
-import { countOf, formatList } from '../../model/words';
+import { countOf, formatList } from '../../util/text';
 
 /** A line of the import report. */
 export interface Remark {

@@ -1,5 +1,5 @@
-import type { FormattedLine, FormatRow } from './line';
-import { widest } from './structure';
+import type { FormattedLine, FormatRow } from './layout';
+import { widest } from './spacing';
 
 /** Finds runs of adjacent lines. `starts`: whether a line can begin a run; `joins`: whether it continues the run of the previous line. */
 function runsOf(

@@ -1,10 +1,10 @@
-import type { Declaration } from '../declaration';
-import type { Document } from '../document';
+import type { Declaration, Edit } from '../declaration';
+import { createDocument, type Document } from '../document';
+import type { Range } from '../span';
+import type { Block } from '../tree';
 import { lineUp } from './columns';
-import { layOut } from './layout';
-import type { Layout } from './layout';
-import type { FormattedLine } from './line';
-import { saysTheSame } from './meaning';
+import { layOut, type FormattedLine, type Layout } from './layout';
+import { piecesOf } from './pieces';
 
 const byteOrderMark = '\uFEFF';
 
@@ -90,4 +90,92 @@ function writeRun(run: readonly Layout[], lineBreak: string, isLast: boolean): r
  */
 export function format(document: Document): string {
   return formatDeclarations(document).join('');
+}
+
+/** Returns the edits that change a declaration to its formatted text, one for each difference. */
+function editsOf(declaration: Declaration, formatted: string): readonly Edit[] {
+  const { text } = declaration;
+  if (text === formatted) return [];
+  const before = piecesOf(text);
+  const after = piecesOf(formatted);
+  const edits: Edit[] = [];
+  const replace = (start: number, end: number, newText: string): void => {
+    if (text.slice(start, end) === newText) return;
+    const last = edits.at(-1);
+    const touching = last?.place.span.end === start ? edits.pop() : undefined;
+    const span = { start: touching?.place.span.start ?? start, end };
+    edits.push({ place: { declaration, span }, newText: (touching?.newText ?? '') + newText });
+  };
+  let from = 0;
+  let fromFormatted = 0;
+  for (const [index, piece] of before.entries()) {
+    const other = after[index];
+    if (!other) break;
+    replace(from, piece.start, formatted.slice(fromFormatted, other.start));
+    replace(piece.start, piece.end, other.text);
+    from = piece.end;
+    fromFormatted = other.end;
+  }
+  return edits;
+}
+
+function touchesLines(document: Document, edit: Edit, { start, end }: Range): boolean {
+  const range = document.rangeOf(edit.place);
+  return range !== undefined && range.end.line >= start.line && range.start.line <= end.line;
+}
+
+/**
+ * Returns the edits that format a document, or the lines of `range` (see `format`). Each replaces white space or the
+ * unit of a number. They do not touch each other, and applying only some of them does not change the meaning.
+ */
+export function formatEdits(document: Document, range?: Range): readonly Edit[] {
+  const texts = formatDeclarations(document);
+  return document.declarations.flatMap((declaration, index) => {
+    const edits = editsOf(declaration, texts[index] ?? declaration.text);
+    return range ? edits.filter((edit) => touchesLines(document, edit, range)) : edits;
+  });
+}
+
+/** Properties of a tree that contain positions, not meaning. */
+const places: ReadonlySet<string> = new Set(['span', 'header']);
+
+function isNumber(part: object): part is { readonly text: string } {
+  return 'kind' in part && part.kind === 'number' && 'text' in part;
+}
+
+/**
+ * Checks whether two parts of syntax trees have the same meaning. Only the presence of a body matters, not its
+ * position.
+ */
+function saysSame(a: unknown, b: unknown): boolean {
+  if (typeof a !== 'object' || a === null || typeof b !== 'object' || b === null) return a === b;
+  if (isNumber(a) && isNumber(b)) return a.text.toLowerCase() === b.text.toLowerCase();
+  const parts = Object.entries(a);
+  const others: ReadonlyMap<string, unknown> = new Map(Object.entries(b));
+  return (
+    parts.length === others.size &&
+    parts.every(([key, part]: [string, unknown]) => {
+      if (places.has(key)) return true;
+      if (key === 'body') return (part === undefined) === (others.get(key) === undefined);
+      return saysSame(part, others.get(key));
+    })
+  );
+}
+
+function blocksOf(declarations: readonly Declaration[]): readonly Block[] {
+  return declarations.flatMap(({ blocks }) => blocks);
+}
+
+function commentsOf(declarations: readonly Declaration[]): readonly string[] {
+  return declarations.flatMap(({ comments }) => comments.map(({ text }) => text.trimEnd()));
+}
+
+/** Checks whether a text has the same meaning as the declaration, no syntax errors, and all its comments. */
+export function saysTheSame(declaration: Declaration, text: string): boolean {
+  const { declarations } = createDocument(declaration.file, text);
+  return (
+    declarations.every(({ problems }) => problems.length === 0) &&
+    saysSame(blocksOf(declarations), declaration.blocks) &&
+    saysSame(commentsOf(declarations), commentsOf([declaration]))
+  );
 }

@@ -1,11 +1,16 @@
 import type { Declaration } from '../declaration';
 import type { Block } from '../tree';
-import type { FormattedLine, FormatRow } from './line';
-import { isComment, piecesOf, spansLines } from './pieces';
-import type { Piece } from './pieces';
-import { inlineText, spacesBetween } from './spacing';
-import { indexPieces, tokenRolesOf, step } from './structure';
-import type { PieceIndex, TokenRole, Roles } from './structure';
+import { isComment, piecesOf, spansLines, type Piece } from './pieces';
+import {
+  indexPieces,
+  inlineText,
+  spacesBetween,
+  step,
+  tokenRolesOf,
+  type PieceIndex,
+  type Roles,
+  type TokenRole,
+} from './spacing';
 
 /** A formatted declaration: its lines, and whether a blank line follows. */
 export interface Layout {
@@ -171,4 +176,29 @@ function placeAfter(piece: Piece, role: TokenRole | undefined, place: Place): Pl
   if (piece.kind === '[' || piece.kind === '(') return { ...place, open: place.open + 1 };
   if (piece.kind === ']' || piece.kind === ')') return { ...place, open: place.open - 1 };
   return place;
+}
+
+/** A one-line block as a row of a table. Consecutive blocks with the same keyword are aligned in columns. */
+export interface FormatRow {
+  /** Blocks of the same family can be aligned with each other. */
+  readonly family: string;
+  /** Keyword and label. */
+  readonly head: string;
+  readonly cells: readonly { readonly name: string; readonly text: string }[];
+}
+
+/** A line of the layout, before columns are aligned. */
+export interface FormattedLine {
+  /** Number of spaces before the text. */
+  readonly indent: number;
+  readonly blankBefore: boolean;
+  /** Can contain line breaks inside a block comment. */
+  readonly text: string;
+  /** If the line begins with an attribute: offset of ` =` in the text. */
+  readonly equalsAt: number | undefined;
+  readonly row: FormatRow | undefined;
+  /** A comment at the end of the line. */
+  readonly comment: string | undefined;
+  /** Whether the line continues the item of the previous line. */
+  readonly continues: boolean;
 }

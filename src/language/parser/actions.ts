@@ -2,8 +2,7 @@ import { actionForms } from '../schema/actions';
 import type { Token } from '../tokens';
 import type { ActionPhrase, Argument, Word } from '../tree';
 import { isWord, wordOf } from './cursor';
-import { fail, found } from './line';
-import type { ParsedLine } from './line';
+import { fail, found, type ParsedLine } from './line';
 
 interface Attempt {
   readonly phrase: ActionPhrase | undefined;

@@ -1,10 +1,8 @@
 import { attributeSchema, blockSchema } from '../schema/schema';
 import { cover } from '../span';
-import { writeName } from '../tokens';
-import type { Token } from '../tokens';
+import { writeName, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
-import { isSign, onSameLine, spanOf, wordOf } from './cursor';
-import type { Cursor } from './cursor';
+import { isSign, onSameLine, spanOf, wordOf, type Cursor } from './cursor';
 import { parseForeignList } from './foreign-list';
 import { parseValue } from './values';
 

@@ -1,6 +1,5 @@
 import type { Problem } from '../declaration';
-import { startOfLine } from '../lines';
-import type { Span } from '../span';
+import { startOfLine, type Span } from '../span';
 import type { Token } from '../tokens';
 import type { Word } from '../tree';
 

@@ -1,9 +1,7 @@
 import { expectedStates, subjectKinds } from '../schema/actions';
 import type { ExpectStatement, ExpectTerm, ExpectTime, SubjectPhrase } from '../tree';
-import { isWord, wordOf } from './cursor';
-import type { Cursor } from './cursor';
-import { fail, finishLine, found, peek, takeDuration, takeLine, takeName, takeWord } from './line';
-import type { ParsedLine } from './line';
+import { isWord, wordOf, type Cursor } from './cursor';
+import { fail, finishLine, found, peek, takeDuration, takeLine, takeName, takeWord, type ParsedLine } from './line';
 
 /** Parses `expect …`, with the cursor at `expect`. */
 export function parseExpect(cursor: Cursor): ExpectStatement {

@@ -1,10 +1,8 @@
-import { cover } from '../span';
 import { isBlockName } from '../schema/schema';
-import { writeName, writeString } from '../tokens';
-import type { Token } from '../tokens';
+import { cover } from '../span';
+import { writeName, writeString, type Token } from '../tokens';
 import type { ListValue, Value } from '../tree';
-import { isSign, isWord, onSameLine, spanOf } from './cursor';
-import type { Cursor } from './cursor';
+import { isSign, isWord, onSameLine, spanOf, type Cursor } from './cursor';
 
 /** The brackets of lists in other languages. */
 const closers: Readonly<Partial<Record<Token['kind'], Token['kind']>>> = { '(': ')', '{': '}' };

@@ -1,11 +1,8 @@
 import { attributeSchema, blockSchema, mayContain } from '../schema/schema';
-import { cover } from '../span';
-import type { Span } from '../span';
-import { isNumber, writeName } from '../tokens';
-import type { Token } from '../tokens';
+import { cover, type Span } from '../span';
+import { isNumber, writeName, type Token } from '../tokens';
 import type { Word } from '../tree';
-import { indentationAt, isSign, isWord, onSameLine, spanOf } from './cursor';
-import type { Cursor } from './cursor';
+import { indentationAt, isSign, isWord, onSameLine, spanOf, type Cursor } from './cursor';
 
 /**
  * The header of a block in the syntax of another language (`node: HV-01 {`, `resource "node" "HV-01" {`, `node HV-01

@@ -1,16 +1,13 @@
+import { fitted } from '../../util/arrays';
 import type { Problem } from '../declaration';
-import { fitted } from '../row';
 import { attributeSchema, blockSchema, keyedAttributes } from '../schema/schema';
-import { cover } from '../span';
-import type { Span } from '../span';
+import { cover, type Span } from '../span';
 import type { Token } from '../tokens';
 import type { Block, Item, Word } from '../tree';
 import { parseAttribute, parseWithoutEquals } from './attribute';
-import { describe, indentationAt, isSign, isWord, onSameLine, spanOf, wordOf } from './cursor';
-import type { Cursor } from './cursor';
+import { describe, indentationAt, isSign, isWord, onSameLine, spanOf, wordOf, type Cursor } from './cursor';
 import { parseExpect } from './expectations';
-import { belongsIn, foreignHeader } from './header';
-import type { ForeignHeader } from './header';
+import { belongsIn, foreignHeader, type ForeignHeader } from './header';
 import { isStatementWord, parseAt, skipStrayStatement } from './statements';
 import { startsItem } from './values';
 

@@ -1,8 +1,7 @@
 import { durationUnits, meantUnit, millisecondsOf } from '../schema/units';
 import type { Token } from '../tokens';
 import type { NumberValue, Word } from '../tree';
-import { describe, isWord, spanOf, wordOf } from './cursor';
-import type { Cursor } from './cursor';
+import { describe, isWord, spanOf, wordOf, type Cursor } from './cursor';
 import { numberOf } from './values';
 
 /** The tokens of a statement. It ends at the end of the line, at `;` or at `}`. */

@@ -1,8 +1,7 @@
+import { fitted } from '../../util/arrays';
 import type { Declaration, Problem } from '../declaration';
 import { lex } from '../lexer';
-import { lineStartsOf } from '../lines';
-import { fitted } from '../row';
-import type { Span } from '../span';
+import { lineStartsOf, type Span } from '../span';
 import type { AtStatement, Block } from '../tree';
 import { Cursor } from './cursor';
 import { parseItems, topLevel } from './items';

@@ -1,7 +1,6 @@
 import type { AtStatement } from '../tree';
 import { parseAction } from './actions';
-import { spanOf } from './cursor';
-import type { Cursor } from './cursor';
+import { spanOf, type Cursor } from './cursor';
 import { finishLine, peek, takeDuration, takeLine, takeWord } from './line';
 
 /** Parses `at TIME ACTION`, with the cursor at `at`. */

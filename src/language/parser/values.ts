@@ -1,11 +1,9 @@
-import { fitted } from '../row';
-import { cover } from '../span';
+import { fitted } from '../../util/arrays';
 import { knownUnit } from '../schema/units';
+import { cover } from '../span';
+import { match, type Token } from '../tokens';
 import type { NumberValue, Value } from '../tree';
-import { match } from '../tokens';
-import type { Token } from '../tokens';
-import { describe, isWord, onSameLine, spanOf } from './cursor';
-import type { Cursor } from './cursor';
+import { describe, isWord, onSameLine, spanOf, type Cursor } from './cursor';
 
 /** Maximum nesting of parentheses. */
 const deepest = 1000;

@@ -1,7 +1,6 @@
 import type { AttributeSchema } from '../schema/types';
 import { writeDuration, writeSize, writeSpeed } from '../schema/units';
-import { versions } from '../schema/version';
-import type { Version } from '../schema/version';
+import { versions, type Version } from '../schema/version';
 import { isBareName, writeString } from '../tokens';
 
 /** Formats a value of an attribute as in a design. */

@@ -4,6 +4,7 @@ import type { AttributeSchema, BlockSchema } from '../schema/types';
 import { durationUnits, sizeUnits, speedUnits } from '../schema/units';
 import { defaultVersion, versions } from '../schema/version';
 import { describeDefault, describeRange, describeSince, describeType } from './describe';
+import { grammarJson } from './grammar';
 
 /** A complete design for the introduction of the reference. */
 export const exampleDesign = String.raw`cluster Lab { version = "2022"  quorum { witness = Witness } }
@@ -270,4 +271,12 @@ export function referenceMarkdown(): string {
     ...actionForms.map((form) => row([`\`${patternOf(form.pattern)}\``, form.doc])),
     '',
   ].join('\n');
+}
+
+/** Returns the files that are generated from the schema, with paths relative to the project. */
+export function generatedFiles(): readonly { readonly path: string; readonly text: string }[] {
+  return [
+    { path: 'docs/language.md', text: referenceMarkdown() },
+    { path: 'syntaxes/hacluster.tmLanguage.json', text: `${JSON.stringify(grammarJson(), null, 2)}\n` },
+  ];
 }

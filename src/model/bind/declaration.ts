@@ -1,39 +1,36 @@
-import type { Declaration } from '../../language/declaration';
-import type { Finding } from '../../language/finding';
-import { fitted } from '../../language/row';
+import type { Declaration, Finding } from '../../language/declaration';
 import { isBlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
-import { together } from '../each';
-import type {
-  AffinityRule,
-  ClusterNode,
-  ClusterSettings,
-  Disk,
-  Group,
-  GuestCluster,
-  Network,
-  NlbCluster,
-  Quorum,
-  Rack,
-  RuleSettings,
-  Scenario,
-  Site,
-  Storage,
-  VirtualMachine,
-  Volume,
+import { fitted, ofEach, together } from '../../util/arrays';
+import {
+  isDiskResource,
+  isVirtualMachine,
+  type AffinityRule,
+  type ClusterNode,
+  type ClusterSettings,
+  type Disk,
+  type DiskResource,
+  type Group,
+  type GuestCluster,
+  type Network,
+  type NlbCluster,
+  type Quorum,
+  type Rack,
+  type Resource,
+  type RuleSettings,
+  type Scenario,
+  type Site,
+  type Storage,
+  type VirtualMachine,
+  type Volume,
+  type Workload,
 } from '../elements';
-import { partsIn } from '../parts';
-import type { Parts } from '../parts';
-import { bindElement, blocksIn } from './element';
-import type { Binding } from './element';
+import { bindElement, blocksIn, type Binding } from './element';
 import { bindGroup, bindVirtualMachine } from './group';
-import { createReporter } from './report';
-import { checkStructure } from './structure';
 import type { Defaults } from './read-values';
-import { alone } from './use';
-import type { Use } from './use';
-import { wordsIn } from './written-words';
-import type { WrittenWords } from './written-words';
+import { alone, createReporter, type Use } from './report';
+import { checkStructure } from './structure';
+import { wordsIn, type WrittenWords } from './written-words';
 
 /** The elements that top-level blocks declare, by kind. */
 export interface DeclaredElements {
@@ -198,4 +195,77 @@ function bindGuestCluster(block: Block, binding: Binding): GuestCluster {
     binding.uses.push(use.namespaces === alone.node ? { ...use, namespaces: alone.virtual_machine } : use);
   const quorum = quorumBlock && bindElement('quorum', quorumBlock, binding);
   return { kind, name, key, values, block, declaration, quorum, groups };
+}
+
+/** The elements of a declaration, by collection of the cluster. */
+export interface Parts {
+  readonly cluster: readonly DeclaredElements['cluster'][];
+  readonly networks: readonly DeclaredElements['network'][];
+  readonly unnumberedNodes: readonly DeclaredElements['node'][];
+  readonly sites: readonly DeclaredElements['site'][];
+  readonly racks: readonly DeclaredElements['rack'][];
+  readonly storages: readonly DeclaredElements['storage'][];
+  readonly disks: readonly DeclaredElements['disk'][];
+  readonly volumes: readonly Volume[];
+  readonly groups: readonly Group[];
+  readonly affinityRules: readonly DeclaredElements['affinity_rule'][];
+  readonly resources: readonly Resource[];
+  readonly diskResources: readonly DiskResource[];
+  readonly virtualMachines: readonly VirtualMachine[];
+  /** The virtual machines outside groups, which are in `virtualMachines` too. */
+  readonly looseMachines: readonly VirtualMachine[];
+  readonly workloads: readonly (Workload & { readonly machine: string })[];
+  readonly guestClusters: readonly DeclaredElements['guest_cluster'][];
+  readonly nlbClusters: readonly DeclaredElements['nlb_cluster'][];
+  readonly scenarios: readonly DeclaredElements['scenario'][];
+}
+
+function workloadOf(workload: Workload, machine: string): Parts['workloads'][number] {
+  const { kind, name, key, values, block, declaration } = workload;
+  return { kind, name, key, values, block, declaration, machine };
+}
+
+const none: readonly never[] = [];
+
+/** Groups the elements of top-level blocks. Most declarations have only one element. */
+export function partsIn(declared: readonly Declared[]): Parts {
+  const byKind: ElementsByKind = {};
+  for (const one of declared) add(byKind, one.kind, one.element);
+  const { group: groups = none, guest_cluster: guestClusters = none, disk: disks = none } = byKind;
+  const allGroups = together(
+    groups,
+    ofEach(guestClusters, (guest) => guest.groups),
+  );
+  const resources = ofEach(allGroups, (group) => group.resources);
+  const grouped = ofEach(groups, (group) => fitted(group.resources.filter(isVirtualMachine)));
+  const looseMachines = byKind.virtual_machine ?? none;
+  const virtualMachines = together(grouped, looseMachines);
+  return {
+    cluster: byKind.cluster ?? none,
+    networks: byKind.network ?? none,
+    unnumberedNodes: byKind.node ?? none,
+    sites: byKind.site ?? none,
+    racks: byKind.rack ?? none,
+    storages: byKind.storage ?? none,
+    disks,
+    volumes: ofEach(disks, (disk) => disk.volumes),
+    groups,
+    affinityRules: byKind.affinity_rule ?? none,
+    resources,
+    diskResources: fitted(resources.filter(isDiskResource)),
+    virtualMachines,
+    looseMachines,
+    workloads: ofEach(virtualMachines, ({ key, workloads }) => workloads.map((one) => workloadOf(one, key))),
+    guestClusters,
+    nlbClusters: byKind.nlb_cluster ?? none,
+    scenarios: byKind.scenario ?? none,
+  };
+}
+
+type ElementsByKind = { [K in keyof DeclaredElements]?: DeclaredElements[K][] };
+
+function add<K extends keyof DeclaredElements>(byKind: ElementsByKind, kind: K, element: DeclaredElements[K]): void {
+  const known = byKind[kind];
+  if (known) known.push(element);
+  else byKind[kind] = [element] as ElementsByKind[K];
 }

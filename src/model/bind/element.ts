@@ -1,11 +1,9 @@
-import { blocks } from '../../language/schema/schema';
-import type { BlockName } from '../../language/schema/schema';
+import { blocks, type BlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
 import type { Element } from '../elements';
 import type { ValuesOf } from '../values';
-import { readValues } from './read-values';
-import type { Reading } from './read-values';
-import { windowsPath } from './windows-path';
+import { windowsPath } from './read-value';
+import { readValues, type Reading } from './read-values';
 
 /** What is needed to convert a declaration. References and findings are added to it. */
 export type Binding = Reading;

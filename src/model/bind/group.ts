@@ -1,7 +1,7 @@
-import { fitted } from '../../language/row';
 import { resourceKeywords } from '../../language/schema/group';
 import type { BlockName } from '../../language/schema/schema';
 import type { Block, Word } from '../../language/tree';
+import { fitted } from '../../util/arrays';
 import type {
   DiskResource,
   Group,
@@ -13,10 +13,9 @@ import type {
   Workload,
 } from '../elements';
 import type { Ref } from '../values';
-import { bindElement } from './element';
-import type { Binding } from './element';
+import { bindElement, type Binding } from './element';
+import { alone } from './report';
 import { shortFormOf } from './short-form';
-import { alone } from './use';
 
 function isResourceKind(keyword: string): keyword is ResourceKind {
   return (resourceKeywords as readonly string[]).includes(keyword);

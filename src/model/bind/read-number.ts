@@ -9,7 +9,7 @@ import {
   writeSpeed,
 } from '../../language/schema/units';
 import type { Value } from '../../language/tree';
-import { countOf } from '../words';
+import { countOf } from '../../util/text';
 import type { Reporter } from './report';
 
 type NumberSchema = Extract<

@@ -1,14 +1,11 @@
-import { fitted } from '../../language/row';
 import type { AttributeSchema, RefKind } from '../../language/schema/types';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';
+import { fitted } from '../../util/arrays';
+import { formatList, nearest } from '../../util/text';
 import type { Dependency, PathValue, Ref, WitnessValue } from '../values';
-import { formatList, nearest } from '../words';
 import { readNumber } from './read-number';
-import type { Reporter } from './report';
-import { alone } from './use';
-import { windowsPath } from './windows-path';
-import type { Use } from './use';
+import { alone, type Reporter, type Use } from './report';
 
 export interface ReadContext {
   readonly name: string;
@@ -175,4 +172,9 @@ function readWitness(value: Value, context: ReadContext): WitnessValue | undefin
     quoted: value.kind === 'string',
     place: { declaration, span: value.span },
   };
+}
+
+/** Replaces `/` by `\` in a path, like Windows (`G:/VM2/os.vhd`, `//server/share`). The length does not change. */
+export function windowsPath(text: string): string {
+  return text.includes('/') && /^(?:[A-Za-z]:|\/\/)/.test(text) ? text.replaceAll('/', '\\') : text;
 }

@@ -1,6 +1,7 @@
-import type { Declaration } from '../../language/declaration';
-import type { Finding, Fix, Related } from '../../language/finding';
+import type { Declaration, Finding, Fix, Related } from '../../language/declaration';
+import type { RefKind } from '../../language/schema/types';
 import type { Span } from '../../language/span';
+import type { Ref } from '../values';
 
 /** Collects the errors in one declaration. */
 export interface Reporter {
@@ -32,3 +33,25 @@ export function createReporter(declaration: Declaration): Reporter {
 export function silentReporter(declaration: Declaration): Reporter {
   return { ...createReporter(declaration), report: () => undefined };
 }
+
+/** A reference in an attribute. */
+export interface Use {
+  /** The namespaces in which the name is looked up. */
+  readonly namespaces: readonly RefKind[];
+  readonly ref: Ref;
+  /** The attribute that contains the reference. */
+  readonly attribute: string;
+}
+
+/** Most references belong to a single namespace. These lists are shared between them. */
+export const alone: { readonly [K in RefKind]: readonly [K] } = {
+  node: ['node'],
+  network: ['network'],
+  storage: ['storage'],
+  disk: ['disk'],
+  site: ['site'],
+  rack: ['rack'],
+  group: ['group'],
+  resource: ['resource'],
+  virtual_machine: ['virtual_machine'],
+};

@@ -1,10 +1,9 @@
 import { blockSchema } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
+import { nearest } from '../../util/text';
 import type { ShortForm } from '../elements';
 import type { ValuesOf } from '../values';
-import { nearest } from '../words';
-import { readValues } from './read-values';
-import type { Defaults, Reading } from './read-values';
+import { readValues, type Defaults, type Reading } from './read-values';
 import { silentReporter } from './report';
 
 /** A clustered virtual machine with one of these attributes does not use the short form. */

@@ -1,6 +1,6 @@
 import { blockSchema, mayContain, topKeywords } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
-import { formatList, nearest } from '../words';
+import { formatList, nearest } from '../../util/text';
 import type { Reporter } from './report';
 
 /**

@@ -1,5 +1,4 @@
-import { blocks, isBlockName } from '../../language/schema/schema';
-import type { BlockName } from '../../language/schema/schema';
+import { blocks, isBlockName, type BlockName } from '../../language/schema/schema';
 import type { Block, Item } from '../../language/tree';
 import type { Defaults } from './read-values';
 

@@ -1,13 +1,10 @@
-import { changedBetween, spliced } from '../../language/row';
-import type { BoundDeclaration } from '../bind/declaration';
+import { changedBetween, spliced } from '../../util/arrays';
+import { partsIn, type BoundDeclaration } from '../bind/declaration';
 import { writtenWords } from '../bind/written-words';
-import { partsIn } from '../parts';
 import { completeGroup } from './group';
-import { disksNeeded, shortMachinesOf } from './needs';
-import type { Written } from './needs';
+import { disksNeeded, shortMachinesOf, type Written } from './needs';
 import { createNotes, statementsIn, touchedBetween } from './notes';
-import { planGroup } from './plan';
-import type { Claims, GroupPlan } from './plan';
+import { planGroup, type Claims, type GroupPlan } from './plan';
 
 /** The declarations of a design, including the resources implied by virtual machines in the short form. */
 export interface CompletedGroup {

@@ -1,8 +1,13 @@
-import type { Place } from '../../language/finding';
+import type { Place } from '../../language/declaration';
 import type { Span } from '../../language/span';
 import type { Block } from '../../language/tree';
-import { isDiskResource } from '../elements';
-import type { Group, Resource, VirtualMachine, VirtualMachineConfiguration } from '../elements';
+import {
+  isDiskResource,
+  type Group,
+  type Resource,
+  type VirtualMachine,
+  type VirtualMachineConfiguration,
+} from '../elements';
 import type { Dependency, Ref } from '../values';
 import type { GroupPlan, ImpliedDisk, PlannedMachine } from './plan';
 

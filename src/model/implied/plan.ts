@@ -1,11 +1,16 @@
-import { atVersion } from '../../language/schema/version';
-import type { ByVersion, Version } from '../../language/schema/version';
-import { isConfiguration, isDiskResource, isVirtualMachine } from '../elements';
-import type { Disk, Group, VirtualMachine, VirtualMachineConfiguration } from '../elements';
+import { atVersion, type ByVersion, type Version } from '../../language/schema/version';
+import {
+  isConfiguration,
+  isDiskResource,
+  isVirtualMachine,
+  type Disk,
+  type Group,
+  type VirtualMachine,
+  type VirtualMachineConfiguration,
+} from '../elements';
 import { resolveInGroup } from '../paths';
 import type { Dependency } from '../values';
-import { disksNeeded } from './needs';
-import type { ShortMachine, Written } from './needs';
+import { disksNeeded, type ShortMachine, type Written } from './needs';
 
 /** Information about the whole design that is needed to plan implied resources. */
 export interface Claims {

@@ -1,15 +1,14 @@
 /** The answers of the page *Plan Capacity*. */
 import type { MemoryUse } from '../../analysis/capacity/extra-machines';
-import { memoryInUse } from '../../analysis/capacity/hosts-needed';
-import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { memoryInUse, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import type { Capacity, CapacityRequest } from '../../analysis/capacity/more-machines';
 import type { AllStarted } from '../../analysis/capacity/stopped-machines';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb, mbPerGb, nodeMb, formatMemory } from '../../model/memory';
-import { formatCount, formatNumber, formatList } from '../../model/words';
+import { bytesPerMb, formatMemory, mbPerGb, nodeMb } from '../../model/memory';
 import type { Verdict } from '../../protocol/interchange';
 import type { CapacityHosts, CapacityMore, CapacityReplaced, HostBar, PlanReason } from '../../protocol/plans';
+import { formatCount, formatList, formatNumber } from '../../util/text';
 import { describeUncountedMemory } from '../verdict';
 import {
   describeAllStarted,

@@ -1,12 +1,11 @@
 /** Memory in the report of a design: in use and free on each node, today and after the loss of one node. */
+import { reasons } from '../../analysis/failures/reasons';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
-import { reasons } from '../../analysis/failures/reasons';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb, machineMb, machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
-import { sectionTitles } from '../report/document';
-import type { ReportFigure, ReportSection } from '../report/document';
+import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
+import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
 import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
 
 /** The memory today, or after the failure of a node. */

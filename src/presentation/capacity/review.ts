@@ -3,7 +3,7 @@ import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import type { Limit } from '../../analysis/capacity/limit';
 import type { Cluster } from '../../model/cluster';
 import { formatMemory } from '../../model/memory';
-import { countOf, formatList } from '../../model/words';
+import { countOf, formatList } from '../../util/text';
 import type { Verdict } from '../../protocol/interchange';
 import { describeDemand, describeFailure, describeLimit, describeSurvival, paragraph } from './sentences';
 

@@ -1,15 +1,13 @@
 /** The sentences about capacity that the command line, the page and the review of an import share. */
-import type { HostsNeeded, Shortage } from '../../analysis/capacity/hosts-needed';
-import { memoryInUse } from '../../analysis/capacity/hosts-needed';
+import { memoryInUse, type HostsNeeded, type Shortage } from '../../analysis/capacity/hosts-needed';
 import type { Limit } from '../../analysis/capacity/limit';
-import { countsByNode, maxMachines } from '../../analysis/capacity/more-machines';
-import type { Capacity } from '../../analysis/capacity/more-machines';
+import { countsByNode, maxMachines, type Capacity } from '../../analysis/capacity/more-machines';
 import type { AllStarted } from '../../analysis/capacity/stopped-machines';
 import { reasons } from '../../analysis/failures/reasons';
 import { exemptServices, runningMachines, servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
-import { machineOverheadMb, formatMemory } from '../../model/memory';
-import { formatCount, formatNumber, formatList } from '../../model/words';
+import { formatMemory, machineOverheadMb } from '../../model/memory';
+import { formatCount, formatList, formatNumber } from '../../util/text';
 import { afterSettling, describeUnprotected, serviceNouns } from '../verdict';
 
 /** What a virtual machine is called: in full on the command line, `VM` on pages. */

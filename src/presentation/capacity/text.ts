@@ -4,7 +4,7 @@ import type { Capacity, CapacityRequest } from '../../analysis/capacity/more-mac
 import { servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory } from '../../model/memory';
-import { formatCount, formatNumber } from '../../model/words';
+import { formatCount, formatNumber } from '../../util/text';
 import { describeDynamicMemory } from '../verdict';
 import {
   describeAllStarted,

@@ -1,12 +1,11 @@
 /** The answer of the page *Plan Maintenance*. */
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
-import { timeWithoutReserve } from '../../analysis/maintenance/plan';
-import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
+import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
 import type { Cluster } from '../../model/cluster';
-import { countOf, formatList } from '../../model/words';
 import type { Verdict } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/plans';
+import { countOf, formatList } from '../../util/text';
 import { paragraph } from '../capacity/sentences';
 import {
   describeDisplaced,
@@ -15,9 +14,9 @@ import {
   describeOrder,
   describePhases,
   describeRisk,
+  formatInterruption,
   formatLiveRate,
   formatMoved,
-  formatInterruption,
   formatSeconds,
   groupInterruptions,
   megabitsPerGigabit,

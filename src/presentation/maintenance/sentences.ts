@@ -10,7 +10,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { bytesPerMb, mbPerGb, formatMemory } from '../../model/memory';
 import { carriesHeartbeats } from '../../model/networks';
-import { formatCount, formatList, someOf } from '../../model/words';
+import { formatCount, formatList, someOf } from '../../util/text';
 import { timings } from '../../simulation/rules';
 import type { MachineWord } from '../capacity/sentences';
 

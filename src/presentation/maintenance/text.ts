@@ -1,10 +1,9 @@
 /** The text of `hacluster maintenance`: the verdict, the steps, the interruptions and the assumptions. */
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
-import { machineNames } from '../../analysis/maintenance/update-host';
-import type { MaintenanceMove } from '../../analysis/maintenance/update-host';
+import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { writeSpeed } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
-import { formatCount, formatList } from '../../model/words';
+import { formatCount, formatList } from '../../util/text';
 import {
   describeDisplaced,
   describeInterruptions,
@@ -13,16 +12,17 @@ import {
   describeOrder,
   describePhases,
   describeRisk,
+  formatInterruption,
   formatLiveRate,
   formatMoved,
-  formatInterruption,
   formatSeconds,
   groupInterruptions,
   migrationSpeed,
   savedRate,
   targetsOf,
+  type InterruptionGroup,
+  type Target,
 } from './sentences';
-import type { InterruptionGroup, Target } from './sentences';
 
 /** Interrupted services in one list. */
 const maxListed = 20;

@@ -1,19 +1,18 @@
 /** The report of a design. It answers what a manager, an auditor or a colleague asks: does it survive failures, how much memory is free, what is weak. */
 import { stoppedMachines } from '../../analysis/failures/services';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
+import { size } from '../../diagram/labels';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import type { Cluster } from '../../model/cluster';
 import { isOtherRole } from '../../model/elements';
-import { size } from '../../diagram/words';
 import { isConnected } from '../../model/networks';
 import { disksOfMachine } from '../../model/owners';
-import { countOf, formatNumber, formatList } from '../../model/words';
+import { countOf, formatList, formatNumber } from '../../util/text';
 import { capacitySection, memoryFigure, reserveFigure } from '../capacity/report';
 import { describeFailures, longestFailoverSections, singlePointsSection, testsSection } from '../tolerance/report';
 import { nodeVerdict } from '../tolerance/single-faults';
 import { formatRange, formatServiceNames } from '../verdict';
-import { sectionTitles } from './document';
-import type { ReportDocument, ReportFigure, ReportSection } from './document';
+import { sectionTitles, type ReportDocument, type ReportFigure, type ReportSection } from './document';
 
 /** Virtual machines that are named in a cell or sentence. */
 const maxNames = 12;

@@ -1,8 +1,7 @@
 /** Writes a report as HTML or Markdown. All text from a design is escaped here. */
-import { element as h, escapeXml, toSvgText } from '../../diagram/paint/tree';
-import type { Tree } from '../../diagram/paint/tree';
+import { element as h, escapeXml, toSvgText, type Tree } from '../../diagram/paint/tree';
 import { plainMarkdown as plain } from '../../model/markdown';
-import { capitalised } from '../../model/words';
+import { capitalised } from '../../util/text';
 import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
 
 /** The style sheet of an HTML report: light or dark as the reader's system, always light on paper. */

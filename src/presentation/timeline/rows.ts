@@ -4,17 +4,14 @@
  */
 
 import type { Cluster } from '../../model/cluster';
-import { isVirtualMachine } from '../../model/elements';
-import type { Group } from '../../model/elements';
+import { isVirtualMachine, type Group } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
-import { countOf, formatState } from '../../model/words';
-import type { TimelineBar, TimelineRow } from '../../protocol/run';
-import { historyOf } from '../../run/history';
-import type { History } from '../../run/history';
+import type { TimelineBar, TimelineRow } from '../../protocol/timeline';
+import { historyOf, type History } from '../../run/history';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
-import { subjectOf } from '../../run/trace';
-import type { Run, Subject } from '../../run/trace';
+import { subjectOf, type Run, type Subject } from '../../run/trace';
+import { countOf, formatState } from '../../util/text';
 import { formatOutage } from '../verdict';
 import { outageTotals } from './outcome';
 

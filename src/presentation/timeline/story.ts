@@ -1,14 +1,12 @@
 /** Puts the phases of a run into words: a label for the stepper, a headline and one sentence. */
 
 import type { Cluster } from '../../model/cluster';
-import { capitalised, countOf, formatList, someOf } from '../../model/words';
-import type { PhaseView } from '../../protocol/run';
+import type { PhaseView } from '../../protocol/timeline';
 import type { Run, Subject, TraceEvent } from '../../run/trace';
+import { capitalised, countOf, formatList, someOf } from '../../util/text';
 import { formatOutage } from '../verdict';
-import { describeOutcome, serviceNames, withVerb } from './outcome';
-import type { PhaseWords } from './outcome';
-import { isOwnerChange, phasesOf } from './phases';
-import type { Phase, PhaseKind } from './phases';
+import { describeOutcome, serviceNames, withVerb, type PhaseWords } from './outcome';
+import { isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
 
 /** By the first word of an action: what happens to its subject, and the state whose glyph is shown. */
 const verbs: Readonly<Record<string, readonly [words: string, state: string]>> = {

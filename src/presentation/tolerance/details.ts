@@ -2,28 +2,24 @@
 import type { Fault } from '../../analysis/failures/faults';
 import { reasons } from '../../analysis/failures/reasons';
 import type { Service } from '../../analysis/failures/services';
-import { FailureSimulator } from '../../analysis/failures/simulator';
-import type { FailureOutcome } from '../../analysis/failures/simulator';
+import { FailureSimulator, type FailureOutcome } from '../../analysis/failures/simulator';
 import { includesAll } from '../../analysis/failures/untested';
-import { smallestSetsOf } from '../../analysis/tolerance/effects';
-import type { Effect, FailureEffects } from '../../analysis/tolerance/effects';
+import { smallestSetsOf, type Effect, type FailureEffects } from '../../analysis/tolerance/effects';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { formatMemory } from '../../model/memory';
-import { capitalised, formatCount, formatList } from '../../model/words';
 import type { ToleranceDetails } from '../../protocol/tolerance';
 import { candidatesOf } from '../../run/placements';
 import { endState } from '../../run/state';
 import { declaredSubjects } from '../../run/subjects';
 import type { Run, Subject } from '../../run/trace';
-import { linksTo } from '../links';
-import type { LineOf } from '../links';
+import { capitalised, formatCount, formatList } from '../../util/text';
+import { linksTo, type LineOf } from '../links';
 import { outageSteps } from '../outage-steps';
 import { afterSettling, describeWhyUntested, formatAction, serviceNoun } from '../verdict';
 import { toneOf } from './grouping';
-import { describeEffect, faultsIn, formatClock, untestedIn } from './verdict';
-import type { ToleranceResults } from './verdict';
+import { describeEffect, faultsIn, formatClock, untestedIn, type ToleranceResults } from './verdict';
 
 /** Most nodes whose free memory is listed, and most sets of faults. */
 const maxShown = { nodes: 6, sets: 8 } as const;

@@ -1,17 +1,14 @@
 /** Failures in the report of a design: the sentences of its summary, what was tested, the longest failover and the single points of failure. */
 import { reasons } from '../../analysis/failures/reasons';
-import { exemptServices } from '../../analysis/failures/services';
-import type { Service } from '../../analysis/failures/services';
+import { exemptServices, type Service } from '../../analysis/failures/services';
 import { longestInterruption } from '../../analysis/failures/simulator';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
-import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
-import type { SingleFault } from '../../analysis/tolerance/single-faults';
+import { singlePointsAmong, type SingleFault } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
-import { capitalised, formatCount, formatNumber, formatList } from '../../model/words';
+import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
 import { describeRedundant } from '../availability';
 import { outageSteps } from '../outage-steps';
-import { sectionTitles } from '../report/document';
-import type { ReportSection } from '../report/document';
+import { sectionTitles, type ReportSection } from '../report/document';
 import {
   afterSettling,
   describeMissingSites,

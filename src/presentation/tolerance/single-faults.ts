@@ -1,11 +1,10 @@
 /** Single faults in a few words: the verdict on the failure of one node, and a row for each fault or for those that end alike. */
-import { exemptServices, servicesOf } from '../../analysis/failures/services';
-import type { Service } from '../../analysis/failures/services';
+import { exemptServices, servicesOf, type Service } from '../../analysis/failures/services';
 import { longestInterruption } from '../../analysis/failures/simulator';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
-import { formatCount, formatNumber, formatList } from '../../model/words';
 import type { SingleFaultRow } from '../../protocol/overview';
+import { formatCount, formatList, formatNumber } from '../../util/text';
 import {
   afterSettling,
   describeDownAtRest,

@@ -3,12 +3,10 @@ import type { Fault } from '../../analysis/failures/faults';
 import { reasons } from '../../analysis/failures/reasons';
 import type { Service } from '../../analysis/failures/services';
 import { includesAll } from '../../analysis/failures/untested';
-import { servicesDown } from '../../analysis/tolerance/effects';
-import type { Effect, EffectsPlan, FailureEffects } from '../../analysis/tolerance/effects';
+import { servicesDown, type Effect, type EffectsPlan, type FailureEffects } from '../../analysis/tolerance/effects';
 import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
 import { formatDuration } from '../../model/duration';
 import { bytesPerMb, formatMemory } from '../../model/memory';
-import { capitalised, formatCount, formatNumber } from '../../model/words';
 import type {
   ToleranceCell,
   ToleranceColumn,
@@ -17,12 +15,19 @@ import type {
   ToleranceTable,
   ToleranceTone,
 } from '../../protocol/tolerance';
+import { capitalised, formatCount, formatNumber } from '../../util/text';
 import { describeContribution } from '../availability';
 import { afterSettling, formatServiceCount, serviceNouns } from '../verdict';
-import { groupTable, toneOf } from './grouping';
-import type { Grouping } from './grouping';
-import { describeEffect, faultsIn, formatClock, pluralOfKind, toleranceVerdict, untestedIn } from './verdict';
-import type { ToleranceResults } from './verdict';
+import { groupTable, toneOf, type Grouping } from './grouping';
+import {
+  describeEffect,
+  faultsIn,
+  formatClock,
+  pluralOfKind,
+  toleranceVerdict,
+  untestedIn,
+  type ToleranceResults,
+} from './verdict';
 
 /** Most rows of the table, and most entries of the lists beside it. */
 const maxShown = { rows: 500, facts: 8, names: 3, causes: 8 } as const;

@@ -1,11 +1,10 @@
 /** The result of `hacluster verify` as text: the verdict first, then each counterexample with the command that shows it. */
-import { reasons } from '../../analysis/failures/reasons';
-import type { Why } from '../../analysis/failures/reasons';
+import { reasons, type Why } from '../../analysis/failures/reasons';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import type { Counterexample, Verification } from '../../analysis/tolerance/verify';
-import { formatCount, formatNumber, formatList } from '../../model/words';
+import { formatCount, formatList, formatNumber } from '../../util/text';
 import {
   afterSettling,
   describeDownAtRest,

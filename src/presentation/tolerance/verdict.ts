@@ -1,16 +1,13 @@
 /** The sentences of the page of failure tolerance: its verdict, and what a cell says. */
 import type { Fault } from '../../analysis/failures/faults';
-import { exemptServices } from '../../analysis/failures/services';
-import type { Service } from '../../analysis/failures/services';
-import { includesAll, untestedAmong } from '../../analysis/failures/untested';
-import type { UntestedFaults } from '../../analysis/failures/untested';
+import { exemptServices, type Service } from '../../analysis/failures/services';
+import { includesAll, untestedAmong, type UntestedFaults } from '../../analysis/failures/untested';
 import type { Downtimes } from '../../analysis/tolerance/downtimes';
-import { servicesDown } from '../../analysis/tolerance/effects';
-import type { EffectsPlan, FailureEffects } from '../../analysis/tolerance/effects';
+import { servicesDown, type EffectsPlan, type FailureEffects } from '../../analysis/tolerance/effects';
 import type { Cluster } from '../../model/cluster';
-import { capitalised, formatCount, formatNumber, formatList } from '../../model/words';
+import type { WorkState } from '../../protocol/jobs';
 import type { ToleranceTable, ToleranceTone } from '../../protocol/tolerance';
-import type { WorkState } from '../../protocol/verification';
+import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
 import {
   describeDownAtRest,
   describeMissingSites,

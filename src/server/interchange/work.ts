@@ -1,8 +1,8 @@
 import { createDocument } from '../../language/document';
 import { readDesign } from '../../model/design';
 import type { CompareParams, CompareResult, ImportReviewParams, ImportReviewResult } from '../../protocol/interchange';
-import { compareDesign } from './comparison';
-import { reviewImport } from './review';
+import { compareDesign } from '../features/interchange/compare';
+import { reviewImport } from '../features/interchange/import';
 
 /** A comparison with the text of the design, which a thread of its own does not have. */
 export interface DesignComparison extends CompareParams {

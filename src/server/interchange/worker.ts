@@ -1,6 +1,5 @@
 import { parentPort } from 'node:worker_threads';
-import { tasks } from './work';
-import type { InterchangeTasks } from './work';
+import { tasks, type InterchangeTasks } from './work';
 
 /** A task for the thread. */
 export type InterchangeRequest = {

@@ -1,5 +1,5 @@
 import { simulationFindings } from '../../analysis/rules/rules';
-import { inSlices } from '../work/in-slices';
+import { inSlices } from '../jobs/scheduling';
 import type { LateService } from './late';
 
 /** Looks for them in this thread, a step at a time, so that whatever else is asked for comes in between. */

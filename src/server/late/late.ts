@@ -1,4 +1,4 @@
-import type { Finding } from '../../language/finding';
+import type { Finding } from '../../language/declaration';
 import type { Design } from '../../model/design';
 
 /** A look for findings that is under way. */

@@ -1,9 +1,8 @@
 import { Worker } from 'node:worker_threads';
-import type { Finding } from '../../language/finding';
+import type { Finding } from '../../language/declaration';
 import type { Design } from '../../model/design';
 import type { LateService, LateWork } from './late';
-import { fromWire } from './wire';
-import type { LateRequest, LateResponse } from './wire';
+import { fromWire, type LateRequest, type LateResponse } from './wire';
 
 interface Waiting {
   readonly id: number;

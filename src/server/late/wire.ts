@@ -1,4 +1,4 @@
-import type { Finding, Place } from '../../language/finding';
+import type { Finding, Place } from '../../language/declaration';
 import type { Design } from '../../model/design';
 
 /** A place as it goes from one thread to another: the position of its declaration in the design, and the span in it. */

@@ -2,9 +2,8 @@ import { parentPort } from 'node:worker_threads';
 import { simulationFindings } from '../../analysis/rules/rules';
 import { createDocument } from '../../language/document';
 import { readDesign } from '../../model/design';
-import { runToEnd } from '../../model/slices';
-import { toWire } from './wire';
-import type { LateRequest, LateResponse } from './wire';
+import { runToEnd } from '../../util/slices';
+import { toWire, type LateRequest, type LateResponse } from './wire';
 
 function answer({ id, files }: LateRequest): LateResponse {
   try {

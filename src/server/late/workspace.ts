@@ -1,5 +1,5 @@
 import { blocksSimulation } from '../../checks/codes';
-import type { Analysis, OpenDesign, Workspace, WorkspaceChange } from '../workspace';
+import type { Analysis, OpenDesign, Workspace, WorkspaceChange } from '../workspace/workspace';
 import type { LateService, LateWork } from './late';
 
 /** The workspace with late findings, and how to end the work on them. */

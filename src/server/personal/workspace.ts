@@ -1,9 +1,8 @@
-import { settingsIn } from '../../checks/shown/severities';
-import type { Finding } from '../../language/finding';
-import { lazyAnalysis } from '../designs/analyses';
-import type { Analysis, OpenDesign, Workspace } from '../workspace';
-import type { UserSettings } from './configuration';
-import type { UserSeverities } from './setting';
+import { settingsIn } from '../../checks/suppressions';
+import type { Finding } from '../../language/declaration';
+import { lazyAnalysis } from '../workspace/analyses';
+import type { UserSettings, UserSeverities } from '../workspace/settings';
+import type { Analysis, OpenDesign, Workspace } from '../workspace/workspace';
 
 /**
  * Applies the user's severities to an analysis. Severities in the design take precedence, so that editor and CI report

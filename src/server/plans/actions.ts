@@ -1,7 +1,7 @@
 /** What the buttons of the planning pages do: edit the design, start a simulation, or save a script. */
 import { extraMachines } from '../../analysis/capacity/extra-machines';
 import type { Progress } from '../../analysis/progress';
-import { setAttribute } from '../../checks/edits/attribute';
+import { setAttribute } from '../../checks/edits/text';
 import { maintenanceChecklist, maintenanceScenario } from '../../interchange/export/maintenance';
 import type { Document } from '../../language/document';
 import { writeSize } from '../../language/schema/units';
@@ -10,10 +10,8 @@ import type { Design } from '../../model/design';
 import { describeObstacles, isSavedForPriority } from '../../presentation/maintenance/sentences';
 import { formatAction } from '../../presentation/verdict';
 import type { PlanAction, PlanActionResult, PlanValues } from '../../protocol/plans';
-import type { PlacedEdit } from '../editing/workspace-edit';
-import { placed } from '../placed';
-import { ownersOf, replacementOf } from './capacity';
-import type { CapacityPlanner } from './capacity';
+import { placed, type PlacedEdit } from '../lsp/edits';
+import { ownersOf, replacementOf, type CapacityPlanner } from './capacity';
 import type { MaintenancePlanner } from './maintenance';
 
 /** What the actions of the pages need. */

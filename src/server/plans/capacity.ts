@@ -1,20 +1,20 @@
 /** Runs the analyses behind the three questions of the page *Plan Capacity*. */
 import { extraNodeNames, largestNode } from '../../analysis/capacity/equal-nodes';
-import { createExtender, memoryUseAfter } from '../../analysis/capacity/extra-machines';
-import type { Owners } from '../../analysis/capacity/extra-machines';
-import { hostsNeeded, smallestHostMb } from '../../analysis/capacity/hosts-needed';
-import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import { capacity, capacityRequest, withNodeMemory } from '../../analysis/capacity/more-machines';
-import type { Capacity, CapacityRequest } from '../../analysis/capacity/more-machines';
-import { startAll } from '../../analysis/capacity/stopped-machines';
-import type { AllStarted } from '../../analysis/capacity/stopped-machines';
+import { createExtender, memoryUseAfter, type Owners } from '../../analysis/capacity/extra-machines';
+import { hostsNeeded, smallestHostMb, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import {
+  capacity,
+  capacityRequest,
+  withNodeMemory,
+  type Capacity,
+  type CapacityRequest,
+} from '../../analysis/capacity/more-machines';
+import { startAll, type AllStarted } from '../../analysis/capacity/stopped-machines';
 import type { Progress } from '../../analysis/progress';
-import { createDocument } from '../../language/document';
-import type { Document } from '../../language/document';
+import { createDocument, type Document } from '../../language/document';
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
-import { createDesignReader } from '../../model/design';
-import type { Design } from '../../model/design';
+import { createDesignReader, type Design } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, mbPerGb, nodeMb } from '../../model/memory';
 import { hostsView, moreView, replacedView } from '../../presentation/capacity/plan';

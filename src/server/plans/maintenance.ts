@@ -1,12 +1,10 @@
 /** Runs the plan behind the page *Plan Maintenance*. */
-import { planMaintenance } from '../../analysis/maintenance/plan';
-import type { Maintenance } from '../../analysis/maintenance/plan';
+import { planMaintenance, type Maintenance } from '../../analysis/maintenance/plan';
 import type { Progress } from '../../analysis/progress';
-import { setAttribute } from '../../checks/edits/attribute';
+import { setAttribute } from '../../checks/edits/text';
 import { edited } from '../../checks/fix';
 import { writeSpeed } from '../../language/schema/units';
-import { readDesign } from '../../model/design';
-import type { Design } from '../../model/design';
+import { readDesign, type Design } from '../../model/design';
 import { maintenanceView } from '../../presentation/maintenance/plan';
 import { megabitsPerGigabit } from '../../presentation/maintenance/sentences';
 import type { MaintenanceView, PlanValues } from '../../protocol/plans';

@@ -9,10 +9,9 @@ import type {
   PlanResult,
   StopPlanParams,
 } from '../../protocol/plans';
-import { plannedFiles } from '../editing/workspace-edit';
-import { problemOf } from '../unclear';
-import { inSlices } from '../work/in-slices';
-import type { Analysis, Workspace } from '../workspace';
+import { inSlices } from '../jobs/scheduling';
+import { plannedFiles } from '../lsp/edits';
+import { problemOf, type Analysis, type Workspace } from '../workspace/workspace';
 import { planAction } from './actions';
 import { CapacityPlanner } from './capacity';
 import { MaintenancePlanner } from './maintenance';

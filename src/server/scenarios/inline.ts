@@ -1,5 +1,4 @@
-import { testScenario } from './judge';
-import type { ScenarioRun, ScenarioRunResult } from './judge';
+import { testScenario, type ScenarioRun, type ScenarioRunResult } from './judge';
 import type { TrialService } from './trials';
 
 /** Runs a scenario in slices, so that other requests can run, until it is finished or canceled. */

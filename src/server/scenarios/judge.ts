@@ -1,10 +1,10 @@
 import { behindVerdict, declaredKeys, declaredOf, exercisedBy, tryInSlices } from '../../analysis/scenarios';
-import { actionPlaces } from '../../debug/action-places';
-import type { Place } from '../../language/finding';
+import { actionPlaces } from '../../debug/playback';
+import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { formatDuration, formatTime } from '../../model/duration';
-import { formatState } from '../../model/words';
+import { formatState } from '../../util/text';
 import type {
   DeclaredElementName,
   JudgedScenario,
@@ -14,7 +14,7 @@ import type {
 } from '../../protocol/scenarios';
 import type { Verdict } from '../../run/outcome';
 import type { TraceEvent, Run } from '../../run/trace';
-import { rangeIn } from '../placed';
+import { rangeIn } from '../lsp/edits';
 
 /** A request to run one scenario of a design. */
 export interface ScenarioRun {

@@ -1,8 +1,7 @@
 import { parentPort } from 'node:worker_threads';
 import { createDocument } from '../../language/document';
-import { readDesign } from '../../model/design';
-import type { Design } from '../../model/design';
-import { runToEnd } from '../../model/slices';
+import { readDesign, type Design } from '../../model/design';
+import { runToEnd } from '../../util/slices';
 import { testScenario } from './judge';
 import type { TrialRequest, TrialResponse } from './wire';
 

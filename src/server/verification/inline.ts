@@ -1,4 +1,4 @@
-import { inSlices } from '../work/in-slices';
+import { inSlices } from '../jobs/scheduling';
 import { workOn } from './jobs';
 import type { VerificationService } from './service';
 

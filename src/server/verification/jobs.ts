@@ -1,11 +1,9 @@
-import { toleranceSteps } from '../../analysis/tolerance/downtimes';
-import type { ToleranceStep } from '../../analysis/tolerance/downtimes';
+import { toleranceSteps, type ToleranceStep } from '../../analysis/tolerance/downtimes';
 import type { EffectsRequest } from '../../analysis/tolerance/effects';
 import type { Design } from '../../model/design';
+import { rowsInTurn, type TriedRows } from '../../presentation/moves';
 import type { SingleFaultsView } from '../../protocol/overview';
-import { singleFaultSteps } from '../overview/single-faults';
-import { rowsInTurn } from '../verify-moves/rows';
-import type { TriedRows } from '../verify-moves/rows';
+import { singleFaultSteps } from '../features/overview';
 
 /** Long work on a design: what it is asked, and the parts in which it reports. */
 export interface JobTypes {

@@ -1,7 +1,7 @@
 import { parentPort } from 'node:worker_threads';
 import { createDocument } from '../../language/document';
 import { readDesign } from '../../model/design';
-import { runToEnd } from '../../model/slices';
+import { runToEnd } from '../../util/slices';
 import { workOn } from './jobs';
 import type { WorkRequest, WorkResponse } from './wire';
 

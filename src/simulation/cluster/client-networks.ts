@@ -1,24 +1,22 @@
 /** Virtual machines on a node that has lost one of their networks: they move live, or clients cannot reach them. */
 import { isAtLeast } from '../../language/schema/version';
 import type { Network } from '../../model/elements';
-import { ofClients } from '../../model/switches';
-import { formatList } from '../../model/words';
+import { ofClients } from '../../model/networks';
+import { formatList } from '../../util/text';
 import {
   beginLiveMigration,
-  canMoveLive,
   cancelLiveMigration,
+  canMoveLive,
   runningMachines,
   whyNotLive,
 } from '../groups/live-migration';
 import { machineOf, setCutOff } from '../machines/virtual-machine';
-import { place, recordPlacement } from '../placement/placement';
-import type { Placement } from '../placement/placement';
+import { place, recordPlacement, type Placement } from '../placement/placement';
 import { isActive, latestEventOf } from '../questions/groups';
 import { firstLostNetwork, hasNetwork, hasNetworkFaults, inContact, lostProtectedNetwork } from '../questions/networks';
 import { liveObstacle } from '../questions/obstacles';
 import { firstWithProtectedNetworks, ruleDetails } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, type Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 
 /**

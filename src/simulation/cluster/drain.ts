@@ -1,14 +1,11 @@
 /** Nodes are drained, paused and resumed. */
-import { formatList } from '../../model/words';
+import { formatList } from '../../util/text';
 import { cancelIncomingMoves, cancelQueuedMigrations } from '../groups/live-migration';
-import { mayMove, moveGroup } from '../groups/moves';
-import type { MoveOrder } from '../groups/moves';
+import { mayMove, moveGroup, type MoveOrder } from '../groups/moves';
 import { inPlacementOrder, isActive, isPending } from '../questions/groups';
 import { isUp, takesGroups } from '../questions/nodes';
-import { liveFromPriority } from '../rules';
-import type { RuleId } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { liveFromPriority, type RuleId } from '../rules';
+import { record, type Engine } from '../state/engine';
 import { noteMembershipChange } from '../state/planning';
 import type { Drain, GroupRun, NodeRun } from '../state/records';
 import { endDrain, refuseOnNode, setNodeState } from './node-changes';

@@ -5,15 +5,13 @@ import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, machineMb } from '../../model/memory';
 import { siteOf } from '../../model/sites';
 import { canMoveLive } from '../groups/live-migration';
-import { mayMove, moveGroup } from '../groups/moves';
-import type { MoveOrder } from '../groups/moves';
+import { mayMove, moveGroup, type MoveOrder } from '../groups/moves';
 import { newRivalOn, wouldBreakAffinityRule } from '../placement/affinity';
 import { neededMb } from '../questions/groups';
 import { drawbackOf } from '../questions/networks';
 import { reservedMb, takesGroups, uncommittedMb } from '../questions/nodes';
 import { balancing, ruleDetails } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, type Engine } from '../state/engine';
 import { afterGroups, schedule } from '../state/planning';
 import type { GroupRun, NodeRun } from '../state/records';
 

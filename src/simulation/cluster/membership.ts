@@ -1,10 +1,9 @@
 /** The cluster membership: missed heartbeats, partitions, and nodes that join. */
 import { formatDuration } from '../../model/duration';
-import { detectionTime, earlier, heartbeatBetween } from '../../model/heartbeats';
-import type { Heartbeat } from '../../model/heartbeats';
+import { detectionTime, earlier, heartbeatBetween, type Heartbeat } from '../../model/heartbeats';
 import { quorumSetup } from '../../model/quorum';
-import { formatList } from '../../model/words';
 import type { DetailValue } from '../../run/trace';
+import { formatList } from '../../util/text';
 import { retryAfterLostContact } from '../groups/restart-policy';
 import { hasNetworkFaults, inContact } from '../questions/networks';
 import {
@@ -19,8 +18,7 @@ import {
 } from '../questions/nodes';
 import { arbitrate, divideIntoSides, mayBeMember, voters, withAllConnected, witnessOwner } from '../questions/quorum';
 import type { RuleId } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, type Engine } from '../state/engine';
 import { noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import {

@@ -10,8 +10,7 @@ import { stopLocalMachine } from '../machines/unclustered';
 import { isActive } from '../questions/groups';
 import { membersUp, pairKey, quarantineThreshold } from '../questions/nodes';
 import { timings } from '../rules';
-import { record, recordRefusal } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, recordRefusal, type Engine } from '../state/engine';
 import { cancel, noteContactChange } from '../state/planning';
 import type { GroupRun, NodeRun } from '../state/records';
 

@@ -5,9 +5,9 @@
 import { formatDuration } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
 import { quorumSetup, serverOfShare } from '../../model/quorum';
-import { formatList } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
+import { formatList } from '../../util/text';
 import { stopWaiting } from '../groups/waiting';
 import { inContact } from '../questions/networks';
 import { areAllMembersFrozen, isUp, membersUp, nodesAfter, waitsToJoin } from '../questions/nodes';
@@ -24,12 +24,13 @@ import {
   tallySettings,
   voters,
   votesSettings,
+  type Arbitration,
+  type Side,
+  type Tally,
+  type VoteCount,
 } from '../questions/quorum';
-import type { Arbitration, Side, Tally, VoteCount } from '../questions/quorum';
-import { ruleDetails } from '../rules';
-import type { RuleId } from '../rules';
-import { record, recordState } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { ruleDetails, type RuleId } from '../rules';
+import { record, recordState, type Engine } from '../state/engine';
 import { cancel, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import { setUngroupedDisksOnline } from '../storage/disks';

@@ -5,9 +5,9 @@
  */
 import { clusterBlocks } from '../../language/schema/cluster';
 import { formatDuration } from '../../model/duration';
-import { countOf, formatList } from '../../model/words';
 import type { Setting } from '../../run/recorder';
-import { beginLiveMigration, canMoveLive, cancelLiveMigration, cancelQueuedMigrations } from '../groups/live-migration';
+import { countOf, formatList } from '../../util/text';
+import { beginLiveMigration, cancelLiveMigration, cancelQueuedMigrations, canMoveLive } from '../groups/live-migration';
 import { terminateGroup } from '../groups/stranded';
 import { machineOf, pauseMachine } from '../machines/virtual-machine';
 import { place, recordPlacement } from '../placement/placement';
@@ -18,10 +18,8 @@ import { obstacleBesidesMemory } from '../questions/obstacles';
 import type { Tally } from '../questions/quorum';
 import { isOnBlockStorage, lostSharedDisk, lostUndeclaredNeed } from '../questions/storage';
 import { giveUp, reserveMemoryAgain, turnOffWithoutStorage } from '../resources/resource';
-import { quarantineShare } from '../rules';
-import type { RuleId } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { quarantineShare, type RuleId } from '../rules';
+import { record, type Engine } from '../state/engine';
 import { afterGroups, cancel, noteMembershipChange, schedule } from '../state/planning';
 import type { GroupRun, NodeRun } from '../state/records';
 import { endDrain, goDown, setNodeState, setStopping } from './node-changes';

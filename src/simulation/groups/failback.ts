@@ -8,10 +8,8 @@ import { fileSharesOf } from '../questions/storage';
 import type { Engine } from '../state/engine';
 import { cancel } from '../state/planning';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { structureOf } from '../structure/structure';
-import type { DiskPart } from '../structure/structure';
-import { mayMove, moveGroup } from './moves';
-import type { MoveOrder } from './moves';
+import { structureOf, type DiskPart } from '../structure/structure';
+import { mayMove, moveGroup, type MoveOrder } from './moves';
 
 /** Returns the position of a node among the preferred owners of the group; after all of them if it is not one. */
 function rankIn(group: GroupRun, node: NodeRun | undefined): number {

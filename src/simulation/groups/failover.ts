@@ -5,9 +5,8 @@
 import { formatDuration } from '../../model/duration';
 import type { Wording } from '../../run/event-log';
 import type { Trigger } from '../../run/placements';
-import { beyondThreshold, recordPlacement, rejectionOf } from '../placement/placement';
-import type { Placement } from '../placement/placement';
-import { placeOrPreempt, describePreemption } from '../placement/preemption';
+import { beyondThreshold, recordPlacement, rejectionOf, type Placement } from '../placement/placement';
+import { describePreemption, placeOrPreempt } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
 import { hasReachedFailoverThreshold, startsByItself } from '../questions/groups';
 import { withNode } from '../questions/nodes';

@@ -2,20 +2,16 @@
  * A requested move, by an administrator or for a drain, a failback or load balancing: it is planned, then refused with a
  * reason or begun.
  */
-import { isConnected } from '../../model/networks';
-import { missingSwitch } from '../../model/switches';
+import { isConnected, missingSwitch } from '../../model/networks';
 import type { Rejection } from '../../run/trace';
 import { newRivalOn } from '../placement/affinity';
-import { place, recordPlacement, rejectionOf } from '../placement/placement';
-import type { Placement } from '../placement/placement';
+import { place, recordPlacement, rejectionOf, type Placement } from '../placement/placement';
 import { drawbackOf, inContact } from '../questions/networks';
 import { hasLostAllContact, isUp } from '../questions/nodes';
 import { addressObstacle, liveObstacle, suitsProcessors } from '../questions/obstacles';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, type Engine } from '../state/engine';
 import { cancel } from '../state/planning';
-import { noNodes } from '../state/records';
-import type { GroupRun, NodeRun } from '../state/records';
+import { noNodes, type GroupRun, type NodeRun } from '../state/records';
 import { beginLiveMigration, canMoveLive, hasFreeMigrationSlot, whyNotLive } from './live-migration';
 import { beginMove } from './ownership';
 import { stopWaiting } from './waiting';

@@ -7,11 +7,9 @@ import { allProvidersOf, dependentsThatStop, isActive, isToRunHere, staysOffline
 import { isUp } from '../questions/nodes';
 import { failResource, startOffline, stopDependents, terminate } from '../resources/resource';
 import { timings } from '../rules';
-import { record, recordRefusal } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, recordRefusal, type Engine } from '../state/engine';
 import { cancel, noteMembershipChange, schedule } from '../state/planning';
-import { noNodes } from '../state/records';
-import type { GroupRun, ResourceRun } from '../state/records';
+import { noNodes, type GroupRun, type ResourceRun } from '../state/records';
 import { markStranded } from './ownership';
 import { stopWaiting } from './waiting';
 

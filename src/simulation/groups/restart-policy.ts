@@ -8,19 +8,16 @@
  */
 import { formatDuration } from '../../model/duration';
 import { couldEverHost, place, recordPlacement } from '../placement/placement';
-import { groupsToPreempt, mayFit, mayPreempt, describePreemption } from '../placement/preemption';
+import { describePreemption, groupsToPreempt, mayFit, mayPreempt } from '../placement/preemption';
 import { claimedMb, hasReachedFailoverThreshold, isActive } from '../questions/groups';
 import { availableMb, isOnExcludedNode, isUp, withNode } from '../questions/nodes';
 import { canOwnAndAccess } from '../questions/obstacles';
 import { giveUp, reserveMemoryAgain, terminate, tryAgain } from '../resources/resource';
 import { isNever } from '../rules';
 import type { Engine, Failure } from '../state/engine';
-import { cancel } from '../state/planning';
-import type { Repetition, Task, TaskRank } from '../state/planning';
-import { noNodes } from '../state/records';
-import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { failOver, markTried } from './failover';
-import type { Failover } from './failover';
+import { cancel, type Repetition, type Task, type TaskRank } from '../state/planning';
+import { noNodes, type GroupRun, type NodeRun, type ResourceRun } from '../state/records';
+import { failOver, markTried, type Failover } from './failover';
 import { cancelLiveMigration } from './live-migration';
 import { preemptGroups, queueGroup } from './waiting';
 

@@ -3,10 +3,10 @@
  * groups and a few virtual machines at a time. Then the new state of the group is reported.
  */
 import { formatDuration } from '../../model/duration';
-import { formatList, formatState } from '../../model/words';
 import { isInOrder } from '../../run/columns';
 import type { Wording } from '../../run/event-log';
 import { at, unsaid } from '../../run/state';
+import { formatList, formatState } from '../../util/text';
 import {
   canStartNow,
   derivedState,
@@ -24,11 +24,9 @@ import { isOnExcludedNode, isUp } from '../questions/nodes';
 import { startOffline, startOnline, terminate } from '../resources/resource';
 import { endStorageWait } from '../resources/storage-loss';
 import { ruleDetails, timings } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, type Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
-import { noNodes } from '../state/records';
-import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
+import { noNodes, type GroupRun, type NodeRun, type ResourceRun } from '../state/records';
 import { canCompleteMove, completeMove, notifyPreemptingGroups } from './ownership';
 
 /** Starts the next virtual machines on nodes where others have finished starting, in the order of placement. */

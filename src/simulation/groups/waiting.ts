@@ -2,12 +2,11 @@
  * Groups that no node can take now: they are queued, preempted or taken offline, and placed when memory or a node is
  * available.
  */
-import { formatList } from '../../model/words';
 import type { Setting } from '../../run/recorder';
 import type { Status } from '../../run/trace';
+import { formatList } from '../../util/text';
 import { newRivalOn, violatesAntiAffinity } from '../placement/affinity';
-import { bestNodeOf, couldEverHost, place, recordPlacement } from '../placement/placement';
-import type { Placement } from '../placement/placement';
+import { bestNodeOf, couldEverHost, place, recordPlacement, type Placement } from '../placement/placement';
 import { groupsStillLeaving, isPromised, placeOrPreempt } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
 import {
@@ -23,11 +22,9 @@ import { drawbackOf } from '../questions/networks';
 import { availableMb, freeMb, isFailedMember, isUp, uncommittedMb } from '../questions/nodes';
 import { restrictedShares } from '../questions/storage';
 import { terminate, tryAgain } from '../resources/resource';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, type Engine } from '../state/engine';
 import { cancel } from '../state/planning';
-import { noNodes } from '../state/records';
-import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
+import { noNodes, type GroupRun, type NodeRun, type ResourceRun } from '../state/records';
 import { beginMove, endMove, forgetAttempts } from './ownership';
 
 function statusSettings(group: GroupRun, status: Status | null): readonly Setting[] {

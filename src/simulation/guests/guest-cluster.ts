@@ -26,8 +26,7 @@ import { atNextHealthCheck } from '../resources/health';
 import { failResource, resumeResource } from '../resources/resource';
 import { checkResource } from '../resources/storage-loss';
 import type { RuleId } from '../rules';
-import { record } from '../state/engine';
-import type { Engine, GuestMember, GuestRun, PausedWork } from '../state/engine';
+import { record, type Engine, type GuestMember, type GuestRun, type PausedWork } from '../state/engine';
 import { noteContactChange, noteVoteChange, schedule } from '../state/planning';
 import type { MachineCondition, NodeRun, ResourceRun } from '../state/records';
 

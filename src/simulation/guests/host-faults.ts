@@ -1,10 +1,9 @@
 /** What guest clusters notice of their hosts: networks, partitions and paths to storage. */
 import type { Cluster } from '../../model/cluster';
 import type { Disk, Network, Storage } from '../../model/elements';
-import { carriesClients, isConnected } from '../../model/networks';
-import { networksBySwitch } from '../../model/switches';
-import { formatList } from '../../model/words';
+import { carriesClients, isConnected, networksBySwitch } from '../../model/networks';
 import { subjectOf } from '../../run/trace';
+import { formatList } from '../../util/text';
 import {
   arePartitioned,
   hasNetwork,
@@ -16,8 +15,7 @@ import {
 import { hostOf, takesGroups } from '../questions/nodes';
 import { diskOf, hasPath, pathKey } from '../questions/storage';
 import type { RuleId } from '../rules';
-import { record } from '../state/engine';
-import type { Engine, GuestRun, Partition } from '../state/engine';
+import { record, type Engine, type GuestRun, type Partition } from '../state/engine';
 import type { NodeRun } from '../state/records';
 
 const rule: RuleId = 'guests-share-networks';

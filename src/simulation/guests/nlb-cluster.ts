@@ -1,15 +1,13 @@
 /** Network Load Balancing (NLB) clusters in virtual machines. */
 import type { NlbCluster, VirtualMachine } from '../../model/elements';
-import { networksBySwitch } from '../../model/switches';
-import { formatState } from '../../model/words';
+import { networksBySwitch } from '../../model/networks';
 import type { Setting } from '../../run/recorder';
-import { subjectOf } from '../../run/trace';
-import type { NlbState } from '../../run/trace';
+import { subjectOf, type NlbState } from '../../run/trace';
+import { formatState } from '../../util/text';
 import { hasNetworkFaults, hasNoClusterNetwork } from '../questions/networks';
 import { hostOf } from '../questions/nodes';
 import { timings } from '../rules';
-import { record, recordRefusal } from '../state/engine';
-import type { Engine, NlbHost, NlbRun } from '../state/engine';
+import { record, recordRefusal, type Engine, type NlbHost, type NlbRun } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
 import type { MachineRun } from '../state/records';
 

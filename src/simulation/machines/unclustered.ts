@@ -1,13 +1,12 @@
 /** Virtual machines outside any group. They stay on their host, and the cluster does not monitor them. */
 import { machineMb } from '../../model/memory';
-import { networksBySwitch, ofClients } from '../../model/switches';
+import { networksBySwitch, ofClients } from '../../model/networks';
 import { firstLostNetwork, hasNetworkFaults } from '../questions/networks';
 import { freeMb, isUp, uncommittedMb } from '../questions/nodes';
 import { memoryObstacle, processorsObstacle } from '../questions/obstacles';
 import { lostLocalDisk } from '../questions/storage';
 import { timings } from '../rules';
-import { record, recordRefusal } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, recordRefusal, type Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
 import type { LocalMachine } from '../state/records';
 import {
@@ -18,8 +17,8 @@ import {
   setPaused,
   startedSettings,
   stoppedSettings,
+  type MachineStop,
 } from './virtual-machine';
-import type { MachineStop } from './virtual-machine';
 
 /**
  * Pauses a virtual machine outside any group while its host cannot access its disks, and resumes it afterwards. A

@@ -8,10 +8,8 @@ import type { Setting } from '../../run/recorder';
 import { at, unsaid } from '../../run/state';
 import type { DetailValue, WorkloadState } from '../../run/trace';
 import { firstWithStorageResiliency, timings } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
-import { cancel, schedule } from '../state/planning';
-import type { Task } from '../state/planning';
+import { record, type Engine } from '../state/engine';
+import { cancel, schedule, type Task } from '../state/planning';
 import type { MachineRun, NodeRun, ResourceRun, WorkloadRun } from '../state/records';
 
 function stateSetting(run: { readonly subject: MachineRun['subject'] }, value: WorkloadState): Setting {

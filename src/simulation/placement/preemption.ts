@@ -9,8 +9,7 @@ import { lacksStorage } from '../questions/storage';
 import { preemptionBounds } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { bestNodeOf, place } from './placement';
-import type { Placement, PlacementRequest } from './placement';
+import { bestNodeOf, place, type Placement, type PlacementRequest } from './placement';
 
 const noGroups: readonly GroupRun[] = [];
 

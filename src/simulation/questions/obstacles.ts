@@ -4,7 +4,7 @@
  */
 import type { VirtualMachine } from '../../model/elements';
 import { lacksProcessors, processorDifference } from '../../model/processors';
-import { countOf } from '../../model/words';
+import { countOf } from '../../util/text';
 import type { ForNode } from '../../run/placements';
 import type { DetailValue, Rejection } from '../../run/trace';
 import { ruleDetails } from '../rules';

@@ -1,10 +1,8 @@
 /** Questions about quorum: how nodes divide into sides, which votes a side has, and whether that is a majority. */
-import { countVotes, neededOf, quorumSetup, serverOfShare } from '../../model/quorum';
-import type { QuorumSetup, Votes } from '../../model/quorum';
+import { countVotes, neededOf, quorumSetup, serverOfShare, type QuorumSetup, type Votes } from '../../model/quorum';
 import type { Setting } from '../../run/recorder';
 import { at } from '../../run/state';
-import { subjectOf } from '../../run/trace';
-import type { StateValue } from '../../run/trace';
+import { subjectOf, type StateValue } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
 import { inContact, reachesWitnessShare } from './networks';

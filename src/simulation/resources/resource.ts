@@ -10,8 +10,9 @@ import {
   offlineTimeOfMachine,
   saveTime,
   startedState,
+  type MachineStop,
+  type OfflineAction,
 } from '../machines/virtual-machine';
-import type { MachineStop, OfflineAction } from '../machines/virtual-machine';
 import { increaseRevisions, updateReservation } from '../placement/reservations';
 import {
   causeOfStart,
@@ -24,8 +25,7 @@ import {
 } from '../questions/groups';
 import { obstacleOf } from '../questions/obstacles';
 import { awaitsUndeclaredNeed, isDiskWorking } from '../questions/storage';
-import { ruleDetails } from '../rules';
-import type { RuleId } from '../rules';
+import { ruleDetails, type RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import { cancel, rankOf, schedule } from '../state/planning';
 import type { GroupRun, MachineRun, ResourceRun } from '../state/records';

@@ -2,30 +2,32 @@
  * Creates the `Engine` of a cluster and the records of its nodes, groups, resources and virtual machines, with their
  * first values.
  */
-import { fitted } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
 import { lacksProcessors } from '../../model/processors';
-import { createRecorder } from '../../run/recorder';
-import type { OnEvent, Recorder } from '../../run/recorder';
+import { createRecorder, type OnEvent, type Recorder } from '../../run/recorder';
 import type { Present } from '../../run/state';
-import { subjectOf } from '../../run/trace';
-import type { ResourceState, Subject } from '../../run/trace';
+import { subjectOf, type ResourceState, type Subject } from '../../run/trace';
+import { fitted } from '../../util/arrays';
 import { initializeReservation, noReservation } from '../placement/reservations';
-import { derivedState, placementOrder } from '../questions/groups';
-import type { PlacementOrder } from '../questions/groups';
+import { derivedState, placementOrder, type PlacementOrder } from '../questions/groups';
 import { isUp } from '../questions/nodes';
 import { GroupList, OnDemand, OwnedGroups, WaitingStarts } from '../state/collections';
-import { Engine } from '../state/engine';
-import type { Faults, UngroupedDisk } from '../state/engine';
-import { createQueue } from '../state/planning';
-import type { Consequences, TaskQueue } from '../state/planning';
-import { noNodes } from '../state/records';
-import type { GroupRun, Load, LocalMachine, MachineRun, NodeRun, ResourceRun, WorkloadRun } from '../state/records';
+import { Engine, type Faults, type UngroupedDisk } from '../state/engine';
+import { createQueue, type Consequences, type TaskQueue } from '../state/planning';
+import {
+  noNodes,
+  type GroupRun,
+  type Load,
+  type LocalMachine,
+  type MachineRun,
+  type NodeRun,
+  type ResourceRun,
+  type WorkloadRun,
+} from '../state/records';
 import type { GroupPart, ResourcePart } from '../structure/groups';
-import { structureOf } from '../structure/structure';
-import type { MachinePart, Structure, WorkloadPart } from '../structure/structure';
+import { structureOf, type MachinePart, type Structure, type WorkloadPart } from '../structure/structure';
 import type { GroupStart, InitialContents } from './initial-state';
 
 /** What all clusters of a run share: planned tasks, the trace, and the time. */

@@ -3,16 +3,20 @@
  * functions below turn it into the properties that users see, such as the state and owner of each group.
  */
 import type { ClusterNode } from '../../model/elements';
-import { quorumSetup } from '../../model/quorum';
-import type { Votes } from '../../model/quorum';
+import { quorumSetup, type Votes } from '../../model/quorum';
 import type { EventDraft, Setting } from '../../run/recorder';
-import { at, noProperties } from '../../run/state';
-import type { MutableClusterState, Properties, Source } from '../../run/state';
-import { subjectOf } from '../../run/trace';
-import type { GroupState, ResourceState, StateProperty, StateValue, Subject, SubjectKind } from '../../run/trace';
+import { at, noProperties, type MutableClusterState, type Properties, type Source } from '../../run/state';
+import {
+  subjectOf,
+  type GroupState,
+  type ResourceState,
+  type StateProperty,
+  type StateValue,
+  type Subject,
+  type SubjectKind,
+} from '../../run/trace';
 import { derivedState, isActive } from '../questions/groups';
-import { tallySettings, votesSettings } from '../questions/quorum';
-import type { Tally } from '../questions/quorum';
+import { tallySettings, votesSettings, type Tally } from '../questions/quorum';
 import { storageState, ungroupedDiskState } from '../questions/storage';
 import type { Engine } from '../state/engine';
 import type { Load, NodeRun } from '../state/records';

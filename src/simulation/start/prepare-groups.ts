@@ -8,12 +8,11 @@ import { nodeListOf, place, rejectionOf } from '../placement/placement';
 import { updateReservation } from '../placement/reservations';
 import { hasProvidersOnline, staysOffline } from '../questions/groups';
 import { isUp, uncommittedMb } from '../questions/nodes';
-import { obstacleOf } from '../questions/obstacles';
-import type { Obstacle } from '../questions/obstacles';
-import { isSatisfied } from '../structure/dependencies';
+import { obstacleOf, type Obstacle } from '../questions/obstacles';
 import { canUse, missingFile } from '../questions/storage';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
+import { isSatisfied } from '../structure/dependencies';
 import type { GroupPart, ResourcePart } from '../structure/groups';
 import type { GroupStart, Start, StartProblem } from './initial-state';
 

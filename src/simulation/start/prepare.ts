@@ -4,14 +4,13 @@
  */
 import type { Cluster } from '../../model/cluster';
 import type { GuestCluster, VirtualMachine } from '../../model/elements';
-import { guestModel } from '../../model/guest-model';
+import { guestModel } from '../../model/guest-clusters';
 import { reaches } from '../../model/owners';
 import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
-import { runToEnd } from '../../model/slices';
 import { guestViewOf } from '../../run/recorder';
-import { Present, emptyState } from '../../run/state';
-import type { MutableClusterState, Properties, Source } from '../../run/state';
+import { emptyState, Present, type MutableClusterState, type Properties, type Source } from '../../run/state';
 import { subjectOf } from '../../run/trace';
+import { runToEnd } from '../../util/slices';
 import { consequences } from '../consequences';
 import { guestClusterState } from '../guests/guest-cluster';
 import { doSomeHostsLackPaths, pathsLostWithHosts } from '../guests/host-faults';
@@ -22,14 +21,11 @@ import type { Load, NodeRun } from '../state/records';
 import { assignUngroupedDisks } from '../storage/disks';
 import { poolLossesAtStart } from '../storage/pools';
 import type { GroupPart } from '../structure/groups';
-import { structureInSlices, structureOf } from '../structure/structure';
-import type { Structure } from '../structure/structure';
+import { structureInSlices, structureOf, type Structure } from '../structure/structure';
 import { buildEngine, createShared } from './create-engine';
-import { propertiesAtStart, writeGroups, writeInitialState } from './initial-state';
-import type { Start, StartVotes } from './initial-state';
+import { propertiesAtStart, writeGroups, writeInitialState, type Start, type StartVotes } from './initial-state';
 import { allOffline, groupsInSlice, startGroups } from './prepare-groups';
-import { watchersByName } from './watchers';
-import type { Watchers } from './watchers';
+import { watchersByName, type Watchers } from './watchers';
 
 const none: ReadonlySet<string> = new Set();
 

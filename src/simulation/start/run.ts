@@ -4,13 +4,10 @@
  */
 import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
-import { runToEnd } from '../../model/slices';
-import { recordGuest } from '../../run/recorder';
-import type { EventDraft, OnEvent, Setting } from '../../run/recorder';
-import { Present, at } from '../../run/state';
-import type { ClusterState } from '../../run/state';
-import { subjectOf } from '../../run/trace';
-import type { Subject } from '../../run/trace';
+import { recordGuest, type EventDraft, type OnEvent, type Setting } from '../../run/recorder';
+import { at, Present, type ClusterState } from '../../run/state';
+import { subjectOf, type Subject } from '../../run/trace';
+import { runToEnd } from '../../util/slices';
 import { consequences } from '../consequences';
 import { retryLater } from '../groups/restart-policy';
 import { placeStrandedGroups } from '../groups/stranded';
@@ -22,15 +19,12 @@ import { derivedState } from '../questions/groups';
 import { lostLocalDisk } from '../questions/storage';
 import { createNestedClusters } from '../state/collections';
 import type { Engine, GuestRun } from '../state/engine';
-import { schedule } from '../state/planning';
-import type { TaskQueue } from '../state/planning';
+import { schedule, type TaskQueue } from '../state/planning';
 import type { GroupRun } from '../state/records';
 import { structureOf } from '../structure/structure';
-import { buildEngine, createShared } from './create-engine';
-import type { SharedByClusters } from './create-engine';
+import { buildEngine, createShared, type SharedByClusters } from './create-engine';
 import type { InitialContents, Start, StartProblem } from './initial-state';
-import { computeDesignStart } from './prepare';
-import type { DesignStart, GuestStart } from './prepare';
+import { computeDesignStart, type DesignStart, type GuestStart } from './prepare';
 import { markWatchers } from './watchers';
 
 /** Copies the membership, the owners of disks and the faults from the start. */

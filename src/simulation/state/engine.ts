@@ -12,8 +12,7 @@ import type { EventDraft, Recorder } from '../../run/recorder';
 import type { EventKind, Subject } from '../../run/trace';
 import type { GroupPart } from '../structure/groups';
 import type { DiskPart, MachinePart, Structure, WorkloadPart } from '../structure/structure';
-import { AffectedGroups, createNestedClusters } from './collections';
-import type { NestedClusters, OnDemand } from './collections';
+import { AffectedGroups, createNestedClusters, type NestedClusters, type OnDemand } from './collections';
 import type { Consequences, Task, TaskQueue } from './planning';
 import type { GroupRun, LocalMachine, MachineRun, NodeRun, ResourceRun, WorkloadRun } from './records';
 

@@ -1,16 +1,14 @@
 /** Disks and Cluster Shared Volumes: who owns them, and whether they are available. */
 import { isAtLeast } from '../../language/schema/version';
 import type { Disk } from '../../model/elements';
-import { guestDisks } from '../../model/guest-model';
+import { guestDisks } from '../../model/guest-clusters';
 import type { Wording } from '../../run/event-log';
 import { at, unsaid } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import { haveLostContact, isFailedMember, isUp, nodesAfter } from '../questions/nodes';
 import { canUse, diskOf, isDiskAvailable, isDiskWorking, ungroupedDiskState } from '../questions/storage';
-import { firstWithSpreadVolumes, ruleDetails } from '../rules';
-import type { RuleId } from '../rules';
-import { recordState } from '../state/engine';
-import type { Engine, UngroupedDisk } from '../state/engine';
+import { firstWithSpreadVolumes, ruleDetails, type RuleId } from '../rules';
+import { recordState, type Engine, type UngroupedDisk } from '../state/engine';
 import { schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 

@@ -1,17 +1,14 @@
 /** Pools of Storage Spaces Direct: their quorum, volumes and repairs. */
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
-import { neededInPool, survives } from '../../model/pools';
-import type { Pool } from '../../model/pools';
-import { formatList } from '../../model/words';
-import { subjectOf } from '../../run/trace';
-import type { Subject } from '../../run/trace';
+import { neededInPool, survives, type Pool } from '../../model/pools';
+import { subjectOf, type Subject } from '../../run/trace';
+import { formatList } from '../../util/text';
 import { isUp, membersUp } from '../questions/nodes';
 import { reachesWitness } from '../questions/quorum';
 import { pathKey, storageState } from '../questions/storage';
 import { ruleDetails } from '../rules';
-import { record } from '../state/engine';
-import type { Engine } from '../state/engine';
+import { record, type Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
 
 /** How many nodes of a pool are available, and how many it needs. */

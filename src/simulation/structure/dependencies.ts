@@ -3,15 +3,14 @@
  * (`Need`), and the difference: what it needs without depending on it (`UndeclaredNeeds`). The cluster does not order
  * starts and stops by the latter.
  */
-import { fitted } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
-import { isConfiguration, isDiskResource, isVirtualMachine } from '../../model/elements';
-import type { Resource } from '../../model/elements';
+import { isConfiguration, isDiskResource, isVirtualMachine, type Resource } from '../../model/elements';
 import { filesOf } from '../../model/owners';
 import { hiddenFrom, hostVolumeOf, resolveInGroup, sharedVolumePath } from '../../model/paths';
 import { needsOf, provides } from '../../model/required-providers';
 import { shareOfPath } from '../../model/shares';
 import type { Dependency } from '../../model/values';
+import { fitted } from '../../util/arrays';
 import type { ResourcePart } from './groups';
 import type { DiskPart, DiskParts, Structure } from './structure';
 

@@ -2,24 +2,37 @@
  * `GroupPart` and `ResourcePart`: what all runs share about a group and a resource, such as possible owners,
  * dependencies, disks and memory. What changes during a run is in `GroupRun` and `ResourceRun` (state/records.ts).
  */
-import { fitted } from '../../language/row';
 import type { Cluster } from '../../model/cluster';
-import { isDiskResource, isVirtualMachine } from '../../model/elements';
-import type { AffinityRule, ClusterNode, Group, Network, Resource, VirtualMachine } from '../../model/elements';
+import {
+  isDiskResource,
+  isVirtualMachine,
+  type AffinityRule,
+  type ClusterNode,
+  type Group,
+  type Network,
+  type Resource,
+  type VirtualMachine,
+} from '../../model/elements';
 import { machineMb } from '../../model/memory';
-import { isConnected } from '../../model/networks';
-import { possibleOwners, shouldRun } from '../../model/owners';
+import { isConnected, networkOfAddress, networksBySwitch, unpluggedFinder } from '../../model/networks';
+import { nodesLackingProcessors, possibleOwners, shouldRun } from '../../model/owners';
 import { sharedDisksOf } from '../../model/shares';
-import { nodesLackingProcessors } from '../../model/start';
-import { networkOfAddress } from '../../model/subnets';
-import { networksBySwitch, unpluggedFinder } from '../../model/switches';
 import type { SubjectNumbers } from '../../run/state';
-import { subjectOf } from '../../run/trace';
-import type { Subject } from '../../run/trace';
+import { subjectOf, type Subject } from '../../run/trace';
+import { fitted } from '../../util/arrays';
 import { priorities, timings } from '../rules';
 import type { TaskRank } from '../state/planning';
-import { dependsOnAll, isSatisfied, noUndeclaredNeeds, onlyDiskOf, placesOf } from './dependencies';
-import type { FilePlace, Need, Needs, UndeclaredNeeds } from './dependencies';
+import {
+  dependsOnAll,
+  isSatisfied,
+  noUndeclaredNeeds,
+  onlyDiskOf,
+  placesOf,
+  type FilePlace,
+  type Need,
+  type Needs,
+  type UndeclaredNeeds,
+} from './dependencies';
 import type { DiskPart, DiskParts, MachinePart } from './structure';
 
 const none: readonly never[] = [];

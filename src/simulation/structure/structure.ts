@@ -2,21 +2,17 @@
  * `Structure`: what all runs of a design share, computed once. It has a `…Part` for each group, resource, disk, virtual
  * machine and application.
  */
-import { affinityRulesOf, antiAffinityClassesOf } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Storage, VirtualMachine, Workload } from '../../model/elements';
-import { guestDisks } from '../../model/guest-model';
-import { reaches } from '../../model/owners';
-import { poolsOf } from '../../model/pools';
-import type { Pool } from '../../model/pools';
+import { guestDisks } from '../../model/guest-clusters';
+import { affinityRulesOf, antiAffinityClassesOf, reaches } from '../../model/owners';
+import { poolsOf, type Pool } from '../../model/pools';
 import { isShare } from '../../model/shares';
-import { runToEnd } from '../../model/slices';
 import { SubjectNumbers } from '../../run/state';
-import { subjectOf } from '../../run/trace';
-import type { Subject } from '../../run/trace';
+import { subjectOf, type Subject } from '../../run/trace';
+import { runToEnd } from '../../util/slices';
 import { linkUndeclaredNeeds, needsFinder, parentDisksFinder } from './dependencies';
-import { GroupPart, ownersFinder } from './groups';
-import type { DesignLookups, ResourcePart } from './groups';
+import { GroupPart, ownersFinder, type DesignLookups, type ResourcePart } from './groups';
 
 /** What all runs over a design share, by key; of equal names the first counts, as in the model. */
 export interface Structure {

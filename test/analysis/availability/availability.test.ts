@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { expectAvailability } from '../../../src/analysis/availability/availability';
-import type { Availability, Contribution } from '../../../src/analysis/availability/availability';
-import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
-import type { FaultKind } from '../../../src/analysis/failures/fault-kinds';
+import {
+  expectAvailability,
+  type Availability,
+  type Contribution,
+} from '../../../src/analysis/availability/availability';
+import { faultKinds, type FaultKind } from '../../../src/analysis/failures/fault-kinds';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { runToEnd } from '../../../src/model/slices';
 import { describeContribution } from '../../../src/presentation/availability';
+import { runToEnd } from '../../../src/util/slices';
 import { soundDesign } from '../../cli/run';
 import { clusterOf } from '../../support/design';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { hostsNeeded, isForQuorum, smallestHostMb } from '../../../src/analysis/capacity/hosts-needed';
 import { mbPerGb } from '../../../src/model/memory';
-import { runToEnd } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 import { smallDesign } from '../small-design';
 

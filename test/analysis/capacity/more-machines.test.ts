@@ -1,16 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createExtender } from '../../../src/analysis/capacity/extra-machines';
-import { capacity, usualMemory, withNodeMemory } from '../../../src/analysis/capacity/more-machines';
-import type { Capacity, CapacityRequest } from '../../../src/analysis/capacity/more-machines';
+import {
+  capacity,
+  usualMemory,
+  withNodeMemory,
+  type Capacity,
+  type CapacityRequest,
+} from '../../../src/analysis/capacity/more-machines';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { findCounterexample } from '../../../src/analysis/tolerance/verify';
-import { createDocument } from '../../../src/language/document';
-import type { Document } from '../../../src/language/document';
+import { createDocument, type Document } from '../../../src/language/document';
 import { createDesignReader, readDesign } from '../../../src/model/design';
 import type { ClusterNode } from '../../../src/model/elements';
 import { bytesPerMb, mbPerGb } from '../../../src/model/memory';
-import { runToEnd } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/util/slices';
 import { headOf, machineGroup, nodeName } from '../../simulation/support';
 import { documentOf } from '../../support/design';
 import { smallDesign } from '../small-design';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findBoundary } from '../../../src/analysis/capacity/search';
-import { runToEnd } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/util/slices';
 
 describe('findBoundary', () => {
   it('returns a value that survives and whose neighbor does not, in whatever order they survive', () => {

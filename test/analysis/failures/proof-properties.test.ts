@@ -3,15 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { structureFunctionOf } from '../../../src/analysis/availability/structure-function';
 import { setsOf } from '../../../src/analysis/failures/combinations';
 import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
-import { faultsOf } from '../../../src/analysis/failures/faults';
-import type { Fault } from '../../../src/analysis/failures/faults';
+import { faultsOf, type Fault } from '../../../src/analysis/failures/faults';
 import { SurvivalProof } from '../../../src/analysis/failures/proof';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { anyDesign } from '../any-design';
 import { Oracle } from '../oracle';
-import { clusterText, clusters } from '../random-cluster';
+import { clusters, clusterText } from '../random-cluster';
 
 const designs = fc.oneof(anyDesign, clusters.map(clusterText));
 

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { planMaintenance } from '../../../src/analysis/maintenance/plan';
-import type { Maintenance, MaintenanceStep } from '../../../src/analysis/maintenance/plan';
-import { runToEnd } from '../../../src/model/slices';
+import { planMaintenance, type Maintenance, type MaintenanceStep } from '../../../src/analysis/maintenance/plan';
 import { describeRisk } from '../../../src/presentation/maintenance/sentences';
+import { runToEnd } from '../../../src/util/slices';
 import { headOf, machineGroup, nodeName } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
 import { smallDesign } from '../small-design';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { tryMoves } from '../../../src/analysis/moves/moves';
-import { runToEnd } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/util/slices';
 import { headOf, machineGroup } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
 

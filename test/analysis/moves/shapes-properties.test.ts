@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { tryMoves } from '../../../src/analysis/moves/moves';
-import { runToEnd } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 
 /** Where the files of a group are stored. This determines on which nodes it can run. */

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { pack } from '../../../src/analysis/placement/packing';
-import type { Item, Place } from '../../../src/analysis/placement/packing';
+import { pack, type Item, type Place } from '../../../src/analysis/placement/packing';
 
 function itemsOf(
   needs: readonly number[],

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { findRemedies } from '../../../src/analysis/remedies/remedies';
-import type { TestedRemedy } from '../../../src/analysis/remedies/remedies';
+import { findRemedies, type TestedRemedy } from '../../../src/analysis/remedies/remedies';
 import { checkDesign } from '../../../src/checks/check';
 import { edited } from '../../../src/checks/fix';
 import { readDesign } from '../../../src/model/design';
-import { runToEnd } from '../../../src/model/slices';
 import { inputOfScenario } from '../../../src/run/input';
 import { simulate } from '../../../src/simulation/simulate';
+import { runToEnd } from '../../../src/util/slices';
 import { headOf, machineGroup } from '../../simulation/support';
 import { designOf } from '../../support/design';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { shorterOutages } from '../../../src/analysis/remedies/remedies';
 import { edited } from '../../../src/checks/fix';
-import { runToEnd } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/util/slices';
 import { inputOfScenario } from '../../../src/run/input';
-import { remedyRow } from '../../../src/server/result/saving';
+import { remedyRow } from '../../../src/presentation/result/result';
 import { simulate } from '../../../src/simulation/simulate';
 import { headOf, machineGroup } from '../../simulation/support';
 import { designOf } from '../../support/design';

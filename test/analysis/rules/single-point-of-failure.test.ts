@@ -3,9 +3,9 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { listSingleFaults, singlePointsAmong } from '../../../src/analysis/tolerance/single-faults';
 import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
-import { namesOfSome } from '../../../src/checks/owners/phrases';
+import { namesOfSome } from '../../../src/checks/phrases';
 import type { Design } from '../../../src/model/design';
-import { runToEnd } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
 import { headOf, machineGroup } from '../../simulation/support';
 

@@ -2,14 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { checkDesign } from '../../../src/checks/check';
 import { applyEdits } from '../../../src/checks/fix';
-import type { Finding } from '../../../src/language/finding';
-import { createDocument } from '../../../src/language/document';
-import type { Document } from '../../../src/language/document';
+import type { Finding } from '../../../src/language/declaration';
+import { createDocument, type Document } from '../../../src/language/document';
 import { readDesign } from '../../../src/model/design';
-import { runToEnd } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/util/slices';
 import { offsetsOf, unmark } from '../../checks/support';
-import { headOf, machineGroup } from '../../simulation/support';
-import type { MachinePlan, Plan } from '../../simulation/support';
+import { headOf, machineGroup, type MachinePlan, type Plan } from '../../simulation/support';
 
 /** The late findings, except that the only storage of these designs is a single point of failure. */
 function lateOf(text: string): { readonly document: Document; readonly late: readonly Finding[] } {

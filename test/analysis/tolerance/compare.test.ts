@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { consequencesOf, nodeFailures } from '../../../src/analysis/tolerance/compare';
+import { consequencesOf, nodeFailures, type NodeFailure } from '../../../src/analysis/tolerance/compare';
 import { describeConsequence } from '../../../src/presentation/compare';
-import type { NodeFailure } from '../../../src/analysis/tolerance/compare';
-import { runToEnd } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 
 const base = `cluster C { version = "2022"  quorum { witness = "\\\\FS\\W" } }

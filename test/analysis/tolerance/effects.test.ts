@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { failureEffects, planEffects, smallestSetsOf } from '../../../src/analysis/tolerance/effects';
-import type { EffectsRequest, FailureEffects } from '../../../src/analysis/tolerance/effects';
+import {
+  failureEffects,
+  planEffects,
+  smallestSetsOf,
+  type EffectsRequest,
+  type FailureEffects,
+} from '../../../src/analysis/tolerance/effects';
 import type { Cluster } from '../../../src/model/cluster';
 import { atOnce, headOf, machineGroup } from '../../simulation/support';
 import { clusterOf } from '../../support/design';

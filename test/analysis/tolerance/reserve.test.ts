@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { reserveOf } from '../../../src/analysis/tolerance/reserve';
-import type { Reserve } from '../../../src/analysis/tolerance/reserve';
+import { reserveOf, type Reserve } from '../../../src/analysis/tolerance/reserve';
 import { clusterOf } from '../../support/design';
 
 /** Memory in GB of the virtual machines on a host, in groups and outside groups. */

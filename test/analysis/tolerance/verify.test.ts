@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { FaultKind } from '../../../src/analysis/failures/fault-kinds';
 import type { VerifyRequest } from '../../../src/analysis/tolerance/verify';
 import { run } from '../../cli/run';
-import { headOf, machineGroup, nodeName, withLocalParent } from '../../simulation/support';
-import type { MachinePlan, Plan } from '../../simulation/support';
+import { headOf, machineGroup, nodeName, withLocalParent, type MachinePlan, type Plan } from '../../simulation/support';
 
 function designOf(plan: Plan, machines: readonly MachinePlan[]): string {
   return [headOf(plan), ...machines.map(machineGroup)].join('\n');

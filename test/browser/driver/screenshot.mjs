@@ -1,6 +1,6 @@
 // Pictures of the workbench, for a person to look at.
 import { inProject } from '../../../scripts/lib/project.mjs';
-import { saveScreenshot } from '../../workbench/frames.mjs';
+import { saveScreenshot } from '../../../scripts/workbench/frames.mjs';
 
 /**
  * @param {import('playwright-core').Page} page

@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, 
 import path from 'node:path';
 import { startInstalledWorkbench } from '../../../scripts/lib/installed-workbench.mjs';
 import { examplesFolder } from '../../../scripts/lib/project.mjs';
-import { launchBrowser, launchWorkbenchBrowser, newPage } from '../../workbench/browser.mjs';
-import { extensionsForTests } from '../../workbench/settings.mjs';
+import { launchBrowser, launchWorkbenchBrowser, newPage } from '../../../scripts/workbench/browser.mjs';
+import { extensionsForTests } from '../../../scripts/workbench/settings.mjs';
 import { screenshot } from './screenshot.mjs';
 import { setTheme } from './theme.mjs';
 import { tidy } from './tidy.mjs';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { panelType } from '../../../src/protocol/panel';
+import { panelType } from '../../../src/protocol/diagram-panel';
 
 /** Returns the tabs with webviews of a type. VS Code adds a prefix to the type that the extension specified. */
 export function tabsOf(type: string): readonly vscode.Tab[] {

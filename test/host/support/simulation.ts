@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { languageId } from '../../../src/protocol/server';
-import { clusterThread } from '../../../src/protocol/sessions';
+import { clusterThread } from '../../../src/protocol/simulation';
 import { until } from './until';
 
 /** A message from the debug adapter to VS Code. */

@@ -1,8 +1,13 @@
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareSettings, designSide, importedSide } from '../../../src/interchange/compare';
-import type { Comparison, Difference } from '../../../src/interchange/compare';
+import {
+  compareSettings,
+  designSide,
+  importedSide,
+  type Comparison,
+  type Difference,
+} from '../../../src/interchange/compare';
 import { importBlocks } from '../../../src/interchange/import';
 import { format } from '../../../src/language/format/format';
 import { blockSchema } from '../../../src/language/schema/schema';
@@ -11,8 +16,7 @@ import type { Attribute, Block } from '../../../src/language/tree';
 import { anyDesign } from '../../analysis/any-design';
 import { clusterOf, documentOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
-import { collected, fileOf, group, machine, machineResources, node } from '../import/collected';
-import type { Json } from '../import/collected';
+import { collected, fileOf, group, machine, machineResources, node, type Json } from '../import/collected';
 
 function compare(a: string, b: string): Comparison {
   return compareSettings(designSide(clusterOf(a)), designSide(clusterOf(b)));

@@ -1,6 +1,5 @@
 /** A design with every kind of block, and two values for every attribute. */
-import { blocks } from '../../../src/language/schema/schema';
-import type { BlockName } from '../../../src/language/schema/schema';
+import { blocks, type BlockName } from '../../../src/language/schema/schema';
 import type { AttributeSchema } from '../../../src/language/schema/types';
 
 type Attributes = Readonly<Record<string, string | undefined>>;

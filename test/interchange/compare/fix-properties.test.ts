@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { compareSettings, designSide } from '../../../src/interchange/compare';
-import type { Difference } from '../../../src/interchange/compare';
+import { compareSettings, designSide, type Difference } from '../../../src/interchange/compare';
 import { clusterOf } from '../../support/design';
 import { attributes, designWith } from './every-attribute';
 

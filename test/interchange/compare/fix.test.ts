@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { compareSettings, designSide, fixScript } from '../../../src/interchange/compare';
-import type { Comparison } from '../../../src/interchange/compare';
+import { compareSettings, designSide, fixScript, type Comparison } from '../../../src/interchange/compare';
 import { properties } from '../../../src/interchange/export/powershell/settings';
 import { writeString } from '../../../src/language/tokens';
 import { clusterOf } from '../../support/design';

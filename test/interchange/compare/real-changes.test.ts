@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { compareSettings, designSide, importedSide } from '../../../src/interchange/compare';
-import type { Difference } from '../../../src/interchange/compare';
+import { compareSettings, designSide, importedSide, type Difference } from '../../../src/interchange/compare';
 import { importBlocks } from '../../../src/interchange/import';
-import { collected, fileOf, group, machine, machineResources, node } from '../import/collected';
-import type { Json } from '../import/collected';
+import { collected, fileOf, group, machine, machineResources, node, type Json } from '../import/collected';
 
 function side(tables: Json): ReturnType<typeof importedSide> {
   const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);

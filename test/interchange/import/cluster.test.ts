@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../../src/checks/check';
+import type { InputFile } from '../../../src/interchange/import';
 import { createDocument } from '../../../src/language/document';
 import { format } from '../../../src/language/format/format';
 import { readDesign } from '../../../src/model/design';
-import type { InputFile } from '../../../src/interchange/import';
 import {
   collected,
   fileOf,
@@ -15,8 +15,8 @@ import {
   machineResources,
   node,
   reportOf,
+  type Json,
 } from './collected';
-import type { Json } from './collected';
 
 function codesOf(text: string): readonly string[] {
   return checkDesign(readDesign([createDocument('a.hacluster', text)])).map(({ code }) => code);

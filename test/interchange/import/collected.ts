@@ -1,6 +1,5 @@
-import { importFiles } from '../../../src/interchange/import';
-import type { Imported, ImportOptions, InputFile } from '../../../src/interchange/import';
-import { decode } from '../../../src/server/files/text';
+import { importFiles, type Imported, type ImportOptions, type InputFile } from '../../../src/interchange/import';
+import { decode } from '../../../src/io/text-files';
 
 /** Any part of what the collector script writes. */
 export type Json = Readonly<Record<string, unknown>>;

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fileOf, imported, reportOf } from './collected';
-import { importSheets, joined, vDatastore, vDisk, vHost, vInfo, whole, workbook } from './workbooks';
-import type { Rows } from './workbooks';
+import { importSheets, joined, vDatastore, vDisk, vHost, vInfo, whole, workbook, type Rows } from './workbooks';
 
 describe('an inventory as people really save it', () => {
   const summary: Rows = [

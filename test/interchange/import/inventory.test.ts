@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fileOf, imported, reportOf } from './collected';
-import { importSheets, joined, vDisk, vHost, vInfo, whole, workbook } from './workbooks';
-import type { Cell, Rows } from './workbooks';
+import { importSheets, joined, vDisk, vHost, vInfo, whole, workbook, type Cell, type Rows } from './workbooks';
 
 /** The table as a CSV file that a program of another language has saved. */
 function csv(rows: Rows, separator: string, numberOf: (value: number) => string): string {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { runToEnd } from '../../../src/model/slices';
+import { runToEnd } from '../../../src/util/slices';
 import { phaseStop, phasesOf } from '../../../src/presentation/timeline/phases';
 import { timelineRows } from '../../../src/presentation/timeline/rows';
 import { describePhases, describeRun } from '../../../src/presentation/timeline/story';

@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { MarkupContent } from 'vscode-languageserver';
-import { isAction } from '../../../src/debug/asking/actions';
-import { completionsOf } from '../../../src/debug/asking/complete';
-import { declarationIndexOf } from '../../../src/debug/things';
+import { declarationIndexOf } from '../../../src/debug/declarations';
+import { completionsOf, isAction } from '../../../src/debug/repl';
 import { actionForms } from '../../../src/language/schema/actions';
 import { endState } from '../../../src/run/state';
-import { completionAt } from '../../../src/server/features/completion';
-import { hoverAt } from '../../../src/server/features/hover';
-import { faultChoices } from '../../../src/server/runs/faults';
+import { faultChoices } from '../../../src/server/features/simulation/faults';
+import { completionAt } from '../../../src/server/lsp/completion/completion';
+import { hoverAt } from '../../../src/server/lsp/hover';
 import { runOf } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
 import { subjectOf } from './subject';

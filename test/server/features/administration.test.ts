@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { MarkupContent } from 'vscode-languageserver';
-import { completionAt } from '../../../src/server/features/completion';
-import { hoverAt } from '../../../src/server/features/hover';
+import { completionAt } from '../../../src/server/lsp/completion/completion';
+import { hoverAt } from '../../../src/server/lsp/hover';
 import { subjectOf } from './subject';
 
 const page = readFileSync(path.resolve(import.meta.dirname, '../../../docs/simulation.md'), 'utf8');

@@ -3,7 +3,7 @@ import type { CompletionItem } from 'vscode-languageserver';
 import { checkDesign } from '../../../src/checks/check';
 import { blocks } from '../../../src/language/schema/schema';
 import type { BlockSchema } from '../../../src/language/schema/types';
-import { completionAt } from '../../../src/server/features/completion';
+import { completionAt } from '../../../src/server/lsp/completion/completion';
 import { designOf } from '../../support/design';
 import { base, subjectOf } from './subject';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MarkupContent } from 'vscode-languageserver';
-import { hoverAt } from '../../../src/server/features/hover';
+import { hoverAt } from '../../../src/server/lsp/hover';
 import { base, subjectOf, textIn } from './subject';
 
 /** Returns the text that a hover applies to, and its Markdown. */

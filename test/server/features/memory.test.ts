@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createDocument } from '../../../src/language/document';
 import { createDesignReader, readDesign } from '../../../src/model/design';
-import { afterFailures, freeMemoryOfNodes, describeFreeMemory } from '../../../src/server/features/memory';
+import { afterFailures, freeMemoryOfNodes, describeFreeMemory } from '../../../src/server/lsp/free-memory';
 import { base, subjectOf } from './subject';
 
 const mbPerGb = 1024;

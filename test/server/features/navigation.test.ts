@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Range } from '../../../src/language/span';
-import { definitionAt, highlightsAt, referencesAt } from '../../../src/server/features/navigation';
+import { definitionAt, highlightsAt, referencesAt } from '../../../src/server/lsp/navigation';
 import { subjectOf } from './subject';
 
 const sources = {

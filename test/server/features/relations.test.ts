@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createDocument } from '../../../src/language/document';
-import { dependencyCalls, dependencyItemsAt, dependentsOf } from '../../../src/server/features/call-hierarchy';
-import { hintsIn } from '../../../src/server/features/hints';
-import { lensesOf, resolveLens } from '../../../src/server/features/lenses';
-import { documentLinksOf } from '../../../src/server/features/links';
+import { lensesOf, resolveLens } from '../../../src/server/lsp/code-lens';
+import { hintsIn } from '../../../src/server/lsp/inlay-hints';
+import { dependencyCalls, dependencyItemsAt, dependentsOf, documentLinksOf } from '../../../src/server/lsp/navigation';
 import { subjectOf, textIn, uri } from './subject';
 
 const chain = `disk L { }

@@ -1,11 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../../src/checks/check';
 import { createDocument } from '../../../src/language/document';
 import { readDesign } from '../../../src/model/design';
-import { checkDesign } from '../../../src/checks/check';
-import { renameAt, renameRangeAt } from '../../../src/server/features/rename';
-import { base, subjectOf, textIn, uri } from './subject';
-import type { MarkedSubject } from './subject';
+import { renameAt, renameRangeAt } from '../../../src/server/lsp/rename';
+import { base, subjectOf, textIn, uri, type MarkedSubject } from './subject';
 
 /** Returns the text after renaming, or the reason why renaming is not possible. */
 function renamed(subject: MarkedSubject, name: string): string {

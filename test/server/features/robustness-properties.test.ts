@@ -1,22 +1,26 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createDocument } from '../../../src/language/document';
-import type { Document } from '../../../src/language/document';
+import { createDocument, type Document } from '../../../src/language/document';
 import type { Position, Range } from '../../../src/language/span';
 import { readDesign } from '../../../src/model/design';
-import { dependencyCalls, dependencyItemsAt, dependentsOf } from '../../../src/server/features/call-hierarchy';
-import { completionAt } from '../../../src/server/features/completion';
-import { foldingOf } from '../../../src/server/features/folding';
-import { hintsIn } from '../../../src/server/features/hints';
-import { hoverAt } from '../../../src/server/features/hover';
-import { lensesOf } from '../../../src/server/features/lenses';
-import { documentLinksOf } from '../../../src/server/features/links';
-import type { NamedSubject } from '../../../src/server/features/lookup';
-import { definitionAt, highlightsAt, referencesAt } from '../../../src/server/features/navigation';
-import { renameAt, renameRangeAt } from '../../../src/server/features/rename';
-import { selectionRangesAt } from '../../../src/server/features/selection';
-import { semanticTokensOf } from '../../../src/server/features/semantic-tokens';
-import { workspaceSymbols } from '../../../src/server/features/workspace-symbols';
+import { lensesOf } from '../../../src/server/lsp/code-lens';
+import { completionAt } from '../../../src/server/lsp/completion/completion';
+import { foldingOf, selectionRangesAt } from '../../../src/server/lsp/folding';
+import { hoverAt } from '../../../src/server/lsp/hover';
+import { hintsIn } from '../../../src/server/lsp/inlay-hints';
+import type { NamedSubject } from '../../../src/server/lsp/lookup';
+import {
+  definitionAt,
+  dependencyCalls,
+  dependencyItemsAt,
+  dependentsOf,
+  documentLinksOf,
+  highlightsAt,
+  referencesAt,
+} from '../../../src/server/lsp/navigation';
+import { renameAt, renameRangeAt } from '../../../src/server/lsp/rename';
+import { semanticTokensOf } from '../../../src/server/lsp/semantic-tokens';
+import { workspaceSymbols } from '../../../src/server/lsp/symbols';
 import { base, uri } from './subject';
 
 /** Returns the results of all features at a position. */

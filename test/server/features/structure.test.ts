@@ -1,15 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { SymbolKind } from 'vscode-languageserver';
-import type { SelectionRange } from 'vscode-languageserver';
+import { SymbolKind, type SelectionRange } from 'vscode-languageserver';
 import type { Position } from '../../../src/language/span';
-import { symbolsOf } from '../../../src/server/editing/symbols';
-import { foldingOf } from '../../../src/server/features/folding';
-import { lensesOf } from '../../../src/server/features/lenses';
-import { selectionRangesAt } from '../../../src/server/features/selection';
-import { semanticTokenLegend, semanticTokensOf } from '../../../src/server/features/semantic-tokens';
-import { workspaceSymbols } from '../../../src/server/features/workspace-symbols';
-import { base, subjectOf, textIn } from './subject';
-import type { MarkedSubject } from './subject';
+import { lensesOf } from '../../../src/server/lsp/code-lens';
+import { foldingOf, selectionRangesAt } from '../../../src/server/lsp/folding';
+import { semanticTokenLegend, semanticTokensOf } from '../../../src/server/lsp/semantic-tokens';
+import { symbolsOf, workspaceSymbols } from '../../../src/server/lsp/symbols';
+import { base, subjectOf, textIn, type MarkedSubject } from './subject';
 
 describe('folding', () => {
   it.each([

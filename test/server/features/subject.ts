@@ -1,7 +1,7 @@
 import { createDocument } from '../../../src/language/document';
 import type { Position, Range } from '../../../src/language/span';
 import { readDesign } from '../../../src/model/design';
-import type { NamedSubject } from '../../../src/server/features/lookup';
+import type { NamedSubject } from '../../../src/server/lsp/lookup';
 import { marked } from '../../support/markers';
 
 export const uri = 'file:///designs/a.hacluster';

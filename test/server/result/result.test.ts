@@ -1,10 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { outagePartsOf } from '../../../src/presentation/result/outages';
+import { resultOf, resultReport } from '../../../src/presentation/result/result';
 import type { ResultView } from '../../../src/protocol/result';
 import { inputOfScenario } from '../../../src/run/input';
-import { resultReport } from '../../../src/server/result/report';
-import { resultOf } from '../../../src/server/result/result';
-import { outagePartsOf } from '../../../src/server/result/waits';
 import { simulate } from '../../../src/simulation/simulate';
 import { headOf, machineGroup } from '../../simulation/support';
 import { clusterOf } from '../../support/design';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { eventDetails } from '../../../src/server/run-view/details';
-import { eventPage } from '../../../src/server/run-view/events';
+import { eventDetails } from '../../../src/presentation/timeline/event-details';
+import { eventPage } from '../../../src/presentation/timeline/events';
 import { example, ran } from './support';
 
 const figure1 = ran(example('figure1'), 'HostA loses power');

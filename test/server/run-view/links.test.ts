@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runToEnd } from '../../../src/model/slices';
-import { linksInSlices } from '../../../src/server/run-view/links';
-import { timelineInSlices, runViewOf } from '../../../src/server/run-view/view';
-import { runWork } from '../../../src/server/runs/run-work';
-import type { RunOfDesign } from '../../../src/server/runs/run-work';
+import { linksInSlices } from '../../../src/presentation/timeline/events';
+import { runViewOf, timelineInSlices } from '../../../src/presentation/timeline/view';
+import { runWork, type RunOfDesign } from '../../../src/server/features/simulation/timeline';
+import { runToEnd } from '../../../src/util/slices';
 import { example, identity, ran } from './support';
 
 const { cluster, run } = ran(example('figure1'), 'HostA loses power');

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Cluster } from '../../../src/model/cluster';
-import type { RunView } from '../../../src/protocol/run';
+import type { RunView } from '../../../src/protocol/timeline';
 import { inputOfScenario } from '../../../src/run/input';
 import type { Run } from '../../../src/run/trace';
-import { runViewOf } from '../../../src/server/run-view/view';
+import { runViewOf } from '../../../src/presentation/timeline/view';
 import { simulate } from '../../../src/simulation/simulate';
 import { clusterOf } from '../../support/design';
 

@@ -1,5 +1,5 @@
 /**
- * The part of playwright-core that these tests use. Its own types are only available if the packages of test/workbench
+ * The part of playwright-core that these tests use. Its own types are only available if the packages of scripts/workbench
  * are installed.
  */
 export interface Locator {

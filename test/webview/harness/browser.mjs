@@ -1,12 +1,12 @@
-// The browser of test/workbench. That is a separate package, which only `npm test` installs.
+// The browser of scripts/workbench. That is a separate package, which only `npm test` installs.
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-const driver = fileURLToPath(new URL('../../workbench/node_modules/playwright-core', import.meta.url));
+const driver = fileURLToPath(new URL('../../../scripts/workbench/node_modules/playwright-core', import.meta.url));
 
 export const hasBrowser = existsSync(driver);
 
 export async function launch() {
-  const { launchBrowser } = await import('../../workbench/browser.mjs');
+  const { launchBrowser } = await import('../../../scripts/workbench/browser.mjs');
   return launchBrowser();
 }

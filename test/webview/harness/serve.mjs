@@ -74,7 +74,7 @@ async function bundle(entryPoint) {
 }
 
 /** Builds the panel or another page and serves it on a free port. The URL path is `/?theme=dark&view=storage`. */
-export async function serve(entryPoint = 'webview/main.ts') {
+export async function serve(entryPoint = 'webview/diagram/main.ts') {
   const outputFiles = await bundle(entryPoint);
   const built = (extension) => outputFiles.find((file) => file.path.endsWith(extension))?.text ?? '';
   const files = new Map([

@@ -1,12 +1,11 @@
 import { analysisFinding } from '../../../checks/codes';
 import { classesOf, classKeysOf } from '../../../checks/edits/anti-affinity';
-import { placeOf, placeableGroups } from '../../../checks/rules/affinity/unsatisfiable';
-import type { Finding } from '../../../language/finding';
+import { placeableGroups, placeOf } from '../../../checks/rules/affinity/unsatisfiable';
+import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { shouldRun } from '../../../model/owners';
-import { ifTheyFail } from '../tolerance';
-import type { Tolerance } from '../tolerance';
+import { ifTheyFail, type Tolerance } from '../tolerance';
 
 /**
  * Finds groups that stay offline after node failures, although the cluster has enough nodes for their anti-affinity class: the remaining

@@ -1,13 +1,12 @@
 import { analysisFinding } from '../../../checks/codes';
-import { setAttribute } from '../../../checks/edits/attribute';
-import { namesOfSome } from '../../../checks/owners/phrases';
-import { isBroken, labelOf } from '../../../checks/names/written';
-import type { Finding, Fix } from '../../../language/finding';
+import { setAttribute } from '../../../checks/edits/text';
+import { namesOfSome } from '../../../checks/phrases';
+import { isBroken, labelOf } from '../../../checks/queries/syntax';
+import type { Finding, Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
-import { machineMb, formatMemory } from '../../../model/memory';
-import { startingMachines } from '../../../model/start';
-import { claimPlace, ifTheyFail, otherSets } from '../tolerance';
-import type { Shortfall, Tolerance } from '../tolerance';
+import { formatMemory, machineMb } from '../../../model/memory';
+import { startingMachines } from '../../../model/owners';
+import { claimPlace, ifTheyFail, otherSets, type Shortfall, type Tolerance } from '../tolerance';
 
 /** Finds node failures that the cluster should tolerate, but after which the other nodes have too little memory for all groups. */
 export function notTolerant(cluster: Cluster, { shortfalls }: Tolerance): readonly Finding[] {

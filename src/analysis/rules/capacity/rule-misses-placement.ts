@@ -1,11 +1,10 @@
 import { analysisFinding } from '../../../checks/codes';
-import { namesOfSome } from '../../../checks/owners/phrases';
-import { releaseName } from '../../../checks/scope/releases';
-import { labelOf } from '../../../checks/names/written';
-import type { Finding } from '../../../language/finding';
+import { namesOfSome } from '../../../checks/phrases';
+import { releaseName } from '../../../checks/queries/releases';
+import { labelOf } from '../../../checks/queries/syntax';
+import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
-import { claimPlace, ifTheyFail, otherSets } from '../tolerance';
-import type { Tolerance } from '../tolerance';
+import { claimPlace, ifTheyFail, otherSets, type Tolerance } from '../tolerance';
 
 /** After the loss of some nodes every group has a place, and the policy of the release leaves some without one. */
 export function ruleMissesPlacement(cluster: Cluster, { misses }: Tolerance): readonly Finding[] {

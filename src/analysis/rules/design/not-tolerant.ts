@@ -1,17 +1,15 @@
 /** Node failures that the cluster does not survive and that no other finding explains, and combinations that were not checked. */
 import { analysisFinding } from '../../../checks/codes';
-import { namesOfSome } from '../../../checks/owners/phrases';
+import { namesOfSome } from '../../../checks/phrases';
+import { quorumsIn } from '../../../checks/queries/quorum';
 import { adviceOf } from '../../../checks/rules/quorum/advice';
-import { quorumsIn } from '../../../checks/scope/quorum-scope';
-import type { Finding } from '../../../language/finding';
+import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { reasons } from '../../failures/reasons';
-import type { Why } from '../../failures/reasons';
+import { reasons, type Why } from '../../failures/reasons';
 import type { Loss } from '../../failures/simulator';
 import type { Counterexample } from '../../tolerance/verify';
-import { claimPlace, ifTheyFail, isTolerant, otherSets } from '../tolerance';
-import type { Tolerance } from '../tolerance';
+import { claimPlace, ifTheyFail, isTolerant, otherSets, type Tolerance } from '../tolerance';
 
 /** The areas of rules whose warnings can explain a reason, if they name the service. */
 const areasOf: Partial<Record<Why, readonly string[]>> = {

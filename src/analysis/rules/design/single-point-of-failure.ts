@@ -1,19 +1,16 @@
 /** Storages, sites and racks whose failure alone keeps a service down. Nodes, networks and witnesses have rules of their own. */
 import { analysisFinding } from '../../../checks/codes';
-import { headerOf } from '../../../checks/names/written';
-import { namesOfSome } from '../../../checks/owners/phrases';
-import type { Finding } from '../../../language/finding';
+import { namesOfSome } from '../../../checks/phrases';
+import { headerOf } from '../../../checks/queries/syntax';
+import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { capitalised, formatList } from '../../../model/words';
-import { reasons } from '../../failures/reasons';
-import type { Why } from '../../failures/reasons';
+import { capitalised, formatList } from '../../../util/text';
+import { reasons, type Why } from '../../failures/reasons';
 import type { FailureSimulator } from '../../failures/simulator';
 import type { Progress } from '../../progress';
-import { listSingleFaults } from '../../tolerance/single-faults';
-import type { SingleFault } from '../../tolerance/single-faults';
-import { isTolerant } from '../tolerance';
-import type { Tolerance } from '../tolerance';
+import { listSingleFaults, type SingleFault } from '../../tolerance/single-faults';
+import { isTolerant, type Tolerance } from '../tolerance';
 import { advisesWitness } from './not-tolerant';
 
 /** Returns `Site East is a single point of failure: if it fails, A and B stay offline until it is repaired`. */

@@ -1,8 +1,8 @@
 /** Storages and file share witnesses that name no site in a cluster with several: every verdict about sites rests on an assumption then. */
 import { analysisFinding } from '../../../checks/codes';
-import { setAttribute } from '../../../checks/edits/attribute';
-import { headerOf, isBroken, writtenValueOf } from '../../../checks/names/written';
-import type { Finding, Fix } from '../../../language/finding';
+import { setAttribute } from '../../../checks/edits/text';
+import { headerOf, isBroken, writtenValueOf } from '../../../checks/queries/syntax';
+import type { Finding, Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterSettings, Storage } from '../../../model/elements';

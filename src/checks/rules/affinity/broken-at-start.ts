@@ -1,15 +1,14 @@
-import { ofEach } from '../../../model/each';
 import type { ClusterNode, Group } from '../../../model/elements';
 import { shouldRun } from '../../../model/owners';
 import { faultDomainOf } from '../../../model/sites';
-import { formatList } from '../../../model/words';
-import { classKeysOf, classesOf } from '../../edits/anti-affinity';
-import { groupsIn } from '../../names/elements';
-import { headerOf } from '../../names/written';
-import { groupMb, nodesWithFreeMemory, startOn } from '../../owners/load';
+import { ofEach } from '../../../util/arrays';
+import { formatList } from '../../../util/text';
+import { classesOf, classKeysOf } from '../../edits/anti-affinity';
+import { wishes, type AffinityKind } from '../../queries/affinity';
+import { groupsIn } from '../../queries/elements';
+import { groupMb, nodesWithFreeMemory, startOn } from '../../queries/load';
+import { headerOf } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { wishes } from '../../scope/affinity';
-import type { AffinityKind } from '../../scope/affinity';
 
 /** Finds groups whose owners break an affinity rule or an anti-affinity class from the start. */
 export const brokenAtStart: DeclarationRule = {

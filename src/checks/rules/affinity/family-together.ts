@@ -1,13 +1,13 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import type { Group, VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
 import { putInOneClass } from '../../edits/anti-affinity';
-import { elementsIn } from '../../names/elements';
-import { nodeOf } from '../../owners/load';
-import { namesOfSome } from '../../owners/phrases';
+import { elementsIn } from '../../queries/elements';
+import { nodeOf } from '../../queries/load';
+import { namesOfSome } from '../../phrases';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { areKeptApart } from '../../scope/affinity';
-import { isBroken, labelOf } from '../../names/written';
+import { areKeptApart } from '../../queries/affinity';
+import { isBroken, labelOf } from '../../queries/syntax';
 
 /** Finds virtual machines that seem to back each other up, but all start on one node without an anti-affinity class. */
 export const familyTogether: DeclarationRule = {

@@ -1,10 +1,9 @@
 import type { AffinityRule } from '../../../model/elements';
-import { countOf, formatList } from '../../../model/words';
-import { elementsIn } from '../../names/elements';
-import { headerOf, writtenValueOf } from '../../names/written';
+import { countOf, formatList } from '../../../util/text';
+import { wishes, type AffinityKind } from '../../queries/affinity';
+import { elementsIn } from '../../queries/elements';
+import { headerOf, writtenValueOf } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { wishes } from '../../scope/affinity';
-import type { AffinityKind } from '../../scope/affinity';
 
 /** For each kind of rule, the kinds with the opposite effect. */
 const opposites: Readonly<Record<AffinityKind, readonly AffinityKind[]>> = {

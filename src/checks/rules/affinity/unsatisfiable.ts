@@ -1,14 +1,14 @@
-import type { Place } from '../../../language/finding';
-import { ofEach } from '../../../model/each';
+import type { Place } from '../../../language/declaration';
+import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { possibleOwners, shouldRun } from '../../../model/owners';
-import { countOf } from '../../../model/words';
+import { countOf } from '../../../util/text';
 import { classesOf } from '../../edits/anti-affinity';
-import { attributeIn } from '../../edits/statement';
-import { groupsIn } from '../../names/elements';
+import { attributeIn } from '../../edits/text';
+import { groupsIn } from '../../queries/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { headerOf } from '../../names/written';
+import { headerOf } from '../../queries/syntax';
 
 /** Finds enforced anti-affinity classes with more groups than nodes. */
 export const unsatisfiable: DeclarationRule = {

@@ -1,8 +1,8 @@
-import { anyKey } from '../../facts/said';
-import { hostsAnything, isInService } from '../../owners/load';
-import { namesOfSome } from '../../owners/phrases';
+import { anyKey } from '../../facts/fact';
+import { hostsAnything, isInService } from '../../queries/load';
+import { namesOfSome } from '../../phrases';
 import type { DesignRule } from '../../rule';
-import { headerOf } from '../../names/written';
+import { headerOf } from '../../queries/syntax';
 
 /**
  * Finds nodes on which nothing starts. Such a reserve is easy to plan, but the other nodes carry a higher load every

@@ -1,13 +1,13 @@
-import type { Edit, Fix } from '../../../language/finding';
+import type { Edit, Fix } from '../../../language/declaration';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { machineMb, machineOverheadMb, nodeMb, formatMemory } from '../../../model/memory';
-import { formatList } from '../../../model/words';
-import { elementsIn } from '../../names/elements';
-import { machinesOn } from '../../facts/capacity';
-import { groupMb, isInService, loadMb, nodeOf, nodesWithFreeMemory, startOn } from '../../owners/load';
-import { namesOfSome } from '../../owners/phrases';
+import { formatList } from '../../../util/text';
+import { elementsIn } from '../../queries/elements';
+import { machinesOn } from '../../facts/placement';
+import { groupMb, isInService, loadMb, nodeOf, nodesWithFreeMemory, startOn } from '../../queries/load';
+import { namesOfSome } from '../../phrases';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { isUnreadable, labelOf, writtenValueOf } from '../../names/written';
+import { isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
 
 /** Finds nodes whose virtual machines need more memory at the start than is available. */
 export const nodeOvercommitted: DeclarationRule = {

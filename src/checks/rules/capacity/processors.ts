@@ -1,12 +1,12 @@
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { ClusterNode } from '../../../model/elements';
-import { countOf } from '../../../model/words';
-import { elementsIn } from '../../names/elements';
-import { anyKey } from '../../facts/said';
-import { figures } from '../../figures';
-import { isInService, nodeOf } from '../../owners/load';
+import { countOf } from '../../../util/text';
+import { elementsIn } from '../../queries/elements';
+import { anyKey } from '../../facts/fact';
+import { figures } from '../../phrases';
+import { isInService, nodeOf } from '../../queries/load';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { writtenValueOf } from '../../names/written';
+import { writtenValueOf } from '../../queries/syntax';
 
 /**
  * Finds nodes with more virtual processors for each logical processor than recommended, at the start or after failures.

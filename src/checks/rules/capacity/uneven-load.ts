@@ -1,12 +1,12 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import type { ClusterNode, Group } from '../../../model/elements';
 import { nodeMb } from '../../../model/memory';
-import { nodesThatCanTake } from '../../../model/start';
-import { anyKey } from '../../facts/said';
-import { figures } from '../../figures';
-import { groupMb, hostsAnything, isInService, loadMb, startOn } from '../../owners/load';
+import { nodesThatCanTake } from '../../../model/owners';
+import { anyKey } from '../../facts/fact';
+import { figures } from '../../phrases';
+import { groupMb, hostsAnything, isInService, loadMb, startOn } from '../../queries/load';
 import type { Checked, DesignRule, Found } from '../../rule';
-import { headerOf } from '../../names/written';
+import { headerOf } from '../../queries/syntax';
 
 /** Finds nodes with a much higher load than another node that could take some of it. */
 export const unevenLoad: DesignRule = {

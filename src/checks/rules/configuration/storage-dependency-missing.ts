@@ -1,8 +1,11 @@
-import { isConfiguration, isVirtualMachine } from '../../../model/elements';
-import type { Group, VirtualMachineConfiguration } from '../../../model/elements';
-import { missingDisk } from '../../storage/missing-disk-finding';
-import { missingDisks } from '../../storage/needed-disks';
-import { ofResources } from '../../names/elements';
+import {
+  isConfiguration,
+  isVirtualMachine,
+  type Group,
+  type VirtualMachineConfiguration,
+} from '../../../model/elements';
+import { ofResources } from '../../queries/elements';
+import { missingDisk, missingDisks } from '../../queries/needed-disks';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds configuration resources that do not depend on the disk with their file. */

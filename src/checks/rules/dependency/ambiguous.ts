@@ -1,8 +1,8 @@
-import type { Edit } from '../../../language/finding';
-import { resourcesIn } from '../../names/elements';
+import type { Edit } from '../../../language/declaration';
+import { resourcesIn } from '../../queries/elements';
 import { placeOf } from '../../edits/dependency';
 import { insertion } from '../../edits/text';
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Dependency } from '../../../model/values';
 import type { Resource } from '../../../model/elements';
 import type { DeclarationRule, Found } from '../../rule';

@@ -1,19 +1,18 @@
-import type { Fix } from '../../../language/finding';
-import { ofEach } from '../../../model/each';
+import type { Fix } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
-import { isDiskResource, isVirtualMachine } from '../../../model/elements';
-import type { Disk, Resource } from '../../../model/elements';
+import { isDiskResource, isVirtualMachine, type Disk, type Resource } from '../../../model/elements';
 import { hostVolumeOf } from '../../../model/paths';
 import type { Ref } from '../../../model/values';
-import { termsOf, waitsFor } from '../../owners/dependencies';
-import { groupsOnDisk } from '../../storage/disks';
+import { ofEach } from '../../../util/arrays';
 import { removeTerm } from '../../edits/dependency';
-import { resourcesIn } from '../../names/elements';
-import { filesOf } from '../../storage/files';
-import { mergeFix } from '../../merge-fix';
-import { nameIndexOf } from '../../names/names';
+import { mergeFix } from '../../edits/merge-fix';
+import { termsOf, waitsFor } from '../../queries/dependencies';
+import { groupsOnDisk } from '../../queries/disks';
+import { resourcesIn } from '../../queries/elements';
+import { filesOf } from '../../queries/files';
+import { nameIndexOf } from '../../queries/names';
+import { labelOf } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { labelOf } from '../../names/written';
 
 /** Finds dependencies on a resource in another group, which can be on another node. */
 export const crossGroupDependency: DeclarationRule = {

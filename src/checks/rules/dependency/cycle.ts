@@ -1,11 +1,11 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Resource, ResourceKind } from '../../../model/elements';
 import type { Ref } from '../../../model/values';
-import { termsOf } from '../../owners/dependencies';
+import { termsOf } from '../../queries/dependencies';
 import { removeTerm } from '../../edits/dependency';
 import type { Checked, DesignRule, Found } from '../../rule';
-import { anyKey } from '../../facts/said';
+import { anyKey } from '../../facts/fact';
 
 /** Finds resources that depend on each other. None of them can ever come online. */
 export const dependencyCycle: DesignRule = {

@@ -1,15 +1,14 @@
-import type { Fix } from '../../../language/finding';
-import { ofEach } from '../../../model/each';
+import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
-import { hasImpliedDependencies, isDiskResource, isVirtualMachine } from '../../../model/elements';
-import type { Resource } from '../../../model/elements';
+import { hasImpliedDependencies, isDiskResource, isVirtualMachine, type Resource } from '../../../model/elements';
 import { resolvePath } from '../../../model/paths';
-import type { Dependency, Ref } from '../../../model/values';
-import { impliedBy, neededBy, waitsFor } from '../../owners/dependencies';
 import { needsOf, provides } from '../../../model/required-providers';
+import type { Dependency, Ref } from '../../../model/values';
+import { ofEach } from '../../../util/arrays';
 import { removeTerm } from '../../edits/dependency';
-import { allGroupsIn } from '../../names/elements';
-import { filesOf } from '../../storage/files';
+import { impliedBy, neededBy, waitsFor } from '../../queries/dependencies';
+import { allGroupsIn } from '../../queries/elements';
+import { filesOf } from '../../queries/files';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 
 type Term = Extract<Dependency, { kind: 'resource' }>;

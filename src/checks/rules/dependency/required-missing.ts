@@ -1,14 +1,13 @@
-import type { Fix } from '../../../language/finding';
-import { ofEach } from '../../../model/each';
+import type { Fix } from '../../../language/declaration';
 import type { Resource } from '../../../model/elements';
-import { formatList } from '../../../model/words';
-import { isAlwaysOneOf, termsOf, waitsFor } from '../../owners/dependencies';
-import { needsOf, providerNames, provides } from '../../../model/required-providers';
-import type { Provider } from '../../../model/required-providers';
+import { needsOf, providerNames, provides, type Provider } from '../../../model/required-providers';
+import { ofEach } from '../../../util/arrays';
+import { formatList } from '../../../util/text';
 import { requireAll } from '../../edits/dependency';
-import { allGroupsIn } from '../../names/elements';
+import { isAlwaysOneOf, termsOf, waitsFor } from '../../queries/dependencies';
+import { allGroupsIn } from '../../queries/elements';
+import { headerOf, isBroken, isUnreadable } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, isUnreadable } from '../../names/written';
 
 /** Finds resources that do not depend on a provider which their type requires. */
 export const requiredDependencyMissing: DeclarationRule = {

@@ -1,19 +1,18 @@
-import type { Fix } from '../../../language/finding';
-import { ofEach } from '../../../model/each';
+import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
-import { isDiskResource } from '../../../model/elements';
-import type { Resource } from '../../../model/elements';
+import { isDiskResource, type Resource } from '../../../model/elements';
 import type { Ref } from '../../../model/values';
-import { formatList, nearest } from '../../../model/words';
-import { termsOf, waitsFor } from '../../owners/dependencies';
-import { groupsOnDisk, diskHomeOf, isBuiltIn } from '../../storage/disks';
+import { ofEach } from '../../../util/arrays';
+import { formatList, nearest } from '../../../util/text';
 import { removeTerm, writeTerm } from '../../edits/dependency';
-import { addDiskResources } from '../../edits/resource';
-import { looseMachinesIn, resourcesIn } from '../../names/elements';
-import { nameIndexOf } from '../../names/names';
+import { addDiskResources } from '../../edits/resources';
+import { termsOf, waitsFor } from '../../queries/dependencies';
+import { diskHomeOf, groupsOnDisk, isBuiltIn } from '../../queries/disks';
+import { looseMachinesIn, resourcesIn } from '../../queries/elements';
+import { nameIndexOf } from '../../queries/names';
+import { isBroken } from '../../queries/syntax';
+import { mayBeUnread } from '../../queries/unparsed';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { mayBeUnread } from '../../names/unread';
-import { isBroken } from '../../names/written';
 
 /** Finds names in `depends_on` that no resource has: the resource waits for something that never comes online. */
 export const unknownDependency: DeclarationRule = {

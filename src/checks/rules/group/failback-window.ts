@@ -1,8 +1,8 @@
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Group } from '../../../model/elements';
-import { allGroupsIn } from '../../names/elements';
+import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { isBroken, isUnreadable, writtenValueOf } from '../../names/written';
+import { isBroken, isUnreadable, writtenValueOf } from '../../queries/syntax';
 
 const start = 'failback_window_start';
 const end = 'failback_window_end';

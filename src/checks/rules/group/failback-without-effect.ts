@@ -1,6 +1,6 @@
-import { allGroupsIn } from '../../names/elements';
+import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
-import { isBroken, isUnreadable, writtenValueOf } from '../../names/written';
+import { isBroken, isUnreadable, writtenValueOf } from '../../queries/syntax';
 
 /** Finds groups with failback but without preferred owners. They have no node to fail back to. */
 export const failbackWithoutEffect: DeclarationRule = {

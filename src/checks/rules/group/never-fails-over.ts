@@ -1,7 +1,7 @@
-import { formatList } from '../../../model/words';
-import { allGroupsIn } from '../../names/elements';
+import { formatList } from '../../../util/text';
+import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
-import { writtenValueOf } from '../../names/written';
+import { writtenValueOf } from '../../queries/syntax';
 
 /** Finds groups with a failover threshold of 0. They never fail over. */
 export const neverFailsOver: DeclarationRule = {

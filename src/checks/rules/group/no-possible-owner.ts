@@ -1,19 +1,18 @@
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
-import { ownerListsOf } from '../../../model/owners';
-import type { OwnerList } from '../../../model/owners';
-import { formatList } from '../../../model/words';
-import { allGroupsIn } from '../../names/elements';
+import { ownerListsOf, type OwnerList } from '../../../model/owners';
+import { ofEach } from '../../../util/arrays';
+import { formatList } from '../../../util/text';
+import { allGroupsIn } from '../../queries/elements';
 import {
-  ownerCandidatesOf,
   connectedOwners,
+  ownerCandidatesOf,
   possibleCandidates,
   relatedLists,
   resourcesOf,
-} from '../../owners/possible-owners';
+} from '../../queries/owners';
+import { headerOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, writtenValueOf } from '../../names/written';
 
 /** Finds groups that no node can own: their resources have no common possible owner, or none is connected to the network of an IP address. */
 export const noPossibleOwner: DeclarationRule = {

@@ -1,19 +1,18 @@
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
+import { ownerListsOf, type OwnerList } from '../../../model/owners';
 import type { Ref } from '../../../model/values';
-import { ownerListsOf } from '../../../model/owners';
-import type { OwnerList } from '../../../model/owners';
-import { formatList } from '../../../model/words';
-import { allGroupsIn } from '../../names/elements';
+import { ofEach } from '../../../util/arrays';
+import { formatList } from '../../../util/text';
+import { allGroupsIn } from '../../queries/elements';
 import {
   connectedOwners,
   isDeclaredOwner,
   possibleCandidates,
   relatedLists,
   resourcesOf,
-} from '../../owners/possible-owners';
-import type { OwnerCandidate } from '../../owners/possible-owners';
+  type OwnerCandidate,
+} from '../../queries/owners';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups whose owner is not a possible owner of all their resources. */

@@ -1,12 +1,12 @@
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { ownerListsOf } from '../../../model/owners';
-import { formatList } from '../../../model/words';
-import { allGroupsIn } from '../../names/elements';
-import { ownerCandidatesOf, connectedOwners, possibleCandidates, relatedLists } from '../../owners/possible-owners';
+import { formatList } from '../../../util/text';
+import { allGroupsIn } from '../../queries/elements';
+import { ownerCandidatesOf, connectedOwners, possibleCandidates, relatedLists } from '../../queries/owners';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, writtenValueOf } from '../../names/written';
+import { headerOf, writtenValueOf } from '../../queries/syntax';
 
 /** Finds groups that only one node can own, by their possible owners or the networks of their IP addresses. A cluster with a single node is reported by another rule. */
 export const singlePossibleOwner: DeclarationRule = {

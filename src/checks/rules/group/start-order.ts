@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../model/cluster';
 import type { Ref } from '../../../model/values';
-import { elementsIn } from '../../names/elements';
+import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds groups that are configured to start after each other, so that each waits for the other. */

@@ -1,15 +1,14 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { membersOf } from '../../../model/guest-clusters';
 import { possibleOwners } from '../../../model/owners';
 import { putInOneClass } from '../../edits/anti-affinity';
-import { membersPlace, guestRoleOf, startOf, teamsIn } from '../../scope/guests';
-import type { GuestTeam } from '../../scope/guests';
-import { namesOfSome } from '../../owners/phrases';
+import { namesOfSome } from '../../phrases';
+import { areKeptApart } from '../../queries/affinity';
+import { guestRoleOf, membersPlace, startOf, teamsIn, type GuestTeam } from '../../queries/guests';
+import { isBroken, labelOf } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { areKeptApart } from '../../scope/affinity';
-import { isBroken, labelOf } from '../../names/written';
 
 /** Finds members of a guest cluster or NLB cluster that one node failure takes down together. */
 export const membersTogether: DeclarationRule = {

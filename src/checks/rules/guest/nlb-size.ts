@@ -1,6 +1,6 @@
-import { elementsIn } from '../../names/elements';
-import { figures } from '../../figures';
-import { memberRefs, membersPlace } from '../../scope/guests';
+import { elementsIn } from '../../queries/elements';
+import { figures } from '../../phrases';
+import { memberRefs, membersPlace } from '../../queries/guests';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds NLB clusters with more hosts than host priorities. */

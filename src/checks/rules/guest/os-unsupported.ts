@@ -1,13 +1,11 @@
-import { atVersion } from '../../../language/schema/version';
-import type { ByVersion, Version } from '../../../language/schema/version';
-import { ofEach } from '../../../model/each';
+import { atVersion, type ByVersion, type Version } from '../../../language/schema/version';
 import type { VirtualMachine } from '../../../model/elements';
-import { machinesIn } from '../../names/elements';
-import { systemOf } from '../../scope/guest-systems';
-import type { GuestSystem } from '../../scope/guest-systems';
-import { releaseName } from '../../scope/releases';
+import { ofEach } from '../../../util/arrays';
+import { machinesIn } from '../../queries/elements';
+import { systemOf, type GuestSystem } from '../../queries/guests';
+import { releaseName } from '../../queries/releases';
+import { writtenValueOf } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { writtenValueOf } from '../../names/written';
 
 /** First version of Windows Server that can be a node of a guest cluster. */
 const firstClustered = 2008;

@@ -1,15 +1,13 @@
-import type { Place } from '../../../language/finding';
-import { isAtLeast } from '../../../language/schema/version';
-import type { Version } from '../../../language/schema/version';
+import type { Place } from '../../../language/declaration';
+import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import { diskFormatOf } from '../../../model/disk-formats';
-import { isDiskResource } from '../../../model/elements';
-import type { GuestCluster, Storage, Vhd } from '../../../model/elements';
+import { isDiskResource, type GuestCluster, type Storage, type Vhd } from '../../../model/elements';
 import { membersOf } from '../../../model/guest-clusters';
-import { elementsIn } from '../../names/elements';
-import { releaseName } from '../../scope/releases';
+import { elementsIn } from '../../queries/elements';
+import { releaseName } from '../../queries/releases';
+import { labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { labelOf } from '../../names/written';
 
 /** A way in which the nodes of a guest cluster can share storage, and the first release that supports it. */
 interface Way {

@@ -1,9 +1,8 @@
-import { countOf } from '../../../model/words';
-import { figures } from '../../figures';
-import { memberRefs, membersPlace, guestRoleOf, teamsIn } from '../../scope/guests';
-import type { GuestTeam } from '../../scope/guests';
+import { countOf } from '../../../util/text';
+import { figures } from '../../phrases';
+import { guestRoleOf, memberRefs, membersPlace, teamsIn, type GuestTeam } from '../../queries/guests';
+import { isBroken } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { isBroken } from '../../names/written';
 
 /** Finds guest clusters and NLB clusters that are unavailable after the loss of one member. */
 export const tooFew: DeclarationRule = {

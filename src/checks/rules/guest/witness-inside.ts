@@ -1,8 +1,8 @@
 import type { Cluster } from '../../../model/cluster';
 import type { GuestCluster, VirtualMachine } from '../../../model/elements';
-import { elementsIn } from '../../names/elements';
-import { memberRefs } from '../../scope/guests';
-import { labelOf, writtenValueOf } from '../../names/written';
+import { elementsIn } from '../../queries/elements';
+import { memberRefs } from '../../queries/guests';
+import { labelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** The server in a path `\\server\share`. */

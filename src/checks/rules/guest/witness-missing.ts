@@ -1,12 +1,10 @@
 import type { Cluster } from '../../../model/cluster';
 import type { GuestCluster } from '../../../model/elements';
-import { teamsIn } from '../../scope/guests';
-import { splitOf } from '../../scope/guest-quorum';
-import type { GuestSplit } from '../../scope/guest-quorum';
-import { modelPlace } from '../../scope/quorum-scope';
-import { isBroken, isUnreadable } from '../../names/written';
-import { useShare } from '../quorum/witness-fixes';
+import { teamsIn } from '../../queries/guests';
+import { modelPlace, splitOf, type GuestSplit } from '../../queries/quorum';
+import { isBroken, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
+import { useShare } from '../quorum/witness-fixes';
 
 /** Finds guest clusters without a witness that lose their majority when one host fails. */
 export const guestWitnessMissing: DeclarationRule = {

@@ -1,11 +1,10 @@
-import { ofEach, together } from '../../../model/each';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
-import { elementsIn } from '../../names/elements';
-import { firstNamed, namedIn, nameOf } from '../../names/names';
-import type { DeclaredName, Labelled, Namespace } from '../../names/names';
+import { ofEach, together } from '../../../util/arrays';
+import { elementsIn } from '../../queries/elements';
+import { firstNamed, namedIn, nameOf, type DeclaredName, type Labelled, type Namespace } from '../../queries/names';
+import { headerOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf } from '../../names/written';
 
 /** Names of the namespaces in messages. */
 const namespaces: readonly { readonly namespace: Namespace; readonly kind: string }[] = [

@@ -1,7 +1,6 @@
 import { isBareName, writeName, writeString } from '../../../language/tokens';
-import { nameIndexOf } from '../../names/names';
-import { meaningOf, referencesIn, spellingOf } from '../../names/references';
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
+import { meaningOf, nameIndexOf, referencesIn, spellingOf } from '../../queries/names';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds references whose case differs from the declaration. They work but can confuse readers. */

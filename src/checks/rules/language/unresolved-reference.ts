@@ -1,22 +1,19 @@
-import type { Edit, Fix } from '../../../language/finding';
+import type { Edit, Fix } from '../../../language/declaration';
 import type { Span } from '../../../language/span';
 import { plainInSnippet, writeName } from '../../../language/tokens';
-import type { Ref } from '../../../model/values';
-import { termsOf } from '../../owners/dependencies';
-import { writeTerm } from '../../edits/dependency';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
-import { nearest } from '../../../model/words';
+import type { Ref } from '../../../model/values';
+import { nearest } from '../../../util/text';
+import { writeTerm } from '../../edits/dependency';
 import { insertion, lineBreakOf } from '../../edits/text';
-import { machinesIn } from '../../names/elements';
 import { danglingKey } from '../../facts/names';
-import { spellingsOf } from '../../names/names';
-import type { Namespace } from '../../names/names';
-import { danglingIn } from '../../names/references';
-import type { Reference } from '../../names/references';
+import { termsOf } from '../../queries/dependencies';
+import { machinesIn } from '../../queries/elements';
+import { danglingIn, spellingsOf, type Namespace, type Reference } from '../../queries/names';
+import { attributeAt, isBroken } from '../../queries/syntax';
+import { mayBeUnread } from '../../queries/unparsed';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { mayBeUnread } from '../../names/unread';
-import { attributeAt, isBroken } from '../../names/written';
 
 /** Names of the namespaces in messages. */
 const kinds: Readonly<Record<Namespace, string>> = {

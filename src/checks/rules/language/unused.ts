@@ -1,12 +1,12 @@
-import type { Place } from '../../../language/finding';
+import type { Place } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
-import { together } from '../../../model/each';
+import { together } from '../../../util/arrays';
 import { classKeysOf } from '../../edits/anti-affinity';
-import { attributeIn } from '../../edits/statement';
-import { disksIn, elementsIn, groupsIn } from '../../names/elements';
+import { attributeIn } from '../../edits/text';
+import { disksIn, elementsIn, groupsIn } from '../../queries/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { headerOf } from '../../names/written';
-import { isWitness } from '../../storage/disks';
+import { headerOf } from '../../queries/syntax';
+import { isWitness } from '../../queries/disks';
 import type { Disk } from '../../../model/elements';
 
 /** Finds elements that nothing in the design uses. They are unnecessary, or something should use them. */

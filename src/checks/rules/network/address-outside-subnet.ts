@@ -1,10 +1,10 @@
 import { writeName } from '../../../language/tokens';
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Resource } from '../../../model/elements';
-import { isInSubnet } from '../../../model/subnets';
-import { groupsIn } from '../../names/elements';
-import { writtenValueOf } from '../../names/written';
+import { isInSubnet } from '../../../model/networks';
+import { groupsIn } from '../../queries/elements';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds IP addresses that are outside the subnet of their network. */

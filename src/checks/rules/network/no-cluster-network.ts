@@ -1,15 +1,14 @@
-import type { Fix, Place } from '../../../language/finding';
+import type { Fix, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode, Network } from '../../../model/elements';
 import { carriesHeartbeats, isConnected } from '../../../model/networks';
 import { areInDifferentSites } from '../../../model/sites';
-import { formatList } from '../../../model/words';
-import { networkLinksOf } from '../../scope/cluster-networks';
-import type { NetworkLink } from '../../scope/cluster-networks';
-import { setAttribute } from '../../edits/attribute';
+import { formatList } from '../../../util/text';
+import { setAttribute } from '../../edits/text';
+import { networkLinksOf, type NetworkLink } from '../../queries/nodes';
+import { writtenValueOf } from '../../queries/syntax';
+import { mayMissSome } from '../../queries/unparsed';
 import type { DesignRule, Found } from '../../rule';
-import { mayMissSome } from '../../names/unread';
-import { writtenValueOf } from '../../names/written';
 
 /**
  * Finds pairs of nodes that cannot exchange heartbeats, and so cannot be in one cluster. Between sites, heartbeats can

@@ -1,5 +1,5 @@
-import { setAttribute } from '../../edits/attribute';
-import { writtenValueOf } from '../../names/written';
+import { setAttribute } from '../../edits/text';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule } from '../../rule';
 
 /** Finds networks for clients only, a role that Windows defines but does not support. */

@@ -1,7 +1,6 @@
 import type { Network } from '../../../model/elements';
-import { carriesHeartbeats } from '../../../model/networks';
-import { isSameSubnet } from '../../../model/subnets';
-import { writtenValueOf } from '../../names/written';
+import { carriesHeartbeats, isSameSubnet } from '../../../model/networks';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule } from '../../rule';
 
 /** Finds networks with the subnet of an earlier one: the cluster makes one network of them. */

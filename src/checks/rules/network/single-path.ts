@@ -1,9 +1,9 @@
 import type { ClusterNode, Network } from '../../../model/elements';
-import { shortListOf } from '../../../model/words';
-import { networkLinksOf } from '../../scope/cluster-networks';
+import { shortListOf } from '../../../util/text';
+import { networkLinksOf } from '../../queries/nodes';
 import type { DesignRule } from '../../rule';
-import { mayMissSome } from '../../names/unread';
-import { headerOf } from '../../names/written';
+import { mayMissSome } from '../../queries/unparsed';
+import { headerOf } from '../../queries/syntax';
 
 /** Finds networks whose failure separates nodes, because no other network carries their heartbeats. */
 export const singlePath: DesignRule = {

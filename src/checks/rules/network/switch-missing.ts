@@ -1,11 +1,10 @@
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import type { Network } from '../../../model/elements';
-import { isConnected } from '../../../model/networks';
-import { hasSwitch } from '../../../model/switches';
-import { attributeIn } from '../../edits/statement';
-import { elementsIn } from '../../names/elements';
-import { writtenValueOf } from '../../names/written';
+import { hasSwitch, isConnected } from '../../../model/networks';
+import { ofEach } from '../../../util/arrays';
+import { attributeIn } from '../../edits/text';
+import { elementsIn } from '../../queries/elements';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds networks with a virtual switch that none of their nodes has. Nodes without a list of switches are ignored. */

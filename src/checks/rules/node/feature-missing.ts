@@ -1,7 +1,7 @@
-import { elementsIn } from '../../names/elements';
-import { install, lacks } from '../../names/node-lists';
+import { elementsIn } from '../../queries/elements';
+import { install, lacks } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
-import { headerOf } from '../../names/written';
+import { headerOf } from '../../queries/syntax';
 
 const feature = 'failover_clustering';
 

@@ -1,8 +1,8 @@
-import { elementsIn } from '../../names/elements';
-import { anyKey } from '../../facts/said';
-import { install, lacks } from '../../names/node-lists';
+import { elementsIn } from '../../queries/elements';
+import { anyKey } from '../../facts/fact';
+import { install, lacks } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
-import { headerOf } from '../../names/written';
+import { headerOf } from '../../queries/syntax';
 
 const role = 'hyper_v';
 

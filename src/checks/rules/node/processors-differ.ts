@@ -1,7 +1,7 @@
 import type { ClusterNode } from '../../../model/elements';
-import { formatList } from '../../../model/words';
+import { formatList } from '../../../util/text';
 import type { DesignRule, Found } from '../../rule';
-import { writtenValueOf } from '../../names/written';
+import { writtenValueOf } from '../../queries/syntax';
 
 /** Names of processor manufacturers in messages. */
 const makers: Readonly<Record<'intel' | 'amd', string>> = { intel: 'Intel', amd: 'AMD' };

@@ -1,7 +1,7 @@
-import { elementsIn } from '../../names/elements';
+import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
-import { mayMissSome } from '../../names/unread';
-import { headerOf } from '../../names/written';
+import { mayMissSome } from '../../queries/unparsed';
+import { headerOf } from '../../queries/syntax';
 
 /** Finds clusters with a single node. They protect against no failure. */
 export const singleNode: DeclarationRule = {

@@ -1,7 +1,7 @@
-import { elementsIn } from '../../names/elements';
-import { install, lacks } from '../../names/node-lists';
+import { elementsIn } from '../../queries/elements';
+import { install, lacks } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
-import { headerOf } from '../../names/written';
+import { headerOf } from '../../queries/syntax';
 import { releaseUpdate } from './release-update';
 
 /** Finds Windows Server 2008 nodes with the beta version of Hyper-V. Only nodes with a list of updates are checked. */

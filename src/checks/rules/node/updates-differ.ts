@@ -1,8 +1,8 @@
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
-import { countOf, shortListOf } from '../../../model/words';
-import { install, isSameInstalled, lacks } from '../../names/node-lists';
-import { writtenValueOf } from '../../names/written';
+import { countOf, shortListOf } from '../../../util/text';
+import { install, isSameInstalled, lacks } from '../../queries/nodes';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 import { releaseUpdate } from './release-update';
 

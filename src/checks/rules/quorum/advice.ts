@@ -1,8 +1,7 @@
 import type { QuorumModel } from '../../../model/profile';
 import { witnessKinds } from '../../../model/quorum';
-import { countOf } from '../../../model/words';
-import { survivedFailures } from '../../scope/quorum-scope';
-import type { QuorumScope } from '../../scope/quorum-scope';
+import { countOf } from '../../../util/text';
+import { survivedFailures, type QuorumScope } from '../../queries/quorum';
 
 /** The recommended quorum configuration, and the reason. */
 export interface Advice {

@@ -1,4 +1,4 @@
-import { modelPlace, quorumsIn } from '../../scope/quorum-scope';
+import { modelPlace, quorumsIn } from '../../queries/quorum';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds clusters that depend on a single disk. */

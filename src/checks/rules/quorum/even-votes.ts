@@ -1,8 +1,7 @@
 import { witnessKinds } from '../../../model/quorum';
-import { modelPlace, quorumsIn } from '../../scope/quorum-scope';
-import type { QuorumScope } from '../../scope/quorum-scope';
+import { modelPlace, quorumsIn, type QuorumScope } from '../../queries/quorum';
+import { mayMissSome } from '../../queries/unparsed';
 import type { DeclarationRule } from '../../rule';
-import { mayMissSome } from '../../names/unread';
 import { adviceOf } from './advice';
 
 /** Finds clusters with an even number of fixed votes. If the cluster is split in half, no part has a majority. */

@@ -1,12 +1,9 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import { setQuorum } from '../../edits/quorum';
-import { splitOf } from '../../scope/guest-quorum';
-import { modelPlace, quorumsIn } from '../../scope/quorum-scope';
-import type { QuorumScope } from '../../scope/quorum-scope';
+import { modelPlace, quorumsIn, splitOf, type QuorumScope } from '../../queries/quorum';
+import { mayMissSome } from '../../queries/unparsed';
 import type { Checked, DeclarationRule } from '../../rule';
-import { mayMissSome } from '../../names/unread';
-import { adviceOf } from './advice';
-import type { Advice } from './advice';
+import { adviceOf, type Advice } from './advice';
 import { useFreeDisk, useShare, useWritten } from './witness-fixes';
 
 /** Finds quorum models that survive fewer failures than another one, with this number of nodes and sites. */

@@ -1,10 +1,10 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import { modelForWitness } from '../../../model/quorum';
 import { setQuorum } from '../../edits/quorum';
-import type { QuorumScope } from '../../scope/quorum-scope';
+import type { QuorumScope } from '../../queries/quorum';
 import type { Checked } from '../../rule';
-import { freeWitnessDisks, obstaclesOf } from '../../storage/witness-disk';
+import { freeWitnessDisks, obstaclesOf } from '../../queries/witness-disk';
 import { modelFor } from './advice';
 
 /**

@@ -1,7 +1,7 @@
 import { witnessKinds } from '../../../model/quorum';
-import { quorumsIn } from '../../scope/quorum-scope';
+import { quorumsIn } from '../../queries/quorum';
 import type { DeclarationRule } from '../../rule';
-import { headerOf, isBroken, isUnreadable } from '../../names/written';
+import { headerOf, isBroken, isUnreadable } from '../../queries/syntax';
 import { useFreeDisk, useShare } from './witness-fixes';
 
 const kinds = { disk: 'a disk', share: 'a file share', account: 'a cloud account' } as const;

@@ -1,15 +1,14 @@
-import type { Fix, Related } from '../../../language/finding';
+import type { Fix, Related } from '../../../language/declaration';
 import { writeSize } from '../../../language/schema/units';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { isShare, modelForWitness, serverOfShare, witnessKinds } from '../../../model/quorum';
-import { formatList } from '../../../model/words';
-import { setAttribute } from '../../edits/attribute';
-import { quorumsIn } from '../../scope/quorum-scope';
-import type { QuorumScope } from '../../scope/quorum-scope';
+import { formatList } from '../../../util/text';
+import { setAttribute } from '../../edits/text';
+import { quorumsIn, type QuorumScope } from '../../queries/quorum';
+import { labelOf } from '../../queries/syntax';
+import { isTooSmall, leastWitness, obstaclesOf } from '../../queries/witness-disk';
 import type { Checked, DeclarationRule } from '../../rule';
-import { isTooSmall, leastWitness, obstaclesOf } from '../../storage/witness-disk';
-import { labelOf } from '../../names/written';
 import { useFreeDisk, useShare, useWritten } from './witness-fixes';
 
 /** Finds witnesses that do not work, or that fail together with the nodes. */

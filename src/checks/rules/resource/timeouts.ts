@@ -1,10 +1,10 @@
 import { writeDuration } from '../../../language/schema/units';
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Resource } from '../../../model/elements';
-import { resourcesIn } from '../../names/elements';
+import { resourcesIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { attributeIn } from '../../edits/statement';
-import { writtenValueOf } from '../../names/written';
+import { attributeIn } from '../../edits/text';
+import { writtenValueOf } from '../../queries/syntax';
 
 type Timeout = 'retry_period_on_failure' | 'restart_period' | 'pending_timeout' | 'deadlock_timeout';
 

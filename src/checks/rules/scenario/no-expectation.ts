@@ -1,6 +1,6 @@
-import { elementsIn } from '../../names/elements';
+import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
-import { headerOf, isBroken } from '../../names/written';
+import { headerOf, isBroken } from '../../queries/syntax';
 
 /** Finds scenarios without expectations. They always pass. */
 export const noExpectation: DeclarationRule = {

@@ -2,10 +2,10 @@ import { millisecondsOf, writeDuration } from '../../../language/schema/units';
 import type { ActionPhrase, AtStatement } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
-import { startingNode } from '../../../model/start';
-import { elementsIn } from '../../names/elements';
+import { startingNode } from '../../../model/owners';
+import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { isBroken } from '../../names/written';
+import { isBroken } from '../../queries/syntax';
 import { switches } from './switches';
 
 /** Finds actions that have no effect, because the element is already in the resulting state. */

@@ -1,8 +1,8 @@
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Vhd, VirtualMachine } from '../../../model/elements';
-import { chainOf } from '../../storage/chain';
-import { machinesIn } from '../../names/elements';
-import { anyKey } from '../../facts/said';
+import { chainOf } from '../../queries/files';
+import { machinesIn } from '../../queries/elements';
+import { anyKey } from '../../facts/fact';
 import type { Checked, DeclarationRule, Found } from '../../rule';
 
 /** Finds differencing disks that are their own ancestors. Each cycle is reported once, at its first disk. */

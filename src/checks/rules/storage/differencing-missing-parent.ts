@@ -1,10 +1,10 @@
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Vhd, VirtualMachine } from '../../../model/elements';
-import { namesFile } from '../../storage/chain';
-import { attributeIn } from '../../edits/statement';
-import { machinesIn } from '../../names/elements';
+import { namesFile } from '../../queries/files';
+import { attributeIn } from '../../edits/text';
+import { machinesIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, isUnreadable } from '../../names/written';
+import { headerOf, isBroken, isUnreadable } from '../../queries/syntax';
 
 /**
  * Finds differencing disks whose chain has no valid end: a parent is missing, or its path is empty or a folder. Disks

@@ -1,17 +1,14 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
-import { isVirtualMachine } from '../../../model/elements';
-import type { Group, Vhd, VirtualMachine } from '../../../model/elements';
+import { isVirtualMachine, type Group, type Vhd, type VirtualMachine } from '../../../model/elements';
 import { resolveInGroup, resolvePath } from '../../../model/paths';
-import { chainOf, namesFile } from '../../storage/chain';
-import { diskHomeOf } from '../../storage/disks';
-import { ofResources } from '../../names/elements';
-import { failsToStart } from '../../owners/phrases';
-import { withoutRoot } from '../../storage/roots';
+import { ofEach } from '../../../util/arrays';
+import { failsToStart } from '../../phrases';
+import { diskHomeOf, withoutRoot } from '../../queries/disks';
+import { ofResources } from '../../queries/elements';
+import { chainOf, localText, namesFile } from '../../queries/files';
 import type { DeclarationRule, Found } from '../../rule';
-import { localText } from '../../storage/where';
 
 /** Finds differencing disks with an ancestor that does not move with the virtual machine. */
 export const differencingParent: DeclarationRule = {

@@ -1,9 +1,8 @@
-import type { DiskResource } from '../../../model/elements';
-import { isDiskResource } from '../../../model/elements';
-import { groupsOnDisk } from '../../storage/disks';
-import { ofResources } from '../../names/elements';
+import { isDiskResource, type DiskResource } from '../../../model/elements';
+import { groupsOnDisk } from '../../queries/disks';
+import { ofResources } from '../../queries/elements';
+import { labelOf } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { labelOf } from '../../names/written';
 
 /** Finds disks with several resources. If several groups have files on the disk, another rule reports it. */
 export const diskInTwoGroups: DeclarationRule = {

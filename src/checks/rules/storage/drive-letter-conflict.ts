@@ -1,10 +1,10 @@
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
-import { nodesOfDisk } from '../../storage/disks';
-import { ofVolumePaths } from '../../names/elements';
-import { namesOfSome } from '../../owners/phrases';
+import { nodesOfDisk } from '../../queries/disks';
+import { ofVolumePaths } from '../../queries/elements';
+import { namesOfSome } from '../../phrases';
 import type { DeclarationRule, Found } from '../../rule';
-import { labelOf, writtenValueOf } from '../../names/written';
+import { labelOf, writtenValueOf } from '../../queries/syntax';
 
 /** Finds volumes with the same path that one node can bring online, and volumes with the letter of a local drive. */
 export const driveLetterConflict: DeclarationRule = {

@@ -1,10 +1,9 @@
 import type { ClusterNode, Volume } from '../../../model/elements';
-import { countOf } from '../../../model/words';
-import { nodesOfDisk } from '../../storage/disks';
-import { anyKey } from '../../facts/said';
-import { lettersFree } from '../../storage/letters';
+import { countOf } from '../../../util/text';
+import { anyKey } from '../../facts/fact';
+import { lettersFree, nodesOfDisk } from '../../queries/disks';
+import { headerOf, labelOf } from '../../queries/syntax';
 import type { Checked, DesignRule, Found } from '../../rule';
-import { headerOf, labelOf } from '../../names/written';
 
 /** Finds nodes with fewer free drive letters than volumes. Only the node with the largest shortage is reported. */
 export const driveLettersExhausted: DesignRule = {

@@ -1,11 +1,11 @@
-import { ofEach } from '../../../model/each';
-import { formatList } from '../../../model/words';
+import { ofEach } from '../../../util/arrays';
+import { formatList } from '../../../util/text';
 import type { Disk, Volume } from '../../../model/elements';
-import { nameOfVolume } from '../../storage/disks';
-import { disksIn } from '../../names/elements';
+import { nameOfVolume } from '../../queries/disks';
+import { disksIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import type { Place } from '../../../language/finding';
-import { headerOf } from '../../names/written';
+import type { Place } from '../../../language/declaration';
+import { headerOf } from '../../queries/syntax';
 
 /**
  * Finds volumes for which some nodes have additional GUIDs. A path that was created on such a node can contain a GUID

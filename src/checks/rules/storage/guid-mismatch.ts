@@ -1,15 +1,13 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
 import { possibleOwners } from '../../../model/owners';
 import { guidInPath } from '../../../model/paths';
-import { formatList } from '../../../model/words';
-import { filesIn } from '../../storage/files';
-import type { ClusteredFile } from '../../storage/files';
-import { managedPath } from '../../storage/managed-path';
+import { ofEach } from '../../../util/arrays';
+import { formatList } from '../../../util/text';
+import { filesIn, managedPath, type ClusteredFile } from '../../queries/files';
+import { labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { labelOf } from '../../names/written';
 
 /** Finds paths with a GUID that only some nodes know. They are invalid after the group has moved to another node. */
 export const guidMismatch: DeclarationRule = {

@@ -1,14 +1,12 @@
-import { distinct, ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
-import { isDiskResource } from '../../../model/elements';
-import type { Disk, DiskResource, Group, Resource } from '../../../model/elements';
-import { waitsFor } from '../../owners/dependencies';
-import { diskHomeOf } from '../../storage/disks';
+import { isDiskResource, type Disk, type DiskResource, type Group, type Resource } from '../../../model/elements';
+import { distinct, ofEach } from '../../../util/arrays';
 import { requireAll } from '../../edits/dependency';
-import { ofResources } from '../../names/elements';
-import { mountHostOf } from '../../storage/mounts';
+import { waitsFor } from '../../queries/dependencies';
+import { diskHomeOf, mountHostOf } from '../../queries/disks';
+import { ofResources } from '../../queries/elements';
+import { headerOf, isBroken, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, isUnreadable } from '../../names/written';
 
 /**
  * Finds mounted disks that do not depend on the disk with the mount point. Since 2008, Windows starts them in the right

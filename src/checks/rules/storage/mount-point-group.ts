@@ -1,13 +1,12 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import type { Disk, Group, Volume } from '../../../model/elements';
-import { groupOfDisk, groupsOnDisk, diskHomeOf, isBuiltIn } from '../../storage/disks';
-import { addDiskResources } from '../../edits/resource';
-import { ofVolumePaths } from '../../names/elements';
-import { mergeFix } from '../../merge-fix';
-import { mountHostOf } from '../../storage/mounts';
+import { mergeFix } from '../../edits/merge-fix';
+import { addDiskResources } from '../../edits/resources';
+import { diskHomeOf, groupOfDisk, groupsOnDisk, isBuiltIn, mountHostOf } from '../../queries/disks';
+import { ofVolumePaths } from '../../queries/elements';
+import { labelOf } from '../../queries/syntax';
+import { mayBeUnread } from '../../queries/unparsed';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { mayBeUnread } from '../../names/unread';
-import { labelOf } from '../../names/written';
 
 /** Finds volumes that are mounted on a disk of another group, or of no group. */
 export const mountPointGroup: DeclarationRule = {

@@ -1,11 +1,11 @@
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
-import { addToCluster } from '../../edits/disk';
-import { ofVolumePaths } from '../../names/elements';
-import { isMountFault, mountHostOf } from '../../storage/mounts';
+import { addToCluster } from '../../edits/resources';
+import { ofVolumePaths } from '../../queries/elements';
+import { isMountFault, mountHostOf } from '../../queries/disks';
 import type { DeclarationRule, Found } from '../../rule';
-import { localText } from '../../storage/where';
-import { labelOf } from '../../names/written';
+import { localText } from '../../queries/files';
+import { labelOf } from '../../queries/syntax';
 
 /**
  * Finds mount points that connect a clustered volume with one that is not clustered. Only one of them moves to another

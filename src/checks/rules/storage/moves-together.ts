@@ -1,13 +1,12 @@
-import type { Fix } from '../../../language/finding';
-import { ofEach } from '../../../model/each';
-import { isVirtualMachine } from '../../../model/elements';
-import type { Group, VirtualMachine } from '../../../model/elements';
-import { splitGroup } from '../../edits/split-group';
-import { groupsIn } from '../../names/elements';
-import { ownResources } from '../../names/own-resources';
-import { namesOfSome } from '../../owners/phrases';
+import type { Fix } from '../../../language/declaration';
+import { isVirtualMachine, type Group, type VirtualMachine } from '../../../model/elements';
+import { ofEach } from '../../../util/arrays';
+import { splitGroup } from '../../edits/groups';
+import { namesOfSome } from '../../phrases';
+import { ownResources } from '../../queries/configurations';
+import { groupsIn } from '../../queries/elements';
+import { headerOf, isBroken, labelOf } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, labelOf } from '../../names/written';
 
 /** Finds groups with several virtual machines. They only move and fail over together, which users may not expect. */
 export const movesTogether: DeclarationRule = {

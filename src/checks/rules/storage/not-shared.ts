@@ -1,17 +1,14 @@
-import type { Edit, Fix } from '../../../language/finding';
+import type { Edit, Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
-import { isVirtualMachine } from '../../../model/elements';
-import type { ClusterNode, Storage } from '../../../model/elements';
+import { isVirtualMachine, type ClusterNode, type Storage } from '../../../model/elements';
 import { possibleOwners, reaches } from '../../../model/owners';
-import { formatList, shortListOf } from '../../../model/words';
-import { addToList } from '../../edits/list';
-import { attributeIn, attributeText, insertStatements } from '../../edits/statement';
-import { elementsIn } from '../../names/elements';
-import { labelOf, writtenValueOf } from '../../names/written';
+import { formatList, shortListOf } from '../../../util/text';
+import { addToList, attributeIn, attributeText, insertStatements } from '../../edits/text';
+import { isPartial, type DisksOfGroup } from '../../queries/disks';
+import { elementsIn } from '../../queries/elements';
+import { labelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { isPartial } from '../../storage/zoning';
-import type { DisksOfGroup } from '../../storage/zoning';
 
 /**
  * Finds storage to which some possible owners of a group with disks on it have no path. Reported once for each storage,

@@ -1,7 +1,7 @@
 import type { VirtualMachine } from '../../../model/elements';
-import { machinesIn } from '../../names/elements';
+import { machinesIn } from '../../queries/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { labelOf } from '../../names/written';
+import { labelOf } from '../../queries/syntax';
 
 /** Finds pass-through disks that also contain files of a host. Each disk is reported once. */
 export const passthroughHasVolume: DeclarationRule = {

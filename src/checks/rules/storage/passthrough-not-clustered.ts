@@ -1,17 +1,20 @@
-import type { Fix } from '../../../language/finding';
-import { isVirtualMachine } from '../../../model/elements';
-import type { Disk, Group, PassthroughDisk, VirtualMachine } from '../../../model/elements';
-import { requires } from '../../owners/dependencies';
-import { groupsOnDisk, diskHomeOf, isBuiltIn } from '../../storage/disks';
-import type { Home } from '../../storage/disks';
+import type { Fix } from '../../../language/declaration';
+import {
+  isVirtualMachine,
+  type Disk,
+  type Group,
+  type PassthroughDisk,
+  type VirtualMachine,
+} from '../../../model/elements';
 import { requireAll } from '../../edits/dependency';
-import { addToCluster, clusterDisk } from '../../edits/disk';
-import { addDiskResources } from '../../edits/resource';
-import { groupsIn } from '../../names/elements';
-import { failsToStart } from '../../owners/phrases';
+import { addDiskResources, addToCluster, clusterDisk } from '../../edits/resources';
+import { failsToStart } from '../../phrases';
+import { requires } from '../../queries/dependencies';
+import { diskHomeOf, groupsOnDisk, isBuiltIn, type Home } from '../../queries/disks';
+import { groupsIn } from '../../queries/elements';
+import { isBroken, isUnreadable, labelOf } from '../../queries/syntax';
+import { mayBeUnread } from '../../queries/unparsed';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { mayBeUnread } from '../../names/unread';
-import { isBroken, isUnreadable, labelOf } from '../../names/written';
 
 /** Finds pass-through disks that are not a resource in the group of their virtual machine, so that they do not move with it. */
 export const passthroughNotClustered: DeclarationRule = {

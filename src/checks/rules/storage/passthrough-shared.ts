@@ -1,8 +1,8 @@
 import type { VirtualMachine } from '../../../model/elements';
-import { machinesIn } from '../../names/elements';
-import { namesOfSome } from '../../owners/phrases';
+import { machinesIn } from '../../queries/elements';
+import { namesOfSome } from '../../phrases';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { labelOf } from '../../names/written';
+import { labelOf } from '../../queries/syntax';
 
 /** Finds disks that are pass-through disks of several virtual machines. Each disk is reported once, at the second virtual machine. */
 export const passthroughShared: DeclarationRule = {

@@ -1,19 +1,15 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
-import { isVirtualMachine } from '../../../model/elements';
-import type { Disk } from '../../../model/elements';
+import { isVirtualMachine, type Disk } from '../../../model/elements';
 import type { Resolution } from '../../../model/paths';
-import { addToCluster } from '../../edits/disk';
-import { filesIn } from '../../storage/files';
-import type { ClusteredFile } from '../../storage/files';
-import { isMountFault } from '../../storage/mounts';
-import { failsToStart } from '../../owners/phrases';
-import { clusteredRoots, withoutRoot } from '../../storage/roots';
+import { ofEach } from '../../../util/arrays';
+import { addToCluster } from '../../edits/resources';
+import { failsToStart } from '../../phrases';
+import { clusteredRoots, isMountFault, withoutRoot } from '../../queries/disks';
+import { filesIn, localText, type ClusteredFile } from '../../queries/files';
+import { labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { labelOf } from '../../names/written';
-import { localText } from '../../storage/where';
 
 /**
  * Finds virtual hard disks and configurations that do not move with their group. Parent disks are checked by another

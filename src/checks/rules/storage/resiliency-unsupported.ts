@@ -1,10 +1,10 @@
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { defaultResiliency, isPool, serversOf, unsuitable } from '../../../model/pools';
-import { attributeIn, removeStatement } from '../../edits/statement';
-import { writtenValueOf } from '../../names/written';
-import { disksIn } from '../../names/elements';
+import { attributeIn, removeStatement } from '../../edits/text';
+import { writtenValueOf } from '../../queries/syntax';
+import { disksIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds resiliency settings that the servers of a pool do not support, or that have no effect on other storage. */

@@ -1,11 +1,11 @@
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Disk, Group } from '../../../model/elements';
-import { formatList } from '../../../model/words';
-import { groupsOnDisk, diskHomeOf } from '../../storage/disks';
-import { mergeFix } from '../../merge-fix';
-import { disksIn } from '../../names/elements';
+import { formatList } from '../../../util/text';
+import { groupsOnDisk, diskHomeOf } from '../../queries/disks';
+import { mergeFix } from '../../edits/merge-fix';
+import { disksIn } from '../../queries/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { labelOf } from '../../names/written';
+import { labelOf } from '../../queries/syntax';
 
 /**
  * Finds disks that several groups need: the disk moves with one group, and the others lose their files. Files on pass-through disks are reported

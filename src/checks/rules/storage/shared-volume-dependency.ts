@@ -1,10 +1,10 @@
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Dependency, Ref } from '../../../model/values';
 import type { Resource } from '../../../model/elements';
 import type { Cluster } from '../../../model/cluster';
-import { diskHomeOf } from '../../storage/disks';
+import { diskHomeOf } from '../../queries/disks';
 import { removeTerm } from '../../edits/dependency';
-import { groupsIn } from '../../names/elements';
+import { groupsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds dependencies on Cluster Shared Volumes, which are always online on every node. */

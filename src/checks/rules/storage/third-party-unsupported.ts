@@ -1,10 +1,9 @@
 import type { Version } from '../../../language/schema/version';
-import type { DiskResource } from '../../../model/elements';
-import { isDiskResource } from '../../../model/elements';
-import { groupsIn } from '../../names/elements';
-import { releaseName } from '../../scope/releases';
+import { isDiskResource, type DiskResource } from '../../../model/elements';
+import { groupsIn } from '../../queries/elements';
+import { releaseName } from '../../queries/releases';
+import { headerOf, isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, isUnreadable, writtenValueOf } from '../../names/written';
 
 /** Finds third-party disk resources that are not declared to support the release of the cluster. */
 export const thirdPartyUnsupported: DeclarationRule = {

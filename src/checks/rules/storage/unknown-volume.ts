@@ -1,22 +1,19 @@
-import type { Edit, Fix } from '../../../language/finding';
+import type { Edit, Fix } from '../../../language/declaration';
 import { plainInSnippet, writeName, writeString } from '../../../language/tokens';
-import { ofEach, together } from '../../../model/each';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
-import { isDiskResource } from '../../../model/elements';
-import type { Disk, Group, Resource } from '../../../model/elements';
+import { isDiskResource, type Disk, type Group, type Resource } from '../../../model/elements';
 import { guidInPath, resolvePath } from '../../../model/paths';
 import type { PathValue } from '../../../model/values';
-import { nearest } from '../../../model/words';
-import { namesFile } from '../../storage/chain';
-import { insertStatements } from '../../edits/statement';
-import { insertion, lineBreakOf } from '../../edits/text';
-import { disksIn, groupsIn, looseMachinesIn } from '../../names/elements';
-import { filesOf, hasFiles, loosePathsOf } from '../../storage/files';
-import { mountHostOf } from '../../storage/mounts';
+import { ofEach, together } from '../../../util/arrays';
+import { nearest } from '../../../util/text';
+import { insertion, insertStatements, lineBreakOf } from '../../edits/text';
+import { mountHostOf } from '../../queries/disks';
+import { disksIn, groupsIn, looseMachinesIn } from '../../queries/elements';
+import { filesOf, hasFiles, loosePathsOf, namesFile } from '../../queries/files';
+import { isBroken } from '../../queries/syntax';
+import { mayBeUnread } from '../../queries/unparsed';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { mayBeUnread } from '../../names/unread';
-import { isBroken } from '../../names/written';
 
 /** Finds paths on undeclared volumes. Each volume is reported once for each group. */
 export const unknownVolume: DeclarationRule = {

@@ -1,10 +1,10 @@
 import { writeSize } from '../../../language/schema/units';
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Disk } from '../../../model/elements';
 import type { PathValue } from '../../../model/values';
-import { disksIn } from '../../names/elements';
+import { disksIn } from '../../queries/elements';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { writtenValueOf } from '../../names/written';
+import { writtenValueOf } from '../../queries/syntax';
 
 /**
  * Finds virtual hard disks that need more space than their disk has. Fixed disks take their full size from the start. If only the maximum size

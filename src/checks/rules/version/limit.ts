@@ -1,19 +1,18 @@
-import type { Place } from '../../../language/finding';
+import type { Place } from '../../../language/declaration';
+import { writeSize } from '../../../language/schema/units';
 import type { Version } from '../../../language/schema/version';
-import { ofEach, together } from '../../../model/each';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
-import type { Storage, VirtualMachine } from '../../../model/elements';
 import { diskFormatOf, diskFormats } from '../../../model/disk-formats';
+import type { Storage, VirtualMachine } from '../../../model/elements';
 import { reaches } from '../../../model/owners';
 import { isPool, serversOf } from '../../../model/pools';
-import { profileFor, profiles } from '../../../model/profile';
-import type { MachineLimits } from '../../../model/profile';
-import { writeSize } from '../../../language/schema/units';
-import { elementsIn, machinesIn } from '../../names/elements';
-import { anyKey } from '../../facts/said';
-import { guestRelease, releaseName } from '../../scope/releases';
+import { profileFor, profiles, type MachineLimits } from '../../../model/profile';
+import { ofEach, together } from '../../../util/arrays';
+import { anyKey } from '../../facts/fact';
+import { elementsIn, machinesIn } from '../../queries/elements';
+import { guestRelease, releaseName } from '../../queries/releases';
+import { headerOf, writtenValueOf } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { headerOf, writtenValueOf } from '../../names/written';
 
 /** Finds elements that exceed a limit of the release. */
 export const limit: DeclarationRule = {

@@ -1,19 +1,25 @@
-import type { Fix, Place } from '../../../language/finding';
+import type { Fix, Place } from '../../../language/declaration';
 import type { Version } from '../../../language/schema/version';
 import type { Span } from '../../../language/span';
 import type { AtStatement, Attribute, Block } from '../../../language/tree';
-import { ofEach, together } from '../../../model/each';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { diskFormatOf, diskFormats } from '../../../model/disk-formats';
 import { resolvePath } from '../../../model/paths';
 import { isShare } from '../../../model/quorum';
-import { removeStatement } from '../../edits/statement';
-import { machineFilesIn } from '../../storage/machine-files';
-import { guestRelease, raiseRelease, releaseName } from '../../scope/releases';
+import { ofEach, together } from '../../../util/arrays';
+import { removeStatement } from '../../edits/text';
+import { machineFilesIn } from '../../queries/files';
+import {
+  guestRelease,
+  isUnsupported,
+  raiseRelease,
+  releaseName,
+  unsupportedKeywords,
+  type UnsupportedAttribute,
+  type UnsupportedKeywords,
+} from '../../queries/releases';
 import type { DeclarationRule, Found } from '../../rule';
-import { isUnsupported, unsupportedKeywords } from '../../names/younger-words';
-import type { UnsupportedAttribute, UnsupportedKeywords } from '../../names/younger-words';
 
 /** First release that supports virtual machines with files on a file share. */
 const sharesSince: Version = '2012';

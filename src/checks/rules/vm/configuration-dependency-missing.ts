@@ -1,13 +1,12 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
-import { isConfiguration, isVirtualMachine } from '../../../model/elements';
-import type { Group, VirtualMachine } from '../../../model/elements';
-import { requires, waitsFor } from '../../owners/dependencies';
+import { isConfiguration, isVirtualMachine, type Group, type VirtualMachine } from '../../../model/elements';
 import { requireAll } from '../../edits/dependency';
-import { failsToStart } from '../../owners/phrases';
-import { ofResources } from '../../names/elements';
+import { failsToStart } from '../../phrases';
+import { requires, waitsFor } from '../../queries/dependencies';
+import { ofResources } from '../../queries/elements';
+import { headerOf, isBroken, isUnreadable, labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, isUnreadable, labelOf } from '../../names/written';
 
 /**
  * Finds virtual machines that do not depend on their configuration. They can be started before the node has loaded it.

@@ -1,20 +1,24 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
-import { isConfiguration, isVirtualMachine } from '../../../model/elements';
-import type { Disk, Group, VirtualMachine, VirtualMachineConfiguration } from '../../../model/elements';
+import {
+  isConfiguration,
+  isVirtualMachine,
+  type Disk,
+  type Group,
+  type VirtualMachine,
+  type VirtualMachineConfiguration,
+} from '../../../model/elements';
 import { configurationFile, configurationName } from '../../../model/implied/plan';
-import { waitsFor } from '../../owners/dependencies';
-import { unclaimedConfiguration } from '../../names/claims';
-import { groupsOnDisk, diskHomeOf, isBuiltIn } from '../../storage/disks';
-import { configurationBlock, nameConfiguration } from '../../edits/configuration';
-import { addDiskResources } from '../../edits/resource';
-import { insertStatements } from '../../edits/statement';
-import { ofResources } from '../../names/elements';
-import { filesOf } from '../../storage/files';
-import { managedPath } from '../../storage/managed-path';
-import { failsToStart } from '../../owners/phrases';
+import { addDiskResources, configurationBlock, nameConfiguration } from '../../edits/resources';
+import { insertStatements } from '../../edits/text';
+import { failsToStart } from '../../phrases';
+import { unclaimedConfiguration } from '../../queries/configurations';
+import { waitsFor } from '../../queries/dependencies';
+import { diskHomeOf, groupsOnDisk, isBuiltIn } from '../../queries/disks';
+import { ofResources } from '../../queries/elements';
+import { filesOf, managedPath } from '../../queries/files';
+import { headerOf, isBroken, isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, isUnreadable, writtenValueOf } from '../../names/written';
 
 /** Finds clustered virtual machines without a configuration resource. Other nodes cannot start them. */
 export const configurationMissing: DeclarationRule = {

@@ -1,16 +1,21 @@
-import { ofEach, together } from '../../../model/each';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
-import { isConfiguration, isVirtualMachine } from '../../../model/elements';
-import type { Group, VirtualMachine, VirtualMachineConfiguration } from '../../../model/elements';
+import {
+  isConfiguration,
+  isVirtualMachine,
+  type Group,
+  type VirtualMachine,
+  type VirtualMachineConfiguration,
+} from '../../../model/elements';
 import { resolvePath } from '../../../model/paths';
-import { formatList } from '../../../model/words';
-import { orphanConfigurations } from '../../names/claims';
-import { groupsOnDisk } from '../../storage/disks';
-import { groupsIn } from '../../names/elements';
-import { failsToStart } from '../../owners/phrases';
+import { ofEach, together } from '../../../util/arrays';
+import { formatList } from '../../../util/text';
+import { failsToStart } from '../../phrases';
+import { orphanConfigurations } from '../../queries/configurations';
+import { groupsOnDisk } from '../../queries/disks';
+import { groupsIn } from '../../queries/elements';
+import { headerOf, isBroken, isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
+import { mayBeUnread } from '../../queries/unparsed';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { mayBeUnread } from '../../names/unread';
-import { headerOf, isBroken, isUnreadable, labelOf, writtenValueOf } from '../../names/written';
 
 /** Finds configuration resources that do not belong to exactly one virtual machine of the same group. */
 export const configurationShared: DeclarationRule = {

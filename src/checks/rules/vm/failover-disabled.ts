@@ -1,7 +1,7 @@
 import { isVirtualMachine } from '../../../model/elements';
-import { ofResources } from '../../names/elements';
+import { ofResources } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
-import { writtenValueOf } from '../../names/written';
+import { writtenValueOf } from '../../queries/syntax';
 
 /** What happens instead of a failover, by restart action. */
 const instead = {

@@ -1,12 +1,12 @@
 import { writeSize } from '../../../language/schema/units';
-import { ofEach } from '../../../model/each';
+import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { VirtualMachine } from '../../../model/elements';
 import type { MachineLimits } from '../../../model/profile';
-import { machinesIn } from '../../names/elements';
-import type { Place } from '../../../language/finding';
+import { machinesIn } from '../../queries/elements';
+import type { Place } from '../../../language/declaration';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, labelOf, writtenValueOf } from '../../names/written';
+import { headerOf, labelOf, writtenValueOf } from '../../queries/syntax';
 
 const generations = [1, 2] as const;
 

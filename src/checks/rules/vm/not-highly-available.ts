@@ -1,14 +1,12 @@
-import type { Fix } from '../../../language/finding';
+import type { Fix } from '../../../language/declaration';
 import type { VirtualMachine } from '../../../model/elements';
-import { diskHomeOf } from '../../storage/disks';
-import { looseMachinesIn } from '../../names/elements';
-import { figures } from '../../figures';
-import { disksOfContents } from '../../high-availability/belongings';
-import { planHighAvailability } from '../../high-availability/plan';
-import type { HighAvailabilityPlan } from '../../high-availability/plan';
-import { namesOfSome } from '../../owners/phrases';
+import { disksOfContents } from '../../high-availability/parts';
+import { planHighAvailability, type HighAvailabilityPlan } from '../../high-availability/plan';
+import { figures, namesOfSome } from '../../phrases';
+import { diskHomeOf } from '../../queries/disks';
+import { looseMachinesIn } from '../../queries/elements';
+import { headerOf, isBroken, labelOf } from '../../queries/syntax';
 import type { Checked, DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, labelOf } from '../../names/written';
 
 /** Finds virtual machines outside groups. No cluster monitors them. */
 export const notHighlyAvailable: DeclarationRule = {

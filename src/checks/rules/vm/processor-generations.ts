@@ -1,12 +1,11 @@
 import type { Cluster } from '../../../model/cluster';
-import { isVirtualMachine } from '../../../model/elements';
-import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
+import { isVirtualMachine, type ClusterNode, type Group, type VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
 import { processorDifference } from '../../../model/processors';
-import { setAttribute } from '../../edits/attribute';
-import { anyKey } from '../../facts/said';
-import { ofResources } from '../../names/elements';
-import { headerOf, writtenValueOf } from '../../names/written';
+import { setAttribute } from '../../edits/text';
+import { anyKey } from '../../facts/fact';
+import { ofResources } from '../../queries/elements';
+import { headerOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines that cannot move live to a possible owner with processors of another generation. */

@@ -1,8 +1,8 @@
-import { looseMachinesIn } from '../../names/elements';
-import { mustBeStopped } from '../../high-availability/stopped';
-import { releaseName } from '../../scope/releases';
+import { looseMachinesIn } from '../../queries/elements';
+import { mustBeStopped } from '../../high-availability/parts';
+import { releaseName } from '../../queries/releases';
 import type { DeclarationRule } from '../../rule';
-import { isBroken, writtenValueOf } from '../../names/written';
+import { isBroken, writtenValueOf } from '../../queries/syntax';
 
 /** Finds running virtual machines outside groups, in releases where they must be stopped to become highly available. */
 export const runningWhileClustered: DeclarationRule = {

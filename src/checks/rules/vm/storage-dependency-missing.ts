@@ -1,7 +1,6 @@
 import { isVirtualMachine } from '../../../model/elements';
-import { missingDisk } from '../../storage/missing-disk-finding';
-import { missingDisks } from '../../storage/needed-disks';
-import { ofResources } from '../../names/elements';
+import { ofResources } from '../../queries/elements';
+import { missingDisk, missingDisks } from '../../queries/needed-disks';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds virtual machines that do not depend on a disk with one of their files, or on their pass-through disk. */

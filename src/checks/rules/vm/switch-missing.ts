@@ -1,18 +1,15 @@
-import type { Edit, Fix, Place } from '../../../language/finding';
+import type { Edit, Fix, Place } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
-import { ofEach } from '../../../model/each';
 import type { Cluster } from '../../../model/cluster';
-import { isVirtualMachine } from '../../../model/elements';
-import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
+import { isVirtualMachine, type ClusterNode, type Group, type VirtualMachine } from '../../../model/elements';
+import { hasSwitch, isConnected, networksOfSwitch } from '../../../model/networks';
 import { possibleOwners } from '../../../model/owners';
-import { isConnected } from '../../../model/networks';
-import { hasSwitch, networksOfSwitch } from '../../../model/switches';
-import { formatList } from '../../../model/words';
-import { addToList } from '../../edits/list';
-import { attributeIn } from '../../edits/statement';
-import { ofResources } from '../../names/elements';
+import { ofEach } from '../../../util/arrays';
+import { formatList } from '../../../util/text';
+import { addToList, attributeIn } from '../../edits/text';
+import { ofResources } from '../../queries/elements';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { writtenValueOf } from '../../names/written';
 
 /**
  * Finds virtual switches that a possible owner of the virtual machine does not have, or whose network it is not connected to. Nodes without a

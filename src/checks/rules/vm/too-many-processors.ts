@@ -1,12 +1,11 @@
-import { ofEach, together } from '../../../model/each';
-import { isVirtualMachine } from '../../../model/elements';
-import type { ClusterNode, VirtualMachine } from '../../../model/elements';
+import { isVirtualMachine, type ClusterNode, type VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
 import { lacksProcessors } from '../../../model/processors';
-import { shortListOf } from '../../../model/words';
-import { anyKey } from '../../facts/said';
-import { looseMachinesIn, ofResources } from '../../names/elements';
-import { writtenValueOf } from '../../names/written';
+import { ofEach, together } from '../../../util/arrays';
+import { shortListOf } from '../../../util/text';
+import { anyKey } from '../../facts/fact';
+import { looseMachinesIn, ofResources } from '../../queries/elements';
+import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines with more virtual processors than a node that may run them has logical ones. */

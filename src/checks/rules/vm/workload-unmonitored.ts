@@ -1,10 +1,9 @@
-import type { Fix } from '../../../language/finding';
-import { isVirtualMachine } from '../../../model/elements';
-import type { VirtualMachine, Workload } from '../../../model/elements';
-import { attributeIn, attributeText, insertStatements } from '../../edits/statement';
-import { groupsIn } from '../../names/elements';
+import type { Fix } from '../../../language/declaration';
+import { isVirtualMachine, type VirtualMachine, type Workload } from '../../../model/elements';
+import { attributeIn, attributeText, insertStatements } from '../../edits/text';
+import { groupsIn } from '../../queries/elements';
+import { headerOf, isBroken, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, writtenValueOf } from '../../names/written';
 
 /** Finds workloads that nothing monitors. Guest clusters and NLB clusters monitor their own. */
 export const workloadUnmonitored: DeclarationRule = {

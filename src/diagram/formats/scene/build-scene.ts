@@ -1,11 +1,11 @@
 /** Builds the scene of a view. */
 
-import type { Finding } from '../../../language/finding';
+import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterState } from '../../../run/state';
 import type { ViewName } from '../../diagram';
 import { firstOfEach } from '../../ids';
-import { stateViewOf } from '../../standing';
+import { stateViewOf } from '../../state-view';
 import { dependenciesScene } from './dependencies';
 import { overviewScene } from './overview';
 import type { Graph, Scene, SceneInput } from './scene';

@@ -5,7 +5,7 @@ import type { Group, Resource, VirtualMachine } from '../../../model/elements';
 import type { Dependency } from '../../../model/values';
 import { ids, resourceId } from '../../ids';
 import { missingDependencies } from '../../views/missing-dependencies';
-import { line, resourceKinds, formatDuration, size, typeName } from '../../words';
+import { line, resourceKinds, formatDuration, size, typeName } from '../../labels';
 import { containers, type Graph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Returns the most important property of a resource, shown after its type. */

@@ -5,10 +5,10 @@ import { membersOf } from '../../../model/guest-clusters';
 import { bytesPerMb, nodeMb } from '../../../model/memory';
 import { possibleOwners, shouldRun } from '../../../model/owners';
 import { siteOf } from '../../../model/sites';
-import { countOf, formatList } from '../../../model/words';
+import { countOf, formatList } from '../../../util/text';
 import { ids, machineId, serviceId, servicesOf, type Service } from '../../ids';
-import type { StateView } from '../../standing';
-import { line, size } from '../../words';
+import type { StateView } from '../../state-view';
+import { line, size } from '../../labels';
 import { containers, type Graph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Where a virtual machine is drawn. `words`: why it is down, or what it waits for. */

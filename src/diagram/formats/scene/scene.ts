@@ -3,10 +3,10 @@
  * ids, nodes and edges may be added but never changed.
  */
 
-import type { Finding } from '../../../language/finding';
+import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { ShapeKind, ViewName } from '../../diagram';
-import type { StateView } from '../../standing';
+import type { StateView } from '../../state-view';
 
 export interface SceneInput {
   readonly cluster: Cluster;

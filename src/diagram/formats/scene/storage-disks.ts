@@ -6,7 +6,7 @@ import { bytesPerMb, mbPerGb, nodeMb } from '../../../model/memory';
 import { groupOfDisk, possibleOwners, reaches } from '../../../model/owners';
 import { hostVolumeOf } from '../../../model/paths';
 import { ids, machineId, volumeId } from '../../ids';
-import { line, size, sizeOf } from '../../words';
+import { line, size, sizeOf } from '../../labels';
 import { containers, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Total declared size of the files on each volume in bytes, by the id of the volume. */

@@ -5,7 +5,7 @@ import type { VirtualMachine } from '../../../model/elements';
 import { resolvePath, sharedVolumePath } from '../../../model/paths';
 import { filesOf, inTreeOrder, rootOf, type MachineFile, type OffDisk } from '../../files';
 import { ids, machineId, volumeId } from '../../ids';
-import { line, size } from '../../words';
+import { line, size } from '../../labels';
 import { containers, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 import { homeOf } from './storage-disks';
 

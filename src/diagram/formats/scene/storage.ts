@@ -2,9 +2,9 @@
 
 import type { VirtualMachine } from '../../../model/elements';
 import { machineMb } from '../../../model/memory';
-import { countOf } from '../../../model/words';
+import { countOf } from '../../../util/text';
 import { ids, machineId } from '../../ids';
-import { line, size } from '../../words';
+import { line, size } from '../../labels';
 import { containers, type Graph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 import { containersUsed, diskNodes, nodeNode } from './storage-disks';
 import { mapFiles } from './storage-files';

@@ -1,14 +1,20 @@
 /** What the panel asks of the editor: going to the text, applying a fix, opening a page of the manual. */
 
 import * as vscode from 'vscode';
-import type { FromPanel } from '../../../protocol/panel';
-import { methods } from '../../../protocol/server';
-import type { WireRange } from '../../../protocol/wire';
-import { UserError } from '../../infrastructure/boundary';
-import { commands } from '../../infrastructure/commands';
-import { editorOf, revealLine, revealRange } from '../../infrastructure/designs';
-import { rulePagesOf } from '../../infrastructure/rule-pages';
-import type { Services } from '../../infrastructure/services';
+import type { FromPanel } from '../../../protocol/diagram-panel';
+import type { WireRange } from '../../../protocol/files';
+import { languageId, methods } from '../../../protocol/server';
+import { clusterThread } from '../../../protocol/simulation';
+import type { SessionAction } from '../../../protocol/timeline';
+import type { Disposable } from '../../shared/async';
+import type { DesignServer } from '../../shared/client';
+import { commands } from '../../shared/commands';
+import { editorOf, revealLine, revealRange } from '../../shared/designs';
+import { messageOf, UserError } from '../../shared/errors';
+import { rulePagesOf } from '../../shared/manual';
+import { askForReportFile, reportOptions, saveReportFile, writeWhole } from '../../shared/save';
+import type { Services } from '../../shared/services';
+import type { DiagramPanel } from './panel';
 
 type Action = Extract<FromPanel, { readonly type: 'reveal' | 'why' | 'place' | 'fix' | 'rule' | 'manual' | 'command' }>;
 
@@ -65,4 +71,180 @@ export async function actOn(
     case 'command':
       await vscode.commands.executeCommand(commands[message.command], uri);
   }
+}
+
+/** *Export Diagram…*: saves the view of the panel as an image, or as text for other tools. */
+
+const formats = [
+  { format: 'svg', label: 'SVG', description: 'sharp at any size, for documents and web pages', extension: 'svg' },
+  { format: 'png', label: 'PNG', description: 'pixels at twice the size', extension: 'png' },
+  { format: 'mermaid', label: 'Mermaid', description: 'text for Markdown files and wikis', extension: 'mmd' },
+  { format: 'dot', label: 'DOT', description: 'text for Graphviz', extension: 'dot' },
+] as const;
+
+/** Asks the user for a format and a location, by default next to the design, and saves what the panel shows. */
+export async function exportDiagram(panel: DiagramPanel, server: DesignServer): Promise<void> {
+  const { uri } = panel;
+  const choice = await vscode.window.showQuickPick(formats, {
+    placeHolder: 'Select an image format',
+    ignoreFocusOut: true,
+  });
+  if (!choice) return;
+  const { format, label, extension } = choice;
+  const options = { ...(await panel.options()), selected: undefined, height: undefined };
+  const params = { ...options, uri: uri.toString(), format: format === 'png' ? 'svg' : format } as const;
+  const text = await server.request(methods.diagramText, params);
+  if (text === null) throw new UserError('The design is no longer open.');
+  const bytes = format === 'png' ? await panel.rasterize(text) : new TextEncoder().encode(text);
+  const name = uri.path.slice(uri.path.lastIndexOf('/') + 1).replace(/\.hacluster$/, '');
+  const beside =
+    uri.scheme === 'untitled' ? vscode.workspace.workspaceFolders?.[0]?.uri : vscode.Uri.joinPath(uri, '..');
+  const target = await vscode.window.showSaveDialog({
+    ...(beside && { defaultUri: vscode.Uri.joinPath(beside, `${name} ${options.view}.${extension}`) }),
+    filters: { [`${label} image`]: [extension] },
+  });
+  if (target) await writeWhole(vscode.workspace.fs, target, bytes);
+}
+
+/** URI scheme of the read-only documents that show a suggested change. */
+const scheme = 'hacluster-change';
+
+/** Opens documents from the result page of a panel. */
+export interface ResultDocuments {
+  /** Shows the design with a suggested change next to the current text. Nothing is changed. */
+  showSaving(uri: vscode.Uri, run: string, saving: number, title: string): Promise<void>;
+  /** Saves the result as a report. */
+  report(uri: vscode.Uri, run: string): Promise<void>;
+  dispose(): void;
+}
+
+const over = 'This simulation is over. Run it again to see its result.';
+
+/** Creates the provider of these documents. */
+export function createResultDocuments({ server, version }: Pick<Services, 'server' | 'version'>): ResultDocuments {
+  const texts = new Map<string, string>();
+  const provider = vscode.workspace.registerTextDocumentContentProvider(scheme, {
+    provideTextDocumentContent: (address) => texts.get(address.toString()) ?? '',
+  });
+  const closed = vscode.workspace.onDidCloseTextDocument((document) => {
+    texts.delete(document.uri.toString());
+  });
+  let number = 0;
+  const compare = async (
+    uri: vscode.Uri,
+    title: string,
+    files: readonly { readonly uri: string; readonly text: string }[],
+  ): Promise<void> => {
+    // Do not open them on top of the panel.
+    const viewColumn = editorOf(uri)?.viewColumn ?? vscode.ViewColumn.One;
+    for (const file of files) {
+      const before = vscode.Uri.parse(file.uri);
+      number += 1;
+      const after = before.with({ scheme, query: String(number) });
+      texts.set(after.toString(), file.text);
+      await vscode.commands.executeCommand('vscode.diff', before, after, title, { preview: true, viewColumn });
+    }
+  };
+  return {
+    showSaving: async (uri, run, saving, title) => {
+      const files = await server.request(methods.savingChange, { uri: uri.toString(), run, saving });
+      if (!files) throw new UserError(over);
+      await compare(uri, title, files);
+    },
+    report: async (uri, run) => {
+      const target = await askForReportFile(uri, 'result');
+      if (!target) return;
+      const params = { uri: uri.toString(), run, ...reportOptions(target, version) };
+      const text = await server.request(methods.resultReport, params);
+      if (text === null) throw new UserError(over);
+      await saveReportFile(target, text);
+    },
+    dispose: () => {
+      provider.dispose();
+      closed.dispose();
+    },
+  };
+}
+
+/** Lets panels control the debug sessions of simulations. */
+export interface RunControl extends Disposable {
+  /**
+   * Goes to the position after this number of events. If further requests arrive before the session has moved, only the
+   * last one counts.
+   */
+  goToStep(session: string | undefined, step: number): Promise<void>;
+  /** Performs the action of a button in the panel. `uri`: the design of the panel. */
+  act(session: string | undefined, action: SessionAction, uri: vscode.Uri): Promise<void>;
+  /** Adds an action at the current time of a session. */
+  inject(session: string | undefined, action: string): Promise<void>;
+}
+
+/** Starts to track the running sessions. */
+export function createRunControl(): RunControl {
+  const sessions = new Map<string, vscode.DebugSession>();
+  const wanted = new Map<string, number>();
+  const listening = [
+    vscode.debug.onDidStartDebugSession((session) => {
+      if (session.type === languageId) sessions.set(session.id, session);
+    }),
+    vscode.debug.onDidTerminateDebugSession(({ id }) => {
+      sessions.delete(id);
+      wanted.delete(id);
+    }),
+  ];
+  const sessionOf = (id: string | undefined): vscode.DebugSession => {
+    const session = id === undefined ? undefined : sessions.get(id);
+    if (!session) throw new UserError('This simulation is over. Start another one with Simulate Failover.');
+    return session;
+  };
+
+  return {
+    goToStep: async (id, step) => {
+      const session = sessionOf(id);
+      const isOnItsWay = wanted.has(session.id);
+      wanted.set(session.id, step);
+      if (isOnItsWay) return;
+      try {
+        for (let next = wanted.get(session.id); next !== undefined;) {
+          await session.customRequest('goToStep', { step: next });
+          const last = wanted.get(session.id);
+          next = last === next ? undefined : last;
+        }
+      } finally {
+        wanted.delete(session.id);
+      }
+    },
+    act: async (id, action, uri) => {
+      const session = sessionOf(id);
+      switch (action) {
+        case 'nextPhase':
+        case 'previousPhase':
+        case 'continue':
+          await session.customRequest(action, { threadId: clusterThread });
+          return;
+        case 'runAgain':
+          await session.customRequest('restart');
+          return;
+        case 'stop':
+          await vscode.debug.stopDebugging(session);
+          return;
+        case 'injectFault':
+          await vscode.commands.executeCommand(commands.injectFault, uri, session.id);
+          return;
+        case 'branchHere':
+          await vscode.commands.executeCommand(commands.branchHere, uri, session.id);
+      }
+    },
+    inject: async (id, action) => {
+      const session = sessionOf(id);
+      try {
+        await session.customRequest('inject', { action });
+      } catch (error) {
+        throw new UserError(messageOf(error));
+      }
+    },
+    dispose: () => {
+      for (const one of listening) one.dispose();
+    },
+  };
 }

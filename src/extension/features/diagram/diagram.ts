@@ -1,22 +1,17 @@
 /** Registers the diagram panel. There is one, and it follows the design in front, its cursor and its simulation. */
 
 import * as vscode from 'vscode';
-import { panelType } from '../../../protocol/panel';
-import type { PanelState, ViewName } from '../../../protocol/panel';
+import { panelType, type PanelState, type ViewName } from '../../../protocol/diagram-panel';
 import { parsePanelState } from '../../../protocol/parse';
 import { methods } from '../../../protocol/server';
-import { commands, registerCommand } from '../../infrastructure/commands';
-import type { CommandId } from '../../infrastructure/commands';
-import { isDesign, sameUri } from '../../infrastructure/designs';
-import { createDisposables } from '../../infrastructure/disposables';
-import { columnOfPages, pageOptions } from '../../infrastructure/page';
-import type { Feature } from '../../infrastructure/services';
-import { exportDiagram } from './export';
+import { createDisposables } from '../../shared/async';
+import { commands, registerCommand, type CommandId } from '../../shared/commands';
+import { isDesign, sameUri } from '../../shared/designs';
+import { columnOfPages, pageOptions } from '../../shared/page-panel';
+import type { Feature } from '../../shared/services';
+import { createResultDocuments, createRunControl, exportDiagram } from './actions';
 import type { PanelFeed } from './feed';
-import { createDiagramPanel } from './panel';
-import type { DiagramPanel } from './panel';
-import { createResultDocuments } from './result';
-import { createRunControl } from './run-control';
+import { createDiagramPanel, type DiagramPanel } from './panel';
 
 const viewCommands: readonly (readonly [CommandId, string, ViewName])[] = [
   [commands.showPlacement, 'show the overview', 'overview'],

@@ -2,22 +2,16 @@
 
 import * as vscode from 'vscode';
 import type { DiagramOptions } from '../../../protocol/diagram';
-import type { FromPanel, PanelState, ToPanel, ViewName } from '../../../protocol/panel';
+import type { About, FromPanel, PanelState, ToPanel, ViewName } from '../../../protocol/diagram-panel';
 import { parsePosted } from '../../../protocol/parse';
-import { UserError, guard } from '../../infrastructure/boundary';
-import { commands } from '../../infrastructure/commands';
-import { editorOf, sameUri } from '../../infrastructure/designs';
-import type { Disposable } from '../../infrastructure/disposables';
-import { fillPanel } from '../../infrastructure/page';
-import { pageInPanel } from '../../infrastructure/panel-page';
-import type { Services } from '../../infrastructure/services';
-import { actOn } from './actions';
-import { createPanelFeed } from './feed';
-import type { PanelFeed } from './feed';
-import { createKeyboardKeeper } from './keyboard';
-import { outdated } from './outdated';
-import type { ResultDocuments } from './result';
-import type { RunControl } from './run-control';
+import type { Disposable } from '../../shared/async';
+import { commands } from '../../shared/commands';
+import { editorOf, sameUri } from '../../shared/designs';
+import { guard, UserError } from '../../shared/errors';
+import { fillPanel, pageInPanel } from '../../shared/page-panel';
+import type { Services } from '../../shared/services';
+import { actOn, type ResultDocuments, type RunControl } from './actions';
+import { createPanelFeed, type PanelFeed } from './feed';
 
 export interface DiagramPanel extends Disposable {
   readonly uri: vscode.Uri;
@@ -194,4 +188,65 @@ export function createDiagramPanel(
       panel.dispose();
     },
   };
+}
+
+/** Detects when the debugger moves the focus away from a panel. */
+export interface KeyboardKeeper extends Disposable {
+  /** Call this for each message from the panel. */
+  asked(message: FromPanel): void;
+}
+
+function isStep(message: FromPanel): boolean {
+  return message.type === 'goToStep' || message.type === 'session' || message.type === 'simulate';
+}
+
+/**
+ * Calls `giveBack` when the debugger shows the line of a step that the panel has requested. By default, the editor then
+ * takes the focus, so that the next key would not reach the panel. This ends when the user clicks into the editor.
+ */
+export function createKeyboardKeeper(giveBack: () => void): KeyboardKeeper {
+  let keeps = false;
+  const listening = [
+    vscode.debug.onDidChangeActiveStackItem((item) => {
+      if (keeps && item instanceof vscode.DebugStackFrame) giveBack();
+    }),
+    vscode.window.onDidChangeTextEditorSelection(({ kind }) => {
+      if (kind === vscode.TextEditorSelectionChangeKind.Mouse) keeps = false;
+    }),
+  ];
+  return {
+    asked: (message) => {
+      if (isStep(message)) keeps = true;
+    },
+    dispose: () => {
+      for (const one of listening) one.dispose();
+    },
+  };
+}
+
+type MessageType = FromPanel['type'];
+
+/** Requests that the page sends by itself, and repeats after it has received the other run. */
+const runRequests: ReadonlySet<MessageType> = new Set(['events', 'event', 'result', 'savings']);
+
+/** What the user does with a run. */
+const runActions: ReadonlySet<MessageType> = new Set(['goToStep', 'session', 'showSaving', 'report']);
+
+/**
+ * Checks whether a message is about another run or version than the current one; undefined if it is not. Other
+ * messages refer to elements by name, which are looked up again. `words` is the message for the user, if one is needed.
+ */
+export function outdated(
+  { type }: FromPanel,
+  about: About,
+  current: About,
+): { readonly words: string | undefined } | undefined {
+  if (about.run !== current.run) {
+    if (runRequests.has(type)) return { words: undefined };
+    if (runActions.has(type)) return { words: 'The panel now shows another simulation. Repeat the action there.' };
+  }
+  if (type === 'fix' && about.version !== current.version) {
+    return { words: 'The design has changed. Check the diagram and try again.' };
+  }
+  return undefined;
 }

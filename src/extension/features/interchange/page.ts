@@ -1,11 +1,19 @@
 import * as vscode from 'vscode';
-import { interchangePanelTypes } from '../../../protocol/interchange';
-import type { FromInterchangePage, InterchangeState, ToInterchangePage } from '../../../protocol/interchange';
-import { messageOf } from '../../infrastructure/boundary';
-import { fillPanel, pageOptions } from '../../infrastructure/page';
-import { pageInPanel } from '../../infrastructure/panel-page';
-import type { Services } from '../../infrastructure/services';
-import { parseFromPage } from './messages';
+import {
+  interchangePanelTypes,
+  noChoices,
+  type ChosenFile,
+  type FromInterchangePage,
+  type HostChoice,
+  type ImportChoices,
+  type InterchangeState,
+  type ToInterchangePage,
+} from '../../../protocol/interchange';
+import { isPosition, isRecord } from '../../../protocol/parse';
+import { messageOf, UserError } from '../../shared/errors';
+import { fileNameOf } from '../../shared/files';
+import { fillPanel, pageInPanel, pageOptions } from '../../shared/page-panel';
+import type { Services } from '../../shared/services';
 
 /** A page *Import* or *Compare*. */
 export interface InterchangePage {
@@ -77,4 +85,130 @@ export function openPage({ extensionUri, log }: Services, options: PageOptions):
       panel.dispose();
     },
   };
+}
+
+function textOrNull(value: unknown): string | null {
+  return typeof value === 'string' && value.trim() !== '' ? value.trim() : null;
+}
+
+function numberOrNull(value: unknown): number | null {
+  return typeof value === 'number' && value >= 0 && Number.isFinite(value) ? value : null;
+}
+
+function parseHosts(value: unknown): HostChoice | null {
+  if (!isRecord(value)) return null;
+  const { count, memory, reserve, processors, first } = value;
+  const isCount = typeof count === 'number' && Number.isInteger(count) && count >= 1 && count <= 64;
+  if (!isCount) return null;
+  const [known, kept, logical] = [memory, reserve, processors].map(numberOrNull);
+  return {
+    count,
+    memory: known ?? 0,
+    reserve: kept ?? null,
+    processors: logical === undefined || logical === null || !Number.isInteger(logical) || logical < 1 ? null : logical,
+    first: textOrNull(first),
+  };
+}
+
+function parseChoices(value: unknown): ImportChoices {
+  if (!isRecord(value)) return noChoices;
+  const { cluster, hosts, name, version } = value;
+  return {
+    cluster: textOrNull(cluster),
+    hosts: parseHosts(hosts),
+    name: textOrNull(name),
+    version: textOrNull(version),
+  };
+}
+
+/** What a page has kept over a reload of the window; undefined for anything else. */
+export function parseState(value: unknown): InterchangeState | undefined {
+  if (!isRecord(value)) return undefined;
+  const { files, choices, design } = value;
+  const names = Array.isArray(files) ? files.filter((one) => typeof one === 'string') : [];
+  if (names.length === 0) return undefined;
+  return { files: names, choices: parseChoices(choices), design: textOrNull(design) };
+}
+
+/** The message that a page sent; undefined for anything else. */
+export function parseFromPage(value: unknown): FromInterchangePage | undefined {
+  if (!isRecord(value)) return undefined;
+  const { type, choices, uri, line, action, text, edit } = value;
+  switch (type) {
+    case 'ready':
+    case 'create':
+    case 'files':
+    case 'again':
+    case 'saveFixes':
+      return { type };
+    case 'choose':
+      return { type, choices: parseChoices(choices) };
+    case 'place':
+      return typeof uri === 'string' && isPosition(line) ? { type, uri, line } : undefined;
+    case 'copy':
+      return typeof text === 'string' ? { type, text } : undefined;
+    case 'simulate':
+      return typeof action === 'string' ? { type, action } : undefined;
+    case 'edit':
+      return isPosition(edit) ? { type, edit } : undefined;
+    default:
+      return undefined;
+  }
+}
+
+const megabyte = 1024 ** 2;
+
+/** The limits of `hacluster import`. */
+const limits = { fileBytes: 64 * megabyte, totalBytes: 256 * megabyte } as const;
+
+const extensions = ['xlsx', 'xlsm', 'json', 'xml', 'clixml', 'csv', 'tsv', 'zip'];
+
+/** Characters that are converted at a time: more arguments than this can exhaust the stack. */
+const chunk = 0x8000;
+
+function base64Of(bytes: Uint8Array): string {
+  const parts: string[] = [];
+  for (let start = 0; start < bytes.length; start += chunk)
+    parts.push(String.fromCharCode(...bytes.subarray(start, start + chunk)));
+  return btoa(parts.join(''));
+}
+
+/** Reads chosen files. */
+export async function readAll(addresses: readonly string[]): Promise<readonly ChosenFile[]> {
+  const files: ChosenFile[] = [];
+  let total = 0;
+  for (const address of addresses) {
+    const uri = vscode.Uri.parse(address);
+    const { size } = await vscode.workspace.fs.stat(uri);
+    total += size;
+    if (size > limits.fileBytes || total > limits.totalBytes)
+      throw new UserError(
+        `${fileNameOf(uri)} is too large: a file can have ${limits.fileBytes / megabyte} MB, all together ${limits.totalBytes / megabyte} MB. Export fewer virtual machines at a time.`,
+      );
+    files.push({ name: fileNameOf(uri), data: base64Of(await vscode.workspace.fs.readFile(uri)) });
+  }
+  return files;
+}
+
+/** Asks for files of a cluster or an inventory; undefined if the user cancels. A command of a test or extension can name them. */
+export async function chooseFiles(
+  title: string,
+  given: unknown,
+  others: readonly string[] = [],
+): Promise<readonly string[] | undefined> {
+  const named = Array.isArray(given) ? given.filter((one) => one instanceof vscode.Uri) : [];
+  if (named.length > 0) return named.map(String);
+  const chosen = await vscode.window.showOpenDialog({
+    title,
+    openLabel: 'Open',
+    canSelectMany: true,
+    filters: { 'RVTools, PowerShell output, diagnostic archives': [...extensions, ...others], 'All files': ['*'] },
+  });
+  return chosen?.map(String);
+}
+
+/** Names of files for a title. */
+export function fileNamesOf(files: readonly string[]): string {
+  const [first] = files;
+  return files.length === 1 && first !== undefined ? fileNameOf(vscode.Uri.parse(first)) : `${files.length} files`;
 }

@@ -1,17 +1,13 @@
 import * as vscode from 'vscode';
 import type { FromPlanPage, PlanAction, PlanPart, PlanValues, ToPlanPage } from '../../../protocol/plans';
 import { languageId, methods } from '../../../protocol/server';
-import { UserError, guard, messageOf } from '../../infrastructure/boundary';
-import { commands } from '../../infrastructure/commands';
-import { designPageIn } from '../../infrastructure/design-pages';
-import type { DesignPage, PageOwner } from '../../infrastructure/design-pages';
-import { revealLine, sameUri } from '../../infrastructure/designs';
-import { applyFiles } from '../../infrastructure/edits';
-import { fileNameOf } from '../../infrastructure/files';
-import { saveBeside } from '../../infrastructure/save';
-import { fillPanel } from '../../infrastructure/page';
-import { pageInPanel } from '../../infrastructure/panel-page';
-import type { Services } from '../../infrastructure/services';
+import { commands } from '../../shared/commands';
+import { applyFiles, revealLine, sameUri } from '../../shared/designs';
+import { guard, messageOf, UserError } from '../../shared/errors';
+import { fileNameOf } from '../../shared/files';
+import { designPageIn, fillPanel, pageInPanel, type DesignPage, type PageOwner } from '../../shared/page-panel';
+import { saveBeside } from '../../shared/save';
+import type { Services } from '../../shared/services';
 import { parseFromPlan } from './messages';
 
 /** How long to wait after an edit of the design, ms. */

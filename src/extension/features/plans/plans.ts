@@ -1,11 +1,9 @@
 import { planPanelTypes } from '../../../protocol/plans';
-import { commands } from '../../infrastructure/commands';
-import type { CommandId } from '../../infrastructure/commands';
-import { registerDesignPages } from '../../infrastructure/design-pages';
-import type { Feature } from '../../infrastructure/services';
+import { commands, type CommandId } from '../../shared/commands';
+import { registerDesignPages } from '../../shared/page-panel';
+import type { Feature } from '../../shared/services';
 import { parseValues } from './messages';
-import { createPlanPanel } from './panel';
-import type { PlanPage } from './panel';
+import { createPlanPanel, type PlanPage } from './panel';
 
 /** How many more virtual machines fit, and which hosts they need. */
 const capacity: PlanPage = { view: 'capacity', title: 'Capacity', parts: ['more', 'hosts', 'replaced'] };

@@ -2,12 +2,12 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import * as vscode from 'vscode';
 import { isRecord } from '../../../protocol/parse';
 import { methods } from '../../../protocol/server';
-import { clusterThread } from '../../../protocol/sessions';
-import { guard } from '../../infrastructure/boundary';
-import type { Disposable } from '../../infrastructure/disposables';
-import type { Services } from '../../infrastructure/services';
-import { createConsoleKeyboard } from './console-keyboard';
-import type { ConsoleKeyboard } from './console-keyboard';
+import { clusterThread } from '../../../protocol/simulation';
+import type { Disposable } from '../../shared/async';
+import type { DesignServer } from '../../shared/client';
+import { ofDesign } from '../../shared/designs';
+import { guard, messageOf, UserError } from '../../shared/errors';
+import type { Services } from '../../shared/services';
 
 /** `vscode.DebugProtocolMessage` has no properties, so every object is one. */
 function isMessage(value: unknown): value is vscode.DebugProtocolMessage {
@@ -114,4 +114,175 @@ export class ServerAdapter extends vscode.Disposable implements vscode.DebugAdap
     if (this.isGone) return;
     void guard(log, 'end the simulation', () => server.notify(methods.debugEnd, { session: this.session }));
   }
+}
+
+/** The debug adapters of the running simulations. */
+export interface Adapters extends Disposable {
+  create(session: vscode.DebugSession): ServerAdapter;
+}
+
+/**
+ * If several simulations are running, debugger, panels and editors all show the same one: the one that was moved last,
+ * or that the user has selected in the debug toolbar or the Call Stack view.
+ */
+export function createAdapters(services: Services): Adapters {
+  const { log, server } = services;
+  const adapters = new Map<string, ServerAdapter>();
+  /** Id of the session that the panels show. */
+  let shown: string | undefined;
+  const listening = [
+    server.on(methods.moment, ({ session, moment }) => {
+      if (moment) shown = session;
+    }),
+    vscode.debug.onDidChangeActiveDebugSession((session) => {
+      if (!session || session.id === shown || !adapters.get(session.id)?.stands) return;
+      void guard(log, 'show the simulation', () => ask(session, 'show'));
+    }),
+    vscode.debug.onDidTerminateDebugSession(({ id }) => adapters.delete(id)),
+  ];
+  return {
+    create: ({ id }) => {
+      const otherInFront = (): ServerAdapter | undefined => {
+        const active = vscode.debug.activeDebugSession?.id;
+        return active === undefined || active === id ? undefined : adapters.get(active);
+      };
+      const adapter = new ServerAdapter(services, id, otherInFront);
+      adapters.set(id, adapter);
+      return adapter;
+    },
+    dispose: () => {
+      for (const one of listening) one.dispose();
+    },
+  };
+}
+
+/** The debug sessions of the running simulations. */
+export interface Sessions extends Disposable {
+  add(session: vscode.DebugSession): void;
+  /** Returns the session with the id or, without an id, that of the design. Throws a UserError if there is none. */
+  pick(uri: vscode.Uri, id: unknown): Promise<vscode.DebugSession>;
+  /** Returns the session with the id. Throws a UserError if it has ended. */
+  in(id: string): vscode.DebugSession;
+  /** Returns the session of the design that contains a file: the active one, or else the one that was started last. */
+  of(uri: vscode.Uri): Promise<vscode.DebugSession | undefined>;
+}
+
+/** Sends a request to a session. Throws a UserError with the message of the session if it fails. */
+export async function ask(session: vscode.DebugSession, command: string, given: object = {}): Promise<unknown> {
+  try {
+    return await session.customRequest(command, given);
+  } catch (error) {
+    throw new UserError(messageOf(error));
+  }
+}
+
+/** Starts without sessions. */
+export function createSessions(server: DesignServer): Sessions {
+  const sessions = new Map<string, vscode.DebugSession>();
+  const ended = vscode.debug.onDidTerminateDebugSession(({ id }) => sessions.delete(id));
+  const of = async (uri: vscode.Uri): Promise<vscode.DebugSession | undefined> => {
+    const own = await ofDesign(server, uri, [...sessions.values()], ({ configuration }) => configuration['program']);
+    return own.find(({ id }) => id === vscode.debug.activeDebugSession?.id) ?? own.at(-1);
+  };
+  const found = (session: vscode.DebugSession | undefined): vscode.DebugSession => {
+    if (!session) throw new UserError('No simulation of this design is running. Start one with Simulate Failover.');
+    return session;
+  };
+  return {
+    add: (session) => {
+      sessions.set(session.id, session);
+    },
+    of,
+    pick: async (uri, id) => found(typeof id === 'string' ? sessions.get(id) : await of(uri)),
+    in: (id) => found(sessions.get(id)),
+    dispose: () => {
+      ended.dispose();
+    },
+  };
+}
+
+/** A name as written in a design, where quotation marks inside it are doubled, and the word before it. */
+const named = /(?:\b([a-z_]+)[ \t]+)?("(?:[^"]|"")+"|[A-Za-z_][A-Za-z0-9_-]*)/g;
+
+/**
+ * Keywords that are followed by a name. They are needed because a group and its virtual machine often have the same
+ * name.
+ */
+const kinds: ReadonlySet<string> = new Set([
+  ...['node', 'group', 'disk', 'storage', 'network', 'site', 'rack'],
+  ...['virtual_machine', 'physical_disk', 'workload', 'guest_cluster', 'nlb_cluster'],
+]);
+
+/** An expression for the debugger, and its position in the line. */
+export interface Hovered {
+  readonly expression: string;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Returns the name at a character of a line, with its kind if it is declared there. */
+export function hoveredNameAt(line: string, character: number): Hovered | undefined {
+  for (const match of line.matchAll(named)) {
+    const [whole, kind = '', name = ''] = match;
+    const end = match.index + whole.length;
+    const start = end - name.length;
+    // The word before a name can itself be a name.
+    const before = kind === '' ? undefined : { start: match.index, end: match.index + kind.length };
+    if (before && character >= before.start && character < before.end) return { expression: kind, ...before };
+    if (character >= start && character < end) {
+      return { expression: kinds.has(kind) ? `${kind} ${name}` : name, start, end };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Shows the state of the element under the pointer during a simulation. By default, VS Code would split a name with a
+ * hyphen.
+ */
+export const hoveredNames: vscode.EvaluatableExpressionProvider = {
+  provideEvaluatableExpression: (document, position) => {
+    const { line, character } = position;
+    const found = hoveredNameAt(document.lineAt(line).text, character);
+    return (
+      found && new vscode.EvaluatableExpression(new vscode.Range(line, found.start, line, found.end), found.expression)
+    );
+  },
+};
+
+/** Keeps the focus in the debug console if the user enters an action there. */
+export interface ConsoleKeyboard {
+  /** Call this for each message from VS Code to the session. */
+  asked(message: unknown): void;
+  /** Call this for each message from the session to VS Code. */
+  told(message: unknown): void;
+}
+
+/** Moves the focus back to the console after the debugger has shown the new position. */
+function giveBack(session: string): void {
+  const listening = vscode.debug.onDidChangeActiveStackItem((item) => {
+    if (!(item instanceof vscode.DebugStackFrame) || item.session.id !== session) return;
+    listening.dispose();
+    void vscode.commands.executeCommand('workbench.panel.repl.view.focus');
+  });
+}
+
+/**
+ * At each stop, VS Code moves the focus to the editor by default. After an action entered in the console, further
+ * typing would change the design.
+ */
+export function createConsoleKeyboard(session: string): ConsoleKeyboard {
+  /** Sequence number of the console input that has not been answered yet. */
+  let typed: unknown;
+  return {
+    asked: (message) => {
+      if (!isRecord(message) || message['command'] !== 'evaluate' || !isRecord(message['arguments'])) return;
+      if (message['arguments']['context'] === 'repl') typed = message['seq'];
+    },
+    told: (message) => {
+      if (typed === undefined || !isRecord(message)) return;
+      if (message['event'] === 'stopped') giveBack(session);
+      if (message['event'] === 'stopped' || message['request_seq'] === typed) typed = undefined;
+    },
+  };
 }

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { methods } from '../../../protocol/server';
-import type { FaultChoice } from '../../../protocol/actions';
-import { UserError } from '../../infrastructure/boundary';
-import type { DesignServer } from '../../infrastructure/server';
+import type { FaultChoice, MovableGroup, MoveTarget } from '../../../protocol/simulation';
+import type { DesignServer } from '../../shared/client';
+import { UserError } from '../../shared/errors';
 
 interface ChoiceItem extends vscode.QuickPickItem {
   readonly choice?: FaultChoice;
@@ -163,4 +163,91 @@ export async function pickScenario(uri: vscode.Uri, server: DesignServer): Promi
     ...{ matchOnDescription: true, ignoreFocusOut: true },
   };
   return (await vscode.window.showQuickPick(items, options))?.label;
+}
+
+const title = 'Move Group';
+
+async function pickGroup(groups: readonly MovableGroup[]): Promise<MovableGroup | undefined> {
+  const items = groups.map((group) => {
+    return { label: group.group, description: group.owner === null ? 'not on a node' : `on ${group.owner}`, group };
+  });
+  const options = { title, placeHolder: 'Select a group to move', matchOnDescription: true, ignoreFocusOut: true };
+  return (await vscode.window.showQuickPick(items, options))?.group;
+}
+
+function describe({ state, possible }: MoveTarget): string {
+  return possible ? state : `${state}, not a possible owner`;
+}
+
+/**
+ * Asks the user for a group, unless `name` specifies it, and for its new node. Returns an action of the design
+ * language; undefined if the user cancels.
+ */
+export async function pickMove(uri: vscode.Uri, server: DesignServer, name: unknown): Promise<string | undefined> {
+  await vscode.workspace.openTextDocument(uri);
+  const address = uri.toString();
+  const groups = await server.request(methods.moves, { uri: address });
+  if (groups.length === 0) throw new UserError('The design has no group that can be moved.');
+  const named = groups.find(({ group }) => group === name);
+  const group = named ?? (await pickGroup(groups));
+  if (!group) return undefined;
+  const targets = await server.request(methods.moveTargets, { uri: address, group: group.group });
+  const best = { label: 'Best possible node', description: 'selected by the cluster', to: '' };
+  const nodes = targets.map((target) => {
+    return { label: target.node, description: describe(target), to: ` to ${target.written}` };
+  });
+  const placeHolder = `Select a target node for ${group.group}`;
+  const picked = await vscode.window.showQuickPick([best, ...nodes], { title, placeHolder, ignoreFocusOut: true });
+  return picked && `move group ${group.written}${picked.to}`;
+}
+
+/** A time in the design language. */
+const timeForm = /^\d+(?:\.\d+)?(?:ms|s|m|h|d)$/;
+
+type When = 'together' | 'apart' | 'each';
+
+const choices: readonly (vscode.QuickPickItem & { readonly when: When })[] = [
+  { label: 'All at the same time', when: 'together' },
+  { label: 'One after the other, 1 minute apart', when: 'apart' },
+  { label: 'Set Each Time…', when: 'each' },
+];
+
+async function askTime(action: string, number: number, count: number): Promise<string | undefined> {
+  const title = `Simulate Failover (${number} of ${count})`;
+  return vscode.window.showInputBox({
+    title,
+    prompt: `Enter the time of: ${action}`,
+    value: '0s',
+    ignoreFocusOut: true,
+    validateInput: (text) => (timeForm.test(text.trim()) ? undefined : 'Enter a time such as 0s, 90s, 5m or 2h.'),
+  });
+}
+
+/**
+ * Asks the user when each of several actions happens. Returns the actions with their times, as they are written after
+ * `at`; undefined if the user cancels. A single action happens at the start.
+ */
+export async function timed(actions: readonly string[]): Promise<readonly string[] | undefined> {
+  const at = (time: (index: number) => string): readonly string[] =>
+    actions.map((action, index) => `${time(index)} ${action}`);
+  if (actions.length < 2) return at(() => '0s');
+  const options = { title: 'Simulate Failover', placeHolder: 'When?', ignoreFocusOut: true };
+  const picked = await vscode.window.showQuickPick(choices, options);
+  switch (picked?.when) {
+    case undefined:
+      return undefined;
+    case 'together':
+      return at(() => '0s');
+    case 'apart':
+      return at((index) => `${index}m`);
+    case 'each': {
+      const times: string[] = [];
+      for (const [index, action] of actions.entries()) {
+        const time = await askTime(action, index + 1, actions.length);
+        if (time === undefined) return undefined;
+        times.push(time.trim());
+      }
+      return at((index) => times[index] ?? '0s');
+    }
+  }
 }

@@ -1,23 +1,24 @@
 import * as vscode from 'vscode';
 import { isRecord, isTexts } from '../../../protocol/parse';
 import { languageId } from '../../../protocol/server';
-import { clusterThread } from '../../../protocol/sessions';
-import { commands, registerCommand } from '../../infrastructure/commands';
-import type { CommandId } from '../../infrastructure/commands';
-import { createDisposables } from '../../infrastructure/disposables';
-import type { Feature } from '../../infrastructure/services';
-import { createAdapters } from './adapters';
-import { configurationFor, createConfigurations, createScenarioConfigurations } from './configuration';
-import type { What } from './configuration';
-import { hoveredNames } from './hovered';
-import { createLastRun } from './last-run';
-import { createLaunchCompletion, launchFiles } from './launch-completion';
-import { pickMove } from './move';
-import { watchOutdated } from './outdated';
-import { pickFaults, pickInjected, pickScenario } from './pick';
-import { ask, createSessions } from './sessions';
-import { timed } from './times';
-import { showWhy, variableOf } from './why';
+import { clusterThread, textChangedEvent, type WhyAnswer } from '../../../protocol/simulation';
+import { createDisposables, type Disposable } from '../../shared/async';
+import type { DesignServer } from '../../shared/client';
+import { commands, registerCommand, type CommandId } from '../../shared/commands';
+import { isDesign, ofDesign } from '../../shared/designs';
+import { guard, UserError } from '../../shared/errors';
+import { fileNameOf } from '../../shared/files';
+import type { Feature } from '../../shared/services';
+import { ask, createAdapters, createSessions, hoveredNames } from './adapter';
+import {
+  configurationFor,
+  createConfigurations,
+  createLaunchCompletion,
+  createScenarioConfigurations,
+  launchFiles,
+  type What,
+} from './launch';
+import { pickFaults, pickInjected, pickMove, pickScenario, timed } from './pick';
 
 /** Returns the group that a code lens belongs to. */
 function groupOf(given: unknown): string | undefined {
@@ -138,3 +139,161 @@ export const registerSimulation: Feature = (services) => {
   );
   return disposables;
 };
+
+/** Remembers the last simulation of each design, even after the window was closed. */
+export interface LastRun {
+  note(session: vscode.DebugSession): void;
+  /**
+   * Runs the last simulation of a design again, with its current text; without `uri`, the last one of all designs.
+   * Throws a UserError if there is none.
+   */
+  again(uri: vscode.Uri | undefined): Promise<void>;
+}
+
+const key = 'lastSimulation';
+
+/** Number of designs whose last simulation is remembered. */
+const maxDesigns = 20;
+
+/**
+ * Properties that VS Code adds to a configuration, and the number of the test that a session belongs to. They are only
+ * valid for one session.
+ */
+const ofOneSession = /^(?:__|test$)/;
+
+function isConfiguration(value: unknown): value is vscode.DebugConfiguration {
+  return isRecord(value) && typeof value['program'] === 'string' && value['type'] === languageId;
+}
+
+/** Stores the simulations in `memory`. */
+export function createLastRun(memory: vscode.Memento, server: DesignServer): LastRun {
+  /** The last simulation comes first. Version 0.1.0 stored only one, without a list. */
+  const remembered = (): readonly vscode.DebugConfiguration[] =>
+    [memory.get<unknown>(key)].flat().filter(isConfiguration);
+  return {
+    note: ({ configuration }) => {
+      // A branch cannot be started again, because it needs the session from which it branches.
+      if (configuration['branchOf'] !== undefined) return;
+      const kept = Object.entries(configuration).filter(([name]) => !ofOneSession.test(name));
+      const others = remembered().filter(({ program }) => program !== configuration['program']);
+      void memory.update(key, [Object.fromEntries(kept), ...others].slice(0, maxDesigns));
+    },
+    again: async (uri) => {
+      const all = remembered();
+      const [last] = uri ? await ofDesign(server, uri, all, ({ program }) => program) : all;
+      if (!last) {
+        const what = uri ? `No simulation of ${fileNameOf(uri)}` : 'No simulation';
+        throw new UserError(`${what} has run yet. Start one with Simulate Failover.`);
+      }
+      const folder = vscode.workspace.getWorkspaceFolder(vscode.Uri.parse(String(last['program'])));
+      await vscode.debug.startDebugging(folder, last, { suppressSaveBeforeStart: true });
+    },
+  };
+}
+
+const runAgain = 'Run Again';
+
+/** Notifies the user, once for each run, that the design has changed, and offers to run the simulation again. */
+export function watchOutdated(log: vscode.LogOutputChannel): Disposable {
+  return vscode.debug.onDidReceiveDebugSessionCustomEvent(({ session, event }) => {
+    if (session.type !== languageId || event !== textChangedEvent) return;
+    void guard(log, 'run the simulation again', async () => {
+      const text = 'The design has changed since this run started.';
+      const choice = await vscode.window.showInformationMessage(text, runAgain);
+      if (choice === runAgain) await ask(session, 'restart');
+    });
+  });
+}
+
+interface WhyItem extends vscode.QuickPickItem {
+  /** Id of the event to go to. */
+  readonly step?: number;
+  /** Why a node was or was not chosen. */
+  readonly reason?: string;
+}
+
+/**
+ * Returns the position of the cursor in a design. Without an open design the result is empty, which stands for the
+ * current event.
+ */
+function pointed(): object {
+  const editor = vscode.window.activeTextEditor;
+  if (!editor || !isDesign(editor.document)) return {};
+  return { source: editor.document.uri.toString(), line: editor.selection.active.line };
+}
+
+/** Converts the argument of the command: the name of an element, or the position of its declaration. */
+function askedFor(given: unknown): object | undefined {
+  if (typeof given === 'string') return { subject: given };
+  if (!isRecord(given)) return undefined;
+  const { source, line } = given;
+  return typeof source === 'string' && typeof line === 'number' ? { source, line } : undefined;
+}
+
+/** The element at the beginning of an expression: `"VM 2"` in `"VM 2".owner`. */
+const elementInExpression = /^(?:"[^"]*"|[^."])+/;
+
+/** A row of the Variables view, as VS Code passes it to a command in the context menu. */
+interface VariableContext {
+  readonly sessionId: string;
+  /** Name of the element that the row belongs to. */
+  readonly subject: string;
+}
+
+/**
+ * Returns the row of the Variables view that a command was called for, or undefined if it was called from elsewhere.
+ */
+export function variableOf(given: unknown): VariableContext | undefined {
+  if (!isRecord(given) || !isRecord(given['variable'])) return undefined;
+  const { sessionId, variable } = given;
+  const { evaluateName } = variable;
+  if (typeof sessionId !== 'string' || typeof evaluateName !== 'string') return undefined;
+  const subject = elementInExpression.exec(evaluateName)?.[0];
+  return subject === undefined ? undefined : { sessionId, subject };
+}
+
+function isAnswer(value: unknown): value is WhyAnswer {
+  return isRecord(value) && typeof value['text'] === 'string' && Array.isArray(value['chain']);
+}
+
+function heading(label: string): WhyItem {
+  return { label, kind: vscode.QuickPickItemKind.Separator };
+}
+
+function itemsOf({ chain, decision, candidates }: WhyAnswer): readonly WhyItem[] {
+  const causes = chain.map(({ id, when, text }): WhyItem => {
+    return { label: text, description: `at ${when}`, step: id };
+  });
+  const nodes = candidates.map(({ node, words, chosen }): WhyItem => {
+    return { label: `${chosen ? '$(check)' : '$(close)'} ${node}`, description: words, reason: `${node}: ${words}` };
+  });
+  return [
+    ...(causes.length > 0 ? [heading('Causes, latest first'), ...causes] : []),
+    ...(decision === null ? [] : [heading(decision), ...nodes]),
+  ];
+}
+
+/**
+ * Explains the state of an element: shows the chain of causes, from which the user can go to an event, and the nodes
+ * that were considered. `subject` is a name or the position of a declaration; by default, the element at the cursor.
+ */
+export async function showWhy(session: vscode.DebugSession, subject: unknown): Promise<void> {
+  const answer = await ask(session, 'why', askedFor(subject) ?? pointed());
+  if (!isAnswer(answer)) return;
+  const items = itemsOf(answer);
+  const [first = ''] = answer.text.split('\n');
+  const sentence = first.replaceAll('**', '');
+  if (items.length === 0) {
+    void vscode.window.showInformationMessage(sentence);
+    return;
+  }
+  // Otherwise the hover that contains the link stays open behind the list.
+  await vscode.commands.executeCommand('editor.action.hideHover');
+  const picked = await vscode.window.showQuickPick(items, {
+    title: 'Explain State',
+    placeHolder: sentence,
+    ignoreFocusOut: true,
+  });
+  if (picked?.step !== undefined) await ask(session, 'goToStep', { step: picked.step });
+  if (picked?.reason !== undefined) void vscode.window.showInformationMessage(picked.reason);
+}

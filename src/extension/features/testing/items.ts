@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { ListedExpectation, ListedFile, ListedScenario } from '../../../protocol/scenarios';
-import type { WireRange } from '../../../protocol/wire';
+import type { WireRange } from '../../../protocol/files';
 
 /** A scenario in the Test Explorer. */
 export interface ScenarioItem {

@@ -1,12 +1,16 @@
 import * as vscode from 'vscode';
-import type { RunScenarioResult } from '../../../protocol/scenarios';
-import { methods } from '../../../protocol/server';
-import { guard, messageOf } from '../../infrastructure/boundary';
-import type { Services } from '../../infrastructure/services';
-import { createCoverage } from './coverage';
-import { debugScenario } from './debug';
-import type { ScenarioItem, ScenarioItems } from './items';
-import { reportResult } from './report';
+import type {
+  DeclaredElementName,
+  RefusedScenario,
+  RunScenarioResult,
+  ScenarioVerdict,
+  VerdictCause,
+} from '../../../protocol/scenarios';
+import { languageId, methods } from '../../../protocol/server';
+import type { DesignServer } from '../../shared/client';
+import { guard, messageOf } from '../../shared/errors';
+import type { Services } from '../../shared/services';
+import { rangeOf, type ScenarioItem, type ScenarioItems } from './items';
 
 /** How scenarios are run: normally, with coverage, or in the debugger. */
 export type TestMode = 'run' | 'coverage' | 'debug';
@@ -94,6 +98,184 @@ export function createTestRuns(
     run: async (request, mode, token) => {
       if (!request.include) await discovered();
       await runThese(items.scenarios(request.include, request.exclude ?? []), request, mode, token);
+    },
+  };
+}
+
+/** Number of the last session that a test has started, used to distinguish them. */
+let lastNumber = 0;
+
+/**
+ * Runs a scenario in the debugger and resolves when the session has ended. Returns false if it could not be started.
+ */
+export async function debugScenario({ uri, name }: ScenarioItem, run: vscode.TestRun): Promise<boolean> {
+  const test = (lastNumber += 1);
+  // Stored because another simulation can be active when the tests are canceled.
+  let own: vscode.DebugSession | undefined;
+  let ended: () => void = () => undefined;
+  const end = new Promise<void>((resolve) => {
+    ended = resolve;
+  });
+  const isOurs = ({ configuration }: vscode.DebugSession): boolean => configuration['test'] === test;
+  // Ends the session with a request instead of `stopDebugging`, because VS Code would first cancel the test run that
+  // the session belongs to. If the request fails, the session has ended already.
+  const stopIfCancelled = (): void => {
+    if (own && run.token.isCancellationRequested) own.customRequest('terminate').then(undefined, ended);
+  };
+  const listening = [
+    vscode.debug.onDidStartDebugSession((session) => {
+      if (!isOurs(session)) return;
+      own = session;
+      stopIfCancelled();
+    }),
+    vscode.debug.onDidTerminateDebugSession((session) => {
+      if (isOurs(session)) ended();
+    }),
+    run.token.onCancellationRequested(stopIfCancelled),
+  ];
+  try {
+    const started = await vscode.debug.startDebugging(
+      vscode.workspace.getWorkspaceFolder(uri),
+      { type: languageId, request: 'launch', name, program: uri.toString(), scenario: name, test },
+      { suppressSaveBeforeStart: true, testRun: run },
+    );
+    if (started) await end;
+    return started;
+  } finally {
+    for (const one of listening) one.dispose();
+  }
+}
+
+/** The Test Results terminal needs a carriage return to start a new line. */
+const newLine = '\r\n';
+
+function frameOf({ text, uri, range }: VerdictCause): vscode.TestMessageStackFrame {
+  const place = uri === null || range === null ? undefined : { uri: vscode.Uri.parse(uri), range: rangeOf(range) };
+  return new vscode.TestMessageStackFrame(text, place?.uri, place?.range.start);
+}
+
+/**
+ * Creates the message for a failed expectation: expected and actual result side by side, at its line, with the events
+ * that led to it.
+ */
+export function messageFor({ text, detail, uri, range, causes }: ScenarioVerdict): vscode.TestMessage {
+  const message = vscode.TestMessage.diff(`Expected ${text}, but found: ${detail}`, text, detail);
+  message.location = new vscode.Location(vscode.Uri.parse(uri), rangeOf(range));
+  message.stackTrace = causes.map(frameOf);
+  return message;
+}
+
+function refusal({ message, uri, range }: RefusedScenario): vscode.TestMessage {
+  const said = new vscode.TestMessage(message);
+  if (range) said.location = new vscode.Location(vscode.Uri.parse(uri), rangeOf(range));
+  return said;
+}
+
+function reportVerdict(run: vscode.TestRun, item: vscode.TestItem | undefined, verdict: ScenarioVerdict): void {
+  const { text, detail, passed, uri, range } = verdict;
+  const place = new vscode.Location(vscode.Uri.parse(uri), rangeOf(range));
+  run.appendOutput(`  ${passed ? 'held' : 'FAILED'}: ${text} (${detail})${newLine}`, place, item);
+  if (!item) return;
+  if (passed) run.passed(item);
+  else run.failed(item, messageFor(verdict));
+}
+
+/**
+ * Reports the result of a scenario and of each of its expectations. `took_ms` is the real duration, which VS Code
+ * displays.
+ */
+export function reportResult(
+  run: vscode.TestRun,
+  { item, name }: ScenarioItem,
+  result: RunScenarioResult,
+  took_ms: number,
+): void {
+  if (result.kind === 'cancelled') {
+    run.skipped(item);
+    return;
+  }
+  if (result.kind === 'unknown') {
+    run.errored(item, new vscode.TestMessage(`The file no longer has a scenario “${name}”.`));
+    return;
+  }
+  if (result.kind === 'refused') {
+    run.appendOutput(`could not be run: ${name}: ${result.message}${newLine}`, undefined, item);
+    run.errored(item, refusal(result));
+    return;
+  }
+  const { passed, expectations, simulated } = result;
+  const time = `Simulated time: ${simulated}`;
+  run.appendOutput(`${passed ? 'passed' : 'FAILED'}: ${name}. ${time}${newLine}`, undefined, item);
+  expectations.forEach((verdict, index) => {
+    reportVerdict(run, item.children.get(`expect ${String(index)}`), verdict);
+  });
+  if (passed) {
+    run.passed(item, took_ms);
+    return;
+  }
+  const failed = expectations.filter((one) => !one.passed).length;
+  const summary = `${String(failed)} of ${String(expectations.length)} expectations failed. ${time}`;
+  run.failed(item, new vscode.TestMessage(summary), took_ms);
+}
+
+/** Counts how many scenarios of a test run have exercised each declaration. */
+export interface CoverageOfRun {
+  note(uri: vscode.Uri, result: RunScenarioResult): void;
+  /** Adds the coverage to the test run. */
+  finish(run: vscode.TestRun): Promise<void>;
+}
+
+const details = new WeakMap<vscode.FileCoverage, readonly vscode.FileCoverageDetail[]>();
+
+/** Returns the coverage of a file's declarations. Each counts as one declaration, and its header as one statement. */
+function detailsOf(
+  file: string,
+  things: readonly DeclaredElementName[],
+  counts: ReadonlyMap<number, number>,
+): vscode.FileCoverageDetail[] {
+  return things.flatMap(({ name, uri, range }, position) => {
+    if (uri !== file) return [];
+    const executed = counts.get(position) ?? 0;
+    const place = rangeOf(range);
+    return [new vscode.DeclarationCoverage(name, executed, place), new vscode.StatementCoverage(executed, place)];
+  });
+}
+
+/** Returns the details of a file's coverage when VS Code shows the file. */
+export function detailsFor(coverage: vscode.FileCoverage): vscode.FileCoverageDetail[] {
+  return [...(details.get(coverage) ?? [])];
+}
+
+/** How often each declaration of a design was exercised, by index. `uri`: one of its files. */
+interface Noted {
+  readonly uri: vscode.Uri;
+  readonly counts: Map<number, number>;
+}
+
+/** Starts without coverage. */
+export function createCoverage(server: DesignServer): CoverageOfRun {
+  const noted = new Map<number, Noted>();
+  return {
+    note: (uri, result) => {
+      if (result.kind !== 'judged') return;
+      const { counts } = noted.get(result.design) ?? { counts: new Map<number, number>() };
+      for (const position of result.exercised) counts.set(position, (counts.get(position) ?? 0) + 1);
+      noted.set(result.design, { uri, counts });
+    },
+    finish: async (run) => {
+      for (const [design, { uri, counts }] of noted) {
+        const declared = await server.request(methods.declared, { uri: uri.toString() });
+        if (declared?.design !== design) {
+          run.appendOutput(`No coverage of ${vscode.workspace.asRelativePath(uri)}: it was edited during the run.\r\n`);
+          continue;
+        }
+        for (const file of new Set(declared.things.map(({ uri: one }) => one))) {
+          const found = detailsOf(file, declared.things, counts);
+          const coverage = vscode.FileCoverage.fromDetails(vscode.Uri.parse(file), found);
+          details.set(coverage, found);
+          run.addCoverage(coverage);
+        }
+      }
     },
   };
 }

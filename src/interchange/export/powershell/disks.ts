@@ -3,10 +3,9 @@ import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { isAssumed } from '../../../model/stated';
-import { formatList } from '../../../model/words';
-import { withKnownNames } from './parts';
-import type { Part, Script } from './parts';
-import { isSpace, volumeName } from './spaces';
+import { formatList } from '../../../util/text';
+import { withKnownNames, type Part, type Script } from './parts';
+import { isSpace, volumeName } from './settings';
 import { literal } from './text';
 
 /** Disks that the script adds to the cluster. */

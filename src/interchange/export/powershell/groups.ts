@@ -1,11 +1,17 @@
 /** The steps of a build script for a group and its resources. */
 import { isAtLeast } from '../../../language/schema/version';
-import { isConfiguration, isDiskResource, isVirtualMachine } from '../../../model/elements';
-import type { Group, Resource, VirtualMachine } from '../../../model/elements';
+import {
+  isConfiguration,
+  isDiskResource,
+  isVirtualMachine,
+  type Group,
+  type Resource,
+  type VirtualMachine,
+} from '../../../model/elements';
 import { isAssumed, isStated } from '../../../model/stated';
 import type { Dependency, Ref } from '../../../model/values';
-import { formatList } from '../../../model/words';
-import { creationOf, ownFiles } from './new-machine';
+import { formatList } from '../../../util/text';
+import { creationOf, ownFiles } from './machines';
 import { initialParameters, resourceTypeOf, statedParameters } from './parameters';
 import type { Part, Script } from './parts';
 import { hashtable, statedProperties } from './settings';

@@ -2,9 +2,8 @@
 import { blockSchema } from '../../../language/schema/schema';
 import type { Cluster } from '../../../model/cluster';
 import type { Network, Resource } from '../../../model/elements';
-import { carriesClients } from '../../../model/networks';
+import { carriesClients, networkOfAddress } from '../../../model/networks';
 import { isStated } from '../../../model/stated';
-import { networkOfAddress } from '../../../model/subnets';
 import type { Property } from './settings';
 import { literal } from './text';
 

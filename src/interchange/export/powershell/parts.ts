@@ -2,7 +2,7 @@
 import type { Declaration } from '../../../language/declaration';
 import type { Block } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
-import { formatList } from '../../../model/words';
+import { formatList } from '../../../util/text';
 
 /** A script that is being written. */
 export interface Script {

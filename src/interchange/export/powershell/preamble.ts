@@ -1,6 +1,5 @@
 /** What the scripts that change a cluster have in common: their requirements, and the functions with which they read back what they have set. */
-import { isAtLeast } from '../../../language/schema/version';
-import type { Version } from '../../../language/schema/version';
+import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 
 /** The cmdlets of Hyper-V exist from Windows Server 2012 on. */

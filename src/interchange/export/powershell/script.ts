@@ -1,26 +1,21 @@
 /** Writes the script that builds the cluster of a design. In a cluster that exists, it changes only what the design states. */
+import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
-import { isVirtualMachine } from '../../../model/elements';
-import type { ClusterNode, Group } from '../../../model/elements';
+import { isVirtualMachine, type ClusterNode, type Group } from '../../../model/elements';
 import { modelOf } from '../../../model/quorum';
 import { isAssumed, isStated } from '../../../model/stated';
-import { formatList } from '../../../model/words';
-import { isAtLeast } from '../../../language/schema/version';
+import { formatList } from '../../../util/text';
 import { locatorOf } from '../../diagnostics';
 import { diskFunctions } from './disk-functions';
 import { diskPart, disksOf, noteVolumes } from './disks';
 import { functions } from './functions';
 import { groupPart, hasAssumedName } from './groups';
-import { hostsOf } from './hosts';
-import { machineFunctions } from './machine-functions';
-import { creationOf, ownFiles, switchesOf } from './new-machine';
-import { withKnownNames } from './parts';
-import type { Part, Script } from './parts';
+import { creationOf, hostsOf, machineFunctions, ownFiles, switchesOf } from './machines';
+import { withKnownNames, type Part, type Script } from './parts';
 import { firstCommands, hasHyperVCmdlets, noCmdlets, readBackFunctions, requirements } from './preamble';
 import { quorumChange } from './quorum';
-import { hashtable, statedProperties } from './settings';
-import { isSpace, newVolume } from './spaces';
+import { hashtable, isSpace, newVolume, statedProperties } from './settings';
 import { commentText, literal, literals, scriptText } from './text';
 
 /** A build script and what it leaves to the administrator. */

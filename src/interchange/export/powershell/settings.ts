@@ -1,10 +1,12 @@
 /** The attributes of the language as properties of cluster objects. */
 import { attributeSchema, blockSchema } from '../../../language/schema/schema';
-import { atVersion, isAtLeast } from '../../../language/schema/version';
-import type { Version } from '../../../language/schema/version';
+import { writeSize } from '../../../language/schema/units';
+import { atVersion, isAtLeast, type Version } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
-import { isStated } from '../../../model/stated';
-import type { DeclaredElement } from '../../../model/stated';
+import type { Disk } from '../../../model/elements';
+import { defaultResiliency, isPool, serversOf, type Resiliency } from '../../../model/pools';
+import { isStated, type DeclaredElement } from '../../../model/stated';
+import { literal } from './text';
 
 /** A property and its value in PowerShell, for example `['Priority', '3000']`. */
 export type Property = readonly [name: string, value: string];
@@ -114,4 +116,44 @@ export function defaultOf(kind: string, name: string, version: Version): unknown
   const schema = blockSchema(kind);
   const { default: usual } = (schema && attributeSchema(schema, name)) ?? {};
   return typeof usual === 'object' ? atVersion(usual, version) : usual;
+}
+
+/** Whether a disk is a volume of Storage Spaces Direct. */
+export function isSpace({ values }: Disk, { storages }: Cluster): boolean {
+  const storage = storages.get(values.storage?.key);
+  return storage !== undefined && isPool(storage);
+}
+
+/** The name of a volume: Windows names its disk in the cluster `Cluster Virtual Disk (NAME)`, in the language of the server. */
+export function volumeName({ name }: Disk): string {
+  return /^Cluster Virtual Disk \((.+)\)$/i.exec(name)?.[1] ?? name;
+}
+
+/**
+ * Parameters of `New-Volume` ("Create volumes", "Nested resiliency" and "Rack aware cluster" by Microsoft). Some volumes consist of storage
+ * tiers, whose names depend on the drives and on the release: `Get-StorageTier` lists them.
+ */
+const layouts: Readonly<Record<Resiliency, (size: string) => string>> = {
+  two_way_mirror: (size) => `-ResiliencySettingName Mirror -PhysicalDiskRedundancy 1 -Size ${size}`,
+  three_way_mirror: (size) => `-ResiliencySettingName Mirror -PhysicalDiskRedundancy 2 -Size ${size}`,
+  four_copies: (size) => `-ResiliencySettingName Mirror -PhysicalDiskRedundancy 3 -Size ${size}`,
+  dual_parity: (size) => `-ResiliencySettingName Parity -PhysicalDiskRedundancy 2 -Size ${size}`,
+  nested_two_way_mirror: (size) =>
+    `-StorageTierFriendlyNames (Read-Host 'Tier for nested mirrors') -StorageTierSizes ${size}`,
+  mirror_accelerated_parity: () =>
+    "-StorageTierFriendlyNames (Read-Host 'Tier for mirrors'), (Read-Host 'Tier for parity') -StorageTierSizes (Read-Host 'Size of the mirror'), (Read-Host 'Size of the rest')",
+};
+
+/** The name of the pool: `S2D on CLUSTER` unless somebody has changed it, and another one on Azure Local. */
+const poolName =
+  '(Get-CimInstance -Namespace root/Microsoft/Windows/Storage -ClassName MSFT_StoragePool | Where-Object { $_.IsClustered -and -not $_.IsPrimordial }).FriendlyName';
+
+/** The command that creates a volume and adds it to the cluster. */
+export function newVolume(disk: Disk, cluster: Cluster): string {
+  const { size, shared_volume: isShared, storage, resiliency } = disk.values;
+  const pool = cluster.storages.get(storage?.key);
+  const layout = layouts[resiliency ?? (pool ? defaultResiliency(serversOf(cluster, pool)) : 'two_way_mirror')];
+  const system = isShared ? 'CSVFS_ReFS' : 'ReFS';
+  const sizeText = size === undefined ? '(Read-Host Size)' : writeSize(size);
+  return `New-Volume -StoragePoolFriendlyName ${poolName} -FriendlyName ${literal(volumeName(disk))} -FileSystem ${system} ${layout(sizeText)}`;
 }

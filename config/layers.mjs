@@ -1,0 +1,79 @@
+const base = ['src/util', 'src/language', 'src/model'];
+const engine = [...base, 'src/checks', 'src/run', 'src/simulation', 'src/analysis'];
+const core = [...engine, 'src/diagram', 'src/interchange', 'src/protocol', 'src/presentation'];
+
+/**
+ * The source layers, and which of them each may import. Lint enforces this table (eslint.config.mjs).
+ *
+ * `packages` lists the npm packages that a layer may import; a layer without this key may import none.
+ */
+export const layers = {
+  'src/util': { layers: [] },
+  'src/language': { layers: ['src/util'] },
+  'src/model': { layers: ['src/util', 'src/language'] },
+  'src/checks': { layers: base },
+  'src/run': { layers: base },
+  'src/simulation': { layers: [...base, 'src/run'] },
+  'src/analysis': { layers: [...base, 'src/checks', 'src/run', 'src/simulation'] },
+  'src/diagram': { layers: [...base, 'src/run'], packages: ['elkjs'] },
+  'src/interchange': { layers: [...engine, 'src/diagram'], packages: ['fflate', 'saxes'] },
+  'src/protocol': { layers: ['src/diagram', 'src/simulation'], typesOnly: true, packages: ['vscode-jsonrpc'] },
+  'src/presentation': { layers: [...engine, 'src/diagram', 'src/interchange', 'src/protocol'] },
+  'src/io': { layers: ['src/language', 'src/protocol'], packages: ['node:'] },
+  'src/debug': {
+    layers: [...base, 'src/run', 'src/simulation', 'src/protocol', 'src/presentation'],
+    packages: ['@vscode/debugadapter', '@vscode/debugprotocol'],
+  },
+  'src/server': {
+    layers: [...core, 'src/io', 'src/debug'],
+    packages: ['vscode-languageserver', '@vscode/debugprotocol', 'diff', 'node:'],
+  },
+  'src/cli': {
+    layers: [...core, 'src/io'],
+    packages: ['commander', 'diff', '@resvg/resvg-wasm', '@expo-google-fonts/open-sans', 'node:', 'package.json'],
+  },
+  'src/extension': {
+    layers: ['src/util', 'src/protocol'],
+    packages: ['vscode', 'vscode-languageclient', '@vscode/debugprotocol'],
+  },
+  webview: {
+    layers: ['src/util', 'src/protocol', 'src/diagram'],
+    packages: ['preact', '@vscode/webview-ui-toolkit'],
+  },
+};
+
+/**
+ * The layers of src/simulation, from the top down: at run time a file imports only what is further down, or what is beside it in its own
+ * folder. Types may come from anywhere.
+ */
+export const simulationLayers = [
+  'simulate',
+  'start',
+  'actions',
+  'consequences',
+  'guests',
+  'cluster',
+  'groups',
+  'resources',
+  'storage',
+  'machines',
+  'placement',
+  'questions',
+  'state',
+  'structure',
+  'rules',
+];
+
+/** Layers that are pure: no Node, no DOM, no clock, no randomness. */
+export const pureLayers = [
+  'src/util',
+  'src/language',
+  'src/model',
+  'src/checks',
+  'src/run',
+  'src/simulation',
+  'src/analysis',
+  'src/diagram',
+  'src/interchange',
+  'src/presentation',
+];

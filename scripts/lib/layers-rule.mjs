@@ -1,0 +1,173 @@
+// ESLint rule for the import table in `config/layers.mjs`, and settings of ESLint's own rules for the pure layers.
+import path from 'node:path';
+import { pureLayers, layers, simulationLayers } from '../../config/layers.mjs';
+import { cycleThrough, importGraph } from './import-graph.mjs';
+import { root } from './project.mjs';
+
+const features = 'src/extension/features';
+
+/** @param {string} file @param {string} folder both relative to the project, with slashes */
+const isIn = (file, folder) => file === folder || file.startsWith(`${folder}/`);
+
+/** @param {string} file */
+const layerOf = (file) => Object.keys(layers).find((layer) => isIn(file, layer));
+
+/** @param {string} file @returns {string | undefined} the feature of the extension that a file belongs to */
+const featureOf = (file) => (isIn(file, features) ? file.slice(features.length + 1).split(/[/.]/)[0] : undefined);
+
+/**
+ * @param {string} name @param {readonly string[]} packages a package includes its sub-paths; an entry that ends in ":"
+ * is a URL scheme
+ */
+const isListed = (name, packages) =>
+  packages.some((known) => name === known || name.startsWith(known.endsWith(':') ? known : `${known}/`));
+
+const simulation = 'src/simulation';
+
+/** @param {string} file @returns {string | undefined} the layer of the simulation that a file belongs to */
+const simulationLayerOf = (file) =>
+  isIn(file, simulation)
+    ? simulationLayers.find((layer) => isIn(file.slice(simulation.length + 1).replace(/\.ts$/, ''), layer))
+    : undefined;
+
+/**
+ * @param {string} file @param {string} target @returns {string | undefined} why this import is not allowed inside the
+ * simulation at run time
+ */
+function layerProblem(file, target) {
+  const [from, to] = [simulationLayerOf(file), simulationLayerOf(target)];
+  if (from === undefined || to === undefined) return undefined;
+  if (simulationLayers.indexOf(from) <= simulationLayers.indexOf(to)) return undefined;
+  return `In ${simulation}, ${from} may not import ${to}, which is above it: note the change, and react to it in consequences.ts.`;
+}
+
+/**
+ * @param {string} file the importing file, relative to the project, with slashes
+ * @param {string} imported the module specifier
+ * @param {boolean} typeOnly whether only types are imported
+ * @returns {string | undefined} an error message, if the import is not allowed
+ */
+export function importProblem(file, imported, typeOnly) {
+  const layer = layerOf(file);
+  if (layer === undefined) return undefined;
+  const { layers: allowedLayers, packages = [], typesOnly = false } = layers[layer];
+  if (!imported.startsWith('.')) {
+    return isListed(imported, packages) ? undefined : `${layer} may not import the package "${imported}".`;
+  }
+  const target = path.posix.join(path.posix.dirname(file), imported);
+  const targetLayer = layerOf(target);
+  if (targetLayer === undefined) {
+    return isListed(target, packages) ? undefined : `${layer} may not import "${target}", which is in no layer.`;
+  }
+  const feature = featureOf(file);
+  const targetFeature = featureOf(target);
+  if (feature !== undefined && targetFeature !== undefined && feature !== targetFeature) {
+    return `The feature "${feature}" may not import its sibling "${targetFeature}".`;
+  }
+  if (targetLayer === layer) return typeOnly ? undefined : layerProblem(file, target);
+  if (typesOnly && !typeOnly) return `${layer} may import only types from other layers: write "import type".`;
+  return allowedLayers.includes(targetLayer) ? undefined : `${layer} may not import ${targetLayer}.`;
+}
+
+/** @type {import('eslint').Rule.RuleModule} */
+const imports = {
+  meta: {
+    type: 'problem',
+    docs: { description: 'Every layer imports only what the table in config/layers.mjs allows' },
+    messages: { forbidden: '{{problem}} The table is config/layers.mjs.' },
+    schema: [],
+  },
+  create(context) {
+    const file = path.relative(root, context.filename).replaceAll(path.sep, '/');
+    const check = (node, source, typeOnly) => {
+      if (typeof source?.value !== 'string') return;
+      const problem = importProblem(file, source.value, typeOnly);
+      if (problem !== undefined) context.report({ node, messageId: 'forbidden', data: { problem } });
+    };
+    return {
+      ImportDeclaration: (node) => check(node, node.source, node.importKind === 'type'),
+      ExportNamedDeclaration: (node) => check(node, node.source, node.exportKind === 'type'),
+      ExportAllDeclaration: (node) => check(node, node.source, node.exportKind === 'type'),
+      ImportExpression: (node) => check(node, node.source, false),
+      TSImportType: (node) => check(node, node.source, true),
+    };
+  },
+};
+
+/** @type {import('eslint').Rule.RuleModule} */
+const cycles = {
+  meta: {
+    type: 'problem',
+    docs: { description: 'No file of the simulation imports itself at run time, through others' },
+    messages: { cycle: 'These files import each other at run time: {{files}}.' },
+    schema: [],
+  },
+  create(context) {
+    const file = path.relative(root, context.filename).replaceAll(path.sep, '/');
+    if (!isIn(file, simulation)) return {};
+    const graph = importGraph(root, simulation);
+    return {
+      ImportDeclaration(node) {
+        if (node.importKind === 'type' || !node.source.value.startsWith('.')) return;
+        const target = `${path.posix.join(path.posix.dirname(file), node.source.value)}.ts`;
+        const cycle = cycleThrough(graph, file, target);
+        if (cycle) context.report({ node, messageId: 'cycle', data: { files: cycle.join(', ') } });
+      },
+    };
+  },
+};
+
+/** @type {import('eslint').ESLint.Plugin} */
+export const layersPlugin = { rules: { imports, cycles } };
+
+/** Globals that depend on time, computer or screen. */
+const impureGlobals = [
+  'Buffer',
+  'cancelAnimationFrame',
+  'clearInterval',
+  'clearTimeout',
+  'console',
+  'crypto',
+  'document',
+  'fetch',
+  'globalThis',
+  'Intl',
+  'localStorage',
+  'navigator',
+  'performance',
+  'process',
+  'queueMicrotask',
+  'require',
+  'requestAnimationFrame',
+  'self',
+  'setImmediate',
+  'setInterval',
+  'setTimeout',
+  'window',
+  'Worker',
+];
+
+const purity = 'This layer is pure: equal input, equal output, on any machine.';
+
+/** @type {import('eslint').Linter.RulesRecord} */
+export const pureRules = {
+  'no-restricted-globals': ['error', ...impureGlobals.map((name) => ({ name, message: purity }))],
+  'no-restricted-properties': [
+    'error',
+    { object: 'Math', property: 'random', message: purity },
+    { object: 'Date', property: 'now', message: purity },
+    // Their results depend on the language of the computer.
+    ...['localeCompare', 'toLocaleString', 'toLocaleLowerCase', 'toLocaleUpperCase'].map((property) => ({
+      property,
+      message: purity,
+    })),
+  ],
+  'no-restricted-syntax': [
+    'error',
+    { selector: 'NewExpression[callee.name="Date"][arguments.length=0]', message: purity },
+    { selector: 'CallExpression[callee.name="Date"]', message: purity },
+  ],
+};
+
+/** Patterns that match the files of the pure layers. */
+export const pureFiles = pureLayers.map((layer) => `${layer}/**`);

@@ -1,0 +1,110 @@
+import type { Edit, Fix } from '../../language/declaration';
+import { writeName } from '../../language/tokens';
+import type { Block } from '../../language/tree';
+import type { Cluster } from '../../model/cluster';
+import { isDiskResource, type Disk, type DiskResource, type Group, type Resource } from '../../model/elements';
+import { possibleOwners } from '../../model/owners';
+import { hostVolumeOf } from '../../model/paths';
+import { formatList } from '../../util/text';
+import { requires, waitsFor } from '../queries/dependencies';
+import { diskHomeOf, isBuiltIn } from '../queries/disks';
+import { filesOf } from '../queries/files';
+import { meaningOf, nameIndexOf } from '../queries/names';
+import { isBroken, isUnreadable, labelOf } from '../queries/syntax';
+import type { Checked } from '../rule';
+import { requireAll } from './dependency';
+import { mergeGroups } from './groups';
+import { addDiskResources } from './resources';
+
+/**
+ * Returns the fix that merges groups into the first one, and adds the dependencies that become possible. Disks in
+ * Available Storage that the group needs are added to it. No fix if one of the groups has syntax errors. The fix is not
+ * preferred if no node could own the merged group.
+ */
+export function mergeFix(
+  design: Checked,
+  [target, ...sources]: readonly Group[],
+  available: readonly Disk[],
+): readonly Fix[] {
+  if (!target || sources.length === 0) return [];
+  const { cluster } = design;
+  const groups = [target, ...sources];
+  if (groups.some(({ declaration }) => isBroken(declaration))) return [];
+  const [owners = [], ...others] = groups.map((group) => possibleOwners(cluster, group));
+  const hasOwner = owners.some((node) => others.every((list) => list.includes(node)));
+  const title = `Merge ${formatList(sources.map((group) => `group ${group.name}`))} into group ${target.name}`;
+  const second = secondResources(groups);
+  const changes = [
+    ...(available.length > 0 ? [addDiskResources(cluster, target, available)] : []),
+    ...groups.flatMap((group) =>
+      group.resources
+        .filter((resource) => !second.has(resource.block))
+        .flatMap((resource) => newDependencies(design, groups, group, available, resource)),
+    ),
+    ...renamed(design, target, sources),
+  ];
+  const edits = mergeGroups(design.documents, target, sources, changes, second);
+  return [{ title, preferred: hasOwner && available.every((disk) => isBuiltIn(cluster, disk)), edits }];
+}
+
+/** Returns duplicate resources: blocks for a disk that has a resource in an earlier group too. */
+function secondResources([target, ...sources]: readonly Group[]): ReadonlySet<Block> {
+  const known = new Set(target?.resources.filter(isDiskResource).map(({ disk }) => disk.key));
+  const second = new Set<Block>();
+  for (const resource of sources.flatMap(({ resources }) => resources.filter(isDiskResource))) {
+    if (known.has(resource.disk.key)) second.add(resource.block);
+    known.add(resource.disk.key);
+  }
+  return second;
+}
+
+/** Returns dependencies that are only possible after the merge, because they refer to disks of the other groups. */
+function newDependencies(
+  design: Checked,
+  groups: readonly Group[],
+  group: Group,
+  available: readonly Disk[],
+  resource: Resource,
+): readonly Edit[] {
+  if (isUnreadable(resource, 'depends_on')) return [];
+  const { cluster } = design;
+  const providers = new Set<string>();
+  for (const disk of disksNeeded(design, resource)) {
+    const home = diskHomeOf(cluster, disk);
+    const fromOther = home.kind === 'group' && home.group !== group && groups.includes(home.group);
+    const provider = home.kind === 'group' ? home.resource.name : disk.name;
+    const isNew = fromOther || (home.kind === 'available' && available.includes(disk));
+    const known = cluster.resources.get(provider.toLowerCase());
+    const makesRing = known !== undefined && waitsFor(cluster, known, resource.key);
+    if (isNew && !makesRing && !requires(resource.values.depends_on, provider.toLowerCase())) providers.add(provider);
+  }
+  return providers.size > 0 ? requireAll(resource, [...providers]) : [];
+}
+
+/**
+ * Returns the disks with files of a resource. For a disk resource, returns the disks on which its volumes are mounted.
+ */
+function disksNeeded(design: Checked, resource: Resource): readonly Disk[] {
+  if (isDiskResource(resource)) return hostDisks(design.cluster, resource);
+  return filesOf(design, resource).flatMap(({ resolution }) => (resolution.kind === 'volume' ? [resolution.disk] : []));
+}
+
+function hostDisks(cluster: Cluster, { disk: ref }: DiskResource): readonly Disk[] {
+  const disk = cluster.disks.get(ref.key);
+  return (disk?.volumes ?? []).flatMap((volume) => {
+    const host = cluster.disks.get(hostVolumeOf(cluster, volume)?.disk);
+    return host && host !== disk ? [host] : [];
+  });
+}
+
+/** Updates scenarios: references to removed groups now refer to the merged one. */
+function renamed(design: Checked, target: Group, sources: readonly Group[]): readonly Edit[] {
+  const names = nameIndexOf(design);
+  return sources.flatMap((source) => {
+    const label = labelOf(source);
+    return design.facts
+      .groupsNamed(source.key)
+      .filter((reference) => meaningOf(names, reference)?.place.span === label.span)
+      .map(({ ref }) => ({ place: ref.place, newText: writeName(target.name) }));
+  });
+}

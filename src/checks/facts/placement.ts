@@ -1,0 +1,230 @@
+import type { BoundDeclaration } from '../../model/bind/declaration';
+import { isVirtualMachine, type ClusterNode, type Group, type VirtualMachine } from '../../model/elements';
+import { machineMb } from '../../model/memory';
+import { ownerListsOf, shouldRun, startingMachines, startingNode } from '../../model/owners';
+import { ofEach, together } from '../../util/arrays';
+import { classKeysOf } from '../edits/anti-affinity';
+import { elementsIn, groupsIn, looseMachinesIn } from '../queries/elements';
+import { memberRefs } from '../queries/guests';
+import { familyOf } from '../queries/owners';
+import type { Checked } from '../rule';
+import { anyKey, type FactTable } from './fact';
+
+/** Facts about virtual machines that should run on different nodes. */
+export interface AffinityFacts {
+  /** By anti-affinity class in lower case: keys of its groups that should run. */
+  readonly runningInClass: string;
+  /** By group key: keys of the affinity rules that contain the group. */
+  readonly affinityRules: string;
+  /** By family, which is a set of virtual machines with similar names: keys of the machines. */
+  readonly families: string;
+  /** By node key: the family of each virtual machine that runs on the node at the start. */
+  readonly familiesOn: string;
+  /** By virtual machine key: names of the guest clusters it belongs to. */
+  readonly guestClusterOf: string;
+  /** By virtual machine key: names of the NLB clusters it belongs to. */
+  readonly farmOf: string;
+}
+
+export const affinityFacts: FactTable<AffinityFacts> = {
+  runningInClass: {
+    about: ['anti_affinity_class_names='],
+    collect: (bound) =>
+      ofEach(
+        groupsIn(bound).filter((group) => group.values.anti_affinity_class_names && shouldRun(group)),
+        (group) => classKeysOf(group).map((name) => [name, group.key] as const),
+      ),
+  },
+  affinityRules: {
+    about: ['affinity_rule'],
+    collect: (bound) =>
+      elementsIn(bound, 'affinity_rule').flatMap(({ key, values }) =>
+        (values.groups ?? []).map((group) => [group.key, key] as const),
+      ),
+  },
+  families: {
+    about: ['virtual_machine'],
+    collect: (bound) =>
+      ofEach(
+        ofEach(groupsIn(bound), (group) => startingMachines(group)),
+        ({ key }) => {
+          const family = familyOf(key);
+          return family === undefined ? [] : [[family, key] as const];
+        },
+      ),
+  },
+  familiesOn: {
+    about: ['virtual_machine'],
+    collect: (bound, { cluster }) =>
+      ofEach(groupsIn(bound), (group) => {
+        const families = startingMachines(group).map(({ key }) => familyOf(key));
+        const own = families.filter((family) => family !== undefined);
+        const node = own.length > 0 ? startingNode(cluster, group) : undefined;
+        return node ? own.map((family) => [node.key, family] as const) : [];
+      }),
+  },
+  guestClusterOf: {
+    about: ['guest_cluster'],
+    collect: (bound) =>
+      elementsIn(bound, 'guest_cluster').flatMap((team) =>
+        memberRefs(team).map(({ key }) => [key, team.name] as const),
+      ),
+  },
+  farmOf: {
+    about: ['nlb_cluster'],
+    collect: (bound) =>
+      elementsIn(bound, 'nlb_cluster').flatMap((team) => memberRefs(team).map(({ key }) => [key, team.name] as const)),
+  },
+};
+
+/** Facts about the load of the nodes at the start of a simulation. */
+export interface CapacityFacts {
+  /** By node key: the groups on the node. */
+  readonly groupsOn: Group;
+  /** By node key: the virtual machines outside groups on the node. */
+  readonly looseOn: VirtualMachine;
+  /** By node key: one entry for each of `groupsOn` and `looseOn`. For rules that only need the number. */
+  readonly hosts: true;
+  /** By `anyKey`: virtual processors of each group that Windows places by load. */
+  readonly roaming: number;
+  /** By node key: memory used by its virtual machines, in MB. */
+  readonly loadMb: number;
+  /** By node key: number of virtual processors that run on the node. */
+  readonly virtualProcessors: number;
+}
+
+export const capacityFacts: FactTable<CapacityFacts> = {
+  groupsOn: {
+    about: ['group'],
+    collect: (bound, { cluster }) =>
+      ofEach(groupsIn(bound), (group) => {
+        const node = startingNode(cluster, group);
+        return node ? [[node.key, group] as const] : [];
+      }),
+  },
+  looseOn: {
+    about: ['host='],
+    collect: (bound) =>
+      ofEach(looseMachinesIn(bound), (machine) =>
+        machine.values.host ? [[machine.values.host.key, machine] as const] : [],
+      ),
+  },
+  hosts: {
+    about: ['group', 'virtual_machine'],
+    collect: (bound, { cluster }) =>
+      together(
+        ofEach(groupsIn(bound), (group) => oneOn(startingNode(cluster, group))),
+        ofEach(looseMachinesIn(bound), ({ values }) => oneOn(values.host)),
+      ),
+  },
+  roaming: {
+    about: ['group'],
+    collect: (bound, { cluster }) =>
+      ofEach(groupsIn(bound), (group) =>
+        startingNode(cluster, group) ? [] : [[anyKey, processorsOf(startingMachines(group))] as const],
+      ),
+  },
+};
+
+/** Totals computed from the facts of the first step. Rules that use a total only run again if it has changed. */
+export const loadFacts: FactTable<CapacityFacts> = {
+  loadMb: {
+    about: ['node'],
+    collect: (bound, design) => nodesIn(bound).map((node) => [node.key, loadOf(design, node)]),
+  },
+  virtualProcessors: {
+    about: ['node'],
+    collect: (bound, design) => nodesIn(bound).map((node) => [node.key, processorsOf(machinesOn(design, node))]),
+  },
+};
+
+function oneOn(node: Pick<ClusterNode, 'key'> | undefined): readonly (readonly [string, true])[] {
+  return node ? [[node.key, true]] : [];
+}
+
+function nodesIn(bound: BoundDeclaration): readonly Pick<ClusterNode, 'key' | 'values'>[] {
+  return elementsIn(bound, 'node');
+}
+
+function loadOf(design: Checked, node: Pick<ClusterNode, 'key'>): number {
+  return machinesOn(design, node).reduce((sum, machine) => sum + machineMb(machine), 0);
+}
+
+function processorsOf(machines: readonly VirtualMachine[]): number {
+  return machines.reduce((sum, { values }) => sum + values.processors, 0);
+}
+
+/**
+ * Returns the virtual machines that run on a node at the start. Those outside groups come first, as in a simulation.
+ */
+export function machinesOn({ facts }: Checked, { key }: Pick<ClusterNode, 'key'>): readonly VirtualMachine[] {
+  const loose = facts.looseOn(key).filter(({ values }) => values.state === 'running');
+  return together(loose, ofEach(facts.groupsOn(key), startingMachines));
+}
+
+/** Facts about the nodes that virtual machines can move to. */
+export interface NodeFacts {
+  /**
+   * By node key: names of virtual machines, one for each group, that can run on the node. By `anyKey`: those that can
+   * run on every node.
+   */
+  readonly mayHost: string;
+  /**
+   * By node key: one entry for each virtual machine that runs on the node at the start. By `anyKey`: one entry for each
+   * group.
+   */
+  readonly running: true;
+  /** By `anyKey`: one entry for each node whose processor generation is declared. */
+  readonly generation: true;
+  /** By `anyKey`: the number of logical processors of each node that declares it. */
+  readonly logicalProcessors: number;
+}
+
+export const nodeFacts: FactTable<NodeFacts> = {
+  mayHost: {
+    about: ['virtual_machine'],
+    collect: (bound) =>
+      together(
+        ofEach(groupsIn(bound), (group) => {
+          const machine = group.resources.find(isVirtualMachine);
+          return machine ? hostKeysOf(group).map((key) => [key, machine.name] as const) : [];
+        }),
+        ofEach(looseMachinesIn(bound), ({ name, values }) => (values.host ? [[values.host.key, name] as const] : [])),
+      ),
+  },
+  running: {
+    about: ['virtual_machine'],
+    collect: (bound, { cluster }) =>
+      together(
+        ofEach(groupsIn(bound), (group) => {
+          const machines = startingMachines(group);
+          const node = machines.length > 0 ? startingNode(cluster, group) : undefined;
+          const keys = node ? [anyKey, node.key] : [anyKey];
+          return ofEach(machines, () => keys.map((key) => [key, true] as const));
+        }),
+        ofEach(looseMachinesIn(bound), ({ values }) =>
+          values.host && values.state === 'running' ? [[values.host.key, true] as const] : [],
+        ),
+      ),
+  },
+  logicalProcessors: {
+    about: ['node'],
+    collect: (bound) =>
+      ofEach(elementsIn(bound, 'node'), ({ values }) =>
+        values.processors === undefined ? [] : [[anyKey, values.processors] as const],
+      ),
+  },
+  generation: {
+    about: ['processor_generation='],
+    collect: (bound) =>
+      ofEach(elementsIn(bound, 'node'), ({ values }) =>
+        values.processor_generation === undefined ? [] : [[anyKey, true] as const],
+      ),
+  },
+};
+
+/** Returns the keys of the possible owners of a group; `anyKey` if no resource restricts them. */
+function hostKeysOf(group: Group): readonly string[] {
+  const [first, ...others] = ownerListsOf(group).map(({ owners }) => new Set(owners.map(({ key }) => key)));
+  return first ? [...first].filter((key) => others.every((one) => one.has(key))) : [anyKey];
+}

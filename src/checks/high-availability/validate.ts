@@ -1,0 +1,267 @@
+import { atVersion, isAtLeast, type ByVersion, type Version } from '../../language/schema/version';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode, Disk, VirtualMachine } from '../../model/elements';
+import { machineMb, nodeMb } from '../../model/memory';
+import { hasSwitch } from '../../model/networks';
+import { nodesWithPath, possibleOwners } from '../../model/owners';
+import { formatList } from '../../util/text';
+import { namesOfSome } from '../phrases';
+import { termsOf } from '../queries/dependencies';
+import { diskHomeOf, diskResourceKeyword } from '../queries/disks';
+import { isInRing, localText, managedPath } from '../queries/files';
+import { nameIndexOf } from '../queries/names';
+import { lacks } from '../queries/nodes';
+import { isBroken, isUnreadable, labelOf, writtenValueOf } from '../queries/syntax';
+import type { Checked } from '../rule';
+import {
+  disksOfContents,
+  looseFilesOf,
+  mustBeStopped,
+  type GroupContents,
+  type LooseFile,
+  type MachineParts,
+} from './parts';
+import type { PlanCheck, TargetGroup } from './plan';
+
+/** The planned change, as far as it could be determined. */
+export interface PlanDraft extends GroupContents {
+  readonly target: TargetGroup | undefined;
+  readonly parts: readonly MachineParts[];
+}
+
+/** Records a problem or a hint about a virtual machine. */
+export type Note = (severity: PlanCheck['severity'], message: string, place?: PlanCheck['place']) => void;
+
+/** Checks whether the virtual machines can be made highly available, and whether every node can host them. */
+export function confirmPlan(design: Checked, machine: VirtualMachine, draft: PlanDraft): readonly PlanCheck[] {
+  const checks: PlanCheck[] = [];
+  const noteAt =
+    (one: VirtualMachine): Note =>
+    (severity, message, place = labelOf(one)) => {
+      checks.push({ severity, message, place });
+    };
+  checkGroups(machine, draft, noteAt(machine));
+  for (const parts of draft.parts) {
+    const note = noteAt(parts.machine);
+    checkMachine(design, parts, draft, note);
+    checkStorage(design, parts.machine, note);
+  }
+  checkNodes(design, machine, draft, noteAt(machine));
+  for (const { machine: one } of draft.parts) checkHost(design, one, draft, noteAt(one));
+  return checks;
+}
+
+function checkGroups(machine: VirtualMachine, { target, groups }: PlanDraft, note: Note): void {
+  if (!target) {
+    const names = formatList(groups.map(({ name }) => name));
+    note(
+      'error',
+      `The disks of ${machine.name} are in groups ${names}, but it can only be in one group. Merge the groups first.`,
+    );
+  }
+  if (target?.kind === 'existing' && isBroken(target.group.declaration)) {
+    note('error', `Group ${target.name} contains errors. Fix them first.`);
+  }
+}
+
+function checkMachine(design: Checked, parts: MachineParts, draft: PlanDraft, note: Note): void {
+  const { machine, configuration } = parts;
+  const { cluster } = design;
+  const { name, key } = machine;
+  if (mustBeStopped(cluster, machine)) {
+    note('warning', `${name} is running. Turn it off, shut it down or save it first.`);
+  }
+  if (isBroken(machine.declaration) || isUnreadable(machine, 'depends_on')) {
+    note('error', `${name} contains errors. Fix them first.`);
+  }
+  const isTaken = cluster.resources.get(key) !== undefined || draft.disks.some((disk) => disk.key === key);
+  if (isTaken || cluster.virtualMachines.get(key) !== machine) {
+    note('error', `Another resource or virtual machine is also named ${name}. Rename one of them.`);
+  }
+  if (!configuration && machine.vhds.length === 0) {
+    note(
+      'error',
+      `${name} has no virtual hard disk, so the folder of its configuration is unknown. Set configuration_path.`,
+    );
+  }
+  for (const ref of termsOf(machine.values.depends_on)) {
+    const provider = cluster.resources.get(ref.key);
+    if (provider && !draft.groups.some((group) => group.key === provider.group)) {
+      note('error', `${name} depends on ${ref.name}, which will not be in its group.`, ref.place);
+    }
+  }
+}
+
+/** Checks the current host of a virtual machine and the owner of its future group. */
+function checkHost({ cluster }: Checked, machine: VirtualMachine, { target }: PlanDraft, note: Note): void {
+  const host = cluster.nodes.get(machine.values.host?.key);
+  const owner = target?.kind === 'existing' ? cluster.nodes.get(target.group.values.owner?.key) : target?.owner;
+  if (!host || !owner || host === owner) return;
+  const owns =
+    target?.kind === 'existing' ? `owns group ${target.name} with its disks` : `will own the group with its disks`;
+  note(
+    'warning',
+    `${machine.name} is on ${host.name}, but ${owner.name} ${owns}: the cluster will start it on ${owner.name}.`,
+    writtenValueOf(machine, 'host'),
+  );
+}
+
+/** Checks whether every possible owner can host the whole group. */
+export function checkNodes(design: Checked, machine: VirtualMachine, draft: PlanDraft, note: Note): void {
+  const { cluster } = design;
+  const nodes = possibleNodes(cluster, draft);
+  if (nodes.length === 0) {
+    note('error', `No node can own ${machine.name} together with everything that moves with it.`);
+    return;
+  }
+  const { target } = draft;
+  const owner = target?.kind === 'existing' ? target.group.values.owner : undefined;
+  if (owner && cluster.nodes.get(owner.key) && !nodes.some(({ key }) => key === owner.key)) {
+    note(
+      'error',
+      `Group ${target?.name ?? ''} is on ${owner.name}, which is not a possible owner of ${machine.name}.`,
+      owner.place,
+    );
+  }
+  const unable = nodes.filter((node) => lacks(node, 'features', 'hyper_v'));
+  if (unable.length > 0)
+    note('error', `${namesOfSome(unable)} cannot run virtual machines: the Hyper-V role is missing.`);
+  for (const { machine: one } of draft.parts) checkMachineOnNodes(design, one, nodes, note);
+}
+
+/** Returns the nodes that are possible owners of all virtual machines and of the group they join. */
+function possibleNodes(cluster: Cluster, { target, parts }: PlanDraft): readonly ClusterNode[] {
+  const start = target?.kind === 'existing' ? possibleOwners(cluster, target.group) : cluster.nodes.all;
+  return start.filter((node) =>
+    parts.every(({ machine }) => machine.values.possible_owners?.some(({ key }) => key === node.key) ?? true),
+  );
+}
+
+function checkMachineOnNodes(
+  design: Checked,
+  machine: VirtualMachine,
+  nodes: readonly ClusterNode[],
+  note: Note,
+): void {
+  const { cluster } = design;
+  for (const disk of disksOfContents(design, machine)) {
+    const connected = nodesWithPath(cluster, disk);
+    const cutOff = nodes.filter((node) => !connected.includes(node));
+    if (cutOff.length > 0) {
+      note(
+        'error',
+        `${namesOfSome(cutOff)} ${cutOff.length > 1 ? 'have' : 'has'} no path to disk ${disk.name}.`,
+        labelOf(disk),
+      );
+    }
+  }
+  const small = nodes.filter((node) => nodeMb(node) < machineMb(machine));
+  if (small.length > 0) {
+    note(
+      'warning',
+      `${namesOfSome(small)} ${small.length > 1 ? 'do' : 'does'} not have enough memory for ${machine.name}.`,
+      labelOf(machine),
+    );
+  }
+  for (const name of machine.values.virtual_switches ?? []) {
+    const unplugged = nodes.filter((node) => !hasSwitch(node, name));
+    if (unplugged.length > 0) {
+      note(
+        'warning',
+        `${namesOfSome(unplugged)} ${unplugged.length > 1 ? 'have' : 'has'} no virtual switch ${name}, which ${machine.name} uses.`,
+        labelOf(machine),
+      );
+    }
+  }
+}
+
+/** First release that supports virtual machines with files on a file share. */
+const sharesSince: Version = '2012';
+
+/** Checks whether all files and pass-through disks are on storage that moves with the group. */
+export function checkStorage(design: Checked, machine: VirtualMachine, note: Note): void {
+  for (const file of looseFilesOf(design, machine)) {
+    const fault = faultOf(design, file);
+    if (fault !== undefined) note('error', `${file.path.text} ${fault}.`, file.path.place);
+  }
+  for (const vhd of machine.vhds) {
+    if (isInRing(vhd, design)) note('error', `The parents of ${vhd.path.text} lead back to it.`, vhd.path.place);
+  }
+  for (const passthrough of machine.passthroughDisks) {
+    const disk = design.cluster.disks.get(passthrough.disk.key);
+    const kind = disk && diskHomeOf(design.cluster, disk).kind;
+    const isOwnable = kind === 'group' || kind === 'available';
+    const fault =
+      disk &&
+      (isOwnable ? faultOfDisk(design, disk) : (faultOfDisk(design, disk) ?? 'is not a disk that one group can own'));
+    if (fault !== undefined) note('error', `Disk ${passthrough.disk.name} ${fault}.`, labelOf(passthrough));
+  }
+}
+
+/** Returns why a file is not on clustered storage; undefined if it is. */
+function faultOf(design: Checked, { path, resolution, role }: LooseFile): string | undefined {
+  const { cluster } = design;
+  switch (resolution.kind) {
+    case 'local':
+      return `is on ${localText(cluster, resolution)}. Move it to clustered storage first`;
+    case 'unknown':
+      return 'is on a volume that the design does not declare';
+    case 'share':
+      return isAtLeast(cluster.version, sharesSince)
+        ? undefined
+        : `is on a file share, which virtual machines can use from Windows Server ${sharesSince} on`;
+    case 'volume': {
+      const fault = faultOfDisk(design, resolution.disk);
+      if (fault !== undefined) return `is on disk ${resolution.disk.name}, which ${fault}`;
+      const isNameless = resolution.by === 'node_guid' && managedPath(path.text, resolution.volume) === undefined;
+      return isNameless && role !== 'ancestor'
+        ? 'uses the GUID of a volume on one node, and the design contains no other name of the volume'
+        : undefined;
+    }
+  }
+}
+
+/** Returns why a disk cannot belong to a group; undefined if it can. */
+function faultOfDisk({ cluster }: Checked, disk: Disk): string | undefined {
+  const { kind } = diskHomeOf(cluster, disk);
+  if (kind === 'unclustered') return 'is not in the cluster. Add it to the cluster first';
+  if (kind === 'reserved') return 'is the witness or belongs to a guest cluster';
+  const isThirdParty = kind === 'available' && diskResourceKeyword(cluster, disk) === 'storage_class';
+  return isThirdParty
+    ? 'is managed by third-party software. Add its storage_class, with the supported releases, to a group first'
+    : undefined;
+}
+
+/** How the wizard names new groups, by release: with a number, or after the virtual machine. */
+const naming: ByVersion<'numbered' | 'machine'> = { '2008': 'numbered', '2012': 'machine' };
+
+/** Returns the group that contains the disks, or else a new one. Undefined if the disks are in several groups. */
+export function targetGroupOf(
+  design: Checked,
+  machine: VirtualMachine,
+  { groups, machines }: GroupContents,
+): TargetGroup | undefined {
+  const [group, another] = groups;
+  if (another) return undefined;
+  if (group) return { kind: 'existing', group, name: group.name };
+  return { kind: 'new', name: freeName(design, machine), owner: ownerFor(design.cluster, machines) };
+}
+
+/** Returns the owner of a new group: the host of the selected machine, if it is a possible owner of all machines. */
+function ownerFor(cluster: Cluster, machines: readonly VirtualMachine[]): ClusterNode | undefined {
+  const host = cluster.nodes.get(machines[0]?.values.host?.key);
+  const mayOwn = machines.every(({ values }) => values.possible_owners?.some(({ key }) => key === host?.key) ?? true);
+  return mayOwn ? host : undefined;
+}
+
+function freeName(design: Checked, machine: VirtualMachine): string {
+  const names = nameIndexOf(design);
+  const isNumbered = atVersion(naming, design.cluster.version) === 'numbered';
+  const write = (number: number): string => {
+    if (isNumbered) return `Virtual Machine(${String(number)})`;
+    return number === 1 ? machine.name : `${machine.name} (${String(number)})`;
+  };
+  let number = 1;
+  while (names.spelling('group', write(number).toLowerCase()) !== undefined) number += 1;
+  return write(number);
+}

@@ -1,0 +1,362 @@
+import type { Cluster, Collection } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import type { ClusterNode } from '../../model/elements';
+import type { PathIndex } from '../../model/paths';
+import type { Facts } from '../facts/facts';
+import type { Checked } from '../rule';
+import type { Notes } from './dependencies';
+
+/** Returns a design that records everything that is read from it. */
+export function watchedDesign(design: Design, facts: Facts, cells: Notes, nodes: NodeWatch): Checked {
+  return new WatchedDesign(design, facts, cells, nodes);
+}
+
+/**
+ * A class instead of an object with getters, so that the JavaScript engine can reuse compiled code for every version of
+ * a design.
+ */
+class WatchedDesign implements Checked {
+  readonly cluster: Cluster;
+  readonly #readDocuments: () => void;
+
+  constructor(
+    private readonly design: Design,
+    readonly facts: Facts,
+    cells: Notes,
+    nodes: NodeWatch,
+  ) {
+    this.cluster = new WatchedCluster(design.cluster, cells, nodes);
+    this.#readDocuments = cells.noteOf(once, 'documents');
+  }
+
+  get documents(): Design['documents'] {
+    this.#readDocuments();
+    return this.design.documents;
+  }
+
+  get bound(): Design['bound'] {
+    this.#readDocuments();
+    return this.design.bound;
+  }
+}
+
+/** The collections of a cluster. Each is a table of cells. */
+export const collectionNames = [
+  'networks',
+  'nodes',
+  'sites',
+  'racks',
+  'storages',
+  'disks',
+  'groups',
+  'affinityRules',
+  'resources',
+  'diskResources',
+  'virtualMachines',
+  'workloads',
+  'guestClusters',
+  'nlbClusters',
+  'scenarios',
+] as const satisfies readonly (keyof Cluster)[];
+
+/** Records that a key was read. */
+type Note = (key: string) => void;
+
+/** A cluster that records everything that is read from it. */
+export class WatchedCluster implements Cluster {
+  readonly #cluster: Cluster;
+  readonly #readSettings: () => void;
+  readonly #readVersion: () => void;
+  readonly #readVolumes: () => void;
+  readonly #readDocuments: () => void;
+  readonly #readNodeNames: () => void;
+  readonly networks: Cluster['networks'];
+  readonly nodes: Cluster['nodes'];
+  readonly sites: Cluster['sites'];
+  readonly racks: Cluster['racks'];
+  readonly storages: Cluster['storages'];
+  readonly disks: Cluster['disks'];
+  readonly groups: Cluster['groups'];
+  readonly affinityRules: Cluster['affinityRules'];
+  readonly resources: Cluster['resources'];
+  readonly diskResources: Cluster['diskResources'];
+  readonly virtualMachines: Cluster['virtualMachines'];
+  readonly workloads: Cluster['workloads'];
+  readonly guestClusters: Cluster['guestClusters'];
+  readonly nlbClusters: Cluster['nlbClusters'];
+  readonly scenarios: Cluster['scenarios'];
+  readonly paths: PathIndex;
+
+  constructor(cluster: Cluster, cells: Notes, nodes: NodeWatch) {
+    const watched = <T>(table: string, collection: Collection<T>): Collection<T> =>
+      new WatchedCollection(collection, table, cells);
+    this.#cluster = cluster;
+    this.#readSettings = cells.noteOf(once, 'settings');
+    this.#readVersion = cells.noteOf(once, 'version');
+    this.#readVolumes = cells.noteOf('volumes', whole);
+    this.#readDocuments = cells.noteOf(once, 'documents');
+    this.#readNodeNames = cells.noteOf('nodes', spelling);
+    this.networks = watched('networks', cluster.networks);
+    this.nodes = nodes(cluster.nodes);
+    this.sites = watched('sites', cluster.sites);
+    this.racks = watched('racks', cluster.racks);
+    this.storages = watched('storages', cluster.storages);
+    this.disks = watched('disks', cluster.disks);
+    this.groups = watched('groups', cluster.groups);
+    this.affinityRules = watched('affinityRules', cluster.affinityRules);
+    this.resources = watched('resources', cluster.resources);
+    this.diskResources = watched('diskResources', cluster.diskResources);
+    this.virtualMachines = watched('virtualMachines', cluster.virtualMachines);
+    this.workloads = watched('workloads', cluster.workloads);
+    this.guestClusters = watched('guestClusters', cluster.guestClusters);
+    this.nlbClusters = watched('nlbClusters', cluster.nlbClusters);
+    this.scenarios = watched('scenarios', cluster.scenarios);
+    this.paths = new WatchedPaths(cluster.paths, cells);
+  }
+
+  get name(): Cluster['name'] {
+    return this.#settings().name;
+  }
+
+  get settings(): Cluster['settings'] {
+    return this.#settings().settings;
+  }
+
+  get quorum(): Cluster['quorum'] {
+    return this.#settings().quorum;
+  }
+
+  get rules(): Cluster['rules'] {
+    return this.#settings().rules;
+  }
+
+  get tolerates(): Cluster['tolerates'] {
+    this.#readNodeNames();
+    return this.#settings().tolerates;
+  }
+
+  get version(): Cluster['version'] {
+    this.#readVersion();
+    return this.#cluster.version;
+  }
+
+  get profile(): Cluster['profile'] {
+    this.#readVersion();
+    return this.#cluster.profile;
+  }
+
+  get volumes(): Cluster['volumes'] {
+    this.#readVolumes();
+    return this.#cluster.volumes;
+  }
+
+  get bound(): Cluster['bound'] {
+    this.#readDocuments();
+    return this.#cluster.bound;
+  }
+
+  #settings(): Cluster {
+    this.#readSettings();
+    return this.#cluster;
+  }
+}
+
+class WatchedCollection<T> implements Collection<T> {
+  readonly #read: Note;
+  readonly #readSpelling: Note;
+  readonly #readWhole: () => void;
+  readonly #readNames: () => void;
+
+  constructor(
+    private readonly collection: Collection<T>,
+    table: string,
+    cells: Notes,
+  ) {
+    this.#read = cells.readerOf(table);
+    this.#readSpelling = cells.readerOf(spellingsOf(table));
+    this.#readWhole = cells.noteOf(table, whole);
+    this.#readNames = cells.noteOf(table, spelling);
+  }
+
+  get all(): readonly T[] {
+    this.#readWhole();
+    return this.collection.all;
+  }
+
+  get names(): object {
+    this.#readNames();
+    return this.collection.names;
+  }
+
+  get(key: string | undefined): T | undefined {
+    if (key !== undefined) this.#read(key);
+    return this.collection.get(key);
+  }
+
+  spelling(key: string): string | undefined {
+    this.#readSpelling(key);
+    return this.collection.spelling(key);
+  }
+}
+
+class WatchedPaths implements PathIndex {
+  readonly byPath: PathIndex['byPath'];
+  readonly allByPath: PathIndex['allByPath'];
+  readonly byGuid: PathIndex['byGuid'];
+  readonly drives: PathIndex['drives'];
+  readonly #paths: PathIndex;
+  readonly #readDeepest: () => void;
+  readonly #readVolumes: () => void;
+
+  constructor(paths: PathIndex, cells: Notes) {
+    this.#paths = paths;
+    this.#readDeepest = cells.noteOf('volumes', deepest);
+    this.#readVolumes = cells.noteOf('volumes', whole);
+    this.byPath = new WatchedLookUp(paths.byPath, cells.readerOf('byPath'));
+    this.allByPath = new WatchedLookUp(paths.allByPath, cells.readerOf('byPath'));
+    this.byGuid = new WatchedLookUp(paths.byGuid, cells.readerOf('byGuid'));
+    this.drives = new WatchedLookUp(paths.drives, cells.readerOf('drives'));
+  }
+
+  get deepest(): number {
+    this.#readDeepest();
+    return this.#paths.deepest;
+  }
+
+  get volumes(): PathIndex['volumes'] {
+    this.#readVolumes();
+    return this.#paths.volumes;
+  }
+}
+
+interface LookUp<T> {
+  get(key: string): T | undefined;
+}
+
+class WatchedLookUp<T> implements LookUp<T> {
+  constructor(
+    private readonly from: LookUp<T>,
+    private readonly read: Note,
+  ) {}
+
+  get(key: string): T | undefined {
+    this.read(key);
+    return this.from.get(key);
+  }
+}
+
+/** Keys of cells that represent a whole table, and the spelling of all its names. */
+export const whole = '*';
+export const spelling = '#';
+/** Key of the cell for the maximum depth of volume paths. */
+export const deepest = 'deepest';
+/** Name of the table for values that exist only once in a design, such as its files and the settings of its cluster. */
+export const once = 'once';
+
+/** Returns the name of the table that contains the spelling of names in another table. */
+export function spellingsOf(table: string): string {
+  return `${table} spelling`;
+}
+
+/**
+ * Maximum number of nodes that a task can read individually. If it reads more, it is recorded as a reader of all nodes.
+ */
+const mostApart = 12;
+
+/** Wraps the nodes of one version of a design, to record what is read from them. */
+export type NodeWatch = (nodes: Collection<ClusterNode>) => Collection<ClusterNode>;
+
+/**
+ * Records which nodes are read, over several versions of a design. Thousands of groups use the names of nodes, but few
+ * use their other properties. Names are therefore not recorded for each node. The wrapper of a node stays the same
+ * object as long as the node does.
+ */
+export function createNodeWatch(cells: Notes): NodeWatch {
+  const read = cells.readerOf('nodes');
+  const readNames = cells.noteOf('nodes', spelling);
+  const readSpelling = cells.readerOf(spellingsOf('nodes'));
+  const wrappers = new WeakMap<ClusterNode, ClusterNode>();
+  let turn = -1;
+  let looks = 0;
+  let last = '';
+
+  const look = (key: string): void => {
+    if (turn !== cells.turn()) looks = 0;
+    else if (last === key) return;
+    turn = cells.turn();
+    last = key;
+    looks += 1;
+    read(looks > mostApart ? whole : key);
+  };
+  const wrapperOf = (node: ClusterNode): ClusterNode => {
+    const known = wrappers.get(node);
+    if (known) return known;
+    const made = new StandIn(node, look);
+    wrappers.set(node, made);
+    return made;
+  };
+  return (nodes) => new WatchedNodes(nodes, wrapperOf, readNames, readSpelling);
+}
+
+class StandIn implements ClusterNode {
+  readonly kind = 'node';
+  readonly name: string;
+  readonly key: string;
+  readonly id: number;
+
+  constructor(
+    private readonly node: ClusterNode,
+    private readonly look: (key: string) => void,
+  ) {
+    this.name = node.name;
+    this.key = node.key;
+    this.id = node.id;
+  }
+
+  get values(): ClusterNode['values'] {
+    this.look(this.key);
+    return this.node.values;
+  }
+
+  get block(): ClusterNode['block'] {
+    this.look(this.key);
+    return this.node.block;
+  }
+
+  get declaration(): ClusterNode['declaration'] {
+    this.look(this.key);
+    return this.node.declaration;
+  }
+}
+
+class WatchedNodes implements Collection<ClusterNode> {
+  #all: readonly ClusterNode[] | undefined;
+
+  constructor(
+    private readonly nodes: Collection<ClusterNode>,
+    private readonly wrapperOf: (node: ClusterNode) => ClusterNode,
+    private readonly readNames: () => void,
+    private readonly readSpelling: (key: string) => void,
+  ) {}
+
+  get all(): readonly ClusterNode[] {
+    this.readNames();
+    return (this.#all ??= this.nodes.all.map(this.wrapperOf));
+  }
+
+  get names(): object {
+    this.readNames();
+    return this.nodes.names;
+  }
+
+  get(key: string | undefined): ClusterNode | undefined {
+    if (key !== undefined) this.readSpelling(key);
+    const node = this.nodes.get(key);
+    return node && this.wrapperOf(node);
+  }
+
+  spelling(key: string): string | undefined {
+    this.readSpelling(key);
+    return this.nodes.spelling(key);
+  }
+}

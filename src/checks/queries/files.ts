@@ -1,0 +1,183 @@
+import type { BoundDeclaration } from '../../model/bind/declaration';
+import type { Cluster } from '../../model/cluster';
+import {
+  isConfiguration,
+  isVirtualMachine,
+  type Group,
+  type Resource,
+  type Vhd,
+  type VirtualMachine,
+  type VirtualMachineConfiguration,
+  type Volume,
+} from '../../model/elements';
+import { guidInPath, resolveInGroup, resolvePath, type Resolution } from '../../model/paths';
+import type { PathValue } from '../../model/values';
+import { ofEach, together } from '../../util/arrays';
+import { namesOfSome } from '../phrases';
+import type { Checked } from '../rule';
+import { groupsIn, looseMachinesIn, machinesIn, ofResources } from './elements';
+
+/** A path of a virtual machine's file, and the volume that contains it. */
+export interface StoredPath {
+  readonly path: PathValue;
+  /** The virtual hard disk with this path; undefined for parent disks and configurations. */
+  readonly vhd: Vhd | undefined;
+  readonly resolution: Resolution;
+}
+
+/** A file of a clustered virtual machine. */
+export interface ClusteredFile extends StoredPath {
+  readonly role: 'vhd' | 'parent' | 'configuration';
+  readonly resource: VirtualMachine | VirtualMachineConfiguration;
+  readonly group: Group;
+}
+
+/**
+ * Resolves the paths of a resource's files. Returns nothing for resources other than virtual machines and
+ * configurations. Implied configurations are skipped: their file is next to that of the virtual machine, where problems
+ * with the path are reported.
+ */
+export function resolvedFiles(cluster: Cluster, group: Group, resource: Resource): readonly ClusteredFile[] {
+  if (resource.isImplied === true || !hasFiles(resource)) return none;
+  return pathsOf(resource).map(({ path, role, vhd }) => ({
+    path,
+    role,
+    vhd,
+    resource,
+    group,
+    resolution: resolveInGroup(cluster, path.text, group.key),
+  }));
+}
+
+const none: readonly never[] = [];
+
+/** Checks whether a resource is a virtual machine or a configuration. */
+export function hasFiles(resource: Resource): resource is ClusteredFile['resource'] {
+  return isVirtualMachine(resource) || isConfiguration(resource);
+}
+
+/** Returns the files of a resource. Returns nothing for resources other than virtual machines and configurations. */
+export function filesOf({ facts }: Pick<Checked, 'facts'>, resource: Resource): readonly ClusteredFile[] {
+  if (!hasFiles(resource)) return none;
+  const files = facts.files(resource.key);
+  // Another resource may have the same name by mistake.
+  return files.every((file) => file.resource === resource) ? files : files.filter((file) => file.resource === resource);
+}
+
+/** Returns the files of all groups of the host cluster in a declaration. */
+export function filesIn(bound: BoundDeclaration, design: Pick<Checked, 'facts'>): readonly ClusteredFile[] {
+  return ofResources(bound, hasFiles, (resource) => filesOf(design, resource));
+}
+
+function pathsOf(
+  resource: VirtualMachine | VirtualMachineConfiguration,
+): readonly Pick<ClusteredFile, 'path' | 'role' | 'vhd'>[] {
+  if (!isVirtualMachine(resource)) {
+    const { path } = resource.values;
+    return path ? [{ path, role: 'configuration', vhd: undefined }] : none;
+  }
+  return ofEach(resource.vhds, (vhd) => {
+    const own = { path: vhd.path, role: 'vhd' as const, vhd };
+    const { parent } = vhd.values;
+    return parent ? [own, { path: parent, role: 'parent' as const, vhd: undefined }] : [own];
+  });
+}
+
+/**
+ * Returns the paths of virtual hard disks, parent disks and configurations in a declaration, including virtual machines
+ * outside groups.
+ */
+export function storedPathsIn(
+  bound: BoundDeclaration,
+  design: Pick<Checked, 'cluster' | 'facts'>,
+): readonly StoredPath[] {
+  const loose = ofEach(looseMachinesIn(bound), (machine) => loosePathsOf(machine, design.cluster));
+  return together(filesIn(bound, design), loose);
+}
+
+/** Returns the paths of a virtual machine outside groups. */
+export function loosePathsOf({ vhds, values }: VirtualMachine, cluster: Cluster): readonly StoredPath[] {
+  const parents = vhds.map((vhd) => vhd.values.parent);
+  return [
+    ...vhds.map((vhd) => ({ path: vhd.path, vhd })),
+    ...[...parents, values.configuration_path].flatMap((path) => (path ? [{ path, vhd: undefined }] : [])),
+  ].map((one) => ({ ...one, resolution: resolvePath(cluster, one.path.text) }));
+}
+
+/** Returns the declared parent of a differencing disk; undefined if it has none or the file is not declared. */
+function parentOf({ values }: Vhd, { facts }: Checked): Vhd | undefined {
+  return values.parent && facts.vhds(values.parent.text.toLowerCase())[0];
+}
+
+/** Returns a disk and its declared ancestors without duplicates, so that a cycle ends. */
+export function chainOf(vhd: Vhd, design: Checked): readonly Vhd[] {
+  const chain = new Set<Vhd>();
+  for (let link: Vhd | undefined = vhd; link && !chain.has(link); link = parentOf(link, design)) chain.add(link);
+  return [...chain];
+}
+
+/** Checks whether a disk is its own ancestor. */
+export function isInRing(vhd: Vhd, design: Checked): boolean {
+  const own = vhd.path.text.toLowerCase();
+  return chainOf(vhd, design).some(({ values }) => values.parent?.text.toLowerCase() === own);
+}
+
+/** Checks whether a path refers to a file, and not only to a volume or folder. */
+export function namesFile(path: string): boolean {
+  return !/^\s*$|[\\/]\s*$|^[a-z]:$/i.test(path);
+}
+
+/** A path of a virtual machine's file, and the element that cannot start without it. */
+export interface MachineFile {
+  readonly path: PathValue;
+  readonly user: string;
+}
+
+/**
+ * Returns the paths of virtual hard disks, parent disks and configurations in a declaration, including virtual machines
+ * outside groups.
+ */
+export function machineFilesIn(bound: BoundDeclaration): readonly MachineFile[] {
+  const files: MachineFile[] = [];
+  const add = (path: PathValue | undefined, user: string): void => {
+    if (path) files.push({ path, user });
+  };
+  for (const { name, vhds, values } of machinesIn(bound)) {
+    for (const vhd of vhds) {
+      add(vhd.path, name);
+      add(vhd.values.parent, name);
+    }
+    add(values.configuration_path, name);
+  }
+  for (const { resources } of groupsIn(bound)) {
+    for (const resource of resources) if (isConfiguration(resource)) add(resource.values.path, resource.name);
+  }
+  return files;
+}
+
+/** Removes the braces from a GUID. */
+function bare(guid: string): string {
+  return guid.replace(/^\{|\}$/g, '');
+}
+
+/**
+ * Returns the path that is valid on every node. A GUID in the path is replaced by the one of the cluster or, if there
+ * is none, by the letter or mount point of the volume. Undefined if the volume has neither. Paths without a GUID are
+ * returned unchanged.
+ */
+export function managedPath(path: string, volume: Volume): string | undefined {
+  const guid = guidInPath(path);
+  if (guid === undefined) return path;
+  const managed = volume.values.guid;
+  if (managed !== undefined) return path.replace(guid, bare(managed));
+  return volume.path && path.replace(/^[^}]*\}/, () => volume.path?.text ?? '');
+}
+
+/**
+ * Returns a text such as `D:, a local drive of HV-01` or, for all nodes, `C:, a local drive of each node by itself`.
+ */
+export function localText(cluster: Cluster, { drive, nodes }: Extract<Resolution, { kind: 'local' }>): string {
+  const owners = cluster.nodes.all.filter((node) => nodes.includes(node.key));
+  const everywhere = owners.length === cluster.nodes.all.length && owners.length > 1;
+  return `${drive}, a local drive of ${everywhere ? 'each node' : namesOfSome(owners)}`;
+}

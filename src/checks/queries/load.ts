@@ -1,0 +1,63 @@
+import type { Edit } from '../../language/declaration';
+import { writeName } from '../../language/tokens';
+import type { DeclaredElements } from '../../model/bind/declaration';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode, Group } from '../../model/elements';
+import { machineMb, nodeMb } from '../../model/memory';
+import { nodesThatCanTake, startingMachines } from '../../model/owners';
+import { setAttribute } from '../edits/text';
+import type { Checked } from '../rule';
+import { isBroken } from './syntax';
+
+/** Checks whether a node is up at the start, with a declared amount of memory. */
+export function isInService({ values }: Pick<ClusterNode, 'values'>): boolean {
+  return values.state === 'up' && values.memory !== undefined;
+}
+
+/** Returns the node that a declaration defines; undefined if an earlier one has the same name. */
+export function nodeOf(cluster: Cluster, declared: DeclaredElements['node']): ClusterNode | undefined {
+  const node = cluster.nodes.get(declared.key);
+  return node?.block === declared.block ? node : undefined;
+}
+
+/** Returns the memory in MB used by virtual machines that run on a node at the start. */
+export function loadMb({ facts }: Checked, { key }: Pick<ClusterNode, 'key'>): number {
+  return facts.loadMb(key)[0] ?? 0;
+}
+
+const taken = new WeakMap<Group, number>();
+
+/** Returns the memory in MB that the virtual machines of a group use at the start. */
+export function groupMb(group: Group): number {
+  const known = taken.get(group);
+  if (known !== undefined) return known;
+  const sum = startingMachines(group).reduce((total, machine) => total + machineMb(machine), 0);
+  taken.set(group, sum);
+  return sum;
+}
+
+/** Checks whether any virtual machine is on a node at the start. */
+export function hostsAnything({ facts }: Checked, { key }: Pick<ClusterNode, 'key'>): boolean {
+  return facts.hosts(key).length > 0;
+}
+
+/**
+ * Returns the other nodes on which a group could start, the one with the most free memory first. `taken`: memory in MB
+ * that is already planned for other groups.
+ */
+export function nodesWithFreeMemory(
+  design: Checked,
+  group: Group,
+  from: ClusterNode,
+  taken: ReadonlyMap<ClusterNode, number>,
+): readonly { readonly node: ClusterNode; readonly freeMb: number }[] {
+  return nodesThatCanTake(design.cluster, group)
+    .filter((node) => node !== from && isInService(node))
+    .map((node) => ({ node, freeMb: nodeMb(node) - loadMb(design, node) - (taken.get(node) ?? 0) }))
+    .sort((one, other) => other.freeMb - one.freeMb);
+}
+
+/** Returns the edit that lets a group start on a node; undefined if its declaration has syntax errors. */
+export function startOn(group: Group, node: ClusterNode): Edit | undefined {
+  return isBroken(group.declaration) ? undefined : setAttribute(group, 'owner', writeName(node.name));
+}

@@ -1,0 +1,289 @@
+import type { Declaration, Place } from '../../language/declaration';
+import { subjectKinds } from '../../language/schema/actions';
+import type { RefKind } from '../../language/schema/types';
+import type { AtStatement, ExpectStatement, SubjectPhrase, Word } from '../../language/tree';
+import type { BoundDeclaration } from '../../model/bind/declaration';
+import { alone } from '../../model/bind/report';
+import type { Cluster, Collection } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import type { Group, GuestCluster, Quorum } from '../../model/elements';
+import { witnessDisk } from '../../model/quorum';
+import type { Ref } from '../../model/values';
+import { elementsIn } from './elements';
+import { labelOf } from './syntax';
+
+/** A set of elements in which names are unique. */
+export type Namespace = RefKind | 'workload' | 'scenario' | 'affinity_rule' | 'guest_cluster' | 'nlb_cluster';
+
+/** A declared name with its spelling and place. */
+export interface DeclaredName {
+  readonly name: string;
+  readonly key: string;
+  readonly place: Place;
+  /** Keyword of its block. */
+  readonly kind: string;
+  /** Whether the element is in a group. */
+  readonly inGroup: boolean;
+  /** Whether the name is implied by that of a virtual machine or disk, and not written in the design. */
+  readonly isImplied: boolean;
+}
+
+/** All names of a design by namespace, in file order. */
+export interface NameIndex {
+  all(namespace: Namespace): readonly DeclaredName[];
+  /** Finds the first element with the name. */
+  find(namespace: Namespace, key: string): DeclaredName | undefined;
+  /** Returns the name as it is declared, or undefined if it is not declared. */
+  spelling(namespace: Namespace, key: string): string | undefined;
+}
+
+/** An element with a name and a place. */
+export type Labelled = Parameters<typeof labelOf>[0] & {
+  readonly name: string;
+  readonly key: string;
+  readonly kind: string;
+  /** Key of the group that contains a resource; empty for a virtual machine outside groups. */
+  readonly group?: string;
+  readonly isImplied?: true;
+};
+
+/** Returns the name of an element. For a disk resource, the spelling of the disk is used. */
+export function nameOf({ disks }: Cluster, element: Labelled): DeclaredName {
+  const { name, key, kind, group = '', isImplied = false } = element;
+  const disk = diskKinds.has(kind) ? disks.get(key) : undefined;
+  return { name: disk?.name ?? name, key, place: labelOf(element), kind, inGroup: group !== '', isImplied };
+}
+
+const diskKinds: ReadonlySet<string> = new Set(['physical_disk', 'storage_class']);
+
+/** The collection of each namespace. */
+const collections = {
+  node: 'nodes',
+  network: 'networks',
+  storage: 'storages',
+  disk: 'disks',
+  site: 'sites',
+  rack: 'racks',
+  group: 'groups',
+  resource: 'resources',
+  virtual_machine: 'virtualMachines',
+  workload: 'workloads',
+  scenario: 'scenarios',
+  affinity_rule: 'affinityRules',
+  guest_cluster: 'guestClusters',
+  nlb_cluster: 'nlbClusters',
+} as const satisfies Readonly<Record<Namespace, keyof Cluster>>;
+
+const guestGroups = new WeakMap<readonly GuestCluster[], ReadonlyMap<string, Group>>();
+
+/**
+ * Returns the groups of guest clusters by key. If a name is declared twice, the first group is used. Cached until the
+ * guest clusters change.
+ */
+function guestGroupsOf(cluster: Cluster): ReadonlyMap<string, Group> {
+  const { all } = cluster.guestClusters;
+  const known = guestGroups.get(all);
+  if (known) return known;
+  const groups = all.flatMap((guest) => guest.groups);
+  const made = new Map(groups.toReversed().map((group) => [group.key, group]));
+  guestGroups.set(all, made);
+  return made;
+}
+
+/**
+ * Returns the names of a design. Only `all` collects the names of a namespace, once for each design; the other
+ * functions are lookups.
+ */
+export function nameIndexOf({ cluster }: Design): NameIndex {
+  return {
+    all: (namespace) => allNames(cluster, namespace),
+    find: (namespace, key) => {
+      const found = firstNamed(cluster, namespace, key);
+      return found && nameOf(cluster, found);
+    },
+    spelling: (namespace, key) => spellingIn(cluster, namespace, key),
+  };
+}
+
+/** Finds the first element with a name in a namespace. */
+export function firstNamed(cluster: Cluster, namespace: Namespace, key: string): Labelled | undefined {
+  const collection: Collection<Labelled> = cluster[collections[namespace]];
+  return collection.get(key) ?? (namespace === 'group' ? guestGroupsOf(cluster).get(key) : undefined);
+}
+
+/** Returns the name as it is declared, or undefined if it is not declared. */
+export function spellingIn(cluster: Cluster, namespace: Namespace, key: string): string | undefined {
+  const found = cluster[collections[namespace]].spelling(key);
+  if (found === undefined) {
+    return namespace === 'group' ? guestGroupsOf(cluster).get(key)?.name : undefined;
+  }
+  const isDisk = namespace === 'resource' && cluster.diskResources.spelling(key) !== undefined;
+  const resource = isDisk ? cluster.resources.get(key) : undefined;
+  return resource ? nameOf(cluster, resource).name : found;
+}
+
+/** Returns the elements of a namespace in one declaration. */
+export function namedIn(bound: BoundDeclaration, namespace: Namespace): readonly Labelled[] {
+  const collection = collections[namespace];
+  const elements: readonly Labelled[] = bound.parts[collection === 'nodes' ? 'unnumberedNodes' : collection];
+  if (namespace !== 'group' || bound.parts.guestClusters.length === 0) return elements;
+  return [...elements, ...bound.parts.guestClusters.flatMap((guest) => guest.groups)];
+}
+
+const tables = new WeakMap<Cluster, Map<Namespace, readonly DeclaredName[]>>();
+
+function allNames(cluster: Cluster, namespace: Namespace): readonly DeclaredName[] {
+  const known = tables.get(cluster) ?? new Map<Namespace, readonly DeclaredName[]>();
+  tables.set(cluster, known);
+  const table = known.get(namespace) ?? makeNames(cluster, namespace);
+  known.set(namespace, table);
+  return table;
+}
+
+function makeNames(cluster: Cluster, namespace: Namespace): readonly DeclaredName[] {
+  const { all }: Collection<Labelled> = cluster[collections[namespace]];
+  const guests = namespace === 'group' ? cluster.guestClusters.all.flatMap((guest) => guest.groups) : [];
+  const elements = [...all, ...guests];
+  return elements.map((element) => nameOf(cluster, element));
+}
+
+/** The spelling of a name, and the keyword of its declaration. */
+export type Spelling = Pick<DeclaredName, 'name' | 'key' | 'kind'>;
+
+const spellings = new WeakMap<object, { readonly disks: object; readonly all: readonly Spelling[] }>();
+
+/** Returns the names of a namespace without their places, so that readers only run again when a name is added, removed or changed. */
+export function spellingsOf(cluster: Cluster, namespace: Namespace): readonly Spelling[] {
+  const { names } = cluster[collections[namespace]];
+  const disks = cluster.disks.names;
+  if (namespace === 'group' && guestGroupsOf(cluster).size > 0) return makeNames(cluster, namespace);
+  const known = spellings.get(names);
+  if (known?.disks === disks) return known.all;
+  const all = makeNames(cluster, namespace).map(({ name, key, kind }) => ({ name, key, kind }));
+  spellings.set(names, { disks, all });
+  return all;
+}
+
+/** A name that refers to an element declared elsewhere. */
+export interface Reference {
+  readonly ref: Ref;
+  /** The namespaces in which the name is looked up, in this order. */
+  readonly namespaces: readonly Namespace[];
+  /** The attribute with the reference. Undefined in a scenario. */
+  readonly attribute: string | undefined;
+}
+
+const known = new WeakMap<Design, readonly Reference[]>();
+
+/** Returns every reference of a design: in attributes, witnesses and scenarios. Cached for each design. */
+export function referencesOf(design: Design): readonly Reference[] {
+  const made = known.get(design) ?? design.bound.flatMap((bound) => referencesIn(bound, design));
+  known.set(design, made);
+  return made;
+}
+
+/** Returns the name of the referenced element as declared; undefined if it is not declared. */
+export function spellingOf({ cluster }: Pick<Design, 'cluster'>, { namespaces, ref }: Reference): string | undefined {
+  for (const namespace of namespaces) {
+    const found = spellingIn(cluster, namespace, ref.key);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** Returns the element that a reference refers to; undefined if it is not declared. */
+export function meaningOf(names: NameIndex, reference: Reference): DeclaredName | undefined {
+  for (const namespace of reference.namespaces) {
+    const found = names.find(namespace, reference.ref.key);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** Returns the references in a declaration. */
+export function referencesIn(bound: BoundDeclaration, design: Design): readonly Reference[] {
+  const { cluster, guestClusters, scenarios } = bound.parts;
+  // Only these have references outside attributes.
+  if (cluster.length + guestClusters.length + scenarios.length === 0) return bound.uses;
+  const result: Reference[] = [...bound.uses];
+  for (const quorum of quorumsIn(bound, design)) {
+    const ref = witnessDisk(quorum);
+    if (ref) result.push({ ref, namespaces: alone.disk, attribute: 'witness' });
+  }
+  const names = nameIndexOf(design);
+  for (const scenario of elementsIn(bound, 'scenario')) {
+    for (const statement of scenario.statements) result.push(...inStatement(statement, scenario.declaration, names));
+  }
+  return result;
+}
+
+/** Returns the references in a declaration to undeclared elements, except those in `depends_on`. */
+export function danglingIn(bound: BoundDeclaration, design: Design): readonly Reference[] {
+  return referencesIn(bound, design).filter(
+    (reference) => reference.attribute !== 'depends_on' && spellingOf(design, reference) === undefined,
+  );
+}
+
+/** Returns the quorum of the host cluster, if it is in this declaration, and those of guest clusters. */
+function quorumsIn(bound: BoundDeclaration, { cluster }: Design): readonly Quorum[] {
+  const host = elementsIn(bound, 'cluster').filter((one) => one === cluster.settings);
+  return [...host, ...elementsIn(bound, 'guest_cluster')].flatMap(({ quorum }) => quorum ?? []);
+}
+
+const slots: Readonly<Record<string, readonly Namespace[]>> = {
+  NODE: alone.node,
+  NODES: alone.node,
+  DISK: alone.disk,
+  STORAGE: alone.storage,
+  NETWORK: alone.network,
+  SITE: alone.site,
+  RACK: alone.rack,
+  RESOURCE: alone.resource,
+  GROUP: alone.group,
+  VIRTUAL_MACHINE: alone.virtual_machine,
+  WORKLOAD: ['workload'],
+};
+
+/** The namespaces of owners: nodes or, in a guest cluster, virtual machines. */
+const owners: readonly Namespace[] = ['node', 'virtual_machine'];
+
+/** Returns the namespaces for the target of a move. They depend on whether the group belongs to a guest cluster. */
+function targetsOf(statement: AtStatement, names: NameIndex): readonly Namespace[] {
+  const group = statement.action?.arguments.find((one) => one.slot === 'GROUP')?.words[0];
+  const place = group && names.find('group', group.text.toLowerCase())?.place;
+  const isGuest = place?.declaration.blocks.some(
+    (block) =>
+      block.keyword.text === 'guest_cluster' &&
+      block.span.start <= place.span.start &&
+      place.span.end <= block.span.end,
+  );
+  return isGuest === true ? owners : alone.node;
+}
+
+function inStatement(
+  statement: AtStatement | ExpectStatement,
+  declaration: Declaration,
+  names: NameIndex,
+): readonly Reference[] {
+  const at = (word: Word, namespaces: readonly Namespace[]): Reference => ({
+    ref: { name: word.text, key: word.text.toLowerCase(), place: { declaration, span: word.span } },
+    namespaces,
+    attribute: undefined,
+  });
+  if (statement.kind === 'at') {
+    const isMove = statement.action?.form === 'move group';
+    return (statement.action?.arguments ?? []).flatMap(({ slot, words }) =>
+      words.map((word) => at(word, isMove && slot === 'NODE' ? targetsOf(statement, names) : (slots[slot] ?? []))),
+    );
+  }
+  const { term } = statement;
+  if (!term || term.kind === 'cluster') return [];
+  const subject = at(term.subject.name, namespacesOf(term.subject));
+  if (term.kind === 'owned') return [subject, at(term.by, owners)];
+  return term.kind === 'state' && term.on ? [subject, at(term.on, owners)] : [subject];
+}
+
+function namespacesOf({ kind }: SubjectPhrase): readonly Namespace[] {
+  const named = subjectKinds.find((one) => one === kind?.text);
+  return named ? [named] : subjectKinds;
+}

@@ -1,0 +1,68 @@
+import type { Declaration, Place } from '../../language/declaration';
+import { blockSchema } from '../../language/schema/schema';
+import type { Span } from '../../language/span';
+import type { Attribute, Block } from '../../language/tree';
+import { nearest } from '../../util/text';
+import { attributeIn } from '../edits/text';
+
+/** The place of an element. */
+interface Written {
+  readonly block: Block;
+  readonly declaration: Declaration;
+}
+
+/** Returns the header of a block. Missing attributes are reported there. */
+export function headerOf({ block, declaration }: Written): Place {
+  return { declaration, span: block.header };
+}
+
+/** Returns the label of a block, or its keyword if it has no label. */
+export function labelOf({ block, declaration }: Written): Place {
+  return { declaration, span: (block.label ?? block.keyword).span };
+}
+
+/** Returns the place of an attribute's value, or the header of the block if the attribute is set elsewhere. */
+export function writtenValueOf(element: Written, name: string): Place {
+  const span = attributeIn(element.block, name)?.value?.span;
+  return span ? { declaration: element.declaration, span } : headerOf(element);
+}
+
+/** Checks whether a declaration has syntax errors. Elements or attributes that seem to be missing may then exist. */
+export function isBroken(declaration: Declaration): boolean {
+  return declaration.problems.some((problem) => problem.severity === 'error');
+}
+
+/**
+ * Checks whether an attribute of the block, possibly misspelt, has no valid value. This is reported elsewhere, so
+ * findings that follow from it should be suppressed.
+ */
+export function isUnreadable(
+  element: Written & { readonly values: Readonly<Record<string, unknown>> },
+  name: string,
+): boolean {
+  if (element.values[name] !== undefined) return false;
+  const schema = blockSchema(element.block.keyword.text);
+  const words = Object.keys(schema?.attributes ?? {});
+  return element.block.items.some(
+    (item) =>
+      item.kind === 'attribute' &&
+      (words.includes(item.name.text) ? item.name.text : nearest(item.name.text, words)) === name,
+  );
+}
+
+/** Finds the attribute at an offset, with its block. Undefined outside attributes. */
+export function attributeAt(
+  blocks: readonly Block[],
+  offset: number,
+): { readonly attribute: Attribute; readonly block: Block } | undefined {
+  const inside = (span: Span): boolean => span.start <= offset && offset < span.end;
+  const block = blocks.find((one) => inside(one.span));
+  if (!block) return undefined;
+  for (const item of block.items) {
+    if (item.kind === 'attribute' && inside(item.span)) return { attribute: item, block };
+  }
+  return attributeAt(
+    block.items.filter((item) => item.kind === 'block'),
+    offset,
+  );
+}

@@ -1,0 +1,76 @@
+import type { Declaration } from '../../language/declaration';
+import { mayContain } from '../../language/schema/schema';
+import type { Block } from '../../language/tree';
+import type { BoundDeclaration } from '../../model/bind/declaration';
+import { nearest } from '../../util/text';
+import { anyKey, nothing } from '../facts/fact';
+import type { Checked } from '../rule';
+import { isBroken } from './syntax';
+
+/** The text, in lower case, of a declaration that could not be read completely: it may declare any name in the text. */
+export interface BrokenText {
+  readonly declaration: Declaration;
+  readonly text: string;
+}
+
+const words = /[a-z0-9_-]+/g;
+
+/** Returns the text of a declaration with syntax errors, by each of its words and by `anyKey`. */
+export function brokenTextIn({ declaration }: BoundDeclaration): readonly (readonly [string, BrokenText])[] {
+  if (!isBroken(declaration)) return nothing;
+  const broken = { declaration, text: declaration.text.toLowerCase() };
+  return [anyKey, ...new Set(broken.text.match(words))].map((key) => [key, broken]);
+}
+
+/**
+ * Returns texts that could not be read completely and may contain a name. The result only depends on texts that share a word with the name,
+ * because a text is often incomplete while somebody is typing.
+ */
+function brokenTextsWith({ facts }: Checked, key: string): readonly BrokenText[] {
+  return facts.brokenTexts(key.match(words)?.[0] ?? anyKey);
+}
+
+/** Returns the labels, in lower case, of blocks that are unknown in their place. */
+export function unknownLabelsIn({ declaration, findings }: BoundDeclaration): readonly string[] {
+  if (!findings.some(({ code }) => code === 'language/unknown-block')) return [];
+  return declaration.blocks.flatMap((block) => unknownLabels(block, undefined));
+}
+
+function unknownLabels(block: Block, parent: string | undefined): readonly string[] {
+  const keyword = block.keyword.text;
+  const own = mayContain(parent, keyword) || !block.label ? [] : [block.label.text.toLowerCase()];
+  const inner = block.items.filter((item) => item.kind === 'block');
+  return [...own, ...inner.flatMap((one) => unknownLabels(one, keyword))];
+}
+
+/**
+ * Checks whether a name in `user` may be declared in text that could not be read. That text is already reported, so problems that follow from it
+ * are not.
+ */
+export function mayBeUnread(design: Checked, key: string, user: Declaration): boolean {
+  if (design.facts.unknownLabels(key).length > 0) return true;
+  return brokenTextsWith(design, key).some(({ declaration, text }) => declaration !== user && mentions(text, key));
+}
+
+/** Checks whether a text contains a name as a whole word. Both must be in lower case. */
+function mentions(text: string, key: string): boolean {
+  const isPart = (character: string | undefined): boolean => character !== undefined && /[a-z0-9_-]/.test(character);
+  for (let at = text.indexOf(key); at >= 0; at = text.indexOf(key, at + 1)) {
+    if (!isPart(text[at - 1]) && !isPart(text[at + key.length])) return true;
+  }
+  return false;
+}
+
+/** Returns the unknown keywords of top-level blocks in a declaration, in lower case. */
+export function unknownKeywordsIn({ declaration, findings }: BoundDeclaration): readonly string[] {
+  if (findings.length === 0) return nothing;
+  return declaration.blocks
+    .map(({ keyword }) => keyword.text.toLowerCase())
+    .filter((keyword) => !mayContain(undefined, keyword));
+}
+
+/** Checks whether the design may contain more blocks of a kind, because of a syntax error or a misspelt keyword. */
+export function mayMissSome(design: Checked, keyword: string): boolean {
+  const isMisspelt = design.facts.unknownKeywords(anyKey).some((one) => nearest(one, [keyword]) !== undefined);
+  return isMisspelt || brokenTextsWith(design, keyword).some(({ text }) => mentions(text, keyword));
+}

@@ -1,0 +1,170 @@
+import type { Declaration, Finding, Place } from '../language/declaration';
+import type { BoundDeclaration } from '../model/bind/declaration';
+import type { Design } from '../model/design';
+import { runToEnd } from '../util/slices';
+import { factsIn, factTables, type FactTableRow, type FactTypes } from './facts/facts';
+import type { CollectedFacts } from './incremental/fact-store';
+import type { Checked, DeclarationRule, DesignRule, Found, Rule } from './rule';
+import { checksFor, namedFacts, type ApplicableChecks, type NamedFact } from './rule-index';
+import { rules } from './rules';
+
+/** Number of declarations in a slice of a check; takes a few milliseconds. */
+export const declarationsInSlice = 100;
+
+/** Facts that nearly every complete check needs. Those of a step are collected together, because each pass over a large design takes time. */
+const usual: ReadonlySet<string> = new Set<keyof FactTypes>([
+  'files',
+  'filesOnDisk',
+  'storedOnDisk',
+  'resourcesOfDisk',
+  'storageUses',
+  'lettered',
+  'claims',
+  'rings',
+  'running',
+  'groupsOn',
+  'hosts',
+  'roaming',
+  'familiesOn',
+]);
+
+/**
+ * Creates a design with facts for a single check, without recording who uses them. Each kind of fact is collected when it is first asked for;
+ * a design without findings needs only some of them.
+ */
+export function checkedOf(design: Design): Checked {
+  return runToEnd(checkedInSlices(design, new Set()));
+}
+
+/** The same, with the facts named in `ahead` collected in slices. */
+export function* checkedInSlices({ documents, bound, cluster }: Design, ahead = usual): Generator<undefined, Checked> {
+  const asked = bound.map(checksFor);
+  const different = [...new Set(asked)];
+  /** Collects facts of one step. They must not read each other: their rows are incomplete until the end. */
+  function* collect(wanted: readonly NamedFact[]): Generator<undefined, void> {
+    const tasks = wanted.map((named): Task => ({ named, row: new Map() }));
+    for (const { named, row } of tasks) rows[named.place] = row;
+    const tasksOf = new Map<ApplicableChecks | undefined, readonly Task[]>(
+      different.map((one) => [one, tasks.filter(({ named }) => one.facts[named.step]?.includes(named))]),
+    );
+    if ([...tasksOf.values()].every((own) => own.length === 0)) return;
+    for (const [index, one] of bound.entries()) {
+      if (index % declarationsInSlice === 0) yield;
+      for (const { named, row } of tasksOf.get(asked[index]) ?? []) put(row, named.fact.collect(one, checked));
+    }
+  }
+  const rows = namedFacts.map((named): FactTableRow => ({
+    get: (key) => {
+      runToEnd(collect([named]));
+      return rows[named.place]?.get(key);
+    },
+  }));
+  const checked: Checked = { documents, bound, cluster, facts: factsIn(rows) };
+  for (const step of factTables.keys())
+    yield* collect(namedFacts.filter((one) => one.step === step && ahead.has(one.name)));
+  return checked;
+}
+
+/** A kind of fact, and where it is collected. */
+interface Task {
+  readonly named: NamedFact;
+  readonly row: Map<string, unknown[]>;
+}
+
+function put(row: Task['row'], said: CollectedFacts): void {
+  for (const fact of said) {
+    const values = row.get(fact[0]);
+    if (values) values.push(fact[1]);
+    else row.set(fact[0], [fact[1]]);
+  }
+}
+
+/** Checks whether a design is only a part of another one. It has no `cluster` block, and few rules apply to it. */
+export function isPart({ cluster }: Design): boolean {
+  return cluster.settings === undefined;
+}
+
+/** The findings in one declaration, by rule. */
+export type FindingsOfRules = ReadonlyMap<Rule, readonly Finding[]>;
+
+/** Combines what a rule found with the code and severity of the rule. */
+export function findingOf(rule: Rule, found: Found): Finding {
+  return {
+    ...found,
+    code: rule.code,
+    severity: found.severity ?? rule.severity,
+    related: found.related ?? [],
+    fixes: found.fixes ?? [],
+  };
+}
+
+/** Runs rules on one declaration. Undefined if there are no findings, as in most declarations. */
+export function checkDeclaration(
+  asked: readonly DeclarationRule[],
+  bound: BoundDeclaration,
+  design: Checked,
+): FindingsOfRules | undefined {
+  let findings: Map<Rule, readonly Finding[]> | undefined;
+  for (const rule of asked) {
+    const found = rule.check(bound, design);
+    if (found.length === 0) continue;
+    findings ??= new Map();
+    findings.set(
+      rule,
+      found.map((one) => findingOf(rule, one)),
+    );
+  }
+  return findings;
+}
+
+/** Runs all rules that check the whole design, one in each slice. */
+export function* checkWhole(design: Checked): Generator<undefined, ReadonlyMap<DesignRule, readonly Finding[]>> {
+  const found = new Map<DesignRule, readonly Finding[]>();
+  for (const rule of designRules) {
+    found.set(rule, checkRule(rule, design));
+    yield;
+  }
+  return found;
+}
+
+/** Runs one rule that checks the whole design. */
+export function checkRule(rule: DesignRule, design: Checked): readonly Finding[] {
+  return rule.checkAll(design).map((found) => findingOf(rule, found));
+}
+
+/** All rules that check the whole design. */
+export const designRules: readonly DesignRule[] = rules.filter((rule) => 'checkAll' in rule);
+
+/**
+ * Lists all findings of a design: first those from reading it, then those of the rules, in the order of the rules and
+ * declarations. In a file without a `cluster` block, only rules that need no other file are used.
+ */
+export function listFindings(
+  design: Design,
+  unread: readonly Finding[],
+  inDeclarations: readonly FindingsOfRules[],
+  inDesign: ReadonlyMap<DesignRule, readonly Finding[]>,
+): readonly Finding[] {
+  const list = [...unread];
+  const few = isPart(design);
+  for (const rule of rules) {
+    if (few && rule.inParts !== true) continue;
+    const found =
+      'check' in rule ? inDeclarations.flatMap((findings) => findings.get(rule) ?? []) : (inDesign.get(rule) ?? []);
+    const isFirst = rule.oncePerPlace === true ? oncePerPlace() : undefined;
+    for (const one of found) if (isFirst?.(one.place) ?? true) list.push(one);
+  }
+  return list;
+}
+
+/** Creates a filter that accepts each place once. */
+function oncePerPlace(): (place: Place) => boolean {
+  const seen = new Map<Declaration, Set<number>>();
+  return ({ declaration, span }) => {
+    const starts = seen.get(declaration) ?? new Set();
+    seen.set(declaration, starts);
+    if (starts.has(span.start)) return false;
+    starts.add(span.start);
+    return true;
+  };
+}

@@ -1,0 +1,133 @@
+import type { UntestedFaults } from '../../analysis/failures/untested';
+import type { Progress } from '../../analysis/progress';
+import type { Diagnostic } from '../../interchange/diagnostics';
+import { parseAction } from '../../language/parser/parse';
+import { isSubjectKind } from '../../language/schema/actions';
+import type { Word } from '../../language/tree';
+import type { Cluster } from '../../model/cluster';
+import { durationOf } from '../../model/duration';
+import type { ClusterNode } from '../../model/elements';
+import { describeWhyUntested } from '../../presentation/verdict';
+import { inputOfScenario, problemsOfInput, type RunInput, type TimedAction } from '../../run/input';
+import { findSubject, machineSubject } from '../../run/subjects';
+import type { Subject } from '../../run/trace';
+import { runToEnd } from '../../util/slices';
+import { formatList, nearest } from '../../util/text';
+import { answer, json, Unusable, type CommandOutcome, type OnProgress } from '../call';
+import { diagnosticLines } from './diagnostics';
+
+/** Reads an action after `--at` or `--after`; its default time is 0s. Throws `Unusable`. */
+function readAction(text: string, option: string): TimedAction {
+  const { statement, problems } = parseAction(text);
+  const [problem] = problems;
+  if (problem) throw new Unusable(`${option} "${text}" is not a valid action: ${problem.message}`);
+  const { action, time } = statement;
+  if (!action) throw new Unusable(`${option} "${text}" contains no action. Write it as "0s fail node NAME".`);
+  const time_ms = (time && durationOf(time)) ?? 0;
+  return { time_ms, phrase: action, text: text.slice(action.span.start, action.span.end), place: undefined };
+}
+
+/** Creates a run from actions on the command line. Throws `Unusable` if one is not valid. */
+export function inputOfActions(texts: readonly string[], option: string): RunInput {
+  const actions = texts.map((text) => readAction(text, option)).sort((a, b) => a.time_ms - b.time_ms);
+  const scenario = actions.map(({ text }) => text).join(', ');
+  return { scenario, seed: 1, actions, expectations: [], until_ms: undefined };
+}
+
+/** Finds a scenario by name, ignoring case. Throws `Unusable`. */
+export function inputOfName(cluster: Cluster, name: string, file: string): RunInput {
+  const scenario = cluster.scenarios.get(name.toLowerCase());
+  if (scenario) return inputOfScenario(scenario);
+  const names = cluster.scenarios.all.map((one) => one.name);
+  const meant = nearest(name, names);
+  const hint =
+    names.length === 0
+      ? 'It has no scenarios.'
+      : meant === undefined
+        ? `Available: ${formatList(names.map((one) => `'${one}'`))}.`
+        : `Did you mean '${meant}'?`;
+  throw new Unusable(`${file} has no scenario '${name}'. ${hint}`);
+}
+
+/** Throws `Unusable` if an action names an element that the design does not have, or is not supported. */
+export function refuseProblems(cluster: Cluster, input: RunInput, file: string): void {
+  const [problem] = problemsOfInput(cluster, input);
+  if (problem) throw new Unusable(`${file} cannot be simulated: ${problem.message}`);
+}
+
+/** A word from the command line. */
+function typed(text: string): Word {
+  return { text, span: { start: 0, end: 0 }, quoted: true };
+}
+
+/**
+ * Finds the element that `--of` names, with or without its kind. The resource of a virtual machine stands for the virtual machine, and the network
+ * name of a file server, which usually has the name of its group, for the group. Throws `Unusable`.
+ */
+export function subjectOfText(cluster: Cluster, text: string, file: string): Subject {
+  const [kind = '', ...rest] = text.trim().split(/\s+/);
+  const name = rest.join(' ').replace(/^"(.*)"$/, '$1');
+  const isRole = cluster.resources.get(text.trim().toLowerCase())?.kind === 'network_name';
+  const subject =
+    (isRole ? findSubject(cluster, { kind: typed('group'), name: typed(text.trim()) }) : undefined) ??
+    findSubject(cluster, { kind: undefined, name: typed(text) }) ??
+    (isSubjectKind(kind) ? findSubject(cluster, { kind: typed(kind), name: typed(name) }) : undefined);
+  if (!subject)
+    throw new Unusable(
+      `${file} has no element '${text}'. Specify a virtual machine, workload, group, resource, disk or node.`,
+    );
+  return machineSubject(cluster, subject) ?? subject;
+}
+
+/** Returns the host that an option names. Throws if the design has none of that name. */
+export function hostNamed({ nodes }: Cluster, name: string): ClusterNode {
+  const host = nodes.get(name.toLowerCase());
+  if (host) return host;
+  const like = nearest(
+    name,
+    nodes.all.map((node) => node.name),
+  );
+  throw new Unusable(`there is no node "${name}" in the design.${like ? ` Did you mean "${like}"?` : ''}`);
+}
+
+/** Returns the answer of a command that cannot use a design because of errors in it. `what` says what was not done. */
+export function notRun(
+  format: 'text' | 'json',
+  file: string,
+  errors: readonly Diagnostic[],
+  what = 'Not simulated',
+): CommandOutcome {
+  if (format === 'json') return answer(json({ version: 1, errors }), false);
+  const lines = [...diagnosticLines({ file, diagnostics: errors }), `${what}: fix these errors first.`, ''];
+  return answer(lines.join('\n'), false);
+}
+
+/** Number of progress messages for a whole task. */
+const messages = 200;
+
+/** Completes a long task and reports its progress, for example `12 of 80 moves tested`. */
+export function runWithProgress<T>(work: Generator<Progress, T, undefined>, what: string, onProgress: OnProgress): T {
+  let reported = -1;
+  return runToEnd(work, ({ done, total }) => {
+    const share = Math.floor((done * messages) / Math.max(total, 1));
+    if (share !== reported) onProgress(`${String(done)} of ${String(total)} ${what}`);
+    reported = share;
+  });
+}
+
+/** Parts of the JSON output that several commands share. */
+
+interface Named {
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** Returns a fault, service or other subject by its kind and name alone. */
+export function namedJson({ kind, name }: Named): Named {
+  return { kind, name };
+}
+
+/** Returns an entry of `not_tested`. */
+export function untestedJson(untested: UntestedFaults): unknown {
+  return { faults: untested.faults.map(namedJson), missing: untested.missing, text: describeWhyUntested(untested) };
+}

@@ -1,0 +1,384 @@
+import { closeSync, constants, existsSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { checkDesign, checkMeaning } from '../../checks/check';
+import { blocksSimulation } from '../../checks/codes';
+import { diagnosticsOf, type Diagnostic, type FileDiagnostics } from '../../interchange/diagnostics';
+import { ImportError, type ImportOptions, type InputFile } from '../../interchange/import';
+import { codeOf, decode, encode, notAFile, reasonOf, tooLarge, type DecodedText } from '../../io/text-files';
+import type { Finding } from '../../language/declaration';
+import { createDocument, type Document } from '../../language/document';
+import { isBinary, legacyEncoding } from '../../language/file-problems';
+import { createDesignReader, type Design, type DesignReader } from '../../model/design';
+import { gather, type Gathered } from '../../model/includes';
+import { fileLimits } from '../../protocol/files';
+import { Unusable, type NewContent } from '../call';
+import { addNote } from './notes';
+
+/** Bytes read at a time. */
+const chunkBytes = 64 * 1024;
+
+/** How long to wait for a program that writes to a pipe: a shell starts it at the same time as this one. */
+const patience = { step_ms: 10, mostSteps: 100 } as const;
+
+/**
+ * Reads a file. Devices are refused, and pipes too unless `mayBePipe`: a shell creates one for `<( … )`. The result can be larger than the limit if the
+ * file grows. Throws `Unusable` and system errors.
+ */
+export function readBytes(file: string, mayBePipe: boolean, most: number = fileLimits.bytes): Uint8Array {
+  const status = statSync(file);
+  const isPipe = status.isFIFO() && mayBePipe;
+  if (!status.isFile() && !status.isDirectory() && !isPipe) throw new Unusable(`cannot read ${file}: ${notAFile}`);
+  if (status.size > most) throw new Unusable(`cannot read ${file}: ${tooLarge}`);
+  // A pipe that is opened in the ordinary way blocks until a program writes to it, perhaps forever.
+  const handle = openSync(file, isPipe ? constants.O_RDONLY | constants.O_NONBLOCK : constants.O_RDONLY);
+  try {
+    return readToEnd(handle, most, isPipe ? (steps) => waitForWriter(file, steps) : undefined);
+  } finally {
+    closeSync(handle);
+  }
+}
+
+/** Calls `wait` while a pipe has nothing to read, with the number of attempts since the start without any data. */
+function readToEnd(handle: number, most: number, wait: ((idle: number) => void) | undefined): Uint8Array {
+  const chunks: Uint8Array[] = [];
+  let length = 0;
+  let idle = 0;
+  let isWritten = wait === undefined;
+  while (length <= most) {
+    const chunk = new Uint8Array(chunkBytes);
+    const read = readChunk(handle, chunk);
+    if (read === 0 && isWritten) break;
+    isWritten ||= read !== 0;
+    if (read === undefined || read === 0) wait?.(isWritten ? 0 : (idle += 1));
+    else {
+      chunks.push(chunk.subarray(0, read));
+      length += read;
+    }
+  }
+  return Buffer.concat(chunks, length);
+}
+
+/** Returns the number of bytes read; undefined if a program has the pipe open but has not written more yet. */
+function readChunk(handle: number, chunk: Uint8Array): number | undefined {
+  try {
+    return readSync(handle, chunk, 0, chunk.length, null);
+  } catch (error) {
+    if (codeOf(error) === 'EAGAIN') return undefined;
+    throw error;
+  }
+}
+
+function waitForWriter(file: string, idle: number): void {
+  if (idle > patience.mostSteps) throw new Unusable(`cannot read ${file}: it is a pipe, and no program writes to it.`);
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, patience.step_ms);
+}
+
+/** A design file as read. */
+export interface SourceFile extends DecodedText {
+  /** Its name in reports. */
+  readonly name: string;
+}
+
+/** File name for standard input. */
+export const standardInput = '-';
+
+/** Name of standard input in reports. */
+const standardInputName = '<stdin>';
+
+/** Names of files that can be imported, as opposed to designs. */
+export const importable = /\.(?:json|xml|clixml|csv|tsv|xlsx|xlsm|zip)$/i;
+
+/** How to create a design from a file that is an export of another program; undefined for others. */
+export function importHint(name: string): string | undefined {
+  if (!importable.test(name)) return undefined;
+  return `${name} is not a design. To create one from it: hacluster import "${name}" -o cluster.hacluster`;
+}
+
+function readFile(file: string, mayBePipe: boolean): SourceFile {
+  try {
+    return decoded(file, readBytes(file, mayBePipe));
+  } catch (error) {
+    if (error instanceof Unusable) throw error;
+    throw new Unusable(`cannot read ${file}: ${reasonOf(error)}.`);
+  }
+}
+
+function decoded(name: string, bytes: Uint8Array): SourceFile {
+  const text = decode(bytes);
+  if ('refused' in text) throw new Unusable(`cannot read ${name}: ${text.refused}`);
+  const hint = importHint(name);
+  if (hint !== undefined) addNote(hint);
+  else if (isBinary(text.text)) addNote(`${name} is not a text file. Specify a .hacluster file.`);
+  else if (isLegacy(text))
+    addNote(`${name} is not UTF-8 and is read as ${legacyEncoding}. Save it with encoding UTF-8. [language/encoding]`);
+  return { name, ...text };
+}
+
+/** Whether a file is not Unicode, so that some characters may be wrong. */
+export function isLegacy({ encoding }: DecodedText): boolean {
+  return encoding.name === legacyEncoding;
+}
+
+/** Reads a file; for `-`, decodes `stdin`. Throws `Unusable`. */
+export function readSource(file: string, stdin: Uint8Array): SourceFile {
+  return file === standardInput ? decoded(standardInputName, stdin) : readFile(file, true);
+}
+
+/** Reads a file that another one includes. Throws `Unusable`. */
+export function readPart(file: string): SourceFile {
+  return readFile(file, false);
+}
+
+/** Returns the files that match a name, because Windows shells do not expand `*` and `?`. Throws `Unusable` if there are none. */
+export function matchingFiles(name: string): readonly string[] {
+  const pattern = path.basename(name);
+  if (!/[*?]/.test(pattern) || existsSync(name)) return [name];
+  const folder = name.slice(0, name.lastIndexOf(pattern));
+  const escaped = pattern.replace(/[.+^${}()|[\]\\]/g, String.raw`\$&`);
+  const expression = new RegExp(`^${escaped.replaceAll('*', '.*').replaceAll('?', '.')}$`, 'iu');
+  const found = namesIn(folder).filter((one) => !one.startsWith('.') && expression.test(one));
+  if (found.length === 0) throw new Unusable(`no file matches ${name}. Check the path.`);
+  return found.sort().map((one) => folder + one);
+}
+
+function namesIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder === '' ? '.' : folder);
+  } catch (error) {
+    throw new Unusable(`cannot read ${folder}: ${reasonOf(error)}.`);
+  }
+}
+
+/** Resolves the path in an `include`, relative to the file that contains it. Backslashes are separators too. */
+export function includedFile(name: string, from: string): string {
+  const folder = from === standardInputName ? '.' : path.dirname(from);
+  const file = name.replaceAll('\\', '/');
+  return path.isAbsolute(file) ? path.normalize(file) : path.join(folder, file);
+}
+
+/** A design file and its new text. */
+export interface ChangedSource {
+  readonly source: SourceFile;
+  readonly text: string;
+}
+
+/** Encodes changed designs, each in the encoding of its file. Throws `Unusable` if characters would be lost. */
+export function encodeSources(changed: readonly ChangedSource[]): readonly NewContent[] {
+  return changed.map(({ source, text }) => ({ file: source.name, bytes: encoded(source, text) }));
+}
+
+function encoded({ name, isDamaged, encoding }: SourceFile, text: string): Uint8Array {
+  if (isDamaged) {
+    throw new Unusable(
+      `cannot write ${name}: it contains bytes that are not valid ${encoding.name} and would be lost. Save it as UTF-8 first.`,
+    );
+  }
+  const bytes = encode(text, encoding);
+  if (bytes) return bytes;
+  throw new Unusable(
+    `cannot write ${name}: the new text contains characters that do not exist in ${encoding.name}. Save it as UTF-8 first.`,
+  );
+}
+
+/** Refuses to write the answer over a file that it comes from, by whatever name. */
+export function refuseInputAsOutput(output: string | undefined, inputs: readonly string[]): void {
+  const idOf = (file: string): string | undefined => {
+    const status = statSync(file, { bigint: true, throwIfNoEntry: false });
+    return status?.isFile() ? `${status.dev} ${status.ino}` : undefined;
+  };
+  const target = output === undefined ? undefined : idOf(output);
+  if (target !== undefined && inputs.some((input) => idOf(input) === target)) {
+    throw new Unusable(`cannot write ${output}: this command reads it. Specify another file with -o.`);
+  }
+}
+
+/** Refuses `-` for a command that writes its files. */
+export function refuseStandardInput(files: readonly string[], what: string): void {
+  if (files.includes(standardInput)) {
+    throw new Unusable(`${what} needs a file, because standard input cannot be written to.`);
+  }
+}
+
+const megabyte = 1024 ** 2;
+
+/** Most that is read: an export of 8,000 virtual machines takes about 40 MB. */
+const limits = { fileBytes: 64 * megabyte, totalBytes: 256 * megabyte, files: 10_000, folders: 8 } as const;
+
+/** The files that a path stands for: itself, or those in a folder and its subfolders. */
+export function designFilesIn(name: string, depth = 0): readonly string[] {
+  if (!statSync(name).isDirectory()) return [name];
+  if (depth > limits.folders) return [];
+  return readdirSync(name, { withFileTypes: true })
+    .filter(
+      (entry) =>
+        !entry.name.startsWith('.') && (entry.isDirectory() || (entry.isFile() && importable.test(entry.name))),
+    )
+    .map((entry) => path.join(name, entry.name))
+    .sort()
+    .flatMap((inner) => designFilesIn(inner, depth + 1));
+}
+
+/** Reads the files that an import is made from. Throws `Unusable`. */
+export function readInputs(names: readonly string[], stdin: Uint8Array): readonly InputFile[] {
+  let total = 0;
+  const read = (name: string): InputFile => {
+    const isInput = name === standardInput;
+    const tooLarge = `cannot import ${name}: it is larger than ${limits.fileBytes / megabyte} MB. Export fewer virtual machines at a time.`;
+    if (!isInput && statSync(name).size > limits.fileBytes) throw new Unusable(tooLarge);
+    const bytes = isInput ? stdin : readBytes(name, true, limits.fileBytes);
+    total += bytes.length;
+    if (bytes.length > limits.fileBytes) throw new Unusable(tooLarge);
+    if (total > limits.totalBytes)
+      throw new Unusable(
+        `cannot import: the files have more than ${limits.totalBytes / megabyte} MB. Name only those of one cluster.`,
+      );
+    return { name: isInput ? 'standard input' : path.basename(name), bytes };
+  };
+  return names.flatMap((name) => {
+    try {
+      const files = name === standardInput ? [name] : designFilesIn(name);
+      if (files.length > limits.files)
+        throw new Unusable(`cannot import ${name}: it has more than ${limits.files} files.`);
+      if (files.length === 0)
+        throw new Unusable(`cannot import ${name}: the folder has no .json, .xml, .csv, .xlsx or .zip file.`);
+      return files.map(read);
+    } catch (error) {
+      if (error instanceof Unusable) throw error;
+      throw new Unusable(`cannot read ${name}: ${reasonOf(error)}.`);
+    }
+  });
+}
+
+/** Whether a name on the command line stands for files to import and not for a design. */
+export function isInput(name: string): boolean {
+  return importable.test(name) || statSync(name, { throwIfNoEntry: false })?.isDirectory() === true;
+}
+
+function textOf(bytes: Uint8Array): string {
+  const decoded = decode(bytes, limits.totalBytes);
+  if ('refused' in decoded) throw new ImportError(decoded.refused);
+  return decoded.text;
+}
+
+/** Reads the files and converts them. Throws `Unusable` if that is impossible. */
+export function importing<T>(
+  convert: (files: readonly InputFile[], options: ImportOptions) => T,
+  files: readonly InputFile[],
+  options: Omit<ImportOptions, 'decode'>,
+): T {
+  try {
+    return convert(files, { decode: textOf, ...options });
+  } catch (error) {
+    if (error instanceof ImportError) throw new Unusable(error.message);
+    throw error;
+  }
+}
+
+/** A design read from a file, with everything found in it. */
+export interface LoadedDesign {
+  readonly design: Design;
+  readonly findings: readonly Finding[];
+  readonly files: readonly FileDiagnostics[];
+}
+
+/** The files of a design: the one named and those it includes, as read. */
+export interface GatheredSources extends Gathered {
+  /** In the order of the documents. */
+  readonly sources: readonly SourceFile[];
+}
+
+/** Reads what a file includes. A part that cannot be read is a finding; paths count from the file that includes. */
+export function gatherSources(source: SourceFile): GatheredSources {
+  const read = new Map<string, { readonly source: SourceFile; readonly document: Document }>();
+  const keep = (one: SourceFile): Document => {
+    const known = read.get(one.name) ?? { source: one, document: createDocument(one.name, one.text, isLegacy(one)) };
+    read.set(one.name, known);
+    return known.document;
+  };
+  const gathered = gather(keep(source), (path, from) => {
+    const name = includedFile(path, from.file);
+    const known = read.get(name);
+    if (known) return known;
+    try {
+      return { document: keep(readPart(name)) };
+    } catch (error) {
+      if (error instanceof Unusable) return { missing: error.message };
+      throw error;
+    }
+  });
+  return { ...gathered, sources: gathered.documents.flatMap(({ file }) => read.get(file)?.source ?? []) };
+}
+
+type FoundDesign = Pick<LoadedDesign, 'design' | 'findings'>;
+
+function readAndCheck(
+  source: SourceFile,
+  check: (design: Design) => readonly Finding[],
+  reader = createDesignReader(),
+): FoundDesign {
+  const { documents, findings: gathering } = gatherSources(source);
+  const design = reader.read(documents);
+  const [first] = documents;
+  const findings = [
+    ...(first && isEmpty(first) ? [missingCluster(first, 'This file declares nothing')] : []),
+    ...gathering,
+    ...check(design),
+  ];
+  return { design, findings };
+}
+
+/** Reads and checks the design in a file, with the files it includes. */
+export function checkSource(source: SourceFile): LoadedDesign {
+  const found = readAndCheck(source, checkDesign);
+  return { ...found, files: diagnosticsOf(found.design.documents, found.findings) };
+}
+
+/** Reads the design in a file to simulate it, with the files it includes. `errors` prevent that; other findings are not looked for. */
+export function readToRun(
+  source: SourceFile,
+  reader?: DesignReader,
+): { readonly design: Design; readonly errors: readonly Diagnostic[] } {
+  const found = readAndCheck(source, checkMeaning, reader);
+  return { design: found.design, errors: errorsBeforeRun(found) };
+}
+
+/** Returns what is wrong with the first of these files that is not text; undefined if all of them are. */
+export function binaryErrors(sources: readonly SourceFile[]): readonly Diagnostic[] | undefined {
+  const binary = sources.find(({ text }) => isBinary(text));
+  return binary && readToRun(binary).errors;
+}
+
+/** Whether a document says nothing at all. One that only lacks a cluster may be part of a design. */
+function isEmpty({ declarations }: Document): boolean {
+  return declarations.every(({ blocks, problems }) => blocks.length === 0 && problems.length === 0);
+}
+
+/** language/missing-attribute, at line 0. */
+function missingCluster(document: Document, what: string): Finding {
+  const { declaration } = document.spotAt({ line: 0, character: 0 });
+  return {
+    code: 'language/missing-attribute',
+    severity: 'error',
+    message: `${what}: a design needs a cluster block, such as cluster "NAME" { version = "2022" }.`,
+    place: { declaration, span: { start: 0, end: 0 } },
+    related: [],
+    fixes: [],
+  };
+}
+
+/**
+ * What keeps a design from being simulated: `language` errors, which leave it unclear what is meant, and a `cluster` that
+ * is not there.
+ */
+export function errorsBeforeRun({ design, findings }: FoundDesign): readonly Diagnostic[] {
+  const { cluster, documents } = design;
+  const [first] = documents;
+  const isPart = cluster.settings === undefined && first?.declarations.some(({ blocks }) => blocks.length > 0);
+  const errors = [
+    ...(first && isPart ? [missingCluster(first, 'This file is only a part of a design')] : []),
+    ...findings.filter(({ code }) => blocksSimulation(code)),
+  ];
+  return diagnosticsOf(documents, errors).flatMap(({ file, diagnostics }) =>
+    diagnostics.map((diagnostic) => ({ file, ...diagnostic })),
+  );
+}

@@ -1,0 +1,302 @@
+import { createHash, randomUUID } from 'node:crypto';
+import {
+  accessSync,
+  chmodSync,
+  chownSync,
+  closeSync,
+  constants,
+  existsSync,
+  fsyncSync,
+  ftruncateSync,
+  lstatSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+  writeSync,
+  type Stats,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { codeOf, reasonOf } from '../../io/text-files';
+import { refusal, Unusable, type CommandOutcome, type NewContent } from '../call';
+
+/** New content that is ready to take effect: everything that is likely to fail, for example because the disk is full, is done. */
+interface Prepared {
+  readonly file: string;
+  readonly finish: () => void;
+  readonly discard: () => void;
+}
+
+/**
+ * Writes the files of an outcome. Each file is complete or unchanged, even if the disk is full or the program is killed: the new content replaces
+ * the old one when it is on the disk. No file changes unless all can. `warn` takes a sentence about a file that cannot be replaced in this way.
+ *
+ * Call it on the main thread: signals are handled between two tasks, so Ctrl-C cannot interrupt it.
+ */
+export function writeFiles(outcome: CommandOutcome, warn: (text: string) => void): CommandOutcome {
+  const { writes = [] } = outcome;
+  const prepared: Prepared[] = [];
+  let current = '';
+  try {
+    for (const content of writes) {
+      current = content.file;
+      prepared.push(prepare(content, warn));
+    }
+    for (const { file, finish } of prepared) {
+      current = file;
+      finish();
+    }
+  } catch (error) {
+    for (const { discard } of prepared) discard();
+    return refusal(`cannot write ${current}: ${reasonOf(error)}.`);
+  }
+  return outcome;
+}
+
+function prepare({ file, bytes, like = file }: NewContent, warn: (text: string) => void): Prepared {
+  const status = statSync(file, { throwIfNoEntry: false });
+  const inPlace = (write: () => void): Prepared => ({ file, finish: write, discard: () => undefined });
+  // A device or pipe has no content that could be lost, and the system refuses a directory.
+  if (status && !status.isFile()) {
+    return inPlace(() => {
+      writeFileSync(file, bytes);
+    });
+  }
+  const descriptor = openDescriptor(file);
+  if (descriptor !== undefined) {
+    return inPlace(() => {
+      writeFileSync(descriptor, bytes);
+    });
+  }
+  const target = targetOf(file);
+  if (status) refuseReadOnly(target);
+  const overwrite = (why: string): void => {
+    overwriteFile(target, bytes, (copy) => {
+      warn(
+        `${file} is overwritten in place, because ${why}. If this fails or is interrupted, its old content is in ${copy}.`,
+      );
+    });
+  };
+  if (status && status.nlink > 1) {
+    return inPlace(() => {
+      overwrite('it has several names (hard links)');
+    });
+  }
+  const own = besideStart(target);
+  const beside = `${own}${randomUUID()}.tmp`;
+  const discard = (): void => {
+    rmSync(beside, { force: true });
+  };
+  try {
+    writeBeside(beside, bytes, statSync(like, { throwIfNoEntry: false }));
+  } catch (error) {
+    discard();
+    if (!status || !isRefusal(error)) throw error;
+    return inPlace(() => {
+      overwrite('its folder does not allow new files');
+    });
+  }
+  const finish = (): void => {
+    try {
+      renameSync(beside, target);
+    } catch (error) {
+      // Windows does not replace a file that another program has open, but may allow writing to it. A file that is mounted by itself is similar.
+      if (!status || !isRefusal(error)) throw error;
+      overwrite('another program uses it');
+      discard();
+    }
+    removeLeftovers(own);
+  };
+  return { file, finish, discard };
+}
+
+/**
+ * The descriptor that names such as `/dev/stdout` stand for. If a shell has redirected it to a file, the output belongs where the shell
+ * writes next, and the file must not be replaced.
+ */
+function openDescriptor(file: string): number | undefined {
+  const name = path.resolve(file);
+  const [, number] = /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(name) ?? [];
+  if (number !== undefined) return Number(number);
+  const link = linkOf(name);
+  return link === undefined ? undefined : openDescriptor(path.resolve(path.dirname(name), link));
+}
+
+/** The file that a name stands for, behind symbolic links; the last one may lead to a file that is not there yet. */
+function targetOf(file: string): string {
+  try {
+    return realpathSync(file);
+  } catch (error) {
+    if (codeOf(error) !== 'ENOENT') throw error;
+    const folder = realpathSync(path.dirname(file));
+    const name = path.join(folder, path.basename(file));
+    const link = linkOf(name);
+    return link === undefined ? name : targetOf(path.resolve(folder, link));
+  }
+}
+
+function linkOf(file: string): string | undefined {
+  try {
+    return readlinkSync(file);
+  } catch {
+    return undefined;
+  }
+}
+
+/** A file that is protected against writing must not be replaced either, which only takes the right to change its folder. */
+function refuseReadOnly(file: string): void {
+  closeSync(openSync(file, 'r+'));
+}
+
+/** How the files begin that new content of a file is written to first, beside it. Each file has its own. */
+function besideStart(file: string): string {
+  const name = createHash('sha256').update(path.basename(file)).digest('hex').slice(0, 16);
+  return path.join(path.dirname(file), `.hacluster-${name}-`);
+}
+
+/** No write takes so long. In ms. */
+const leftoverAge = 60_000;
+
+/** Removes what earlier writes of a file left beside it because they were killed. */
+function removeLeftovers(start: string): void {
+  const folder = path.dirname(start);
+  try {
+    for (const name of readdirSync(folder)) {
+      const file = path.join(folder, name);
+      if (!file.startsWith(start) || !name.endsWith('.tmp')) continue;
+      const status = lstatSync(file);
+      if (status.isFile() && Date.now() - status.mtimeMs > leftoverAge) rmSync(file);
+    }
+  } catch {
+    // The file itself is written. A folder that cannot be listed keeps its leftovers.
+  }
+}
+
+/** Writes a new file with the rights of the old one. */
+function writeBeside(file: string, bytes: Uint8Array, old: Stats | undefined): void {
+  const handle = openSync(file, 'wx', old ? 0o600 : 0o666);
+  try {
+    writeAll(handle, bytes, 0);
+    fsyncSync(handle);
+  } finally {
+    closeSync(handle);
+  }
+  if (!old) return;
+  // Only an administrator may give a file to another user, but every member of a group may give it to the group.
+  if (!changeOwner(file, old.uid, old.gid)) changeOwner(file, -1, old.gid);
+  chmodSync(file, old.mode & 0o7777);
+}
+
+/** Returns false where the system does not allow it: then the file belongs to the user who writes it. */
+function changeOwner(file: string, user: number, group: number): boolean {
+  try {
+    chownSync(file, user, group);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Overwrites a file that cannot be replaced. Meanwhile a copy keeps the old content; `announce` gets its name before the file changes. If an error
+ * occurs, the old content is restored; the copy stays where even that fails, as when a network drive is gone.
+ */
+function overwriteFile(file: string, bytes: Uint8Array, announce: (copy: string) => void): void {
+  const old = readFileSync(file);
+  const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-'));
+  let isWhole = true;
+  try {
+    const copy = path.join(folder, path.basename(file));
+    writeFileSync(copy, old, { flush: true });
+    const handle = openSync(file, 'r+');
+    try {
+      announce(copy);
+      isWhole = false;
+      // The part beyond the old length is written first, because only this part needs space on the disk.
+      writeAll(handle, bytes.subarray(old.length), old.length);
+      writeAll(handle, bytes.subarray(0, old.length), 0);
+      cutAndFlush(handle, bytes.length);
+      isWhole = true;
+    } catch (error) {
+      writeAll(handle, old, 0);
+      cutAndFlush(handle, old.length);
+      isWhole = true;
+      throw error;
+    } finally {
+      closeSync(handle);
+    }
+  } finally {
+    if (isWhole) rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function cutAndFlush(handle: number, length: number): void {
+  ftruncateSync(handle, length);
+  fsyncSync(handle);
+}
+
+function writeAll(handle: number, bytes: Uint8Array, position: number): void {
+  for (let at = 0; at < bytes.length;) at += writeSync(handle, bytes, at, bytes.length - at, position + at);
+}
+
+/** Whether the system does not allow something that may be done in another way. */
+function isRefusal(error: unknown): boolean {
+  return ['EACCES', 'EPERM', 'EROFS', 'EBUSY'].includes(codeOf(error) ?? '');
+}
+
+/** The design that an import replaces. */
+export interface ReplacedFile {
+  /** A copy of it, if it would be lost. */
+  readonly copies: readonly NewContent[];
+  readonly note: string;
+}
+
+/** Checks whether a design is still as an import of the same files without new hosts wrote it. */
+function isUnchangedImport(old: string, text: string, importAgain: () => string): boolean {
+  const heading = text.slice(0, text.indexOf('\n') + 1);
+  if (!old.startsWith(heading)) return false;
+  try {
+    return importAgain() === old;
+  } catch (error) {
+    if (error instanceof Unusable) return false;
+    throw error;
+  }
+}
+
+/** Returns a new name for a copy: beside the file, or in the temporary folder if its own folder does not allow new files. */
+function freeName(file: string): string {
+  try {
+    accessSync(path.dirname(file), constants.W_OK);
+  } catch {
+    return path.join(mkdtempSync(path.join(tmpdir(), 'hacluster-')), path.basename(file));
+  }
+  let name = `${file}.bak`;
+  for (let number = 2; existsSync(name); number += 1) name = `${file}.bak${number}`;
+  return name;
+}
+
+function readOld(file: string): Buffer {
+  try {
+    return readFileSync(file);
+  } catch (error) {
+    throw new Unusable(`cannot replace ${file}, because it cannot be read: ${reasonOf(error)}.`);
+  }
+}
+
+/** Keeps a copy of the design that `text` replaces, unless the same files give it again. `importAgain`: imports them without new hosts. */
+export function keepReplaced(file: string, text: string, importAgain: () => string): ReplacedFile | undefined {
+  if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return undefined;
+  const bytes = readOld(file);
+  const old = bytes.toString();
+  if (old === text || old.trim() === '') return undefined;
+  if (isUnchangedImport(old, text, importAgain)) return { copies: [], note: `Replaced the import in ${file}.\n` };
+  const copy = freeName(file);
+  return { copies: [{ file: copy, bytes, like: file }], note: `Replaced ${file}. Its old content is in ${copy}.\n` };
+}

@@ -1,0 +1,181 @@
+import type { DebugProtocol } from '@vscode/debugprotocol';
+import type { Declaration, Place } from '../language/declaration';
+import { touches } from '../language/span';
+import type { Block } from '../language/tree';
+import type { Cluster } from '../model/cluster';
+import { declaredSubjects, type DeclaredSubject } from '../run/subjects';
+import type { Subject, SubjectKind } from '../run/trace';
+
+/** An element of the design that events can be about, and its declaration. */
+export interface DeclaredElement {
+  readonly subject: Subject;
+  readonly declaration: Declaration;
+  readonly block: Block;
+}
+
+/** Finds the elements of a design by subject, position or name. */
+export interface DeclarationIndex {
+  find(subject: Subject): DeclaredElement | undefined;
+  /** Returns the innermost element whose block contains the offset. */
+  at(declaration: Declaration, offset: number): DeclaredElement | undefined;
+  /**
+   * Returns all elements with this name, in the order in which expectations look them up: resource, group, disk, node,
+   * workload, then others.
+   */
+  allNamed(name: string, kind?: string): readonly DeclaredElement[];
+  /** Returns the first result of `allNamed`. */
+  named(name: string, kind?: string): DeclaredElement | undefined;
+  /** Names as declared, without duplicates. */
+  readonly names: readonly string[];
+}
+
+/** Kinds in the order in which an expectation looks up a name. */
+const order: readonly SubjectKind[] = [
+  ...(['resource', 'group', 'disk', 'node', 'workload', 'virtual_machine', 'storage', 'network'] as const),
+  ...(['guest_cluster', 'nlb_cluster', 'site', 'rack', 'witness', 'cluster'] as const),
+];
+
+function element(kind: SubjectKind, { name, declaration, block }: DeclaredSubject): DeclaredElement {
+  return { subject: { kind, name }, declaration, block };
+}
+
+/** Yields all elements. Each volume yields its disk, at the position of the volume. */
+function* elementsIn(cluster: Cluster): Generator<DeclaredElement, void, undefined> {
+  for (const kind of order) for (const one of declaredSubjects[kind](cluster).all) yield element(kind, one);
+  for (const disk of cluster.disks.all) {
+    for (const { declaration, block } of disk.volumes) yield element('disk', { name: disk.name, declaration, block });
+  }
+}
+
+function byDeclaration(cluster: Cluster): ReadonlyMap<Declaration, readonly DeclaredElement[]> {
+  const groups = new Map<Declaration, DeclaredElement[]>();
+  for (const one of elementsIn(cluster)) {
+    const group = groups.get(one.declaration);
+    if (group) group.push(one);
+    else groups.set(one.declaration, [one]);
+  }
+  return groups;
+}
+
+function size({ block }: DeclaredElement): number {
+  return block.span.end - block.span.start;
+}
+
+function indexDeclarations(cluster: Cluster): DeclarationIndex {
+  const rows = new Map(order.map((kind) => [kind, declaredSubjects[kind](cluster)]));
+  const named = (kind: SubjectKind, name: string): DeclaredElement | undefined => {
+    const found = rows.get(kind)?.get(name.toLowerCase());
+    return found && element(kind, found);
+  };
+  /** There is only one cluster and one witness, so the name in the event does not matter. */
+  const single = (kind: SubjectKind): DeclaredElement | undefined => {
+    const found = rows.get(kind)?.all[0];
+    return found && element(kind, found);
+  };
+  const inGuest = ({ kind, name, cluster: guest }: Subject): DeclaredElement | undefined => {
+    if (guest === undefined) return undefined;
+    // A node of a guest cluster is declared as a virtual machine, and its witness in the guest cluster.
+    if (kind === 'node') return named('virtual_machine', name);
+    return kind === 'witness' ? named('guest_cluster', guest) : undefined;
+  };
+  const allNamed: DeclarationIndex['allNamed'] = (name, kind) => {
+    const wanted = kind === undefined ? undefined : kindOf(kind);
+    const kinds = kind === undefined ? order : order.filter((one) => one === wanted);
+    return name === '' ? [] : kinds.map((one) => named(one, name)).filter((one) => one !== undefined);
+  };
+  // Created on first use: a large design has tens of thousands of elements, and most sessions need neither.
+  let places: ReturnType<typeof byDeclaration> | undefined;
+  let names: readonly string[] | undefined;
+
+  return {
+    find: (subject) =>
+      inGuest(subject) ??
+      named(subject.kind, subject.name) ??
+      (subject.kind === 'witness' ? (single('witness') ?? single('cluster')) : undefined) ??
+      (subject.kind === 'cluster' ? single('cluster') : undefined),
+    at: (declaration, offset) => {
+      places ??= byDeclaration(cluster);
+      return places
+        .get(declaration)
+        ?.filter((one) => touches(one.block.span, offset))
+        .reduce<DeclaredElement | undefined>((best, one) => (best && size(best) <= size(one) ? best : one), undefined);
+    },
+    allNamed,
+    named: (name, kind) => allNamed(name, kind)[0],
+    get names() {
+      names ??= [...new Set([...elementsIn(cluster)].map(({ subject }) => subject.name))];
+      return names;
+    },
+  };
+}
+
+const known = new WeakMap<Cluster, DeclarationIndex>();
+
+/**
+ * Returns the index of a design's elements, cached for each design. If a name is declared twice, the first declaration
+ * is found.
+ */
+export function declarationIndexOf(cluster: Cluster): DeclarationIndex {
+  const declarations = known.get(cluster) ?? indexDeclarations(cluster);
+  known.set(cluster, declarations);
+  return declarations;
+}
+
+/** Returns the position of an element's header. */
+export function headOf({ declaration, block }: DeclaredElement): Place {
+  return { declaration, span: block.header };
+}
+
+/** Keywords that can precede a name in an expression, and the kind they stand for. Some kinds have several keywords. */
+export const kindWords: Readonly<Record<string, SubjectKind>> = {
+  cluster: 'cluster',
+  node: 'node',
+  host: 'node',
+  network: 'network',
+  storage: 'storage',
+  disk: 'disk',
+  witness: 'witness',
+  group: 'group',
+  resource: 'resource',
+  physical_disk: 'resource',
+  storage_class: 'resource',
+  virtual_machine: 'virtual_machine',
+  workload: 'workload',
+  guest_cluster: 'guest_cluster',
+  nlb_cluster: 'nlb_cluster',
+  site: 'site',
+  rack: 'rack',
+};
+
+/** Returns the kind for a keyword. */
+export function kindOf(word: string): SubjectKind | undefined {
+  return Object.hasOwn(kindWords, word) ? kindWords[word] : undefined;
+}
+
+const scheme = /^[a-z][a-z0-9+.-]+:\/*/i;
+const windowsDrive = /^\/?([a-z]):/i;
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+/**
+ * Normalizes a path or URI, so that a path and its `file:` URI are equal. Editors use both for the same file. Other
+ * schemes are kept.
+ */
+export function sameAddress(address: string): string {
+  const isUri = scheme.test(address);
+  const isFile = !isUri || address.toLowerCase().startsWith('file:');
+  if (!isFile) return decoded(address);
+  const path = isUri ? `/${decoded(address.replace(scheme, ''))}` : address.replaceAll('\\', '/').replace(/^\/+/, '/');
+  return path.replace(windowsDrive, (_drive, letter: string) => `/${letter.toLowerCase()}:`);
+}
+
+/** Returns a file in the format of the protocol. Clients accept a URI instead of a path. */
+export function sourceOf(uri: string): DebugProtocol.Source {
+  return { name: decoded(uri.slice(uri.lastIndexOf('/') + 1)), path: uri };
+}

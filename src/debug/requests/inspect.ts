@@ -1,0 +1,227 @@
+import type { DebugProtocol } from '@vscode/debugprotocol';
+import { eventOf, type TraceEvent } from '../../run/trace';
+import type { Bound, Wanted } from '../breakpoints/breakpoints';
+import { breakpointLines, dataIdOf, describeDataBreakpoint, ownerPoint, type DataPoint } from '../breakpoints/targets';
+import { isStateProperty } from '../expression/evaluate';
+import { parseExpression } from '../expression/parse';
+import { UserProblem } from '../launch';
+import type { Recording } from '../playback';
+import { completionsOf, evaluation, hoveredElement, isAction, whyOf, type ReplCompletion } from '../repl';
+import { noLines, scopesOf } from '../variables';
+import {
+  breakpointFor,
+  frameOf,
+  listIn,
+  numberIn,
+  offer,
+  page,
+  refinementIn,
+  sourceIn,
+  textIn,
+  variableFor,
+  type RequestFields,
+} from './convert';
+import type { DebugAnswer, DebugReply, Handlers, RequestContext } from './handler';
+
+const sorts: Readonly<Record<ReplCompletion['sort'], DebugProtocol.CompletionItemType>> = {
+  word: 'keyword',
+  thing: 'reference',
+  property: 'property',
+};
+
+function inject({ player }: RequestContext, action: string, reply: DebugReply, bodyOf: (text: string) => object): void {
+  player.inject(action, (answer) => {
+    reply(() => ({ body: bodyOf(answer()) }));
+  });
+}
+
+function evaluate(context: RequestContext, fields: RequestFields, reply: DebugReply): void {
+  const { player, offered } = context;
+  const written = textIn(fields, 'expression') ?? '';
+  if (fields['context'] === 'repl' && isAction(written)) {
+    inject(context, written, reply, (result) => ({ result, variablesReference: 0 }));
+    return;
+  }
+  if (fields['context'] === 'hover') {
+    reply(() => {
+      const { result, lines } = hoveredElement(player.playing(), written);
+      return { body: { result, ...offer(offered, lines) } };
+    });
+    return;
+  }
+  reply(() => {
+    const playback = player.playing();
+    // In the stack frame of an event, names without an element refer to properties of the event's subject.
+    const event = eventOf(playback.recording.run.events, numberIn(fields, 'frameId'));
+    const { result, lines } = evaluation(playback, written, event?.subject);
+    return { body: { result, ...offer(offered, lines) } };
+  });
+}
+
+/** Returns the line in the debug console up to the cursor. Columns count from 1. */
+function lineIn(fields: RequestFields): string {
+  const text = textIn(fields, 'text') ?? '';
+  const line = text.split('\n')[Math.max(0, numberIn(fields, 'line') - 1)] ?? text;
+  return line.slice(0, Math.max(0, numberIn(fields, 'column') - 1));
+}
+
+/** Handles requests about a run: evaluate expressions, explain states, and add actions. */
+export function replHandlers(context: RequestContext): Handlers {
+  const { player } = context;
+  return {
+    atOnce: {
+      completions: (fields) => {
+        const { design, declarations } = player.playing().recording;
+        const line = lineIn(fields);
+        const { start, items } = completionsOf(design.cluster, declarations, line);
+        const targets = items.map(({ text, sort }): DebugProtocol.CompletionItem => {
+          return { label: text, text, type: sorts[sort], start: start + 1, length: line.length - start };
+        });
+        return { body: { targets } };
+      },
+      why: (fields) => {
+        const line = fields['line'];
+        const source = textIn(fields, 'source');
+        const pointed = source !== undefined && typeof line === 'number' ? { source, line } : undefined;
+        return { body: whyOf(player.playing(), textIn(fields, 'subject'), pointed) };
+      },
+    },
+    inTime: {
+      evaluate: (fields, reply) => {
+        evaluate(context, fields, reply);
+      },
+      inject: (fields, reply) => {
+        const action = textIn(fields, 'action');
+        if (action === undefined) throw new UserProblem('Enter an action, such as “fail node HostB”.');
+        inject(context, action, reply, (text) => ({ text }));
+      },
+    },
+  };
+}
+
+/** Handles the requests for the views of the debugger: call stack and variables. */
+export function showingHandlers({ player, offered }: RequestContext): Handlers {
+  return {
+    atOnce: {
+      stackTrace: (fields) => {
+        const { chain, recording } = player.playing();
+        const events: readonly (TraceEvent | undefined)[] = chain.length > 0 ? chain : [undefined];
+        const stackFrames = page(events, fields, 'startFrame', 'levels').map((event) => frameOf(recording, event));
+        return { body: { stackFrames, totalFrames: events.length } };
+      },
+      scopes: (fields) => {
+        const { recording, step } = player.playing();
+        const event = eventOf(recording.run.events, numberIn(fields, 'frameId'));
+        const scopes = scopesOf(recording, step, event).map(({ name, lines, late }): DebugProtocol.Scope => {
+          // Do not even count the rows: a late section is only computed when the user expands it.
+          const own = late ? { variablesReference: offered.create(lines) } : offer(offered, lines);
+          return { name, ...own, expensive: late === true };
+        });
+        return { body: { scopes } };
+      },
+      variables: (fields) => {
+        const lines = offered.get(numberIn(fields, 'variablesReference'), noLines);
+        const count = numberIn(fields, 'count');
+        const shown = lines.list(numberIn(fields, 'start'), count > 0 ? count : undefined);
+        return { body: { variables: shown.map((variable) => variableFor(offered, variable)) } };
+      },
+    },
+  };
+}
+
+function bodyOf(bound: readonly Bound[]): DebugAnswer {
+  return { body: { breakpoints: bound.map(breakpointFor) } };
+}
+
+/** Returns the target of a data breakpoint for a watched expression such as `VM2.owner`. */
+function pointNamed({ declarations, design }: Recording, text: string): DataPoint | undefined {
+  const parsed = parseExpression(text);
+  if ('problem' in parsed) return undefined;
+  const { expression } = parsed;
+  const { of, property } = expression.kind === 'property' ? expression : { of: expression, property: undefined };
+  if (of.kind !== 'name') return undefined;
+  for (const { subject } of declarations.allNamed(of.name, of.of)) {
+    if (property === undefined || isStateProperty(subject.kind, property)) return { subject, property };
+    if (property === 'owner' && subject.kind === 'resource') return ownerPoint(design.cluster, subject.name);
+  }
+  return undefined;
+}
+
+function pointIn({ player, offered }: RequestContext, fields: RequestFields): DataPoint | undefined {
+  const name = textIn(fields, 'name') ?? '';
+  const lines = offered.get(numberIn(fields, 'variablesReference'), noLines);
+  const listed = lines.list(0, undefined).find((variable) => variable.name === name);
+  return listed?.point ?? (listed ? undefined : pointNamed(player.playing().recording, name));
+}
+
+function filtersIn(fields: RequestFields): readonly Wanted[] {
+  const given = fields['filters'];
+  const plain = (Array.isArray(given) ? given : []).filter((one): one is string => typeof one === 'string');
+  const none = refinementIn({});
+  return [
+    ...plain.map((filter): Wanted => ({ kind: 'filter', filter, ...none })),
+    ...listIn(fields, 'filterOptions').map((one): Wanted => {
+      return { kind: 'filter', filter: textIn(one, 'filterId') ?? '', ...refinementIn(one) };
+    }),
+  ];
+}
+
+/** Handles the requests that set breakpoints. */
+export function breakingHandlers(context: RequestContext): Handlers {
+  const { player } = context;
+  const set = (group: string, wanted: readonly Wanted[]): DebugAnswer =>
+    bodyOf(player.breakpoints().set(group, wanted));
+  return {
+    atOnce: {
+      setBreakpoints: (fields) => {
+        const source = sourceIn(fields);
+        const wanted = listIn(fields, 'breakpoints').map((one): Wanted => {
+          return { kind: 'line', source, line: numberIn(one, 'line') - 1, ...refinementIn(one) };
+        });
+        return set(`lines of ${source}`, wanted);
+      },
+      setFunctionBreakpoints: (fields) => {
+        const wanted = listIn(fields, 'breakpoints').map((one): Wanted => {
+          return { kind: 'function', name: textIn(one, 'name') ?? '', ...refinementIn(one) };
+        });
+        return set('functions', wanted);
+      },
+      setDataBreakpoints: (fields) => {
+        const wanted = listIn(fields, 'breakpoints').map((one): Wanted => {
+          return { kind: 'data', dataId: textIn(one, 'dataId') ?? '', ...refinementIn(one) };
+        });
+        return set('data', wanted);
+      },
+      setExceptionBreakpoints: (fields) => set('filters', filtersIn(fields)),
+      dataBreakpointInfo: (fields) => {
+        const point = pointIn(context, fields);
+        if (!point) return { body: { dataId: null, description: 'This value does not change in a simulation.' } };
+        const body = {
+          dataId: dataIdOf(point),
+          description: describeDataBreakpoint(point),
+          accessTypes: ['write'],
+          canPersist: true,
+        };
+        return { body };
+      },
+      exceptionInfo: () => {
+        const { standstill: stopInfo } = player;
+        if (stopInfo?.reason !== 'exception') throw new UserProblem('The simulation is not paused at a problem.');
+        const text = stopInfo.text ?? '';
+        const [exceptionId = ''] = text.split(': ');
+        const body: DebugProtocol.ExceptionInfoResponse['body'] = {
+          exceptionId,
+          description: text.slice(exceptionId.length + 2),
+          breakMode: 'always',
+        };
+        return { body };
+      },
+      breakpointLocations: (fields) => {
+        const first = numberIn(fields, 'line') - 1;
+        const last = Math.max(first, numberIn(fields, 'endLine') - 1);
+        const lines = breakpointLines(player.playing().recording, sourceIn(fields), first, last);
+        return { body: { breakpoints: lines.map((line) => ({ line: line + 1 })) } };
+      },
+    },
+  };
+}

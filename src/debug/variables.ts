@@ -1,0 +1,285 @@
+import { isBareName, writeName } from '../language/tokens';
+import { formatDuration } from '../model/duration';
+import type { Group, GuestCluster } from '../model/elements';
+import { findGroup } from '../model/guest-clusters';
+import { detailsOf } from '../run/placements';
+import type { Candidate, Change, DetailValue, StateProperty, Subject, SubjectKind, TraceEvent } from '../run/trace';
+import { capitalised, formatState } from '../util/text';
+import { ownerPoint, type DataPoint } from './breakpoints/targets';
+import {
+  expressionProperties,
+  expressionPropertyOf,
+  formatValue,
+  isStateProperty,
+  type ObservedStep,
+} from './expression/evaluate';
+import type { Recording } from './playback';
+import { groupAt } from './stepping';
+
+/** Maximum number of timers to list. */
+const maxTimers = 100;
+
+/**
+ * Returns the events that are already planned at a step: later events with a cause that has happened. Timers that are
+ * canceled before they expire are left out.
+ */
+export function pendingEvents(events: readonly TraceEvent[], step: number): readonly TraceEvent[] {
+  const now = events[step - 1]?.time_ms ?? 0;
+  const pending: TraceEvent[] = [];
+  for (let index = step; index < events.length && pending.length < maxTimers; index += 1) {
+    const event = events[index];
+    if (event?.cause !== null && event && event.cause <= step && event.time_ms > now) pending.push(event);
+  }
+  return pending;
+}
+
+/** Returns the active timers at a step. */
+export function pendingLines(events: readonly TraceEvent[], step: number): Lines {
+  const now = events[step - 1]?.time_ms ?? 0;
+  return fewLines(() =>
+    pendingEvents(events, step).map(({ time_ms, text }) => ({
+      name: `in ${formatDuration(time_ms - now)}`,
+      value: text,
+    })),
+  );
+}
+
+interface Named {
+  readonly name: string;
+}
+
+/** The lists of elements in the *Cluster* section. Empty lists are not shown. */
+const lists: readonly (readonly [title: string, kind: SubjectKind, all: (moment: ObservedStep) => readonly Named[]])[] =
+  [
+    ['Nodes', 'node', ({ cluster }) => cluster.nodes.all],
+    ['Groups', 'group', ({ cluster }) => cluster.groups.all],
+    ['Disks', 'disk', ({ cluster }) => cluster.disks.all],
+    ['Storages', 'storage', ({ cluster }) => cluster.storages.all],
+    ['Networks', 'network', ({ cluster }) => cluster.networks.all],
+    ['Workloads', 'workload', ({ cluster }) => cluster.workloads.all],
+    ['Guest clusters', 'guest_cluster', ({ cluster }) => cluster.guestClusters.all],
+    ['NLB clusters', 'nlb_cluster', ({ cluster }) => cluster.nlbClusters.all],
+  ];
+
+function clusterVariables(moment: ObservedStep): readonly Variable[] {
+  return lists.flatMap(([name, kind, allOf]) => {
+    const all = allOf(moment);
+    if (all.length === 0) return [];
+    const children = variableLines(all, (one) => elementVariable(moment, { kind, name: one.name }));
+    return [{ name, value: String(all.length), children }];
+  });
+}
+
+function votesOf(moment: ObservedStep): readonly Variable[] {
+  const { cluster, state } = moment;
+  const witness = cluster.quorum?.values.witness?.text;
+  const voters: readonly Subject[] = [
+    ...cluster.nodes.all.map(({ name }): Subject => ({ kind: 'node', name })),
+    ...(witness === undefined ? [] : [{ kind: 'witness', name: witness } as const]),
+  ];
+  return [
+    ...propertyVariables(moment, { kind: 'cluster', name: cluster.name }),
+    ...voters.flatMap((subject) => {
+      const votes = state.get(subject.kind, subject.name, 'votes');
+      return votes === null
+        ? []
+        : [{ name: subject.name, value: String(votes), point: { subject, property: 'votes' } as const }];
+    }),
+  ];
+}
+
+/** Returns the node on which an event happens: the node in the event, or else the owner of the group. */
+function nodeAt(
+  { cluster, state }: ObservedStep,
+  { node, subject }: TraceEvent,
+  group: Subject | undefined,
+): Subject | undefined {
+  // Nodes of guest clusters are virtual machines. Those have a section of their own.
+  const owner = node ?? (group && subject.cluster === undefined ? state.get('group', group.name, 'owner') : null);
+  const found = typeof owner === 'string' ? cluster.nodes.get(owner.toLowerCase()) : undefined;
+  return found && { kind: 'node', name: found.name };
+}
+
+/** Returns a section for the subject of an event, its group and its node, without duplicates. */
+function sectionsOfEvent(moment: ObservedStep, event: TraceEvent): readonly VariableScope[] {
+  const { subject } = event;
+  const group = groupAt(moment.cluster, subject);
+  const known = [subject, group, nodeAt(moment, event, group)].filter((one) => one !== undefined);
+  const byKind = new Map(known.toReversed().map((one) => [one.kind, one]));
+  return known
+    .filter((one) => byKind.get(one.kind) === one)
+    .map((one) => {
+      const { children } = elementVariable(moment, one);
+      return { name: `${capitalised(formatState(one.kind))} ${one.name}`, lines: children ?? noLines };
+    });
+}
+
+/** Returns the sections of the Variables view at a step. `event` belongs to the selected stack frame. */
+export function scopesOf(recording: Recording, step: number, event: TraceEvent | undefined): readonly VariableScope[] {
+  const moment = recording.observe(step);
+  return [
+    ...(event ? [{ name: 'Current step', lines: stepLines(moment, event) }, ...sectionsOfEvent(moment, event)] : []),
+    { name: 'Cluster', lines: fewLines(() => clusterVariables(moment)) },
+    { name: 'Votes', lines: fewLines(() => votesOf(moment)) },
+    { name: 'Timers', lines: pendingLines(recording.run.events, step), late: true },
+  ];
+}
+
+function formatPlain(value: Change['before']): string {
+  if (value === null || value === '') return 'none';
+  return typeof value === 'string' ? formatState(value) : String(value);
+}
+
+function changeVariable(moment: ObservedStep, { subject, property, before, after }: Change): Variable {
+  const own = expressionFor(moment, subject);
+  return {
+    name: `${formatState(subject.kind)} ${subject.name} ${property}`,
+    value: `${formatPlain(before)} → ${formatPlain(after)}`,
+    expression: own === undefined || !isStateProperty(subject.kind, property) ? undefined : `${own}.${property}`,
+    point: { subject, property },
+  };
+}
+
+/** Describes why a node was or was not chosen. */
+export function describeCandidate({ chosen, rejected_by, needed_mb, free_mb }: Candidate): string {
+  if (chosen) return 'chosen';
+  const figures =
+    rejected_by === 'memory' && needed_mb !== undefined && free_mb !== undefined
+      ? ` (needs ${needed_mb} MB, has ${free_mb} MB)`
+      : '';
+  return `not chosen: ${formatState(rejected_by ?? 'unknown')}${figures}`;
+}
+
+function listed(entry: string | Candidate): Variable {
+  return typeof entry === 'string' ? { name: entry, value: '' } : { name: entry.node, value: describeCandidate(entry) };
+}
+
+function detailVariable(name: string, value: DetailValue): readonly Variable[] {
+  if (value === null) return [];
+  if (typeof value !== 'object') return [{ name: formatState(name), value: String(value) }];
+  const entries: readonly (string | Candidate)[] = value;
+  return [{ name: formatState(name), value: `${entries.length}`, children: variableLines(entries, listed) }];
+}
+
+/** Returns the changes and other details of an event. */
+export function stepLines(moment: ObservedStep, event: TraceEvent): ReturnType<typeof fewLines> {
+  return fewLines(() => [
+    ...event.changes.map((change) => changeVariable(moment, change)),
+    ...Object.entries(detailsOf(event) ?? {}).flatMap(([name, value]) => detailVariable(name, value)),
+  ]);
+}
+
+/** Returns the expression for an element. The kind is included if the name alone means another element. */
+export function expressionFor({ declarations }: ObservedStep, { kind, name, cluster }: Subject): string | undefined {
+  if (cluster !== undefined) return undefined;
+  if (kind === 'cluster') return 'cluster';
+  const isFirst = declarations.named(name)?.subject.kind === kind;
+  if (isFirst && isBareName(name)) return name;
+  return isFirst ? writeName(name) : `${kind} ${writeName(name)}`;
+}
+
+function pointOf(moment: ObservedStep, subject: Subject, property: string): DataPoint | undefined {
+  if (isStateProperty(subject.kind, property)) return { subject, property };
+  return property === 'owner' ? ownerPoint(moment.cluster, subject.name) : undefined;
+}
+
+/** Returns the properties of an element that have a value, except its name. */
+export function propertyVariables(moment: ObservedStep, subject: Subject): readonly Variable[] {
+  const own = expressionFor(moment, subject);
+  return expressionProperties(subject.kind).flatMap((name) => {
+    const value = name === 'name' ? undefined : expressionPropertyOf(moment, subject, name);
+    if (!value || value.kind === 'none') return [];
+    const expression = own === undefined ? undefined : `${own}.${name}`;
+    return [{ name, value: formatValue(value), expression, point: pointOf(moment, subject, name) }];
+  });
+}
+
+/** Summarizes an element: state, status and owner. */
+export function elementSummary({ state }: ObservedStep, { kind, name, cluster }: Subject): string {
+  const word = (property: StateProperty): string | undefined => {
+    const value = state.get(kind, name, property, cluster);
+    return value === null || value === '' ? undefined : formatValue({ kind: 'text', text: String(value) });
+  };
+  const owner = word('owner') ?? word('on');
+  const states = [word('state'), word('status')].filter((part) => part !== undefined).join(', ');
+  if (states === '' && owner === undefined) return 'unchanged';
+  if (owner === undefined) return states;
+  return states === '' ? `owned by ${owner}` : `${states} on ${owner}`;
+}
+
+/** Returns the children of an element: the resources of a group, or the nodes and groups of a guest cluster. */
+function insideOf(moment: ObservedStep, { kind, name }: Subject): readonly Variable[] {
+  if (kind === 'group') return resourcesOf(moment, findGroup(moment.cluster, name.toLowerCase()));
+  if (kind === 'guest_cluster') return guestsOf(moment, moment.cluster.guestClusters.get(name.toLowerCase()));
+  return [];
+}
+
+function resourcesOf(moment: ObservedStep, group: Group | undefined): readonly Variable[] {
+  return (group?.resources ?? []).map(({ name }) => elementVariable(moment, { kind: 'resource', name }));
+}
+
+function guestsOf(moment: ObservedStep, guest: GuestCluster | undefined): readonly Variable[] {
+  if (!guest) return [];
+  const nodes = (guest.values.members ?? []).map(({ name }): Subject => ({ kind: 'node', name, cluster: guest.name }));
+  const groups = guest.groups.map(({ name }): Subject => ({ kind: 'group', name }));
+  return [...nodes, ...groups].map((subject) => elementVariable(moment, subject));
+}
+
+/** Returns the row of an element, which the user can expand. */
+export function elementVariable(moment: ObservedStep, subject: Subject): Variable {
+  return {
+    name: subject.name,
+    value: elementSummary(moment, subject),
+    expression: expressionFor(moment, subject),
+    point: { subject, property: undefined },
+    children: fewLines(() => [...propertyVariables(moment, subject), ...insideOf(moment, subject)]),
+  };
+}
+
+/** A list whose rows are created on request, because lists of a large cluster have thousands of rows. */
+export interface Lines {
+  readonly count: number;
+  /** Returns `count` rows, starting at `start`. undefined: all remaining rows. */
+  list(start: number, count: number | undefined): readonly Variable[];
+}
+
+/** A row of the Variables view. */
+export interface Variable {
+  readonly name: string;
+  readonly value: string;
+  /** The expression that watches the value; undefined if it cannot be watched. */
+  readonly expression?: string | undefined;
+  /** The target of a data breakpoint on the value. */
+  readonly point?: DataPoint | undefined;
+  readonly children?: Lines | undefined;
+}
+
+/** A top-level section of the Variables view. `late`: computed only when the user expands it. */
+export interface VariableScope {
+  readonly name: string;
+  readonly lines: Lines;
+  readonly late?: true;
+}
+
+/** Creates a list with one row for each item. Rows are created when they are shown. */
+export function variableLines<T>(declarations: readonly T[], make: (element: T) => Variable): Lines {
+  return {
+    count: declarations.length,
+    list: (start, count) => declarations.slice(start, count === undefined ? undefined : start + count).map(make),
+  };
+}
+
+/** A list without rows. */
+export const noLines: Lines = { count: 0, list: () => [] };
+
+/** Creates a short list. `make` is called once, when the list is first read. */
+export function fewLines(make: () => readonly Variable[]): Lines {
+  let made: readonly Variable[] | undefined;
+  const all = (): readonly Variable[] => (made ??= make());
+  return {
+    get count() {
+      return all().length;
+    },
+    list: (start, count) => all().slice(start, count === undefined ? undefined : start + count),
+  };
+}

@@ -1,0 +1,47 @@
+import * as vscode from 'vscode';
+import { commands, registerCommand } from '../shared/commands';
+import { createDisposables } from '../shared/async';
+import { manualFolder, manualOf, rulePageScheme } from '../shared/manual';
+import type { Feature } from '../shared/services';
+
+/** The pages of the manual to select from. */
+const manual = [
+  { label: 'First design', detail: 'From an empty folder to a simulated failover', page: 'first-design.md' },
+  { label: 'Editor', detail: 'Diagrams, findings, simulations, tests and settings', page: 'editor.md' },
+  { label: 'Language', detail: 'Every block and attribute, with its default', page: 'language.md' },
+  { label: 'Command line', detail: 'Every command, exit status, and a CI job', page: 'command-line.md' },
+  { label: 'Simulation', detail: 'Behavior after a failure, and the limits of the simulation', page: 'simulation.md' },
+  { label: 'Rules', detail: 'Rules that every design is checked against', page: 'rules/README.md' },
+];
+
+/** Returns the page the user selects; undefined if none. */
+async function choosePage(): Promise<string | undefined> {
+  const chosen = await vscode.window.showQuickPick(manual, { placeHolder: 'Select a page of the manual' });
+  return chosen?.page;
+}
+
+/**
+ * Registers the command that opens the manual. Also provides its pages as documents if the editor cannot open them in
+ * the folder of the extension.
+ */
+export const registerRulePages: Feature = ({ extensionUri, log }) => {
+  const disposables = createDisposables();
+  disposables.add(
+    vscode.workspace.registerTextDocumentContentProvider(rulePageScheme, {
+      provideTextDocumentContent: async ({ path }) => {
+        const bytes = await vscode.workspace.fs.readFile(vscode.Uri.joinPath(manualFolder(extensionUri), path));
+        return new TextDecoder().decode(bytes);
+      },
+    }),
+  );
+  disposables.add(
+    registerCommand(log, commands.openManual, 'open the manual', async (given) => {
+      const chosen = typeof given === 'string' ? given : await choosePage();
+      if (chosen === undefined) return;
+      const [page = '', fragment = ''] = chosen.split('#');
+      const address = vscode.Uri.joinPath(manualOf(extensionUri), page).with({ fragment });
+      await vscode.commands.executeCommand('markdown.showPreview', address);
+    }),
+  );
+  return disposables;
+};

@@ -1,0 +1,51 @@
+import * as vscode from 'vscode';
+import { guard } from './errors';
+
+/** Ids of all commands. Their titles are in package.json. */
+export const commands = {
+  newDesign: 'hacluster.newDesign',
+  importCluster: 'hacluster.importCluster',
+  compareWith: 'hacluster.compareWith',
+  exportDesign: 'hacluster.exportDesign',
+  showDependencies: 'hacluster.showDependencies',
+  showStorage: 'hacluster.showStorage',
+  showPlacement: 'hacluster.showPlacement',
+  exportPicture: 'hacluster.exportPicture',
+  simulateFailover: 'hacluster.simulateFailover',
+  runScenario: 'hacluster.runScenario',
+  testScenario: 'hacluster.testScenario',
+  makeHighlyAvailable: 'hacluster.makeHighlyAvailable',
+  stepForward: 'hacluster.stepForward',
+  stepBack: 'hacluster.stepBack',
+  injectFault: 'hacluster.injectFault',
+  branchHere: 'hacluster.branchHere',
+  runAgain: 'hacluster.runAgain',
+  moveGroup: 'hacluster.moveGroup',
+  verifyMoves: 'hacluster.verifyMoves',
+  verifyTolerance: 'hacluster.verifyTolerance',
+  findSinglePoints: 'hacluster.findSinglePoints',
+  estimateAvailability: 'hacluster.estimateAvailability',
+  planCapacity: 'hacluster.planCapacity',
+  planMaintenance: 'hacluster.planMaintenance',
+  why: 'hacluster.why',
+  saveReport: 'hacluster.saveReport',
+  saveTrace: 'hacluster.saveTrace',
+  openTrace: 'hacluster.openTrace',
+  runTraceAgain: 'hacluster.runTraceAgain',
+  saveCollector: 'hacluster.saveCollector',
+  openManual: 'hacluster.openManual',
+  showLog: 'hacluster.showLog',
+  restartServer: 'hacluster.restartServer',
+} as const;
+
+export type CommandId = (typeof commands)[keyof typeof commands];
+
+/** Registers a command. Errors are logged and shown to the user. `what` completes the sentence "Could not …". */
+export function registerCommand(
+  log: vscode.LogOutputChannel,
+  id: CommandId,
+  what: string,
+  run: (...given: readonly unknown[]) => unknown,
+): vscode.Disposable {
+  return vscode.commands.registerCommand(id, (...given: readonly unknown[]) => guard(log, what, () => run(...given)));
+}

@@ -1,0 +1,57 @@
+import * as vscode from 'vscode';
+import type { BaseLanguageClient } from 'vscode-languageclient';
+import {
+  designPattern,
+  fileLimits,
+  type FindFilesParams,
+  type FindFilesResult,
+  type ReadFileParams,
+  type ReadFileResult,
+} from '../../protocol/files';
+import { methods } from '../../protocol/server';
+import type { Disposable } from './async';
+import { messageOf } from './errors';
+
+/** Messages for common errors of file systems. */
+const reasons: Readonly<Record<string, string>> = {
+  FileNotFound: 'there is no such file: check the path.',
+  FileIsADirectory: 'it is a directory: name a .hacluster file in it.',
+  NoPermissions: 'access is denied: check the permissions of the file.',
+};
+
+/** Returns the file name in a URI. */
+export function fileNameOf(uri: vscode.Uri): string {
+  return uri.path.slice(uri.path.lastIndexOf('/') + 1);
+}
+
+/** Reads a file with the encoding from the user's settings, like an editor. */
+async function readFile({ uri }: ReadFileParams): Promise<ReadFileResult> {
+  const file = vscode.Uri.parse(uri);
+  try {
+    const { size } = await vscode.workspace.fs.stat(file);
+    if (size > fileLimits.bytes) return { missing: `it is larger than ${fileLimits.shown}, the size limit.` };
+    return { text: await vscode.workspace.decode(await vscode.workspace.fs.readFile(file), { uri: file }) };
+  } catch (error) {
+    const code = error instanceof vscode.FileSystemError ? error.code : '';
+    return { missing: reasons[code] ?? `${messageOf(error)}.` };
+  }
+}
+
+async function findFiles({ folders, most }: FindFilesParams): Promise<FindFilesResult> {
+  const found: string[] = [];
+  for (const folder of folders) {
+    const pattern = new vscode.RelativePattern(vscode.Uri.parse(folder), designPattern);
+    const uris = await vscode.workspace.findFiles(pattern, undefined, most - found.length);
+    found.push(...uris.map((uri) => uri.toString()));
+    if (found.length >= most) break;
+  }
+  return found;
+}
+
+/**
+ * Answers the server's requests for files. The server may not have access itself, for example in a browser or a virtual
+ * file system.
+ */
+export function answerForFiles(client: BaseLanguageClient): readonly Disposable[] {
+  return [client.onRequest(methods.readFile, readFile), client.onRequest(methods.findFiles, findFiles)];
+}

@@ -1,0 +1,19 @@
+import type * as vscode from 'vscode';
+import type { Designs } from './designs';
+import type { Disposable } from './async';
+import type { DesignServer } from './client';
+
+/** Services for the features. */
+export interface Services {
+  readonly extensionUri: vscode.Uri;
+  /** Version of the extension. */
+  readonly version: string;
+  readonly log: vscode.LogOutputChannel;
+  readonly server: DesignServer;
+  readonly designs: Designs;
+  /** Data that is stored with the workspace when the window is closed. */
+  readonly memory: vscode.Memento;
+}
+
+/** Registers a feature. The returned object is disposed of together with the extension. */
+export type Feature = (services: Services) => Disposable;

@@ -1,0 +1,132 @@
+import { attributeSchema, blockSchema, type BlockName } from '../../../language/schema/schema';
+import { defaultVersion } from '../../../language/schema/version';
+import { plainText, type Draft, type DraftValue } from '../draft';
+import { flagOf, namesOf, textOf, wordOf } from '../read/record';
+import type { TableName } from '../read/tables';
+import type { Report } from '../remark';
+import type { ChosenCluster } from './choice';
+import { diskBlocks } from './disks';
+import { groupBlocks } from './groups';
+import { nodeBlocks } from './nodes';
+import { hasFailed, joinRecords, type ClusterRecords } from './records';
+import { clusterBlock, versionOf } from './settings';
+
+/** Tables that a complete design needs, what the design lacks without them, and the cmdlets that return them. */
+const expected: readonly (readonly [table: TableName, content: string, cmdlet: string])[] = [
+  ['Networks', 'cluster networks', 'Get-ClusterNetwork'],
+  ['Groups', 'cluster groups', 'Get-ClusterGroup'],
+  ['VMs', 'virtual machines', 'Get-VM'],
+];
+
+const ruleKinds = { 1: 'same_fault_domain', 2: 'same_node', 3: 'different_fault_domain', 4: 'different_node' } as const;
+
+const guid = /^\{?[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\}?$/i;
+
+/** Blocks for the affinity rules that are enabled. A rule can also have the ids of Cluster Shared Volumes, which the language leaves out. */
+function affinityRules(records: ClusterRecords, report: Report): readonly Draft[] {
+  const known = new Set(records.groups.map((group) => textOf(group, 'Name')?.toLowerCase()));
+  return records.all('AffinityRules').flatMap((rule): readonly Draft[] => {
+    const label = textOf(rule, 'Name') ?? '';
+    const named = namesOf(rule, 'Groups').filter((name) => known.has(name.toLowerCase()) || !guid.test(name));
+    const groups = named.filter((name) => known.has(name.toLowerCase()));
+    if (groups.length < 2 || flagOf(rule, 'Enabled') === false) {
+      report.collect(
+        'left_out',
+        label,
+        (names) => `Affinity rules that are disabled or have fewer than two groups: ${names}.`,
+      );
+      return [];
+    }
+    return [
+      {
+        keyword: 'affinity_rule',
+        label,
+        values: { kind: wordOf(rule, 'RuleType', ruleKinds), groups },
+        assumed: groups.length < named.length ? ['groups'] : [],
+      },
+    ];
+  });
+}
+
+/** The blocks of a design from what the cmdlets say about one cluster. */
+export function clusterDrafts({ name, tables }: ChosenCluster, report: Report): readonly Draft[] {
+  const records = joinRecords(tables);
+  const version = versionOf(records) ?? defaultVersion;
+  const cluster = clusterBlock(records, name, report);
+  for (const [table, what, cmdlet] of expected) {
+    if (records.has(table)) continue;
+    const text = `There are no ${what} in the input. ${cmdlet} returns them.`;
+    report.add('missing', what, text);
+  }
+  if (records.has('Resources') && records.resources.every((one) => !one.has('dependencyexpression'))) {
+    const text =
+      'Dependencies and possible owners are not in the input: they are taken to be those of the High Availability wizard. Get-ClusterResourceDependency and Get-ClusterOwnerNode return them.';
+    report.add('assumed', 'dependencies', text);
+  }
+  const disks = diskBlocks(records, report);
+  const nodes = nodeBlocks(records, report);
+  if (disks.blocks.length === 0)
+    report.add(
+      'missing',
+      'disks',
+      'There are no clustered disks in the input. Get-ClusterSharedVolume and Get-ClusterResource return them.',
+    );
+  const groups = groupBlocks({ records, disks, version, report });
+  const complete: readonly BlockName[] = [
+    // Nodes are fault domains, too.
+    ...(records.all('FaultDomains').some((one) => textOf(one, 'Type') !== undefined)
+      ? (['site', 'rack'] as const)
+      : []),
+    ...(records.lists('AffinityRules') && !hasFailed(records.all('Warnings'), 'Get-ClusterAffinityRule')
+      ? (['affinity_rule'] as const)
+      : []),
+  ];
+  // Without their own tables, only those are known that something else names.
+  const incomplete: readonly BlockName[] = [
+    ...(records.has('Nodes') ? [] : (['node'] as const)),
+    ...(records.has('Groups') ? [] : (['group', 'affinity_rule'] as const)),
+  ];
+  return [
+    { ...cluster, complete, incomplete },
+    ...nodes,
+    ...disks.blocks,
+    ...groups,
+    ...affinityRules(records, report),
+  ];
+}
+
+/** Kinds of elements that are declared at top level, and can be missing in the input while something refers to them. */
+const declaredKinds: ReadonlySet<string> = new Set(['node', 'network', 'site', 'rack', 'group']);
+
+function keyOf(kind: string, name: string): string {
+  return `${kind} ${plainText(name).toLowerCase()}`;
+}
+
+/** Drops references to elements that the design does not declare; what is left of a list is assumed. `onDropped` gets the kind and name of each. */
+export function withoutDanglingReferences(
+  drafts: readonly Draft[],
+  onDropped: (kind: string, name: string) => void,
+): readonly Draft[] {
+  const declared = new Set(drafts.map(({ keyword, label = '' }) => keyOf(keyword, label)));
+  const kept = (kind: string, value: DraftValue): DraftValue | undefined => {
+    const names = typeof value === 'string' ? [value] : Array.isArray(value) ? value.map(String) : [];
+    const known = names.filter((name) => declared.has(keyOf(kind, name)));
+    if (known.length === names.length) return value;
+    for (const name of names) if (!known.includes(name)) onDropped(kind, name);
+    return typeof value === 'string' || known.length === 0 ? undefined : known;
+  };
+  const clean = (draft: Draft): Draft => {
+    const schema = blockSchema(draft.keyword);
+    const values = Object.entries(draft.values ?? {}).map(([name, value]) => {
+      const attribute = schema && attributeSchema(schema, name);
+      const kind = attribute && 'to' in attribute && declaredKinds.has(attribute.to) ? attribute.to : undefined;
+      return [name, kind === undefined || value === undefined ? value : kept(kind, value)] as const;
+    });
+    const shortened = values.flatMap(([name, value]) =>
+      value !== undefined && value !== draft.values?.[name] ? [name] : [],
+    );
+    const assumed = [...(draft.assumed ?? []), ...shortened];
+    return { ...draft, values: Object.fromEntries(values), assumed, blocks: (draft.blocks ?? []).map(clean) };
+  };
+  return drafts.map(clean);
+}

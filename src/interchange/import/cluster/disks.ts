@@ -1,0 +1,297 @@
+import type { Draft } from '../draft';
+import { entryOf, flagOf, isFields, listOf, numberOf, recordsOf, textOf, wordOf, type Fields } from '../read/record';
+import type { Report } from '../remark';
+import { wholeMegabytes } from './nodes';
+import { hasFailed, type ClusterRecords } from './records';
+import { witnessOf } from './settings';
+
+/** A clustered disk as far as the input describes it. */
+interface ClusterDisk {
+  readonly name: string;
+  readonly size: number | undefined;
+  readonly lun: number | undefined;
+  /** Disk number on the nodes, which pass-through disks are known by. */
+  readonly number: number | undefined;
+  readonly bus: string | undefined;
+  readonly isShared: boolean;
+  /** Whether only its path is known, so that its name is made up. */
+  readonly isUnnamed?: boolean;
+  /** Whether it is one of the others, whose paths were cut off. */
+  readonly isMadeUp?: boolean;
+  /** Drive letters, mount points and paths below `C:\ClusterStorage`. */
+  readonly paths: readonly string[];
+  readonly guids: readonly string[];
+}
+
+/** The disks of a cluster, and which of them holds a file. */
+export interface ClusterDisks {
+  readonly blocks: readonly Draft[];
+  readonly byNumber: (number: number) => string | undefined;
+  /** Name of the clustered disk that holds a file, if it is not a Cluster Shared Volume. */
+  readonly ownedDiskOf: (path: string) => string | undefined;
+}
+
+/** Bus types by their numbers (Microsoft, MSFT_Disk class). */
+const busTypes: Readonly<Record<number, string>> = {
+  1: 'scsi',
+  6: 'fibre channel',
+  8: 'raid',
+  9: 'iscsi',
+  10: 'sas',
+  11: 'sata',
+  16: 'storage spaces',
+  17: 'nvme',
+};
+
+/** Kind and name of the storage behind a bus. */
+const storageOfBus: Readonly<Record<string, readonly [kind: string, name: string]>> = {
+  iscsi: ['iscsi', 'iSCSI'],
+  'fibre channel': ['fibre_channel', 'Fibre Channel'],
+  sas: ['sas', 'SAS'],
+  s2d: ['storage_spaces_direct', 'Storage Spaces Direct'],
+};
+
+const unknownStorage = 'Storage';
+
+function withoutEnd(path: string): string {
+  return path.replace(/\\+$/, '');
+}
+
+/** Whether a path is on a volume; Windows ignores case and compares whole folder names. */
+export function isOnVolume(path: string, volume: string): boolean {
+  return `${path.toLowerCase()}\\`.startsWith(`${withoutEnd(volume).toLowerCase()}\\`);
+}
+
+/** Every path that a virtual machine uses. */
+function pathsInUse({ machines, resources }: ClusterRecords): readonly string[] {
+  const files = machines.flatMap((machine) => [
+    ...listOf(machine, 'HardDrives').flatMap((drive) => {
+      if (!isFields(drive)) return typeof drive === 'string' ? drive : [];
+      const vhd = drive.get('vhd');
+      const parent = isFields(vhd) ? textOf(vhd, 'ParentPath') : undefined;
+      return [textOf(drive, 'Path') ?? '', parent ?? ''];
+    }),
+    textOf(machine, 'ConfigurationLocation', 'Path') ?? '',
+  ]);
+  const roots = resources.flatMap((resource) =>
+    recordsOf(resource, 'Parameters').flatMap((one) => textOf(one, 'VmStoreRootPath') ?? []),
+  );
+  return [...files, ...roots];
+}
+
+/** The share `\\server\share` of a path. */
+const shareOfPath = /^\\\\(?![?.]\\)([^\\]+)\\[^\\]+/;
+
+/** A path that names its volume by GUID. */
+const volumeGuid = /^\\\\[?.]\\Volume(\{[0-9a-f-]+\})/i;
+
+const sharedFolder = /^[A-Z]:\\ClusterStorage\\[^\\]+/i;
+
+function sharedPathsOf(volume: Fields): readonly string[] {
+  const infos = recordsOf(volume, 'SharedVolumeInfo').flatMap((info) => textOf(info, 'FriendlyVolumeName') ?? []);
+  const own = textOf(volume, 'FriendlyVolumeName');
+  return (own === undefined ? infos : [own]).map(withoutEnd);
+}
+
+function sharedSizeOf(volume: Fields): number | undefined {
+  const infos = [volume, ...recordsOf(volume, 'SharedVolumeInfo')];
+  const partitions = infos.flatMap((info) => recordsOf(info, 'Partition'));
+  return numberOf(volume, 'Size') ?? (partitions[0] && numberOf(partitions[0], 'Size'));
+}
+
+/** Storage Spaces Direct creates this volume for its own measurements ("Performance history for Storage Spaces Direct", Microsoft). */
+const ownVolume = /(?:^|\()ClusterPerformanceHistory\)?$/i;
+
+function disksOf(records: ClusterRecords): readonly ClusterDisk[] {
+  const details = new Map(records.all('Disks').map((disk) => [textOf(disk, 'Resource')?.toLowerCase() ?? '', disk]));
+  const shared = new Map(records.all('SharedVolumes').map((one) => [textOf(one, 'Name')?.toLowerCase() ?? '', one]));
+  const { quorum } = records;
+  const isDiskWitness = quorum && witnessOf(quorum, records.resources).type === 'physical disk';
+  const names = [
+    ...records.all('Disks').flatMap((disk) => textOf(disk, 'Resource') ?? []),
+    ...records.all('SharedVolumes').flatMap((volume) => textOf(volume, 'Name') ?? []),
+    ...records.resources
+      .filter((resource) => textOf(resource, 'ResourceType')?.toLowerCase() === 'physical disk')
+      .flatMap((resource) => textOf(resource, 'Name') ?? []),
+    ...(isDiskWitness ? [textOf(quorum, 'QuorumResource') ?? ''] : []),
+  ].filter((name) => name !== '' && !ownVolume.test(name));
+  const isDirect = records.cluster && flagOf(records.cluster, 'S2DEnabled') === true;
+  return [...new Map(names.map((name) => [name.toLowerCase(), name]))].map(([key, name]): ClusterDisk => {
+    const disk = details.get(key);
+    const volume = shared.get(key);
+    const bus = disk && wordOf(disk, 'BusType', busTypes);
+    const volumes = disk ? recordsOf(disk, 'Volumes') : [];
+    const paths = volumes.flatMap((one) => textOf(one, 'Path') ?? []).map(withoutEnd);
+    return {
+      name,
+      size: (disk && numberOf(disk, 'Size')) ?? (volume && sharedSizeOf(volume)),
+      lun: disk && numberOf(disk, 'Lun'),
+      number: disk && numberOf(disk, 'Number'),
+      bus: isDirect ? 's2d' : bus?.includes('spaces') ? 'sas' : bus,
+      isShared: volume !== undefined,
+      paths: volume ? sharedPathsOf(volume) : paths,
+      guids: volumes.flatMap((one) => /\{[0-9a-f-]+\}/i.exec(textOf(one, 'Guid') ?? '')?.[0].toLowerCase() ?? []),
+    };
+  });
+}
+
+const sharedVolumeCommand = 'Get-ClusterSharedVolume | ConvertTo-Json -Depth 4';
+
+function nameOfFolder(path: string): string {
+  return path.split('\\').at(-1)?.toLowerCase() ?? '';
+}
+
+/**
+ * Finds the folders of Cluster Shared Volumes whose paths were cut off: by their names, or because only one is left. Folders that belong to no known
+ * volume become volumes of their own: nothing else is below C:\ClusterStorage.
+ */
+function completedPaths(
+  disks: readonly ClusterDisk[],
+  used: readonly string[],
+  report: Report,
+): readonly ClusterDisk[] {
+  const folders = new Map(
+    used.flatMap((path) => sharedFolder.exec(path)?.[0] ?? []).map((one) => [one.toLowerCase(), one]),
+  );
+  for (const path of disks.flatMap(({ paths }) => paths)) folders.delete(path.toLowerCase());
+  const open = disks.filter(({ isShared, paths }) => isShared && paths.length === 0);
+  const completed = disks.map((disk) => {
+    if (!open.includes(disk)) return disk;
+    const named = [...folders.values()].find((folder) => disk.name.toLowerCase().includes(`(${nameOfFolder(folder)})`));
+    const path = named ?? (open.length === 1 && folders.size === 1 ? [...folders.values()][0] : undefined);
+    if (path === undefined) {
+      report.collect(
+        'missing',
+        disk.name,
+        (names) =>
+          `The paths of Cluster Shared Volumes ${names} are not in the input. ${sharedVolumeCommand} returns them.`,
+      );
+      return disk;
+    }
+    folders.delete(path.toLowerCase());
+    const text = `Cluster Shared Volume ${disk.name} is taken to be ${path}, which the virtual machines use: its own path is not in the input.`;
+    report.add('assumed', disk.name, text);
+    return { ...disk, paths: [path] };
+  });
+  const unnamed = [...folders.values()].map((path): ClusterDisk => {
+    const name = path.split('\\').at(-1) ?? path;
+    report.collect(
+      'assumed',
+      name,
+      (names) =>
+        `Cluster Shared Volumes that are only known from the paths of virtual machines: ${names}. ${sharedVolumeCommand} returns their names and sizes.`,
+    );
+    return {
+      name,
+      size: undefined,
+      lun: undefined,
+      number: undefined,
+      bus: undefined,
+      isShared: true,
+      isUnnamed: true,
+      isMadeUp: completed.some((disk) => disk.isShared && disk.paths.length === 0),
+      paths: [path],
+      guids: [],
+    };
+  });
+  return [...completed, ...unnamed];
+}
+
+/** `areSharedKnown`: whether the input says which disks are Cluster Shared Volumes. */
+function diskBlock(
+  disk: ClusterDisk,
+  storage: string,
+  guidsInUse: ReadonlySet<string>,
+  areSharedKnown: boolean,
+): Draft {
+  const guids = disk.guids.filter((guid) => guidsInUse.has(guid));
+  const volumes = disk.paths.map((label): Draft => ({ keyword: 'volume', label }));
+  const [first, ...others] = volumes;
+  const withGuid =
+    guids.length > 0
+      ? [{ ...(first ?? { keyword: 'volume' as const }), values: { guid: guids[0] } }, ...others]
+      : volumes;
+  return {
+    keyword: 'disk',
+    label: disk.name,
+    notes: disk.size === undefined ? ['size: not in the input'] : [],
+    ...(disk.isUnnamed && { assumed: ['name'] }),
+    isMadeUp: disk.isMadeUp === true,
+    isPartial: disk.paths.length === 0 && (disk.isShared || !areSharedKnown || disk.size === undefined),
+    values: {
+      storage,
+      lun: disk.lun,
+      size: wholeMegabytes(disk.size),
+      shared_volume: disk.isShared || (areSharedKnown ? false : undefined),
+    },
+    blocks: withGuid,
+  };
+}
+
+/** A storage and a disk for each file share that holds files of virtual machines. */
+function shareBlocks(used: readonly string[], report: Report): readonly Draft[] {
+  const shares = new Map(
+    used.flatMap((path) => {
+      const [share, server] = shareOfPath.exec(path) ?? [];
+      return share === undefined || server === undefined ? [] : [[share.toLowerCase(), { share, server }] as const];
+    }),
+  );
+  const servers = new Map([...shares.values()].map(({ server }) => [server.toLowerCase(), server]));
+  for (const { share } of shares.values()) {
+    const text = `The size of file share ${share} is not in the input. Add it to the disk as size.`;
+    report.add('missing', share, text);
+  }
+  return [
+    ...[...servers.values()].map((label): Draft => ({ keyword: 'storage', label, values: { kind: 'smb' } })),
+    ...[...shares.values()].map(({ share, server }): Draft => ({
+      keyword: 'disk',
+      label: share,
+      notes: ['size: not in the input'],
+      values: { storage: servers.get(server.toLowerCase()) },
+      blocks: [{ keyword: 'volume', label: share }],
+    })),
+  ];
+}
+
+/** Blocks for storage systems and disks. */
+export function diskBlocks(records: ClusterRecords, report: Report): ClusterDisks {
+  const used = pathsInUse(records);
+  const disks = completedPaths(disksOf(records), used, report);
+  const guidsInUse = new Set(used.flatMap((path) => volumeGuid.exec(path)?.[1]?.toLowerCase() ?? []));
+  const areSharedKnown =
+    records.has('SharedVolumes') ||
+    (records.lists('SharedVolumes') && !hasFailed(records.all('Warnings'), 'Get-ClusterSharedVolume'));
+  const storages = new Map<string, Draft>();
+  const blocks = disks.map((disk) => {
+    const [kind, label] = entryOf(storageOfBus, disk.bus) ?? [undefined, unknownStorage];
+    const notes = kind === undefined ? ['kind: not in the input'] : [];
+    storages.set(label, { keyword: 'storage', label, values: { kind }, notes });
+    if (disk.size === undefined)
+      report.collect(
+        'missing',
+        disk.name,
+        (names) => `The size of ${names} is not in the input. Add it to the disk as size.`,
+      );
+    return diskBlock(disk, label, guidsInUse, areSharedKnown);
+  });
+  if (storages.has(unknownStorage)) {
+    const text =
+      'How the nodes reach the storage is not in the input; fibre_channel applies. Otherwise set kind in the storage block.';
+    report.add('missing', unknownStorage, text);
+  }
+  const shares = shareBlocks(used, report);
+  const owned = disks
+    .filter(({ isShared }) => !isShared)
+    .flatMap(({ name, paths }) => paths.map((path) => ({ name, path })));
+  return {
+    blocks: [
+      ...storages.values(),
+      ...shares.filter(({ keyword }) => keyword === 'storage'),
+      ...blocks,
+      ...shares.filter(({ keyword }) => keyword === 'disk'),
+    ],
+    byNumber: (number) => disks.find((disk) => disk.number === number)?.name,
+    ownedDiskOf: (path) =>
+      owned.filter((one) => isOnVolume(path, one.path)).sort((a, b) => b.path.length - a.path.length)[0]?.name,
+  };
+}

@@ -1,0 +1,368 @@
+import type { Version } from '../../../language/schema/version';
+import { hasValues, plainText, writeName, type Draft, type DraftValue } from '../draft';
+import {
+  entryOf,
+  flagOf,
+  idOf,
+  isCutOff,
+  namesOf,
+  numberOf,
+  settingOf,
+  textOf,
+  wordOf,
+  type Fields,
+} from '../read/record';
+import type { Report } from '../remark';
+import type { ClusterDisks } from './disks';
+import { machineBlock, reportSharedFiles, unknownMachine, type MachineBlock } from './machines';
+import type { ClusterRecords } from './records';
+import { machineValues, operandsOf, ownersIn, parametersOf, resourceBlock, typeOf, writeDependency } from './resources';
+
+type Values = Readonly<Record<string, DraftValue | undefined>>;
+
+/** Groups that every cluster has for itself (GroupType 1 to 5). */
+const ownTypes: ReadonlySet<string> = new Set(
+  ['Cluster', 'AvailableStorage', 'Temporary', 'ClusterSharedVolume', 'ClusterStoragePool'].map((name) =>
+    name.toLowerCase(),
+  ),
+);
+const groupTypes = {
+  1: 'cluster',
+  2: 'availablestorage',
+  3: 'temporary',
+  4: 'clustersharedvolume',
+  5: 'clusterstoragepool',
+  111: 'virtualmachine',
+};
+
+/** Their names, for inputs without the type. */
+const ownNames = /^(?:Cluster Group|Available Storage)$/i;
+
+function isOwnGroup(group: Fields): boolean {
+  const type = wordOf(group, 'GroupType', groupTypes);
+  const isOwn = type === undefined ? ownNames.test(textOf(group, 'Name') ?? '') : ownTypes.has(type);
+  return isOwn || flagOf(group, 'IsCoreGroup') === true;
+}
+
+const priorities: Readonly<Record<string, string>> = {
+  3000: 'high',
+  2000: 'medium',
+  1000: 'low',
+  0: 'no_auto_start',
+  high: 'high',
+  medium: 'medium',
+  low: 'low',
+};
+
+const hour = 3_600_000;
+
+const groupStates = { 0: 'online', 1: 'offline', 2: 'failed' };
+
+function groupValues(group: Fields, records: ClusterRecords, report: Report): Values {
+  const priority = entryOf(priorities, textOf(group, 'Priority')?.toLowerCase());
+  const isOffline = wordOf(group, 'State', groupStates) === 'offline';
+  const state = isOffline ? 'offline' : 'online';
+  const usual = priority === 'no_auto_start' ? 'offline' : 'online';
+  const period = numberOf(group, 'FailoverPeriod');
+  const resiliency = settingOf(group, 'ResiliencyPeriod');
+  const filled = (property: string, names: readonly string[]): DraftValue | undefined => {
+    if (names.length > 0) return names;
+    const written = group.get(property.toLowerCase());
+    if (!isCutOff(written)) return written === undefined ? undefined : null;
+    const command =
+      property === 'PreferredOwners'
+        ? 'Get-ClusterGroup | Get-ClusterOwnerNode | ConvertTo-Json -Depth 4'
+        : 'Get-ClusterGroup | ConvertTo-Json';
+    report.collect(
+      'missing',
+      textOf(group, 'Name') ?? '',
+      (list) => `${property} of ${list} is not in the input. ${command} returns it.`,
+    );
+    return undefined;
+  };
+  return {
+    owner: records.nodeNamed(textOf(group, 'OwnerNode')),
+    state: state === usual ? undefined : state,
+    preferred_owners: filled('PreferredOwners', ownersIn(group, 'PreferredOwners', records)),
+    priority,
+    starts_after: filled('StartsAfter', namesOf(group, 'StartsAfter')),
+    anti_affinity_class_names: filled('AntiAffinityClassNames', namesOf(group, 'AntiAffinityClassNames')),
+    failover_threshold: settingOf(group, 'FailoverThreshold'),
+    failover_period: period === undefined ? undefined : period * hour,
+    auto_failback: flagOf(group, 'AutoFailbackType'),
+    failback_window_start: settingOf(group, 'FailbackWindowStart'),
+    failback_window_end: settingOf(group, 'FailbackWindowEnd'),
+    resiliency_period: resiliency && resiliency * 1000,
+    preferred_site: namesOf(group, 'PreferredSite')[0] ?? (group.has('preferredsite') ? null : undefined),
+  };
+}
+
+/** What the groups of a cluster are written from. */
+interface Sources {
+  readonly records: ClusterRecords;
+  readonly disks: ClusterDisks;
+  readonly version: Version;
+  readonly report: Report;
+}
+
+/** Finds virtual machines for groups. Each is found once. */
+class Machines {
+  readonly #byId = new Map<string, Fields>();
+  readonly #byName = new Map<string, Fields>();
+  readonly #left: Set<Fields>;
+
+  constructor(machines: readonly Fields[]) {
+    this.#left = new Set(machines);
+    for (const machine of machines) {
+      const id = idOf(machine, 'Id', 'VMId');
+      if (id !== undefined) this.#byId.set(id, machine);
+      this.#byName.set(textOf(machine, 'Name')?.toLowerCase() ?? '', machine);
+    }
+  }
+
+  /** By the id if there is one: groups and resources may have other names than their virtual machine. */
+  take(id: string | undefined, name: string): Fields | undefined {
+    const machine = id === undefined ? this.#byName.get(name.toLowerCase()) : this.#byId.get(id);
+    return machine && this.#left.delete(machine) ? machine : undefined;
+  }
+
+  left(): readonly Fields[] {
+    return [...this.#left];
+  }
+}
+
+/** Names that are unique without regard to case. */
+class Names {
+  readonly #taken: Set<string>;
+
+  constructor(taken: readonly string[]) {
+    this.#taken = new Set(taken.map((name) => name.toLowerCase()));
+  }
+
+  /** The first name that is free, or the last one with a number. */
+  take(...wanted: readonly string[]): string {
+    const names = wanted.map(plainText);
+    const last = names.at(-1) ?? '';
+    let name = names.find((one) => !this.#taken.has(one.toLowerCase()));
+    for (let number = 2; name === undefined; number += 1) {
+      const next = `${last} ${number}`;
+      if (!this.#taken.has(next.toLowerCase())) name = next;
+    }
+    this.#taken.add(name.toLowerCase());
+    return name;
+  }
+}
+
+const machineType = 'virtual machine';
+const configurationType = 'virtual machine configuration';
+
+/** The volume of a path: a Cluster Shared Volume, a file share, or a drive. */
+const volume = /^(?:[A-Z]:\\ClusterStorage\\[^\\]+|\\\\[^\\]+\\[^\\]+|[A-Z]:)/i;
+
+function isSameVolume(one: string, other: string, { ownedDiskOf }: ClusterDisks): boolean {
+  const [a, b] = [one, other].map((path) => volume.exec(path)?.[0].toLowerCase());
+  return a !== undefined && a === b && ownedDiskOf(one) === ownedDiskOf(other);
+}
+
+/** A virtual machine with its cluster resource and its configuration resource. */
+interface ClusteredMachine {
+  readonly machine: MachineBlock;
+  readonly resource: Fields | undefined;
+  readonly configuration: Fields | undefined;
+  /** Folder of its configuration file. */
+  readonly folder: string | undefined;
+  readonly host: string | undefined;
+}
+
+/**
+ * The blocks of a clustered virtual machine. Its configuration resource and dependencies are written only if they differ from those that the
+ * High Availability wizard creates: the language implies these.
+ */
+function clusteredBlocks(one: ClusteredMachine, nameOf: (name: string) => string, sources: Sources): readonly Draft[] {
+  const { machine, resource, configuration, folder } = one;
+  const { records, disks, version, report } = sources;
+  const configurationName = configuration && textOf(configuration, 'Name');
+  const plain = configuration && resourceBlock(configuration, records, nameOf, report);
+  const block: Draft = {
+    keyword: 'virtual_machine_configuration',
+    label: configurationName ?? `${machine.block.label ?? ''} Configuration`,
+    values: { ...plain?.values, type: undefined, path: folder },
+  };
+  const written = resource?.get('dependencyexpression');
+  const expression = typeof written === 'string' ? written : undefined;
+  const operands = expression !== undefined ? operandsOf(expression).map((name) => name.toLowerCase()) : undefined;
+  const others = operands?.filter((name) => name !== configurationName?.toLowerCase()) ?? [...machine.disks];
+  const isUsual =
+    !/\]\s*\)*\s*or\b/i.test(expression ?? '') &&
+    (operands === undefined || operands.length > others.length) &&
+    others.length === machine.disks.size &&
+    others.every((name) => machine.disks.has(name));
+  if (isUsual) {
+    const isImplied =
+      folder === undefined || (machine.firstFile !== undefined && isSameVolume(folder, machine.firstFile, disks));
+    const isPlain = !hasValues({ ...block, values: { ...block.values, path: undefined } }, version);
+    const usual = { ...machine.block, values: { ...machine.block.values, ...(operands && { depends_on: null }) } };
+    return isImplied && isPlain ? [usual] : [block, usual];
+  }
+  const explicit = {
+    configuration: { written: writeName(block.label ?? '') },
+    depends_on: operands?.length ? writeDependency(expression ?? '', nameOf) : expression === '' ? null : undefined,
+  };
+  return [block, { ...machine.block, values: { ...machine.block.values, ...explicit } }];
+}
+
+/** The configuration resource of a virtual machine among the resources of its group: by id, by dependency, or because there is one of each. */
+function configurationOf(machine: Fields, resources: readonly Fields[]): Fields | undefined {
+  const all = resources.filter((one) => typeOf(one) === configurationType);
+  const id = idOf(parametersOf(machine), 'VmId');
+  const providers = operandsOf(textOf(machine, 'DependencyExpression') ?? '');
+  const isOnlyMachine = resources.every((one) => one === machine || typeOf(one) !== machineType);
+  return (
+    all.find((one) => id !== undefined && idOf(parametersOf(one), 'VmId') === id) ??
+    all.find((one) => providers.includes(textOf(one, 'Name') ?? '')) ??
+    (all.length === 1 && isOnlyMachine ? all[0] : undefined)
+  );
+}
+
+/** Writes the groups of a cluster, and the virtual machines outside it. */
+export function groupBlocks(sources: Sources): readonly Draft[] {
+  const { records, disks, report } = sources;
+  const resourcesOf = resourcesByGroup(records);
+  const groups = records.groups.filter(
+    (group) => !isOwnGroup(group) && !resourcesOf(group).some((one) => typeOf(one) === 'sddc management'),
+  );
+  const machines = new Machines(records.machines);
+  const isMachine = (resource: Fields): boolean => typeOf(resource) === machineType;
+  const names = new Names(
+    records.resources.filter((one) => !isMachine(one)).flatMap((one) => textOf(one, 'Name') ?? []),
+  );
+  const written: MachineBlock[] = [];
+  const hostOf = (record: Fields | undefined): string | undefined =>
+    record && records.nodeNamed(textOf(record, 'ComputerName'));
+
+  const writeMachine = (record: Fields | undefined, fallback: string, group: string, values: Values): MachineBlock => {
+    const own = record && textOf(record, 'Name');
+    const name = names.take(own ?? fallback, group);
+    if (own !== undefined && name !== own)
+      report.add(
+        'assumed',
+        own,
+        `Another resource or virtual machine is also named ${own}: this one is ${name} in the design.`,
+      );
+    const machine = record ? machineBlock(record, name, values, disks, report) : unknownMachine(name, values, report);
+    written.push(machine);
+    return name === own ? machine : { ...machine, block: { ...machine.block, assumed: ['name'] } };
+  };
+
+  const blocks = groups.map((group): Draft => {
+    const label = textOf(group, 'Name') ?? '';
+    const resources = resourcesOf(group);
+    const nameOf = new Map<string, string>();
+    const found = resources.filter(isMachine).map((resource): ClusteredMachine => {
+      const id = idOf(parametersOf(resource), 'VmId');
+      const resourceName = textOf(resource, 'Name') ?? label;
+      const plainName = resourceName.replace(/^Virtual Machine (?=.)/i, '');
+      const record = machines.take(id, plainName) ?? (id === undefined ? machines.take(id, label) : undefined);
+      const machine = writeMachine(record, plainName, label, machineValues(resource, records));
+      nameOf.set(resourceName.toLowerCase(), machine.block.label ?? '');
+      const configuration = configurationOf(resource, resources);
+      const folder =
+        (configuration && textOf(parametersOf(configuration), 'VmStoreRootPath')) ??
+        (record && textOf(record, 'ConfigurationLocation', 'Path'));
+      return { machine, resource, configuration, folder, host: hostOf(record) };
+    });
+    if (found.length === 0 && (resources.length === 0 || isMachineGroup(group))) {
+      const record = machines.take(undefined, label);
+      const folder = record && textOf(record, 'ConfigurationLocation', 'Path');
+      if (record !== undefined || isMachineGroup(group))
+        found.push({
+          machine: writeMachine(record, label, label, {}),
+          resource: undefined,
+          configuration: undefined,
+          folder,
+          host: hostOf(record),
+        });
+    }
+    const others = resources.filter((one) => !isMachine(one) && typeOf(one) !== configurationType);
+    const isEmpty = found.length === 0 && others.length === 0 && !records.has('Resources');
+    if (isEmpty)
+      report.collect(
+        'missing',
+        label,
+        (list) => `The resources of ${list} are not in the input. Get-ClusterResource returns them.`,
+      );
+    const rename = (name: string): string => nameOf.get(name.toLowerCase()) ?? name;
+    const values = groupValues(group, records, report);
+    const owner = values['owner'] ?? found.flatMap(({ host }) => host ?? [])[0];
+    if (owner === undefined && records.nodes.length > 1)
+      report.collect(
+        'missing',
+        label,
+        (list) => `The owners of ${list} are not in the input. Get-ClusterGroup returns them.`,
+      );
+    return {
+      keyword: 'group',
+      label,
+      notes: isEmpty ? ['resources: not in the input'] : [],
+      isPartial: !records.has('Resources'),
+      hasFailed: wordOf(group, 'State', groupStates) === 'failed',
+      values: { ...values, owner },
+      blocks: [
+        ...others.map((one) => resourceBlock(one, records, rename, report)),
+        ...found.flatMap((one) => clusteredBlocks(one, rename, sources)),
+      ],
+    };
+  });
+  const left = machines.left().map((record): Draft => {
+    const name = textOf(record, 'Name') ?? '';
+    const host = hostOf(record);
+    const isClustered = flagOf(record, 'IsClustered') ?? !records.has('Groups');
+    const machine = writeMachine(record, name, name, isClustered ? {} : { host });
+    if (!isClustered) {
+      report.collect(
+        'assumed',
+        name,
+        (list) => `Virtual machines outside the cluster: ${list}. The design has them outside any group.`,
+      );
+      return machine.block;
+    }
+    report.collect(
+      'assumed',
+      name,
+      (list) =>
+        `The cluster groups of ${list} are not in the input: each gets a group with its name. Get-ClusterGroup returns them.`,
+    );
+    const folder = textOf(record, 'ConfigurationLocation', 'Path');
+    const parts = { machine, resource: undefined, configuration: undefined, folder, host };
+    return {
+      keyword: 'group',
+      label: machine.block.label ?? name,
+      values: { owner: host },
+      assumed: ['name'],
+      blocks: clusteredBlocks(parts, (one) => one, sources),
+    };
+  });
+  reportSharedFiles(written, report);
+  return [
+    ...blocks,
+    ...left.filter(({ keyword }) => keyword === 'group'),
+    ...left.filter(({ keyword }) => keyword !== 'group'),
+  ];
+}
+
+function isMachineGroup(group: Fields): boolean {
+  return wordOf(group, 'GroupType', groupTypes) === 'virtualmachine';
+}
+
+/** Resources by the id of their group if both have one, else by its name. */
+function resourcesByGroup({ resources }: ClusterRecords): (group: Fields) => readonly Fields[] {
+  const byGroup = new Map<string, Fields[]>();
+  for (const resource of resources) {
+    const key = idOf(resource, 'OwnerGroupId') ?? textOf(resource, 'OwnerGroup')?.toLowerCase() ?? '';
+    const known = byGroup.get(key);
+    if (known) known.push(resource);
+    else byGroup.set(key, [resource]);
+  }
+  return (group) =>
+    byGroup.get(idOf(group, 'Id') ?? '') ?? byGroup.get(textOf(group, 'Name')?.toLowerCase() ?? '') ?? [];
+}

@@ -1,0 +1,166 @@
+import type { Draft, DraftValue } from '../draft';
+import {
+  flagOf,
+  isFields,
+  listOf,
+  numberOf,
+  recordsOf,
+  textOf,
+  valueOf,
+  wordOf,
+  type Fields,
+  type Value,
+} from '../read/record';
+import type { Report } from '../remark';
+import type { ClusterDisks } from './disks';
+import { wholeMegabytes } from './nodes';
+import { switchesOf } from './records';
+
+type Values = Readonly<Record<string, DraftValue | undefined>>;
+
+/** A virtual machine as a block, and what its resources are compared with. */
+export interface MachineBlock {
+  readonly block: Draft;
+  /** Path of its first disk file. */
+  readonly firstFile: string | undefined;
+  /** Clustered disks that it needs, in lower case. */
+  readonly disks: ReadonlySet<string>;
+}
+
+const states: Readonly<Record<number, string>> = { 2: 'running', 3: 'off', 6: 'saved', 9: 'paused' };
+
+const filePath = /^(?:[A-Z]:\\|\\\\)/i;
+
+function vhdBlock(drive: Value): Draft | undefined {
+  const label = isFields(drive) ? textOf(drive, 'Path') : typeof drive === 'string' ? drive : undefined;
+  if (label === undefined || !filePath.test(label)) return undefined;
+  const vhd = isFields(drive) ? valueOf(drive, 'Vhd') : undefined;
+  if (!isFields(vhd)) return { keyword: 'vhd', label };
+  const kind = wordOf(vhd, 'VhdType', { 2: 'fixed', 3: 'dynamic', 4: 'differencing' });
+  const parent = kind === 'differencing' ? textOf(vhd, 'ParentPath') : undefined;
+  return { keyword: 'vhd', label, values: { kind, parent, size: wholeMegabytes(numberOf(vhd, 'Size')) } };
+}
+
+function memoryOf(machine: Fields): Values {
+  const isDynamic = flagOf(machine, 'DynamicMemoryEnabled');
+  const limit = (property: string): number | null | undefined =>
+    isDynamic === true ? wholeMegabytes(numberOf(machine, property)) : isDynamic === false ? null : undefined;
+  return {
+    memory: wholeMegabytes(numberOf(machine, 'MemoryStartup')),
+    minimum_memory: limit('MemoryMinimum'),
+    maximum_memory: limit('MemoryMaximum'),
+  };
+}
+
+/** The block of a virtual machine of which only the name is known. */
+export function unknownMachine(name: string, values: Values, report: Report): MachineBlock {
+  report.collect(
+    'missing',
+    name,
+    (names) =>
+      `Memory, processors and disks of ${names} are not in the input. Get-VM returns them on the node that has the virtual machine.`,
+  );
+  const notes = ['memory, processors, disks: not in the input'];
+  const block: Draft = { keyword: 'virtual_machine', label: name, notes, values, isPartial: true };
+  return { block, firstFile: undefined, disks: new Set() };
+}
+
+/** The block of a virtual machine. `values` are those of its cluster resource. */
+export function machineBlock(
+  machine: Fields,
+  name: string,
+  values: Values,
+  disks: ClusterDisks,
+  report: Report,
+): MachineBlock {
+  const notes: string[] = [];
+  const missing = (what: string, sentence: (names: string) => string): void => {
+    notes.push(`${what}: not in the input`);
+    report.collect('missing', name, sentence);
+  };
+  const memory = memoryOf(machine);
+  if (memory['memory'] === undefined)
+    missing('memory', (names) => `The memory of ${names} is not in the input. Get-VM returns it.`);
+  const drives = listOf(machine, 'HardDrives');
+  const isPartial = !machine.has('harddrives') || machine.get('harddrives') === null;
+  if (isPartial)
+    missing(
+      'disks',
+      (names) =>
+        `The virtual disks of ${names} are not in the input. Get-VM | Get-VMHardDiskDrive | ConvertTo-Json returns them.`,
+    );
+  const files = drives.flatMap((drive) => vhdBlock(drive) ?? []);
+  const passthrough = drives.flatMap((drive) => {
+    const number = isFields(drive) ? numberOf(drive, 'DiskNumber') : undefined;
+    if (number === undefined) return [];
+    const disk = disks.byNumber(number);
+    if (disk === undefined)
+      missing(
+        `pass-through disk ${number}`,
+        (names) => `The input does not say which clustered disks are the pass-through disks of ${names}.`,
+      );
+    return disk ?? [];
+  });
+  const unsized = files.filter(({ values: own }) => own?.['size'] === undefined);
+  if (unsized.length > 0)
+    report.collect(
+      'missing',
+      name,
+      (names) => `The size of virtual hard disks of ${names} is not in the input. Get-VHD returns it.`,
+    );
+  if (listOf(machine, 'DvdDrives').some((drive) => isFields(drive) && textOf(drive, 'Path') !== undefined))
+    report.collect(
+      'left_out',
+      name,
+      (names) =>
+        `ISO files mounted in ${names} are not part of the design. Eject them, so that the virtual machine can start on every node.`,
+    );
+  const state = wordOf(machine, 'State', states);
+  const timeout = numberOf(machine, 'AutomaticCriticalErrorActionTimeout');
+  const monitored = recordsOf(machine, 'NetworkAdapters').flatMap((one) => flagOf(one, 'ClusterMonitored') ?? []);
+  const paths = files.flatMap(({ label, values: own }) => {
+    const parent = own?.['parent'];
+    return [label ?? '', typeof parent === 'string' ? parent : ''];
+  });
+  const needed = [...paths.flatMap((path) => disks.ownedDiskOf(path) ?? []), ...passthrough];
+  return {
+    block: {
+      keyword: 'virtual_machine',
+      label: name,
+      notes,
+      isPartial,
+      values: {
+        ...memory,
+        processors: numberOf(machine, 'ProcessorCount'),
+        generation: numberOf(machine, 'Generation'),
+        virtual_switches: switchesOf(machine),
+        processor_compatibility: flagOf(machine, 'CompatibilityForMigrationEnabled'),
+        protected_network: monitored.length === 0 ? undefined : monitored.includes(true),
+        automatic_critical_error_action_timeout: timeout === undefined ? undefined : timeout * 60_000,
+        state: state === 'off' || state === 'saved' ? state : undefined,
+        ...values,
+      },
+      blocks: [...files, ...passthrough.map((label): Draft => ({ keyword: 'passthrough_disk', label }))],
+    },
+    firstFile: files[0]?.label,
+    disks: new Set(needed.map((disk) => disk.toLowerCase())),
+  };
+}
+
+/** Reports disk files that several virtual machines use. */
+export function reportSharedFiles(machines: readonly MachineBlock[], report: Report): void {
+  const users = new Map<string, string[]>();
+  for (const { block } of machines) {
+    for (const { keyword, label } of block.blocks ?? []) {
+      if (keyword !== 'vhd' || label === undefined) continue;
+      const known = users.get(label.toLowerCase());
+      if (known) known.push(block.label ?? '');
+      else users.set(label.toLowerCase(), [block.label ?? '']);
+    }
+  }
+  for (const [file, names] of users) {
+    if (names.length < 2) continue;
+    const text = `${names.join(' and ')} share the disk ${file.split('\\').at(-1) ?? file}: they may be a guest cluster. If so, add a guest_cluster block with them as members.`;
+    report.add('missing', names.join(', '), text);
+  }
+}

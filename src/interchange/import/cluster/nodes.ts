@@ -1,0 +1,216 @@
+import type { Draft } from '../draft';
+import { entryOf, flagOf, namesOf, numberOf, recordsOf, textOf, wordOf, type Fields } from '../read/record';
+import type { Report } from '../remark';
+import { hasFailed, nodeKey, type ClusterRecords } from './records';
+
+const megabyte = 1024 ** 2;
+
+/** Bytes in whole MB: the language has no odd bytes, and a host reports a little less than its modules hold. */
+export function wholeMegabytes(bytes: number | undefined): number | undefined {
+  return bytes === undefined || bytes < megabyte ? undefined : Math.floor(bytes / megabyte) * megabyte;
+}
+
+const roles = { 0: 'none', 1: 'cluster', 2: 'client', 3: 'cluster_and_client' } as const;
+
+/** The number of leading ones in a mask such as 255.255.255.0. */
+export function prefixOf(mask: string | undefined): number | undefined {
+  if (mask === undefined || !/^\d+(?:\.\d+){3}$/.test(mask)) return undefined;
+  const bits = mask.split('.').map((part) => Number(part).toString(2).padStart(8, '0'));
+  return bits.join('').replace(/0+$/, '').length;
+}
+
+function subnetOf(address: string | undefined, prefix: number): string | undefined {
+  return address !== undefined && prefix >= 0 ? `${address}/${prefix}` : undefined;
+}
+
+/** A network with both protocols has its IPv4 subnet. */
+function networkBlock(network: Fields): Draft {
+  const first = (list: string): string | undefined => namesOf(network, list)[0];
+  const prefix = numberOf(network, 'PrefixLength') ?? prefixOf(textOf(network, 'AddressMask'));
+  const subnet =
+    subnetOf(textOf(network, 'Address') ?? first('Ipv4Addresses'), prefix ?? Number(first('Ipv4PrefixLengths'))) ??
+    subnetOf(first('Ipv6Addresses'), Number(first('Ipv6PrefixLengths')));
+  const values = { subnet, role: wordOf(network, 'Role', roles) };
+  return { keyword: 'network', label: textOf(network, 'Name') ?? '', values };
+}
+
+/** Names of the networks that each node has an interface in, by node. */
+function networksByNode(records: ClusterRecords): ReadonlyMap<string, readonly string[]> {
+  const found = new Map<string, string[]>();
+  for (const one of records.all('NetworkInterfaces')) {
+    const [node, network] = [textOf(one, 'Node'), textOf(one, 'Network')];
+    if (node === undefined || network === undefined) continue;
+    const known = found.get(nodeKey(node)) ?? [];
+    if (!known.includes(network)) known.push(network);
+    found.set(nodeKey(node), known);
+  }
+  return found;
+}
+
+const faultDomainTypes = { 1000: 'site', 2000: 'rack', 3000: 'chassis', 4000: 'node' } as const;
+
+/** The sites and racks of a cluster, and where each node is. */
+interface FaultDomains {
+  readonly blocks: readonly Draft[];
+  /** Null: the node is in none. */
+  readonly placeOf: (node: string) => Readonly<Record<string, string | null | undefined>>;
+}
+
+function faultDomains(records: ClusterRecords): FaultDomains {
+  const byName = new Map(records.all('FaultDomains').map((one) => [textOf(one, 'Name')?.toLowerCase() ?? '', one]));
+  /** The domain itself or the nearest one around it that has the type. */
+  const above = (name: string | undefined, type: string, steps = 0): string | undefined => {
+    const domain = byName.get(name?.toLowerCase() ?? '');
+    if (!domain || steps > byName.size) return undefined;
+    if (wordOf(domain, 'Type', faultDomainTypes) === type) return textOf(domain, 'Name');
+    return above(textOf(domain, 'ParentName'), type, steps + 1);
+  };
+  /** Whether the input says what is around a domain, up to the top. */
+  const isPlaceKnown = (name: string, steps = 0): boolean => {
+    const domain = byName.get(name.toLowerCase());
+    if (!domain?.has('parentname') || textOf(domain, 'Type') === undefined || steps > byName.size) return false;
+    const parent = textOf(domain, 'ParentName');
+    return parent === undefined || isPlaceKnown(parent, steps + 1);
+  };
+  const none = (name: string): null | undefined => (isPlaceKnown(name) ? null : undefined);
+  const blocks = [...byName.values()].flatMap((domain): readonly Draft[] => {
+    const type = wordOf(domain, 'Type', faultDomainTypes);
+    const label = textOf(domain, 'Name') ?? '';
+    if (type === 'site') return [{ keyword: 'site', label }];
+    return type === 'rack' ? [{ keyword: 'rack', label, values: { site: above(label, 'site') ?? none(label) } }] : [];
+  });
+  return {
+    blocks: [...blocks].sort((a, b) => Number(a.keyword === 'rack') - Number(b.keyword === 'rack')),
+    placeOf: (node) => {
+      const rack = above(node, 'rack');
+      // The site of a node follows from its rack.
+      const site = rack === undefined ? above(node, 'site') : undefined;
+      return { rack: rack ?? none(node), site: site ?? none(node) };
+    },
+  };
+}
+
+/**
+ * Sites for nodes that share no network, one for each set of nodes that do. Without them the nodes would seem unable to reach each other,
+ * while routers connect them.
+ */
+function sitesByNetwork(nodes: readonly string[], networks: ReadonlyMap<string, readonly string[]>): FaultDomains {
+  const siteOf = new Map<string, string>();
+  for (const node of nodes) {
+    const own = networks.get(nodeKey(node)) ?? [];
+    const near = nodes.find(
+      (other) => siteOf.has(other) && networks.get(nodeKey(other))?.some((one) => own.includes(one)),
+    );
+    const site = near === undefined ? own[0] : siteOf.get(near);
+    if (site !== undefined) siteOf.set(node, `Site ${site.replace(/^Site /, '')}`);
+  }
+  const names = [...new Set(siteOf.values())];
+  const placeOf = (node: string): Readonly<Record<string, string>> => {
+    const site = siteOf.get(node);
+    return site === undefined ? {} : { site };
+  };
+  return {
+    blocks: names.map((label): Draft => ({ keyword: 'site', label, assumed: ['name'], isMadeUp: true })),
+    placeOf,
+  };
+}
+
+const vendors: Readonly<Record<string, string>> = { genuineintel: 'intel', authenticamd: 'amd' };
+
+/** Attributes of nodes that only matter if the nodes differ in them. */
+const comparedAttributes = ['processor_vendor', 'updates'] as const;
+
+/** Leaves out attributes of nodes that are the same on all of them and would make the design longer for nothing. */
+export function withoutCommonValues(drafts: readonly Draft[]): readonly Draft[] {
+  const nodes = drafts.filter(({ keyword }) => keyword === 'node');
+  const common = comparedAttributes.filter((name) => {
+    const known = nodes.map(({ values }) => values?.[name]).filter((value) => value !== undefined);
+    return new Set(known.map((value) => JSON.stringify(value))).size < 2;
+  });
+  const dropped = Object.fromEntries(common.map((name) => [name, undefined]));
+  return drafts.map((draft) =>
+    draft.keyword === 'node' ? { ...draft, values: { ...draft.values, ...dropped } } : draft,
+  );
+}
+
+const prerequisites = ['Failover-Clustering', 'Hyper-V'] as const;
+
+/** The features of a node if one is missing that it needs; undefined if all are there or nothing is known. */
+function featuresOf(node: Fields): readonly string[] | undefined {
+  const features = namesOf(node, 'Features').map((name) => name.toLowerCase());
+  if (features.length === 0) return undefined;
+  const present = prerequisites.filter((name) => features.includes(name.toLowerCase()));
+  return present.length < prerequisites.length
+    ? present.map((name) => name.toLowerCase().replace('-', '_'))
+    : undefined;
+}
+
+/** Blocks for networks, sites, racks and nodes. */
+export function nodeBlocks(records: ClusterRecords, report: Report): readonly Draft[] {
+  const { nodes } = records;
+  const networks = records.all('Networks').map(networkBlock);
+  const byNode = networksByNode(records);
+  const names = nodes.map((node) => textOf(node, 'Name') ?? '');
+  const declared = faultDomains(records);
+  const separate = declared.blocks.length > 0 ? declared : sitesByNetwork(names, byNode);
+  const domains = separate.blocks.length > 1 ? separate : declared;
+  if (domains !== declared) {
+    const text =
+      'Some nodes have no network in common, and the input has no sites: there is one site for each group of networks.';
+    report.add('assumed', 'site', text);
+  }
+  // A node also lists the drives of the clustered disks that it owns.
+  const volumesOfDisks = records.all('Disks').flatMap((disk) => recordsOf(disk, 'Volumes'));
+  const clustered = new Set(volumesOfDisks.map((one) => textOf(one, 'Path')?.replace(/\\+$/, '').toUpperCase()));
+  const warnings = records.all('Warnings');
+  const switchesOn = (node: Fields): readonly string[] =>
+    recordsOf(node, 'Switches').flatMap((one) => textOf(one, 'Name') ?? []);
+  const areSwitchesKnown = nodes.some((node) => switchesOn(node).length > 0) && !hasFailed(warnings, 'Get-VMSwitch');
+  const blocks = nodes.map((node, index): Draft => {
+    const label = names[index] ?? '';
+    const state = wordOf(node, 'State', { 0: 'up', 1: 'down', 2: 'paused' });
+    const memory = wholeMegabytes(numberOf(node, 'MemoryCapacity'));
+    const own = byNode.get(nodeKey(label)) ?? [];
+    const volumes = recordsOf(node, 'LocalVolumes').flatMap((one) => textOf(one, 'Path')?.replace(/\\+$/, '') ?? []);
+    const drives = volumes.filter((volume) => /^[A-Z]:$/i.test(volume) && !clustered.has(volume.toUpperCase()));
+    const isReached = flagOf(node, 'Reached') !== false;
+    const switches = switchesOn(node);
+    const lacksSwitches = areSwitchesKnown && isReached && node.has('switches');
+    const vendor = entryOf(vendors, textOf(node, 'ProcessorManufacturer')?.toLowerCase());
+    if (memory === undefined) {
+      const warning = warnings.find((one) => nodeKey(textOf(one, 'Node') ?? '') === nodeKey(label));
+      const why = warning && textOf(warning, 'Text');
+      const reason = why === undefined ? '' : ` (${why.replace(/\.$/, '')})`;
+      report.collect(
+        'missing',
+        label,
+        (list) =>
+          `Memory and processors of ${list} are not in the input${reason}. Get-CimInstance Win32_ComputerSystem on these nodes returns them.`,
+      );
+    }
+    return {
+      keyword: 'node',
+      label,
+      notes: memory === undefined ? ['memory, processors: not in the input'] : [],
+      values: {
+        memory,
+        processors: numberOf(node, 'LogicalProcessorCount'),
+        processor_vendor: vendor,
+        features: featuresOf(node),
+        updates: node.has('updates') && isReached ? namesOf(node, 'Updates') : undefined,
+        node_weight: numberOf(node, 'NodeWeight'),
+        ...domains.placeOf(label),
+        networks: own.length === 0 ? undefined : own.length < networks.length ? own : null,
+        local_volumes: drives.length === 0 ? undefined : drives.join().toUpperCase() === 'C:' ? null : drives,
+        virtual_switches: switches.length > 0 || lacksSwitches ? switches : undefined,
+        state: state === 'down' || state === 'paused' ? state : undefined,
+      },
+    };
+  });
+  if (nodes.length > 0) {
+    const text =
+      'Each node keeps 2 GB of memory for itself. If your hosts need more, set memory_reserve in their node blocks.';
+    report.add('assumed', 'memory_reserve', text);
+  }
+  return [...domains.blocks, ...networks, ...blocks];
+}

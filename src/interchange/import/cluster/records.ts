@@ -1,0 +1,255 @@
+import {
+  idOf,
+  isCutOff,
+  isFields,
+  isList,
+  listOf,
+  namesOf,
+  numberOf,
+  recordsOf,
+  textOf,
+  valueOf,
+  type Fields,
+  type Value,
+} from '../read/record';
+import { typeName, type TableName, type Tables } from '../read/tables';
+
+/** What PowerShell says about one cluster, with the parts joined that several cmdlets return. */
+export interface ClusterRecords {
+  /** Whether the input has records of a table. */
+  readonly has: (table: TableName) => boolean;
+  /** Whether the input says which records a table has, even if there are none. */
+  readonly lists: (table: TableName) => boolean;
+  readonly all: (table: TableName) => readonly Fields[];
+  readonly cluster: Fields | undefined;
+  readonly quorum: Fields | undefined;
+  /** In the order of their numbers. */
+  readonly nodes: readonly Fields[];
+  readonly groups: readonly Fields[];
+  readonly resources: readonly Fields[];
+  readonly machines: readonly Fields[];
+  /** The name of a node in another spelling, as the list of nodes has it; undefined for a computer outside the cluster. */
+  readonly nodeNamed: (name: string | undefined) => string | undefined;
+}
+
+/** A name for comparison: Windows ignores case, and some cmdlets add the domain. */
+export function nodeKey(name: string): string {
+  const key = name.toLowerCase();
+  return /^[\d.]+$/.test(key) ? key : key.replace(/\..*$/, '');
+}
+
+/** The record with properties that it lacks. */
+function completed(record: Fields, extra: Readonly<Record<string, Value | undefined>>): Fields {
+  const missing = Object.entries(extra).flatMap(([name, value]): readonly (readonly [string, Value])[] => {
+    const key = name.toLowerCase();
+    return value === undefined || valueOf(record, key) !== undefined ? [] : [[key, value]];
+  });
+  return missing.length === 0 ? record : new Map([...record, ...missing]);
+}
+
+/** Records by a key; those without one are left out. */
+function groupBy(records: readonly Fields[], keyOf: (record: Fields) => string | undefined): Map<string, Fields[]> {
+  const groups = new Map<string, Fields[]>();
+  for (const record of records) {
+    const key = keyOf(record);
+    if (key === undefined) continue;
+    const group = groups.get(key);
+    if (group) group.push(record);
+    else groups.set(key, [record]);
+  }
+  return groups;
+}
+
+/** Tables whose records have a name that is unique in the cluster. */
+const namedTables: ReadonlySet<TableName> = new Set([
+  'Nodes',
+  'Networks',
+  'Groups',
+  'Resources',
+  'SharedVolumes',
+  'FaultDomains',
+  'AffinityRules',
+]);
+
+/** Joins records that several files have, and drops those without a name. */
+function withoutRepeats(table: TableName, records: readonly Fields[]): readonly Fields[] {
+  if (!namedTables.has(table) && table !== 'VMs') return records;
+  const found = new Map<string, Fields>();
+  for (const record of records) {
+    const name = textOf(record, 'Name', 'NodeName', 'VMName')?.toLowerCase();
+    if (name === undefined) continue;
+    const key = (table === 'VMs' ? idOf(record, 'Id', 'VMId') : undefined) ?? name;
+    const known = found.get(key);
+    found.set(key, known ? completed(known, Object.fromEntries(record)) : record);
+  }
+  return [...found.values()];
+}
+
+/** Properties that the collector script writes as empty if it cannot read them, and how its warnings begin then. */
+const unread = { 'Preferred owners': 'preferredowners', Dependencies: 'dependencyexpression' } as const;
+
+/** Removes a property where the collector script could not read it. With `-Rename`, its warnings do not say where. */
+function withoutUnread(
+  warnings: readonly Fields[],
+): (records: readonly Fields[], what: keyof typeof unread) => readonly Fields[] {
+  const failed = new Set(warnings.map((one) => textOf(one, 'What') ?? ''));
+  const isRenamed = [...failed].some((what) => /^Command\d+$/.test(what));
+  return (records, what) =>
+    failed.size === 0
+      ? records
+      : records.map((record) => {
+          const isUnread = isRenamed || failed.has(`${what} of ${textOf(record, 'Name') ?? ''}`);
+          if (!isUnread || valueOf(record, unread[what]) !== undefined) return record;
+          return new Map([...record].filter(([name]) => name !== unread[what]));
+        });
+}
+
+/** Joins the tables of a cluster. */
+export function joinRecords(tables: Tables): ClusterRecords {
+  const unique = new Map([...tables].map(([table, records]) => [table, withoutRepeats(table, records)]));
+  const all = (table: TableName): readonly Fields[] => unique.get(table) ?? [];
+  const nodes = joinNodes(all('Nodes').length > 0 ? all('Nodes') : namedNodes(all), all('Hosts'));
+  const names = new Map(
+    nodes
+      .flatMap((node) => textOf(node, 'Name') ?? [])
+      .flatMap((name): readonly [string, string][] => [
+        [name, name],
+        [nodeKey(name), name],
+      ]),
+  );
+  const ofRead = withoutUnread(all('Warnings'));
+  return {
+    has: (table) => all(table).length > 0,
+    lists: (table) => unique.has(table),
+    all,
+    cluster: all('Cluster')[0],
+    quorum: all('Quorum')[0],
+    nodes,
+    nodeNamed: (name = '') => names.get(name) ?? names.get(nodeKey(name)),
+    groups: joinOwners(
+      ofRead(all('Groups'), 'Preferred owners'),
+      ownersOf('ClusterGroup', all('Owners')),
+      'PreferredOwners',
+    ),
+    resources: joinResources(ofRead(all('Resources'), 'Dependencies'), all),
+    machines: joinMachines(all('VMs'), all),
+  };
+}
+
+/** Nodes that are only known because something is on them or may be. */
+function namedNodes(all: ClusterRecords['all']): readonly Fields[] {
+  const names = [
+    ...all('Hosts').flatMap((host) => textOf(host, 'ComputerName', 'Name') ?? []),
+    ...all('Groups').flatMap((group) => textOf(group, 'OwnerNode') ?? []),
+    ...all('VMs').flatMap((machine) => textOf(machine, 'ComputerName') ?? []),
+    ...[...all('Groups'), ...all('Resources'), ...all('Owners')].flatMap((one) =>
+      namesOf(one, 'PreferredOwners', 'PossibleOwners', 'OwnerNodes'),
+    ),
+  ];
+  const unique = new Map(names.map((name) => [nodeKey(name), name]));
+  return [...unique.values()].sort().map((name): Fields => new Map([['name', name]]));
+}
+
+function joinNodes(nodes: readonly Fields[], hosts: readonly Fields[]): readonly Fields[] {
+  const byName = groupBy(hosts, (host) => {
+    const name = textOf(host, 'ComputerName', 'Name');
+    return name && nodeKey(name);
+  });
+  return nodes
+    .map((node) => {
+      const known = byName.get(nodeKey(textOf(node, 'Name', 'NodeName') ?? '')) ?? [];
+      const first = (...names: readonly string[]): number | undefined =>
+        known.map((host) => numberOf(host, ...names)).find((value) => value !== undefined);
+      return completed(node, {
+        Name: textOf(node, 'NodeName'),
+        MemoryCapacity: first('MemoryCapacity', 'TotalPhysicalMemory'),
+        LogicalProcessorCount: first('LogicalProcessorCount', 'NumberOfLogicalProcessors'),
+        OsBuild: numberOf(node, 'BuildNumber'),
+      });
+    })
+    .sort((a, b) => (numberOf(a, 'Id') ?? 0) - (numberOf(b, 'Id') ?? 0));
+}
+
+/** The element that a row of `Get-ClusterParameter` or `Get-ClusterOwnerNode` is about. */
+function subjectOf(record: Fields): string | undefined {
+  return textOf(record, 'ClusterObject', 'Resource')?.toLowerCase();
+}
+
+/** Owner lists of groups or of resources, which may have the same names. */
+function ownersOf(type: string, owners: readonly Fields[]): readonly Fields[] {
+  return owners.filter((row) => {
+    const subject = row.get('clusterobject');
+    const known = isFields(subject) ? subject.get(typeName) : undefined;
+    return typeof known !== 'string' || known.endsWith(`.${type}`);
+  });
+}
+
+function joinOwners(records: readonly Fields[], owners: readonly Fields[], property: string): readonly Fields[] {
+  const byName = groupBy(owners, subjectOf);
+  return records.map((record) => {
+    const own = byName.get(textOf(record, 'Name')?.toLowerCase() ?? '')?.[0];
+    if (!own) return record;
+    const written = own.get('ownernodes');
+    return completed(record, { [property]: isCutOff(written) ? written : namesOf(own, 'OwnerNodes') });
+  });
+}
+
+function joinResources(resources: readonly Fields[], all: ClusterRecords['all']): readonly Fields[] {
+  const parameters = groupBy(all('Parameters'), subjectOf);
+  const dependencies = groupBy(all('Dependencies'), subjectOf);
+  return joinOwners(resources, ownersOf('ClusterResource', all('Owners')), 'PossibleOwners').map((resource) => {
+    const name = textOf(resource, 'Name')?.toLowerCase() ?? '';
+    const own = resource.get('parameters');
+    const rows = isList(own) ? own.filter(isFields) : (parameters.get(name) ?? []);
+    const values = rows.map((row) => [textOf(row, 'Name')?.toLowerCase() ?? '', row.get('value') ?? null] as const);
+    const known = isFields(own) ? own : new Map(values);
+    return completed(new Map([...resource, ['parameters', known] as const]), {
+      DependencyExpression: dependencies.get(name)?.[0]?.get('dependencyexpression'),
+    });
+  });
+}
+
+/** The virtual machine that a disk or network adapter belongs to. */
+function machineKey(record: Fields): string | undefined {
+  return idOf(record, 'VMId') ?? textOf(record, 'VMName')?.toLowerCase();
+}
+
+/** Whether the collector script could not run a command. With `-Rename`, its file does not say which one. */
+export function hasFailed(warnings: readonly Fields[], command: string): boolean {
+  return warnings.some((one) => {
+    const what = textOf(one, 'What') ?? '';
+    return what.startsWith(command) || /^Command\d+$/.test(what);
+  });
+}
+
+function joinMachines(machines: readonly Fields[], all: ClusterRecords['all']): readonly Fields[] {
+  const vhds = groupBy(all('Vhds'), (vhd) => textOf(vhd, 'Path')?.toLowerCase());
+  const drives = groupBy(all('HardDrives'), machineKey);
+  const adapters = groupBy(all('Adapters'), machineKey);
+  const areAdaptersUnknown = hasFailed(all('Warnings'), 'Network adapters of ');
+  const ofMachine = (records: Map<string, Fields[]>, machine: Fields): readonly Fields[] | undefined =>
+    records.get(idOf(machine, 'Id', 'VMId') ?? '') ??
+    records.get(textOf(machine, 'Name', 'VMName')?.toLowerCase() ?? '');
+  return machines.map((machine) => {
+    const written = listOf(machine, 'HardDrives');
+    const known = ofMachine(drives, machine) ?? written.filter((drive) => !isCutOff(drive));
+    const complete = known.map((drive) => {
+      const vhd = isFields(drive) ? vhds.get(textOf(drive, 'Path')?.toLowerCase() ?? '')?.[0] : undefined;
+      return vhd && isFields(drive) ? completed(drive, { Vhd: vhd }) : drive;
+    });
+    const isUnknown = complete.length === 0 && (written.length > 0 || !machine.has('harddrives'));
+    const joined = new Map([...machine, ['harddrives', isUnknown ? null : complete] as const]);
+    const found = ofMachine(adapters, machine);
+    if (found) joined.set('networkadapters', found);
+    else if (areAdaptersUnknown) joined.delete('networkadapters');
+    return completed(joined, { Name: textOf(machine, 'VMName') });
+  });
+}
+
+/** Virtual switches of a virtual machine; null if it is connected to none, undefined if its adapters are not in the input. */
+export function switchesOf(machine: Fields): readonly string[] | null | undefined {
+  const names = recordsOf(machine, 'NetworkAdapters').flatMap((adapter) => textOf(adapter, 'SwitchName') ?? []);
+  if (names.length > 0) return [...new Set(names)];
+  const adapters = machine.get('networkadapters');
+  return isList(adapters) && adapters.every((one) => isFields(one) && one.has('switchname')) ? null : undefined;
+}

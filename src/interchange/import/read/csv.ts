@@ -1,0 +1,110 @@
+import { ImportError } from '../remark';
+
+/** A cell: numbers of a workbook are numbers, everything in a CSV file is text. */
+export type Cell = string | number | boolean | undefined;
+
+/** A table with one header row. */
+export interface Sheet {
+  readonly name: string;
+  /** The file that it is from. */
+  readonly file: string;
+  readonly header: readonly string[];
+  readonly rows: readonly (readonly Cell[])[];
+  /** Number of rows that a filter hides in Excel. They are read, too. */
+  readonly hidden?: number;
+}
+
+/** Rows that are read of a table. */
+const maxRows = 100_000;
+
+/** Enough rows to notice that a table has too many. */
+export const rowsToRead = maxRows + 2;
+
+/** Rows among which the header is. Reports have a title and other lines above it. */
+const rowsAbove = 20;
+
+function widthOf(row: readonly Cell[]): number {
+  return row.filter((cell) => cell !== undefined && cell !== '').length;
+}
+
+/** Makes a sheet of rows. The first one that is about as wide as the table is its header. Empty rows are left out. Throws `ImportError`. */
+export function sheetOf(name: string, rows: readonly (readonly Cell[])[], file: string): Sheet {
+  const filled = rows.filter((row) => row.some((cell) => cell !== undefined && cell !== ''));
+  if (filled.length > maxRows + 1)
+    throw new ImportError(`${file} has more than ${maxRows} rows in ${name}. Export one cluster at a time.`);
+  const widest = Math.max(0, ...filled.slice(0, rowsAbove).map(widthOf));
+  const start = filled.findIndex((row) => widthOf(row) > widest / 2);
+  const [first = [], ...others] = filled.slice(Math.max(0, start));
+  const header = first.map((cell) => String(cell ?? '').trim());
+  // Files that were joined have the lines at their beginning again.
+  const isRepeated = (row: readonly Cell[]): boolean =>
+    (typeof row[0] === 'string' && row[0].startsWith('#TYPE ')) ||
+    header.every((text, column) => text === String(row[column] ?? '').trim());
+  return { name, file, header, rows: others.filter((row) => !isRepeated(row)) };
+}
+
+const separators = [',', ';', '\t', '|'] as const;
+
+/** Lines that Export-Csv and Excel put before the header. */
+const preamble = /^(?:sep=.(?:\r\n|\n|\r))?(?:#TYPE ([^\r\n]*)(?:\r\n|\n|\r))?/i;
+
+/** Rows of a CSV file. */
+interface CsvRows {
+  readonly rows: readonly (readonly string[])[];
+  /** Where a cell begins with a quotation mark but is not a text in quotes. The commas and line ends behind it may belong to its text. */
+  readonly open: number | undefined;
+}
+
+function rowsOf(text: string, separator: string, most = rowsToRead): CsvRows {
+  const cell = new RegExp(
+    `(?: *"([^"]*(?:""[^"]*)*)" *|([^${separator}\\r\\n]*))(${separator === '|' ? '\\|' : separator}|\\r\\n|\\n|\\r|$)`,
+    'y',
+  );
+  const rows: string[][] = [];
+  let row: string[] = [];
+  let open: number | undefined;
+  while (cell.lastIndex < text.length && rows.length < most) {
+    const start = cell.lastIndex;
+    const found = cell.exec(text);
+    if (!found) break;
+    const [, quoted, plain = '', end] = found;
+    if (plain.trimStart().startsWith('"')) open ??= start;
+    row.push(quoted === undefined ? plain.trim() : quoted.replaceAll('""', '"'));
+    if (end === separator && cell.lastIndex < text.length) continue;
+    if (row.some((text) => text !== '')) rows.push(row);
+    row = [];
+  }
+  return { rows, open };
+}
+
+/** A CSV file, with the .NET type that Windows PowerShell writes on the first line. */
+export interface CsvFile {
+  readonly sheet: Sheet;
+  readonly type: string | undefined;
+}
+
+/** Returns how many rows have the same number of cells with a separator; of equal numbers, the one with more cells is higher. */
+function regularity(rows: readonly (readonly string[])[]): number {
+  const counts = new Map<number, number>();
+  for (const { length } of rows) if (length > 1) counts.set(length, (counts.get(length) ?? 0) + 1);
+  return Math.max(0, ...[...counts].map(([length, count]) => count - 1 / length));
+}
+
+/** Reads a CSV file with any of the usual separators: the one that gives the most regular rows. Throws `ImportError`. */
+export function readCsv(text: string, file: string): CsvFile {
+  const [line = '', type] = preamble.exec(text) ?? [];
+  const body = text.slice(line.length);
+  const scores = separators.map((separator) => regularity(rowsOf(body, separator, rowsAbove).rows));
+  const separator = separators[scores.indexOf(Math.max(...scores))] ?? ',';
+  const { rows, open } = rowsOf(body, separator);
+  if (open !== undefined) {
+    const isClosed = body.slice(open).trimStart().slice(1).replaceAll('""', '').includes('"');
+    const number = text.slice(0, line.length + open).split(/\r\n|\n|\r/).length;
+    throw new ImportError(
+      isClosed
+        ? `${file} has a text in quotes with a quotation mark inside (line ${number}). Write this mark twice, or remove it.`
+        : `${file} is incomplete: it ends inside a text in quotes, which begins on line ${number}. Copy the file again.`,
+    );
+  }
+  return { sheet: sheetOf(file.replace(/\.\w+$/, ''), rows, file), type };
+}

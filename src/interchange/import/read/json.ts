@@ -1,0 +1,118 @@
+import { ImportError } from '../remark';
+import { keyMaker, type Value } from './record';
+
+/** The deepest nesting that is read. The cmdlets need 12 levels. */
+const deepest = 64;
+
+/** Names of properties that hold log-in data, and parameters of cluster resources that contain some. */
+const secret =
+  /(?:token|password|passphrase|pwd|secret|credentials?|resourcedata|connectionstring|signature|keys?\d?)$/i;
+
+/** Whether a property of that name holds log-in data, which is never read. */
+export function isSecretName(name: string): boolean {
+  return secret.test(name.trim());
+}
+
+/** Log-in data among the arguments of a command, for example `/password:…`, `--token …` or `pwd=…`. */
+const secretArgument =
+  /(?:^|[\s"'/;,-])[\w-]*(?:token|password|passphrase|passwd|pwd|secret|credentials?|key)\s*(?:[:=]|\s)\s*[^\s/-]/i;
+
+/** Checks whether a command contains what looks like log-in data. */
+export function hasSecret(command: string): boolean {
+  return secretArgument.test(command);
+}
+
+const token =
+  /\s*(?:([{}[\],:])|"(?:[^"\\\p{Cc}]|\\(?:["\\/bfnrt]|u[0-9A-Fa-f]{4}))*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)/uy;
+
+/** The beginning of a text, number or word at the end of a file. */
+const unfinished = /^(?:"(?:[^"\\]|\\.)*\\?|[\w.+-]*)$/;
+
+/** Returns the offset of the first character that is not JSON; the length of the text if it ends too early. */
+function faultIn(text: string): number {
+  const open: string[] = [];
+  let before = '';
+  token.lastIndex = 0;
+  for (let at = 0; at < text.length; at = token.lastIndex) {
+    token.lastIndex = at;
+    const found = token.exec(text);
+    const start = at + (/^\s*/.exec(text.slice(at, at + 1000))?.[0].length ?? 0);
+    if (!found) return unfinished.test(text.slice(start)) ? text.length : start;
+    const sign = found[1] ?? 'value';
+    const isClosing = sign === '}' || sign === ']';
+    const follows = isClosing || sign === ',' || sign === ':';
+    const isEmpty = (before === '{' && sign === '}') || (before === '[' && sign === ']');
+    const endsValue = before === 'value' || before === '}' || before === ']';
+    if (follows !== endsValue && !isEmpty) return start;
+    if (isClosing && open.pop() !== (sign === '}' ? '{' : '[')) return start;
+    if (sign === '{' || sign === '[') open.push(sign);
+    before = sign;
+  }
+  return text.length;
+}
+
+/** The line and column of an offset, counted from 1. */
+export function placeIn(text: string, offset: number): string {
+  const before = text.slice(0, offset).split(/\r\n|\n|\r/);
+  return `line ${before.length}, column ${(before.at(-1)?.length ?? 0) + 1}`;
+}
+
+/** Returns the value of a text; undefined if it is not JSON. The message of the engine would quote the file, which may contain log-in data. */
+function valueIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Reads a value, or a list of several that commands have appended to one file. */
+function parse(text: string, file: string): unknown {
+  const whole = valueIn(text);
+  if (whole !== undefined) return whole;
+  const { length } = text.trimEnd();
+  const values: unknown[] = [];
+  for (let start = 0; start < length;) {
+    const end = start + faultIn(text.slice(start, length));
+    const value = end === length || /[[{]/.test(text.charAt(end)) ? valueIn(text.slice(start, end)) : undefined;
+    if (value === undefined) {
+      const place = placeIn(text, end);
+      throw new ImportError(
+        end === length
+          ? `${file} is incomplete: it ends at ${place}. Copy the file again.`
+          : `${file} is not valid JSON: see ${place}. Write the file again with ConvertTo-Json.`,
+      );
+    }
+    values.push(value);
+    start = end;
+  }
+  return values;
+}
+
+/** Reads JSON. Log-in data is dropped; `onSecret` gets the place of each. Throws `ImportError`. */
+export function readJson(text: string, file: string, onSecret: (place: string) => void): Value {
+  const keyOf = keyMaker();
+  const convert = (value: unknown, path: string, depth: number): Value => {
+    if (isPlain(value)) return value;
+    if (typeof value !== 'object') return null;
+    if (depth > deepest) throw new ImportError(`${file} is nested more than ${deepest} levels deep: see ${path}.`);
+    if (Array.isArray(value))
+      return value.map((one: unknown, index) => (isPlain(one) ? one : convert(one, `${path}[${index}]`, depth + 1)));
+    const entries = Object.entries(value);
+    const name: unknown = entries.find(([key]) => keyOf(key) === 'name')?.[1];
+    const fields = new Map<string, Value>();
+    for (const [key, inner] of entries) {
+      const place = path === '' ? key : `${path}.${key}`;
+      const isParameter = keyOf(key) === 'value' && typeof name === 'string' && isSecretName(name);
+      const isFilled = typeof inner === 'string' ? inner !== '' : typeof inner === 'object' && inner !== null;
+      if (isFilled && (isSecretName(key) || isParameter)) onSecret(place);
+      else fields.set(keyOf(key), convert(inner, place, depth + 1));
+    }
+    return fields;
+  };
+  return convert(parse(text, file), '', 0);
+}
+
+function isPlain(value: unknown): value is string | number | boolean | null {
+  return value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
+}

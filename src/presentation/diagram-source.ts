@@ -1,0 +1,101 @@
+/** Chooses the state that a diagram shows: the start of the cluster, or a step of a simulation. */
+
+import { findingCounts } from '../diagram/anchors';
+import type { ViewName } from '../diagram/diagram';
+import { buildScene } from '../diagram/formats/scene/build-scene';
+import type { Scene } from '../diagram/formats/scene/scene';
+import { groupOfElement, type DiagramRun, type DiagramSource, type NodeStop } from '../diagram/views/input';
+import type { Finding } from '../language/declaration';
+import type { Cluster, Collection } from '../model/cluster';
+import { endState, type ClusterState } from '../run/state';
+import { eventOf, type Run } from '../run/trace';
+import { simulate } from '../simulation/simulate';
+
+/** Whether every group names an owner that is up, so that the design alone says what runs where. */
+function namesOwners({ groups, nodes }: Cluster): boolean {
+  return groups.all.every(({ values }) => nodes.get(values.owner?.key)?.values.state === 'up');
+}
+
+function simulateStart(cluster: Cluster): ClusterState {
+  return simulate(cluster, { scenario: '', seed: 1, actions: [], expectations: [], until_ms: 0 }).initial;
+}
+
+const starts = new WeakMap<Cluster, ClusterState>();
+
+function startOf(cluster: Cluster): ClusterState {
+  const state = starts.get(cluster) ?? simulateStart(cluster);
+  starts.set(cluster, state);
+  return state;
+}
+
+const none: Collection<never> = { all: [], names: {}, get: () => undefined, spelling: () => undefined };
+
+function withoutRoles(cluster: Cluster): Cluster {
+  const disks = { ...cluster.disks, all: cluster.disks.all.filter(({ key }) => !cluster.diskResources.get(key)) };
+  const roles = { groups: none, resources: none, diskResources: none, virtualMachines: none, workloads: none };
+  return { ...cluster, ...roles, disks, affinityRules: none, guestClusters: none, nlbClusters: none };
+}
+
+function hasErrorsOutsideRoles(cluster: Cluster, findings: readonly Finding[]): boolean {
+  const errors = findings.filter(({ severity }) => severity === 'error');
+  return [...findingCounts(cluster, 'overview', errors).keys()].some((id) => !groupOfElement(cluster, id));
+}
+
+/** The start of more groups takes longer than a keystroke to simulate. */
+const maxGroupsToSimulate = 500;
+
+/**
+ * The design after the cluster has started. A large design that names all owners is taken at its word, and only the
+ * owners of its shared disks are simulated, unless an error may keep roles without errors from starting.
+ */
+export function sourceAtStart(cluster: Cluster, findings: readonly Finding[] = []): DiagramSource {
+  const isDeclared =
+    cluster.groups.all.length > maxGroupsToSimulate &&
+    !hasErrorsOutsideRoles(cluster, findings) &&
+    cluster.nodes.all.every(({ values }) => values.state === 'up') &&
+    namesOwners(cluster);
+  if (!isDeclared) return { cluster, findings, state: startOf(cluster) };
+  return { cluster, findings, sharedDisks: simulateStart(withoutRoles(cluster)) };
+}
+
+/** The graph for JSON, Mermaid and DOT. Outside a run it shows what is declared, except where the Overview needs owners. */
+export function sceneOf({ cluster, findings, state, run }: DiagramSource, view: ViewName): Scene {
+  const isSimulated = run !== undefined || (view === 'overview' && !namesOwners(cluster));
+  return buildScene(cluster, view, isSimulated ? state : undefined, findings);
+}
+
+/** What all steps of a run share. `stops` are the events in which a node goes down. */
+interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
+  readonly stops: readonly (NodeStop & { readonly node: string; readonly step: number })[];
+}
+
+const runs = new WeakMap<Run, RunFacts>();
+
+function factsOf(run: Run): RunFacts {
+  const changing = new Set<string>();
+  const stops: RunFacts['stops'][number][] = [];
+  for (const { id, time_ms, subject, to, cause, changes } of run.events) {
+    for (const change of changes) if (change.property !== 'votes') changing.add(change.subject.name.toLowerCase());
+    if (subject.kind !== 'node' || subject.cluster !== undefined || to !== 'down') continue;
+    stops.push({ node: subject.name, step: id, time_ms, byQuorum: eventOf(run.events, cause ?? 0)?.kind === 'quorum' });
+  }
+  return { initial: run.initial, final: endState(run), changing, stops };
+}
+
+/** A run after `step` events, which lead to `state`; by default its end. */
+export function sourceInRun(
+  cluster: Cluster,
+  findings: readonly Finding[],
+  run: Run,
+  at?: { readonly state: ClusterState; readonly step: number },
+): DiagramSource {
+  const facts = runs.get(run) ?? factsOf(run);
+  runs.set(run, facts);
+  const step = at?.step ?? run.events.length;
+  const now = eventOf(run.events, step)?.time_ms ?? -1;
+  const actions = run.input.actions
+    .filter(({ time_ms }) => time_ms <= now)
+    .sort((one, other) => one.time_ms - other.time_ms);
+  const stops = new Map(facts.stops.filter((stop) => stop.step <= step).map((stop) => [stop.node, stop]));
+  return { cluster, findings, state: at?.state ?? facts.final, run: { ...facts, actions, stops } };
+}

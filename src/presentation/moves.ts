@@ -1,0 +1,240 @@
+import type { WhyOffline } from '../analysis/failures/reasons';
+import { movableGroups, planMoves, tryMove, type MovePlan } from '../analysis/moves/moves';
+import { writeName } from '../language/tokens';
+import type { Cluster } from '../model/cluster';
+import { formatDuration } from '../model/duration';
+import type { ClusterNode, Group, Resource } from '../model/elements';
+import { bytesPerMb, formatMemory } from '../model/memory';
+import { possibleOwners, startingMachines } from '../model/owners';
+import {
+  verdictLetter,
+  type MoveDetails,
+  type MoveProgress,
+  type MoveTable,
+  type MoveTableRow,
+  type MoveVerdict,
+} from '../protocol/moves';
+import { candidatesOf } from '../run/placements';
+import type { Run, TraceEvent } from '../run/trace';
+import { formatList } from '../util/text';
+import { linksTo, type LineOf } from './links';
+
+/** A cell of the table: a group and a node. */
+export interface MoveCell {
+  readonly group: Group;
+  readonly node: ClusterNode;
+  /** Whether the group is known to be there when a run starts; its row may not have come yet. */
+  readonly isHere: boolean;
+}
+
+/** What the resources of a group say that keeps it from a node. */
+function barringOf({ resources }: Group, node: ClusterNode): Resource | undefined {
+  return resources.find(({ values }) => values.possible_owners?.every(({ key }) => key !== node.key));
+}
+
+/** Returns the event with the reason why the move fails: the refusal, or the first failure on the node. */
+function failureIn({ events }: Run, { group, node }: MoveCell): TraceEvent | undefined {
+  const names = new Set(group.resources.map(({ name }) => name));
+  return (
+    events.find(({ kind, to, subject, node: on }) => {
+      return kind === 'resource' && to === 'failed' && on === node.name && names.has(subject.name);
+    }) ??
+    events.find(({ kind, subject, details, placement }) => {
+      const isOwn = subject.kind === 'group' && subject.name === group.name;
+      return isOwn && (kind === 'placement' ? placement !== undefined : details?.['refused'] === true);
+    })
+  );
+}
+
+/** Needed and free memory, if that prevents the move. */
+function memoryIn(event: TraceEvent, { node }: MoveCell): string {
+  const { free_mb, needed_mb } =
+    candidatesOf(event).find((one) => one.node === node.name && one.rejected_by === 'memory') ?? {};
+  if (free_mb === undefined || needed_mb === undefined) return '';
+  return ` It needs ${formatMemory(needed_mb)}; ${node.name} has ${formatMemory(Math.max(0, free_mb))} free.`;
+}
+
+function startedText({ events, outages }: Run, { group }: MoveCell): string {
+  const online = events.findLast(
+    ({ subject, to }) => subject.kind === 'group' && subject.name === group.name && to === 'online',
+  );
+  const when = online ? ` after ${formatDuration(online.time_ms)}` : '';
+  // Others may be out as well, and for other reasons: those that cannot start, those that start late.
+  const machines = new Set(startingMachines(group).map(({ name }) => name));
+  if (machines.size === 0) return `It is online there${when}.`;
+  const own = outages.filter(({ subject: { kind, name } }) => kind === 'virtual_machine' && machines.has(name));
+  const longest = Math.max(0, ...own.map(({ from_ms, to_ms }) => (to_ms ?? from_ms) - from_ms));
+  const out = longest === 0 ? 'without an outage' : `down for ${formatDuration(longest)} at most`;
+  return `It is online there${when}; ${out}.`;
+}
+
+/** Returns the details of a cell. The move is simulated, so that the details are about this move and not about a similar one. */
+export function moveDetails(cluster: Cluster, cell: MoveCell, lineOf: LineOf): MoveDetails {
+  const { group, node, isHere } = cell;
+  const own = [
+    [`group ${group.name}`, group],
+    [`node ${node.name}`, node],
+  ] as const;
+  const title = `${group.name} is on ${node.name}`;
+  const here = { title, sentence: moveVerdict('here').sentence, action: null, links: linksTo(lineOf, own) };
+  if (isHere) return here;
+  if (!possibleOwners(cluster, group).includes(node)) {
+    const resource = barringOf(group, node);
+    const owners = resource?.values.possible_owners?.map(({ name }) => name) ?? [];
+    const sentence = resource
+      ? `${resource.name} can only be owned by ${formatList(owners)}. This move was not simulated.`
+      : moveVerdict('barred').sentence;
+    const links = linksTo(lineOf, [...(resource ? ([[resource.name, resource]] as const) : []), ...own]);
+    return { title: `${group.name} cannot be on ${node.name}`, sentence, action: null, links };
+  }
+  const { run, why } = tryMove(cluster, group, node);
+  if (run.initial.get('group', group.name, 'owner') === node.name) return here;
+  const action = `move group ${writeName(group.name)} to ${writeName(node.name)}`;
+  if (why === undefined) {
+    const sentence = startedText(run, cell);
+    return { title: `${group.name} starts on ${node.name}`, sentence, action, links: linksTo(lineOf, own) };
+  }
+  const event = failureIn(run, cell);
+  const failed =
+    event?.subject.kind === 'resource' ? group.resources.find(({ name }) => name === event.subject.name) : undefined;
+  const sentence = event ? `${event.text}.${memoryIn(event, cell)}` : moveVerdict(why).sentence;
+  const links = linksTo(lineOf, [...(failed ? ([[failed.name, failed]] as const) : []), ...own]);
+  return { title: `${group.name} does not start on ${node.name}`, sentence, action, links };
+}
+
+/** Rows of a table that are complete. */
+export interface TriedRows {
+  readonly first: number;
+  readonly rows: readonly string[];
+  readonly progress: MoveProgress;
+}
+
+/** Cells between two turns for others: what is alike costs nothing, but there may be half a million of it. */
+const cellsAtOnce = 256;
+
+/** The letters of a row before its moves are tried: where the group is, and which nodes may not own it. */
+function blankRow(cluster: Cluster, { homes }: MovePlan, group: Group): string[] {
+  return cluster.nodes.all.map(({ key }) => letterOf(homes.get(group.key) === key ? 'here' : 'barred'));
+}
+
+/**
+ * Tries the moves of a design, and gives the rows of its table as they are complete, in their order: some at a time, or none for
+ * a turn of somebody else.
+ */
+export function* rowsInTurn(cluster: Cluster): Generator<TriedRows, void, undefined> {
+  const plan = planMoves(cluster);
+  const columns = new Map(cluster.nodes.all.map(({ key }, column) => [key, column]));
+  const groups = movableGroups(cluster);
+  let [done, run, failed, failedRows] = [0, 0, 0, 0];
+  let row = 0;
+  let first = 0;
+  let complete: string[] = [];
+  let current = groups[0] ? blankRow(cluster, plan, groups[0]) : [];
+  let isFailed = false;
+
+  const endRow = (): void => {
+    complete.push(current.join(''));
+    row += 1;
+    isFailed = false;
+    const next = groups[row];
+    if (next) current = blankRow(cluster, plan, next);
+  };
+  const taken = (): TriedRows => {
+    const rows = complete;
+    const from = first;
+    complete = [];
+    first = row;
+    return { first: from, rows, progress: { done, total: plan.total, run, failed, failedRows } };
+  };
+
+  for (const { group, to, why, isRun } of plan.each()) {
+    while (groups[row] !== group) endRow();
+    current[columns.get(to.key) ?? -1] = letterOf(why ?? 'starts');
+    done += 1;
+    if (isRun) run += 1;
+    if (why !== undefined) {
+      failed += 1;
+      if (!isFailed) failedRows += 1;
+      isFailed = true;
+    }
+    if (isRun || done % cellsAtOnce === 0) yield taken();
+  }
+  while (row < groups.length) endRow();
+  yield taken();
+}
+
+/** Maximum number of virtual machines of a group that are named; of the others, only the number is shown. */
+const maxNames = 3;
+
+function rowOf(group: Group): MoveTableRow {
+  const machines = startingMachines(group);
+  if (machines.length === 0) return { group: group.name, detail: 'no VMs' };
+  const memory = formatMemory(machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0) / bytesPerMb);
+  const names = machines.map(({ name }) => name).filter((name) => name.toLowerCase() !== group.key);
+  const said = names.length > maxNames ? `${String(machines.length)} VMs` : names.join(', ');
+  return { group: group.name, detail: said === '' ? memory : `${said}, ${memory}` };
+}
+
+/** The table of a design before any move was tried. */
+export function tableOf(cluster: Cluster, id: number): MoveTable {
+  const groups = movableGroups(cluster);
+  return {
+    id,
+    cluster: cluster.name,
+    nodes: cluster.nodes.all.map(({ name }) => name),
+    rows: groups.map(rowOf),
+    idle: cluster.groups.all.length - groups.length,
+    verdicts,
+  };
+}
+
+/** What a cell comes to. */
+export type CellKind = 'starts' | 'here' | 'barred' | WhyOffline;
+
+function fails(word: string, reason: string): MoveVerdict {
+  return { tone: 'fails', word, sentence: `It does not start there: ${reason}.` };
+}
+
+/** The words for everything that can come of a move, in the order of their letters. */
+const table: Readonly<Record<CellKind, MoveVerdict>> = {
+  starts: { tone: 'starts', word: 'starts', sentence: 'It starts there.' },
+  here: { tone: 'here', word: 'is here', sentence: 'This is its owner node at the start.' },
+  barred: {
+    tone: 'barred',
+    word: 'not allowed',
+    sentence: 'The node is not a possible owner. This move was not simulated.',
+  },
+  memory: fails('no memory', 'the node does not have enough free memory'),
+  affinity: fails('anti-affinity', 'the node has a group of the same anti-affinity class'),
+  no_path: fails('no path', 'the node has no path to a disk it needs'),
+  no_network: fails('no network', 'the node does not have its network or virtual switch'),
+  too_few_processors: fails('processors', 'the node has too few logical processors'),
+  not_possible_owner: fails('not allowed', 'the node is not a possible owner'),
+  down: fails('node down', 'the node is down'),
+  paused: fails('paused', 'the node is paused'),
+  isolated: fails('isolated', 'the node is isolated'),
+  quarantined: fails('quarantine', 'the node is in quarantine'),
+  threshold: fails('threshold', 'the group has reached its failover threshold'),
+  already_tried: fails('failed', 'it failed on every node that could host it'),
+  ranked_lower: fails('not placed', 'the cluster chose another node'),
+  quorum: fails('no quorum', 'the cluster has no quorum'),
+  disk: fails('no disk', 'a disk or file it needs is unavailable'),
+  dependency: fails('cannot start', 'a resource it depends on does not come online'),
+  no_auto_start: fails('not started', 'its priority is no_auto_start'),
+  cut_off: fails('cut off', 'clients cannot reach it there'),
+};
+
+const kinds: readonly string[] = Object.keys(table);
+
+/** All verdicts, by their letters. */
+export const verdicts: readonly MoveVerdict[] = Object.values(table);
+
+/** The verdict on a cell. */
+export function moveVerdict(kind: CellKind): MoveVerdict {
+  return table[kind];
+}
+
+/** The letter of a verdict. */
+export function letterOf(kind: CellKind): string {
+  return verdictLetter(kinds.indexOf(kind));
+}

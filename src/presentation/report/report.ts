@@ -1,0 +1,59 @@
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import type { Progress } from '../../analysis/progress';
+import { simulationFindings } from '../../analysis/rules/rules';
+import { reportedFailures, type ReportedFailures } from '../../analysis/tolerance/report';
+import { drawDiagram } from '../../diagram/draw';
+import { imageOf } from '../../diagram/paint/paint';
+import { diagnosticsOf, type FileDiagnostics } from '../../interchange/diagnostics';
+import type { Finding } from '../../language/declaration';
+import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import type { ReportFormat } from '../../protocol/result';
+import type { LayoutEngine } from '../../diagram/layout/engine';
+import { sourceAtStart } from '../diagram-source';
+import { clusterReport } from './content';
+import { htmlReport, markdownReport } from './render';
+
+/** The data of a report. `origin`: name of the program and date. */
+export interface ReportSource {
+  readonly cluster: Cluster;
+  readonly failures: ReportedFailures;
+  readonly files: readonly FileDiagnostics[];
+  readonly origin: string;
+}
+
+/**
+ * Simulates the failures of a design, and adds the findings that require simulations to `found`, which can contain them already. `hidden`: codes of
+ * rules that the user has turned off.
+ */
+export function* simulateForReport(
+  design: Design,
+  found: readonly Finding[],
+  hidden: ReadonlySet<string> = new Set(),
+): Generator<Progress, Omit<ReportSource, 'origin'>, undefined> {
+  const { cluster, documents } = design;
+  const failures = yield* reportedFailures(new FailureSimulator(cluster));
+  const simulated = yield* simulationFindings(design, found);
+  const isKnown = ({ code, message }: Finding): boolean =>
+    hidden.has(code) || found.some((one) => one.code === code && one.message === message);
+  const late = simulated.filter((finding) => !isKnown(finding));
+  return { cluster, failures, files: diagnosticsOf(documents, [...found, ...late]) };
+}
+
+/** Width of the Overview on the page, in px. */
+const overviewWidth = 860;
+
+/** Creates the report of a design. */
+export async function writeReport(
+  { cluster, failures, files, origin }: ReportSource,
+  format: ReportFormat,
+  layout: LayoutEngine,
+): Promise<string> {
+  const diagnostics = files.flatMap(({ file, diagnostics: own }) =>
+    own.map((one) => (files.length > 1 ? { file, ...one } : one)),
+  );
+  const report = clusterReport(cluster, failures, diagnostics);
+  if (format === 'markdown') return markdownReport(report, origin);
+  const overview = await drawDiagram(sourceAtStart(cluster), { view: 'overview', width: overviewWidth }, layout);
+  return htmlReport(report, imageOf(overview), origin);
+}

@@ -1,0 +1,334 @@
+import type { Place } from '../../language/declaration';
+import type { Cluster } from '../../model/cluster';
+import { formatDuration } from '../../model/duration';
+import { isDiskResource, type Group } from '../../model/elements';
+import { findGroup } from '../../model/guest-clusters';
+import { formatMemory } from '../../model/memory';
+import type { CandidateRow, EventDetails, EventLink, ExpectationRow } from '../../protocol/timeline';
+import type { TimedExpectation } from '../../run/input';
+import { candidatesOf } from '../../run/placements';
+import {
+  causesOf,
+  decisionIn,
+  type Candidate,
+  type Change,
+  type Rejection,
+  type Run,
+  type StateValue,
+  type TraceEvent,
+} from '../../run/trace';
+import { assumptionsIn, timings } from '../../simulation/rules';
+import { runToEnd } from '../../util/slices';
+import { countOf, formatList, formatState } from '../../util/text';
+import { linksInSlices, type EventLinks } from './events';
+import { settledTime } from './view';
+
+/** Maximum number of consequences to list. The rest is only counted. */
+const maxConsequences = 5;
+
+/** Details that the panel shows elsewhere. */
+const shownElsewhere: ReadonlySet<string> = new Set(['rule', 'candidates']);
+
+type Line = EventLink['place'];
+
+/** Finds the declaration of an event's subject, or the line of a place. */
+export interface EventLocator {
+  readonly event: (event: TraceEvent) => Line;
+  readonly place: (place: Place) => Line;
+}
+
+function assumedIn(chain: readonly TraceEvent[]): EventDetails['assumed'] {
+  const decision = decisionIn(chain);
+  return assumptionsIn([chain[0], decision].filter((event) => event !== undefined));
+}
+
+function factsOf(event: TraceEvent | undefined): EventDetails['facts'] {
+  const trigger = event?.placement ? [['trigger', event.placement.trigger] as const] : [];
+  const others = Object.entries(event?.details ?? {}).flatMap(([name, value]): EventDetails['facts'] => {
+    if (shownElsewhere.has(name) || value === null) return [];
+    const shown = typeof value === 'object' ? value.filter((one) => typeof one === 'string').join(', ') : String(value);
+    return shown === '' ? [] : [[formatState(name), formatState(shown)]];
+  });
+  return [...trigger, ...others];
+}
+
+/**
+ * Returns the details of the event that leads to `step`. The time depends only on the length of its chain of causes,
+ * once the links of the run have been computed.
+ */
+export function eventDetails(
+  cluster: Cluster,
+  run: Run,
+  step: number,
+  locator: EventLocator,
+): Omit<EventDetails, 'run'> {
+  const { events } = run;
+  const event = events[step - 1];
+  const chain = event ? causesOf(events, event) : [];
+  const decision = decisionIn(chain);
+  const link = (one: TraceEvent): EventLink => {
+    const { id, time_ms, text } = one;
+    return { id, time_ms, text, place: locator.event(one) };
+  };
+  const links = runToEnd(linksInSlices(run));
+  const following = links.consequencesOf(step, maxConsequences);
+  return {
+    step,
+    question: questionOf(chain),
+    candidates: decision ? candidateRows(cluster, decision) : [],
+    checks: decision ? checksOf(cluster, decision, links) : [],
+    assumed: assumedIn(chain),
+    facts: factsOf(event),
+    chain: chain.map(link),
+    consequences: following.first.map(link),
+    consequenceCount: following.count,
+    expectations: expectationsAt(run, step, locator.place),
+    ...changesOf(event?.changes ?? []),
+  };
+}
+
+/** Texts for the reasons why a node was rejected. */
+const rejections: Readonly<Record<Rejection, string>> = {
+  down: 'rejected: down',
+  paused: 'rejected: paused',
+  isolated: 'rejected: isolated',
+  quarantined: 'rejected: quarantined',
+  not_possible_owner: 'rejected: not a possible owner',
+  no_path: 'rejected: no path to its disks',
+  no_network: 'rejected: lacks a network that it needs',
+  too_few_processors: 'rejected: too few logical processors',
+  memory: 'rejected: not enough memory',
+  affinity: 'rejected: anti-affinity with a role that runs there',
+  already_tried: 'rejected: already tried',
+  threshold: 'not considered: failover threshold reached',
+  ranked_lower: 'possible, ranked lower',
+};
+
+const ordinals: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd', other: 'th' };
+const ordinalRules = new Intl.PluralRules('en', { type: 'ordinal' });
+
+function ordinal(number: number): string {
+  return `${number}${ordinals[ordinalRules.select(number)] ?? 'th'}`;
+}
+
+/** Returns the position of a node among the preferred owners of the group, from 1; 0 if it is not among them. */
+function preference(cluster: Cluster, { subject }: TraceEvent, node: string): number {
+  const owners = findGroup(cluster, subject.name.toLowerCase())?.values.preferred_owners ?? [];
+  return owners.findIndex(({ key }) => key === node.toLowerCase()) + 1;
+}
+
+/** Returns why a node was rejected. For memory, includes how much is missing. */
+function whyNot({ rejected_by, free_mb, needed_mb }: Candidate): string {
+  if (rejected_by === undefined) return '';
+  const short = rejected_by === 'memory' ? (needed_mb ?? 0) - (free_mb ?? 0) : 0;
+  return short > 0 ? `rejected: memory, ${formatMemory(short)} short` : rejections[rejected_by];
+}
+
+function rowOf(cluster: Cluster, event: TraceEvent, candidate: Candidate): CandidateRow {
+  const { node, chosen, free_mb, needed_mb } = candidate;
+  const rank = preference(cluster, event, node);
+  const taken = rank > 0 ? `chosen, ${ordinal(rank)} preferred` : 'chosen';
+  return {
+    node,
+    chosen,
+    rule: chosen ? taken : whyNot(candidate),
+    free: free_mb === undefined ? null : formatMemory(free_mb),
+    needs: needed_mb === undefined || needed_mb === 0 ? null : formatMemory(needed_mb),
+  };
+}
+
+function rankOf({ chosen, rejected_by }: Candidate): number {
+  if (chosen) return 0;
+  return rejected_by === 'ranked_lower' ? 1 : 2;
+}
+
+/**
+ * Returns every node that was considered in a decision: first the chosen one, then other suitable nodes, then the
+ * rejected ones.
+ */
+export function candidateRows(cluster: Cluster, event: TraceEvent): readonly CandidateRow[] {
+  return candidatesOf(event)
+    .toSorted((one, other) => rankOf(one) - rankOf(other))
+    .map((candidate) => rowOf(cluster, event, candidate));
+}
+
+/** Maximum number of changes to list: the failure of a host changes hundreds of elements. */
+const most = 40;
+
+function said(value: StateValue): string {
+  if (value === null || value === '') return 'none';
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  return formatState(String(value));
+}
+
+/** Returns names shared by elements of different kinds that changed differently. Their lines must include the kind. */
+function sharedNames(changes: readonly Change[]): ReadonlySet<string> {
+  const kinds = new Map<string, string>();
+  const shared = new Set<string>();
+  for (const { subject, property, before, after } of changes) {
+    const key = `${subject.name} ${property}`;
+    const told = `${said(before)}\n${said(after)}`;
+    if ((kinds.get(key) ?? told) !== told) shared.add(key);
+    kinds.set(key, told);
+  }
+  return shared;
+}
+
+/**
+ * Describes the changes of an event, one line each. A disk and its resource share a line if they changed in the same
+ * way.
+ */
+export function changesOf(changes: readonly Change[]): Pick<EventDetails, 'changes' | 'changeCount'> {
+  const shared = sharedNames(changes);
+  const lines = new Map<string, EventDetails['changes'][number]>();
+  for (const { subject, property, before, after } of changes) {
+    const key = `${subject.name} ${property}`;
+    const name = shared.has(key) ? `${formatState(subject.kind)} ${key}` : key;
+    lines.set(name, { name, before: said(before), after: said(after) });
+  }
+  const all = [...lines.values()];
+  return { changes: all.slice(0, most), changeCount: all.length };
+}
+
+/** Reasons of decisions that count as a failover. */
+const failovers: ReadonlySet<string> = new Set(['node failure', 'resource failure']);
+
+function pathCheck(cluster: Cluster, group: Group): readonly string[] {
+  const disks = group.resources.filter(isDiskResource).map(({ disk }) => cluster.disks.get(disk.key));
+  const known = disks.filter((disk) => disk !== undefined);
+  const storages = [...new Set(known.map(({ values }) => values.storage?.name ?? ''))].filter((name) => name !== '');
+  if (storages.length === 0) return [];
+  return [`Path to ${formatList(storages)}, which holds ${formatList(known.map(({ name }) => name))}`];
+}
+
+/** Counts the failovers of the group in the current period, including this one. */
+function failoverCheck(cluster: Cluster, group: Group, decision: TraceEvent, links: EventLinks): readonly string[] {
+  if (!failovers.has(decision.placement?.trigger ?? '')) return [];
+  const { failover_threshold, failover_period } = group.values;
+  const unset = failover_threshold === undefined || failover_threshold >= timings.never;
+  const allowed = unset ? Math.max(0, cluster.nodes.all.length - 1) : failover_threshold;
+  const since = decision.time_ms - failover_period;
+  const counted = links
+    .decisionsOf(decision.subject.name)
+    .filter(
+      ({ id, node, placement, time_ms }) =>
+        id <= decision.id && node !== undefined && time_ms > since && failovers.has(placement?.trigger ?? ''),
+    ).length;
+  return [`Failover ${counted} of ${allowed} allowed within ${formatDuration(failover_period)}`];
+}
+
+function ownedWords(resources: number): string {
+  if (resources === 1) return 'its resource';
+  return resources === 2 ? 'both resources' : `all ${resources} resources`;
+}
+
+/** Returns the requirements that the chosen node meets; empty if no node was chosen. */
+export function checksOf(cluster: Cluster, decision: TraceEvent, links: EventLinks): readonly string[] {
+  const chosen = candidatesOf(decision).find((candidate) => candidate.chosen);
+  const group = findGroup(cluster, decision.subject.name.toLowerCase());
+  if (!chosen || !group) return [];
+  const { needed_mb, free_mb } = chosen;
+  const owner = `Possible owner of ${ownedWords(group.resources.length)}`;
+  const memory =
+    needed_mb === undefined || free_mb === undefined
+      ? []
+      : [`${formatMemory(free_mb)} free, ${formatMemory(needed_mb)} needed`];
+  const path = group.guestCluster === undefined ? pathCheck(cluster, group) : [];
+  return [owner, ...path, 'Up, not paused', ...memory, ...failoverCheck(cluster, group, decision, links)];
+}
+
+type Where = (place: Place) => ExpectationRow['place'];
+
+/**
+ * Returns how long the subject of an expectation has been down until a point in time, in ms; undefined if the
+ * expectation is not about an outage.
+ */
+function outSoFar({ outages }: Run, { statement }: TimedExpectation, time_ms: number): number | undefined {
+  const { term } = statement;
+  if (term?.kind !== 'outage' && term?.kind !== 'no_outage') return undefined;
+  const name = term.subject.name.text.toLowerCase();
+  const machines = outages.filter(({ subject }) => subject.name.toLowerCase() === name);
+  const [first] = machines;
+  return machines
+    .filter(({ subject, from_ms }) => subject.kind === first?.subject.kind && from_ms < time_ms)
+    .reduce((sum, { from_ms, to_ms }) => sum + Math.min(to_ms ?? Infinity, time_ms) - from_ms, 0);
+}
+
+/** Returns the state of all expectations after `step` events. An expectation without a final result is open. */
+export function expectationsAt(run: Run, step: number, where: Where): readonly ExpectationRow[] {
+  const settled = settledTime(run, step);
+  const now = run.events[step - 1]?.time_ms ?? 0;
+  const over = step >= run.events.length;
+  return run.verdicts.map(({ text, place, passed, detail, settled_ms }, index): ExpectationRow => {
+    const line = where(place);
+    if (over || settled_ms <= settled) return { text, state: passed ? 'passed' : 'failed', detail, place: line };
+    const expectation = run.input.expectations[index];
+    const out = expectation && outSoFar(run, expectation, now);
+    return { text, state: 'open', detail: out === undefined ? '' : `${formatDuration(out)} so far`, place: line };
+  });
+}
+
+type Question = NonNullable<EventDetails['question']>;
+
+/** Texts after the number of nodes that were rejected for a reason. */
+const reasons: Readonly<Record<Rejection, readonly [one: string, several: string]>> = {
+  down: ['is down', 'are down'],
+  paused: ['is paused', 'are paused'],
+  isolated: ['is isolated', 'are isolated'],
+  quarantined: ['is quarantined', 'are quarantined'],
+  not_possible_owner: ['is not a possible owner', 'are not possible owners'],
+  no_path: ['has no path to its disks', 'have no path to its disks'],
+  no_network: ['lacks a network that it needs', 'lack a network that it needs'],
+  too_few_processors: ['has too few logical processors', 'have too few logical processors'],
+  memory: ['does not have enough memory', 'do not have enough memory'],
+  affinity: ['has a group of the same anti-affinity class', 'have a group of the same anti-affinity class'],
+  already_tried: ['was already tried', 'were already tried'],
+  threshold: ['was not considered', 'were not considered'],
+  ranked_lower: ['ranks lower', 'rank lower'],
+};
+
+function whyNotChosen(candidates: readonly Candidate[]): string {
+  const nodes = new Map<Rejection, string[]>();
+  for (const { node, rejected_by } of candidates) {
+    if (rejected_by !== undefined) nodes.set(rejected_by, [...(nodes.get(rejected_by) ?? []), node]);
+  }
+  const parts = [...nodes].map(([reason, names]) => {
+    const who = names.length <= 2 ? formatList(names) : countOf(names.length, 'node');
+    return `${who} ${reasons[reason][names.length === 1 ? 0 : 1]}`;
+  });
+  return formatList(parts);
+}
+
+function ofDecision(decision: TraceEvent): Question {
+  const { id, time_ms, subject, text } = decision;
+  const candidates = candidatesOf(decision);
+  const chosen = candidates.find((candidate) => candidate.chosen);
+  const others = candidates.filter((candidate) => !candidate.chosen);
+  const about = { event: id, time_ms };
+  if (!chosen) return { ...about, title: 'No node found', sentence: `${text}. ${whyNotChosen(candidates)}.` };
+  const rivals = others.filter(({ rejected_by }) => rejected_by === 'ranked_lower');
+  const because = whyNotChosen(others.filter(({ rejected_by }) => rejected_by !== 'ranked_lower'));
+  const rest = because === '' ? '' : `: ${because}`;
+  const sentence =
+    rivals.length === 0
+      ? `${chosen.node} is the only node that can host group ${subject.name}${rest}.`
+      : `${chosen.node} ranks first of ${rivals.length + 1} nodes that can host group ${subject.name}${because === '' ? '' : `; ${because}`}.`;
+  return { ...about, title: `Placement on ${chosen.node}`, sentence };
+}
+
+/**
+ * Returns the decision that the panel explains: the latest one among the causes of the current event. If there is none,
+ * returns the event and its cause. `chain` begins with the event.
+ */
+export function questionOf(chain: readonly TraceEvent[]): Question | null {
+  const [event, cause] = chain;
+  if (!event) return null;
+  const decision = decisionIn(chain);
+  if (decision) return ofDecision(decision);
+  const sentence = cause
+    ? `Because of event ${cause.id}: ${cause.text}.`
+    : event.kind === 'action'
+      ? 'This is an action of the scenario or the user. The events after it follow from it.'
+      : 'This is the start of the run.';
+  return { event: event.id, time_ms: event.time_ms, title: event.text, sentence };
+}

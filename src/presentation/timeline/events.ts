@@ -1,0 +1,128 @@
+import type { EventPage, EventRow } from '../../protocol/timeline';
+import type { Run, TraceEvent } from '../../run/trace';
+import { runToEnd } from '../../util/slices';
+
+/** Returns the text that a filter searches: text, subject and kind of an event, in lower case. */
+function searched({ text, subject, kind }: TraceEvent): string {
+  return `${text}\n${subject.kind} ${subject.name} ${subject.cluster ?? ''}\n${kind}`.toLowerCase();
+}
+
+const searchedTexts = new WeakMap<Run, readonly string[]>();
+
+/** Returns the searchable texts of all events. They are created in slices when the user first enters a filter. */
+export function* textsInSlices(run: Run): Generator<undefined, readonly string[], undefined> {
+  const known = searchedTexts.get(run);
+  if (known) return known;
+  const texts: string[] = [];
+  yield* eventsInSlices(run, (event) => {
+    texts.push(searched(event));
+  });
+  searchedTexts.set(run, texts);
+  return texts;
+}
+
+/** The last filtered list of each run, because its pages are requested one after another. */
+const lastLists = new WeakMap<Run, { readonly words: string; readonly events: readonly TraceEvent[] }>();
+
+function wordsIn(filter: string): readonly string[] {
+  return filter
+    .toLowerCase()
+    .split(/\s+/)
+    .filter((word) => word !== '');
+}
+
+/** Checks whether a filter is empty, so that it matches all events. */
+export function leavesAll(filter: string): boolean {
+  return wordsIn(filter).length === 0;
+}
+
+function filtered(run: Run, words: string): readonly TraceEvent[] {
+  const wanted = wordsIn(words);
+  if (wanted.length === 0) return run.events;
+  const last = lastLists.get(run);
+  if (last?.words === words) return last.events;
+  const texts = runToEnd(textsInSlices(run));
+  const events = run.events.filter((_, index) => wanted.every((word) => texts[index]?.includes(word)));
+  lastLists.set(run, { words, events });
+  return events;
+}
+
+function rowOf({ id, time_ms, kind, to, text }: TraceEvent): EventRow {
+  return { id, time_ms, action: kind === 'action', state: to ?? null, text };
+}
+
+/** Returns `count` of the events that contain every word in text, subject or kind, starting at position `first`. */
+export function eventPage(
+  run: Run,
+  words: string,
+  first: number,
+  count: number,
+): Pick<EventPage, 'words' | 'first' | 'total' | 'rows'> {
+  const events = filtered(run, words);
+  return { words, first, total: events.length, rows: events.slice(first, first + count).map(rowOf) };
+}
+
+/** The consequences of each event, and the placement decisions for each group. */
+export interface EventLinks {
+  /** Returns the number of direct consequences of an event, and the first `most` of them in order. */
+  consequencesOf(id: number, most: number): { readonly count: number; readonly first: readonly TraceEvent[] };
+  /** Returns the placement decisions for a group, in order. */
+  decisionsOf(group: string): readonly TraceEvent[];
+}
+
+/** Number of events to process before other requests can run; takes a few milliseconds. */
+export const eventsInSlice = 5000;
+
+/** Calls `each` for every event of a run, and yields regularly so that other requests can run. */
+export function* eventsInSlices(
+  { events }: Pick<Run, 'events'>,
+  each: (event: TraceEvent) => void,
+): Generator<undefined, void, undefined> {
+  for (const event of events) {
+    each(event);
+    if (event.id % eventsInSlice === 0) yield;
+  }
+}
+
+const known = new WeakMap<Run, EventLinks>();
+
+function* computeLinks(run: Run): Generator<undefined, EventLinks, undefined> {
+  const { events } = run;
+  // The ids of all consequences are in one array, grouped by cause. `places` contains the index at which each group
+  // begins.
+  const places = new Int32Array(events.length + 2);
+  const decisions = new Map<string, TraceEvent[]>();
+  yield* eventsInSlices(run, (event) => {
+    const { cause, subject, placement } = event;
+    if (cause !== null) places[cause + 1] = (places[cause + 1] ?? 0) + 1;
+    if (!placement) return;
+    const own = decisions.get(subject.name) ?? [];
+    decisions.set(subject.name, own);
+    own.push(event);
+  });
+  for (let id = 1; id < places.length; id += 1) places[id] = (places[id] ?? 0) + (places[id - 1] ?? 0);
+  const row = new Int32Array(events.length);
+  const next = places.slice();
+  yield* eventsInSlices(run, ({ id, cause }) => {
+    if (cause === null) return;
+    const place = next[cause] ?? 0;
+    row[place] = id;
+    next[cause] = place + 1;
+  });
+  return {
+    consequencesOf: (id, most) => {
+      const from = places[id] ?? 0;
+      const to = places[id + 1] ?? from;
+      const ids = [...row.subarray(from, Math.min(to, from + most))];
+      return { count: to - from, first: ids.flatMap((one) => events[one - 1] ?? []) };
+    },
+    decisionsOf: (group) => decisions.get(group) ?? [],
+  };
+}
+
+/** Computes the links of a run in slices, once for each run. Takes time proportional to the number of events. */
+export function* linksInSlices(run: Run): Generator<undefined, EventLinks, undefined> {
+  const links = known.get(run) ?? (yield* computeLinks(run));
+  known.set(run, links);
+  return links;
+}

@@ -1,0 +1,78 @@
+/** Assembles what the panel gets once for each run: its phases with their decisions, and the time line. */
+
+import type { Cluster } from '../../model/cluster';
+import type { DecisionView, RunView } from '../../protocol/timeline';
+import type { Run, TraceEvent } from '../../run/trace';
+import { runToEnd } from '../../util/slices';
+import { candidateRows } from './event-details';
+import { timelineRows } from './rows';
+import { describePhases, describeRun } from './story';
+
+/** Decisions that a phase explains. The others are in its list of events. */
+const maxDecisions = 3;
+
+function decisionsIn(cluster: Cluster, events: readonly TraceEvent[]): readonly DecisionView[] {
+  const first = events.filter(({ kind }) => kind === 'placement').slice(0, maxDecisions);
+  return first.flatMap((event) => {
+    const { id, subject } = event;
+    const candidates = candidateRows(cluster, event);
+    const node = candidates.find(({ chosen }) => chosen)?.node;
+    const question =
+      node === undefined ? `Why does no node take ${subject.name}?` : `Why does ${subject.name} go to ${node}?`;
+    return candidates.length > 0 ? [{ event: id, question, candidates }] : [];
+  });
+}
+
+/** Computes the view of a run in slices, without the ids of run and session. */
+export function* timelineInSlices(
+  cluster: Cluster,
+  run: Run,
+): Generator<undefined, Omit<RunView, 'run' | 'session'>, undefined> {
+  const { events, end_ms, bounded } = run;
+  const phases = describePhases(cluster, run).map((phase) => ({
+    ...phase,
+    decisions: decisionsIn(cluster, events.slice(phase.first - 1, phase.last)),
+  }));
+  yield;
+  const rows = yield* timelineRows(cluster, run);
+  const times = events.map(({ time_ms }) => time_ms);
+  return { title: describeRun(cluster, run), end_ms, times, phases, rows, folds: foldsOf(times, end_ms), bounded };
+}
+
+/** Computes the view without interruption and adds the ids. */
+export function runViewOf(cluster: Cluster, run: Run, identity: Pick<RunView, 'run' | 'session'>): RunView {
+  return { ...identity, ...runToEnd(timelineInSlices(cluster, run)) };
+}
+
+/**
+ * The time line omits intervals of at least 5 minutes without events. Before an omitted interval, the bars continue for
+ * a share of the previous section, so that the last state is visible. Times are in ms.
+ */
+const limits = { idle: 5 * 60_000, share: 1 / 8, leastTail: 1000, mostTail: 60_000 } as const;
+
+/** Returns the omitted intervals as pairs of times. `times` are those of the events, in order. */
+export function foldsOf(times: readonly number[], end_ms: number): readonly number[] {
+  const folds: number[] = [];
+  let sectionStart = 0;
+  let last = 0;
+  for (const time of [...times, end_ms]) {
+    if (time - last >= limits.idle) {
+      const tail = Math.min(limits.mostTail, Math.max(limits.leastTail, (last - sectionStart) * limits.share));
+      folds.push(last + tail, time);
+      sectionStart = time;
+    }
+    last = Math.max(last, time);
+  }
+  return folds;
+}
+
+/**
+ * Returns the time in ms up to which all events have happened: that of the current event or, if more events at that
+ * time will follow, a time just before it.
+ */
+export function settledTime({ events, end_ms }: Pick<Run, 'events' | 'end_ms'>, step: number): number {
+  if (step >= events.length) return end_ms;
+  const now = events[step - 1]?.time_ms ?? 0;
+  const next = events[step]?.time_ms ?? end_ms;
+  return next > now ? next - 1 : now - 1;
+}

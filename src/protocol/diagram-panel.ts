@@ -1,0 +1,88 @@
+/**
+ * Messages between the extension and the diagram panel. The page says which version of the design and which run it
+ * showed when it sent a message, so that a late click never acts on newer content.
+ */
+
+import type { Diagram, DiagramOptions, ViewName } from '../diagram/diagram';
+import type { Step, ShapeDetailsResult } from './diagram';
+import type { FindingsView, SingleFaultsView } from './overview';
+import type { RunFromPanel, RunToPanel } from './timeline';
+import type { WireRange } from './files';
+
+export type { ViewName } from '../diagram/diagram';
+
+export type ToPanel =
+  | RunToPanel
+  /** The panel now shows this design, in this view if one is given. The page answers with its options. */
+  | { readonly type: 'design'; readonly uri: string; readonly view?: ViewName | undefined }
+  /** A command has chosen a view. */
+  | { readonly type: 'view'; readonly view: ViewName }
+  /** A diagram of this version of the document and, during a simulation, of this step. */
+  | {
+      readonly type: 'diagram';
+      readonly version: number;
+      readonly diagram: Diagram;
+      readonly moment: Step | undefined;
+    }
+  /** The file has a syntax error: the last diagram remains visible. `line` counts from 0. */
+  | { readonly type: 'unreadable'; readonly line: number; readonly message: string }
+  /** The diagram could not be drawn. */
+  | { readonly type: 'failed'; readonly message: string }
+  /** The editor's cursor is in the declaration of this element. null: in none. */
+  | { readonly type: 'cursor'; readonly id: string | null }
+  | { readonly type: 'details'; readonly id: string; readonly details: ShapeDetailsResult }
+  | { readonly type: 'findings'; readonly findings: FindingsView }
+  /** The outcomes of single faults in this version of the document. */
+  | { readonly type: 'singleFaults'; readonly version: number; readonly faults: SingleFaultsView }
+  /** Asks the page to convert an image for the export, because only the page has a canvas. */
+  | { readonly type: 'rasterize'; readonly svg: string };
+
+/** Commands of the extension that the page may run. */
+export type PanelCommand = 'newDesign' | 'simulateFailover' | 'exportPicture' | 'showLog';
+
+export type FromPanel =
+  | RunFromPanel
+  /** The page has loaded. */
+  | { readonly type: 'ready' }
+  /** The view, the size, the selection, the search or what is unfolded has changed. */
+  | { readonly type: 'options'; readonly options: DiagramOptions }
+  /** Show the declaration of an element. `focus`: also move the keyboard focus there. */
+  | { readonly type: 'reveal'; readonly id: string; readonly focus: boolean }
+  /** Explain the state of the element at the current step of the simulation. */
+  | { readonly type: 'why'; readonly id: string }
+  /** Start a simulation with an action such as `fail node HostA`, which can have a time, or add it to the one that is shown. */
+  | { readonly type: 'simulate'; readonly action: string }
+  /** Apply the quick fix with this title. */
+  | { readonly type: 'fix'; readonly uri: string; readonly range: WireRange; readonly title: string }
+  /** Open the documentation of a rule. */
+  | { readonly type: 'rule'; readonly code: string }
+  /** Go to a line, from 0, in a file of the design. */
+  | { readonly type: 'place'; readonly uri: string; readonly line: number }
+  | { readonly type: 'command'; readonly command: PanelCommand }
+  /** Start the language server if it has stopped, and draw again. */
+  | { readonly type: 'retry' }
+  /** An error occurred in the page. It is written to the log. */
+  | { readonly type: 'problem'; readonly message: string }
+  /** Answer to `rasterize`. null: the image could not be created. */
+  | { readonly type: 'png'; readonly bytes: Uint8Array | null };
+
+/** What the page displayed when it sent a message: the version of the document, and the run. null: none. */
+export interface About {
+  readonly version: number | null;
+  readonly run: string | null;
+}
+
+/** A message from the page, as it is posted. */
+export interface Posted {
+  readonly about: About;
+  readonly message: FromPanel;
+}
+
+/** Type of the webview panel. VS Code stores it to restore the panel after a restart. */
+export const panelType = 'hacluster.diagram';
+
+/** What the page stores, so that the panel can be restored after a restart. */
+export interface PanelState {
+  readonly uri: string;
+  readonly view: ViewName;
+}

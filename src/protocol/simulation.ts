@@ -1,0 +1,223 @@
+/** Requests for the lists of faults, groups and nodes from which the user selects an action. */
+
+import type { Step } from './diagram';
+
+/** `hacluster/faults`: what can fail, the most likely first, as actions of the design language. */
+export interface FaultsParams {
+  readonly uri: string;
+  /**
+   * Id of a simulation in which the action happens. For elements that have failed at its current step, repairs are
+   * offered.
+   */
+  readonly session?: string;
+  /** Name of a group. The elements that it depends on come first. */
+  readonly group?: string;
+}
+export interface FaultChoice {
+  /** For example `fail node HostA`. */
+  readonly action: string;
+  readonly label: string;
+  readonly description: string;
+  /** Whether the requested group depends on this element. */
+  readonly near?: true;
+  readonly group:
+    | 'node'
+    | 'witness'
+    | 'disk'
+    | 'storage'
+    | 'network'
+    | 'domain'
+    | 'partition'
+    | 'virtual_machine'
+    | 'maintenance'
+    | 'nlb_host'
+    | 'move'
+    | 'resource'
+    | 'scenario';
+}
+export type FaultsResult = readonly FaultChoice[];
+
+/** `hacluster/moves`: the groups of a design and their owners; during a simulation, at the current step. */
+export interface MovesParams {
+  readonly uri: string;
+}
+export interface MovableGroup {
+  readonly group: string;
+  /** The name as written in the design language, with quotes if necessary. */
+  readonly written: string;
+  /** null if no node owns it. */
+  readonly owner: string | null;
+}
+export type MovesResult = readonly MovableGroup[];
+
+/** `hacluster/moveTargets`: the nodes to which a group can move, possible owners first. */
+export interface MoveTargetsParams extends MovesParams {
+  readonly group: string;
+}
+export interface MoveTarget {
+  readonly node: string;
+  /** The name as written in the design language, with quotes if necessary. */
+  readonly written: string;
+  /** State of the node. */
+  readonly state: string;
+  /** Whether the node is a possible owner of the group. */
+  readonly possible: boolean;
+}
+export type MoveTargetsResult = readonly MoveTarget[];
+
+/** Debug sessions of simulations: launch settings, custom requests and notifications. */
+
+/** Thread id for requests of the Debug Adapter Protocol. A simulation has only one thread. */
+export const clusterThread = 1;
+
+/** Custom event of a session: its design has changed since the run started. The body contains the `uri`. */
+export const textChangedEvent = 'hacluster/textChanged';
+
+/**
+ * Answer to the custom request `why`. Its arguments are { subject } or { source, line } with the line from 0; without
+ * arguments, the current event is explained.
+ */
+export interface WhyAnswer {
+  /** The complete answer in Markdown. */
+  readonly text: string;
+  /** Id of the explained event; null if there was no event yet. */
+  readonly event: number | null;
+  /** The event, its cause, the cause of that, and so on. */
+  readonly chain: readonly { readonly id: number; readonly when: string; readonly text: string }[];
+  /** The last placement decision in the chain; null if there is none. */
+  readonly decision: string | null;
+  readonly candidates: readonly { readonly node: string; readonly chosen: boolean; readonly words: string }[];
+}
+
+/** Where a step stops: at the next phase, event, action or change of a group, or at the end of the run. */
+export const stopGranularities = ['phase', 'event', 'action', 'group', 'end'] as const;
+export type StopAt = (typeof stopGranularities)[number];
+
+/**
+ * Attributes of a launch configuration (`contributes.debuggers` in package.json). Either `scenario` or `faults` must be
+ * set.
+ */
+export interface LaunchSettings {
+  /** URI or path of the design. */
+  readonly program: string;
+  readonly scenario: string | undefined;
+  /** Actions without `at`, for example `0s fail node HostA`. */
+  readonly faults: readonly string[];
+  /** Simulated time at which the run ends, for example `2h`. undefined: when nothing more will happen. */
+  readonly until: string | undefined;
+  readonly stopAt: StopAt;
+  readonly stopOnEntry: boolean;
+  /** Number of events after which the session first pauses; undefined: see `stopOnEntry`. */
+  readonly startAt: number | undefined;
+  /** Id of the session that this one branches from. It starts with the same design, actions and injected faults. */
+  readonly branchOf: string | undefined;
+  /** URI of a saved trace that is shown instead of a new run. It must be open already. */
+  readonly trace?: string | undefined;
+  /** Run without pausing. VS Code sets this for "Run Without Debugging". */
+  readonly noDebug: boolean;
+}
+
+/** `hacluster/sameDesign`: returns those of the `others` that belong to the same design as `uri`. */
+export interface SameDesignParams {
+  readonly uri: string;
+  readonly others: readonly string[];
+}
+export type SameDesignResult = readonly string[];
+
+/** `hacluster/debug/message` (both directions): a message of the Debug Adapter Protocol for one session. */
+export interface DebugMessageParams {
+  readonly session: string;
+  readonly message: unknown;
+}
+
+/** `hacluster/debug/end`: the extension has closed the session. */
+export interface DebugEndParams {
+  readonly session: string;
+}
+
+/** `hacluster/moment` (server to extension): a simulation has moved to another step, or has ended (null). */
+export interface StepParams {
+  readonly uri: string;
+  readonly session: string;
+  readonly moment: Step | null;
+}
+
+/**
+ * `hacluster/lineStates`: the states of the elements declared in these lines, at the current step of a simulation.
+ * Lines count from 0.
+ */
+export interface LineStatesParams {
+  readonly uri: string;
+  readonly ranges: readonly { readonly start: number; readonly end: number }[];
+}
+
+/** Determines the colour of a state. The text always contains the same information. */
+export type StateTone = 'well' | 'changing' | 'out';
+
+/** The state of the element whose declaration begins in this line. */
+export interface LineState {
+  readonly line: number;
+  /** For example `online on HostB`. */
+  readonly text: string;
+  readonly tone: StateTone;
+  /** Whether the current event has changed it. */
+  readonly changed: boolean;
+  /** The last event that changed the state, its cause, and so on, each with its time. Empty if nothing changed it. */
+  readonly because: readonly string[];
+}
+
+/** null: no simulation of the design is running, or the file is not open. */
+export type LineStatesResult = readonly LineState[] | null;
+
+/**
+ * `hacluster/saveTrace`: the simulation of a design that was moved last, as the text of a `.hatrace` file. null: no
+ * simulation is running.
+ */
+export interface SaveTraceParams {
+  readonly uri: string;
+  /** Name and version of this program. */
+  readonly madeBy: string;
+}
+export type SaveTraceResult = {
+  readonly text: string;
+  /** The name of the scenario and of injected actions, or all actions if there is no scenario. */
+  readonly name: string;
+} | null;
+
+/** `hacluster/openTrace`: reads a saved trace. Afterwards, a debug session can use it as `trace`. */
+export interface OpenTraceParams {
+  readonly uri: string;
+  /** URI of the design, if known. Otherwise the server searches for it. */
+  readonly program?: string;
+}
+
+/** A valid trace. */
+export interface OpenedTrace {
+  readonly kind: 'trace';
+  readonly cluster: string;
+  /** File name of its design. */
+  readonly file: string;
+  /** URI of the design; null: not found. */
+  readonly program: string | null;
+  /** Whether the design has changed since the trace was saved; false if the design is not open. */
+  readonly stale: boolean;
+  readonly madeBy: string;
+  readonly scenario: string;
+  /** Whether the design contains the scenario. */
+  readonly written: boolean;
+  /** The actions, as in a launch configuration. */
+  readonly faults: readonly string[];
+  /** End of the run, as in a launch configuration; null: when nothing more happens. */
+  readonly until: string | null;
+  readonly events: number;
+  readonly expectations: { readonly passed: number; readonly all: number };
+}
+
+/** Explains why a file is not a valid trace. `at` is null if the position is unknown. */
+export interface DamagedTrace {
+  readonly kind: 'damaged';
+  readonly message: string;
+  readonly at: { readonly line: number; readonly character: number } | null;
+}
+
+export type OpenTraceResult = OpenedTrace | DamagedTrace;

@@ -1,0 +1,131 @@
+/** Answers the requests of the diagram panel. A diagram shows the design or, during a simulation, its current step. */
+
+import { placeOfShape, shapeAt } from '../../../diagram/anchors';
+import { drawDiagram } from '../../../diagram/draw';
+import { toDot, toMermaid } from '../../../diagram/formats/text';
+import { imageOf } from '../../../diagram/paint/paint';
+import { toSvgText } from '../../../diagram/paint/tree';
+import type { DiagramSource } from '../../../diagram/views/input';
+import type { Finding } from '../../../language/declaration';
+import { includesOf } from '../../../model/includes';
+import { sceneOf, sourceAtStart, sourceInRun } from '../../../presentation/diagram-source';
+import type {
+  DiagramParams,
+  DiagramResult,
+  DiagramTextParams,
+  DiagramTextResult,
+  LocateParams,
+  LocateResult,
+  ShapeAtParams,
+  ShapeAtResult,
+  ShapeDetailsParams,
+  ShapeDetailsResult,
+} from '../../../protocol/diagram';
+import { traceOf, type Log } from '../../errors';
+import type { LayoutEngine } from '../../../diagram/layout/engine';
+import { newestFor } from '../../jobs/scheduling';
+import { fileNameOf } from '../../workspace/includes';
+import type { Analysis, OpenDesign, Workspace } from '../../workspace/workspace';
+import { stepOf, type Simulations } from '../simulation/sessions';
+import { shapeDetailsOf } from './shape-details';
+
+export interface Diagrams {
+  draw(params: DiagramParams): Promise<DiagramResult>;
+  text(params: DiagramTextParams): Promise<DiagramTextResult>;
+  locate(params: LocateParams): LocateResult;
+  shapeAt(params: ShapeAtParams): ShapeAtResult;
+  details(params: ShapeDetailsParams): ShapeDetailsResult;
+}
+
+/** Returns the first syntax error. A diagram of the readable part would lack elements that exist. */
+function firstUnreadable({ findings }: Analysis): Finding | undefined {
+  return findings.find(({ code, severity }) => code === 'language/syntax' && severity === 'error');
+}
+
+/**
+ * Reports a syntax error at its line. If it is in an included file, at the first `include`, with the name of that file
+ * in the message.
+ */
+function unreadable(finding: Finding, { document, version }: OpenDesign): DiagramResult {
+  const own = document.rangeOf(finding.place);
+  if (own) return { kind: 'unreadable', version, line: own.start.line, message: finding.message };
+  const [include] = includesOf(document);
+  const line = include ? (document.rangeOf(include.place)?.start.line ?? 0) : 0;
+  const message = `${fileNameOf(finding.place.declaration.file)}: ${finding.message}`;
+  return { kind: 'unreadable', version, line, message };
+}
+
+/** The first diagram of a design with more groups does not wait for the checks. */
+const maxGroupsToWait = 200;
+
+/** `checked` is called when the findings for a diagram that was drawn without them are there. */
+export function createDiagrams(
+  workspace: Pick<Workspace, 'ready' | 'get' | 'analyse' | 'checked'>,
+  simulations: Pick<Simulations, 'presentationOf'>,
+  layout: LayoutEngine,
+  checked: (uri: string) => void,
+  log: Log,
+): Diagrams {
+  const newest = newestFor<DiagramResult>();
+
+  const sourceOf = (uri: string, { design }: Analysis, findings: readonly Finding[]): DiagramSource => {
+    const shown = simulations.presentationOf(uri)?.presentation;
+    if (!shown) return sourceAtStart(design.cluster, findings);
+    return sourceInRun(shown.design.cluster, findings, shown.run, shown);
+  };
+
+  const draw = async (params: DiagramParams): Promise<DiagramResult> => {
+    const { uri, anyway = false } = params;
+    await workspace.ready(uri);
+    const open = workspace.get(uri);
+    if (!open) return { kind: 'unknown' };
+    const analysis = workspace.analyse(open);
+    const { cluster } = analysis.design;
+    const checking = anyway && cluster.groups.all.length > maxGroupsToWait ? workspace.checked(uri) : undefined;
+    checking
+      ?.then(() => checked(uri))
+      .catch((error: unknown) => log.error(`A diagram after the check of ${uri}: ${traceOf(error)}`));
+    const running = simulations.presentationOf(uri);
+    const broken = anyway || running ? undefined : firstUnreadable(analysis);
+    if (broken) return unreadable(broken, open);
+    const { version } = running?.presentation.design ?? open;
+    const moment = running && stepOf(running, cluster !== running.presentation.design.cluster);
+    const diagram = await drawDiagram(sourceOf(uri, analysis, checking ? [] : analysis.findings), params, layout);
+    return { kind: 'diagram', version, diagram, moment };
+  };
+
+  return {
+    draw: (params) => newest(JSON.stringify(params), () => draw(params)),
+    text: async (params) => {
+      const { uri, view, format } = params;
+      await workspace.ready(uri);
+      const open = workspace.get(uri);
+      if (!open) return null;
+      const analysis = workspace.analyse(open);
+      const source = sourceOf(uri, analysis, analysis.findings);
+      if (format === 'svg') return toSvgText(imageOf(await drawDiagram(source, params, layout)));
+      const scene = sceneOf(source, view);
+      return format === 'mermaid' ? toMermaid(scene) : toDot(scene);
+    },
+    locate: ({ uri, id }) => {
+      const open = workspace.get(uri);
+      if (!open) return null;
+      const { design } = workspace.analyse(open);
+      const place = placeOfShape(design.cluster, id);
+      const range = place && design.documents.map((document) => document.rangeOf(place)).find((found) => found);
+      return place && range ? { uri: place.declaration.file, range } : null;
+    },
+    shapeAt: ({ uri, view, line, character }) => {
+      const open = workspace.get(uri);
+      if (!open) return null;
+      const { declaration, offset } = open.document.spotAt({ line, character });
+      return shapeAt(workspace.analyse(open).design.cluster, view, declaration, offset) ?? null;
+    },
+    details: ({ uri, view, id }) => {
+      const open = workspace.get(uri);
+      if (!open) return null;
+      const analysis = workspace.analyse(open);
+      return shapeDetailsOf(analysis, sourceOf(uri, analysis, analysis.findings), view, id);
+    },
+  };
+}

@@ -1,0 +1,90 @@
+/** The content of the hover card of a shape: its state and owner, remarks about its declaration, and its findings. */
+
+import { shapesOfFindings } from '../../../diagram/anchors';
+import type { ViewName } from '../../../diagram/diagram';
+import { parseId } from '../../../diagram/ids';
+import { stateLook } from '../../../diagram/paint/states';
+import { networkCard, ownedDisk, storageCard } from '../../../diagram/views/elements';
+import { groupOfElement, viewInputOf, type DiagramSource, type ViewInput } from '../../../diagram/views/input';
+import { resourceState, roleOf } from '../../../diagram/views/roles';
+import type { ShapeDetailsResult, ShapeFinding } from '../../../protocol/diagram';
+import { factsOf } from '../../lsp/hover';
+import type { Analysis } from '../../workspace/workspace';
+
+interface Status {
+  /** Keyword of the block that declares the element. */
+  readonly kind: string;
+  readonly state: string | undefined;
+  readonly owner?: string | undefined;
+}
+
+/** Returns the state and owner that the diagrams show; undefined for an element without them. */
+function statusOf(id: string, input: ViewInput): Status | undefined {
+  const { cluster } = input;
+  const { kind, key } = parseId(id);
+  switch (kind) {
+    case 'node': {
+      const node = cluster.nodes.get(key);
+      return node && { kind, state: input.standing.nodeState(node) };
+    }
+    case 'network': {
+      const network = cluster.networks.get(key);
+      return network && { kind, state: networkCard(network, input).state };
+    }
+    case 'storage': {
+      const storage = cluster.storages.get(key);
+      return storage && { kind, state: storageCard(storage, input).state };
+    }
+    case 'disk': {
+      const disk = cluster.disks.get(key);
+      return disk && { ...ownedDisk(disk, input), kind };
+    }
+    case 'group':
+    case 'resource':
+    case 'virtual_machine': {
+      const element = groupOfElement(cluster, id) ?? (kind === 'group' ? undefined : cluster.virtualMachines.get(key));
+      const role = element && roleOf(element, input);
+      const resource = kind === 'resource' ? cluster.resources.get(key) : undefined;
+      return (
+        role && {
+          kind: resource?.kind ?? kind,
+          state: resource ? resourceState(resource, role, input) : role.state,
+          owner: role.node,
+        }
+      );
+    }
+    default:
+      return undefined;
+  }
+}
+
+function findingsOn(id: string, view: ViewName, { design, findings }: Analysis): readonly ShapeFinding[] {
+  const shapeOf = shapesOfFindings(design.cluster, view, findings);
+  return findings.flatMap((finding): readonly ShapeFinding[] => {
+    const { severity, code, message, place, fixes } = finding;
+    if (severity === 'hint' || shapeOf(finding) !== id) return [];
+    const range = design.documents.map((document) => document.rangeOf(place)).find((found) => found);
+    if (!range) return [];
+    const plain = fixes.filter(({ snippet }) => snippet !== true);
+    const fix = plain.find(({ preferred }) => preferred) ?? plain[0];
+    return [{ severity, code, message, fix: fix?.title ?? null, uri: place.declaration.file, range }];
+  });
+}
+
+/** Returns null if there is nothing to say about the element. */
+export function shapeDetailsOf(
+  analysis: Analysis,
+  source: DiagramSource,
+  view: ViewName,
+  id: string,
+): ShapeDetailsResult {
+  const status = statusOf(id, viewInputOf(source, { view, width: 0 }));
+  const findings = findingsOn(id, view, analysis);
+  if (!status && findings.length === 0) return null;
+  const fact = (label: string, value: string | undefined) => (value === undefined ? [] : [{ label, value }]);
+  return {
+    facts: [...fact('State', stateLook(status?.state)?.word ?? status?.state), ...fact('Owner', status?.owner)],
+    notes: status ? factsOf(source.cluster, { kind: status.kind, key: parseId(id).key }) : [],
+    findings,
+  };
+}

@@ -1,0 +1,180 @@
+import { declaredKeys, declaredOf, type Declared } from '../../analysis/scenarios';
+import type { Declaration } from '../../language/declaration';
+import type { Document } from '../../language/document';
+import type { Cluster } from '../../model/cluster';
+import { formatTime } from '../../model/duration';
+import type { LineState, LineStatesParams, LineStatesResult, StateTone } from '../../protocol/simulation';
+import { countUpTo, type History } from '../../run/history';
+import { observedState } from '../../run/observed';
+import type { ClusterState } from '../../run/state';
+import { freeMemory } from '../../run/subjects';
+import { causesOf, type Run, type StateProperty, type Subject, type TraceEvent } from '../../run/trace';
+import { formatState } from '../../util/text';
+import { describeFreeMemory } from '../lsp/free-memory';
+import type { Workspace } from '../workspace/workspace';
+import type { Simulations } from './simulation/sessions';
+
+/** Maximum number of causes in a hover. From a longer chain, the latest causes and the first one are shown. */
+const maxCauses = 8;
+
+/** Returns the keys of the elements that an event changed. */
+export function changedBy({ changes }: TraceEvent): ReadonlySet<string> {
+  return new Set(changes.flatMap(({ subject }) => declaredKeys(subject)));
+}
+
+function causeLines(events: readonly TraceEvent[], event: TraceEvent): readonly string[] {
+  const chain = causesOf(events, event).map(({ time_ms, text }) => `${formatTime(time_ms)}  ${text}`);
+  return chain.length <= maxCauses ? chain : [...chain.slice(0, maxCauses - 1), '…', ...chain.slice(-1)];
+}
+
+/** Returns the last event up to a step that changed one of these subjects, and its causes. Empty if there is none. */
+export function lastChange(
+  { events }: Pick<Run, 'events'>,
+  history: History,
+  step: number,
+  subjects: readonly Subject[],
+): readonly string[] {
+  const last = Math.max(
+    0,
+    ...subjects.map((subject) => {
+      const steps = history.changesOf(subject);
+      return steps[countUpTo(steps, step) - 1] ?? 0;
+    }),
+  );
+  const event = events[last - 1];
+  return event ? causeLines(events, event) : [];
+}
+
+/** An element and the line in which its declaration begins. */
+interface Placed {
+  readonly line: number;
+  readonly declared: Declared;
+}
+
+const byDeclaration = new WeakMap<Cluster, ReadonlyMap<Declaration, readonly Declared[]>>();
+
+/** Groups the elements of a design by top-level declaration. Cached for each version of the design. */
+function elementsByDeclaration(cluster: Cluster): ReadonlyMap<Declaration, readonly Declared[]> {
+  const known = byDeclaration.get(cluster);
+  if (known) return known;
+  const made = new Map<Declaration, Declared[]>();
+  for (const one of declaredOf(cluster)) {
+    const together = made.get(one.declaration);
+    if (together) together.push(one);
+    else made.set(one.declaration, [one]);
+  }
+  byDeclaration.set(cluster, made);
+  return made;
+}
+
+function declarationsIn(document: Document, { ranges }: LineStatesParams): ReadonlySet<Declaration> {
+  const found = new Set<Declaration>();
+  for (const { start, end } of ranges) {
+    for (let line = Math.max(0, start); line <= Math.min(end, document.lineCount - 1); line += 1) {
+      found.add(document.spotAt({ line, character: 0 }).declaration);
+      found.add(document.spotAt({ line, character: Number.MAX_SAFE_INTEGER }).declaration);
+    }
+  }
+  return found;
+}
+
+/** Returns the elements whose headers are in the requested lines. Of several in one line, only the first. */
+function visible(document: Document, cluster: Cluster, params: LineStatesParams): readonly Placed[] {
+  const things = elementsByDeclaration(cluster);
+  const first = new Map<number, { readonly declared: Declared; readonly character: number }>();
+  for (const declaration of declarationsIn(document, params)) {
+    for (const declared of things.get(declaration) ?? []) {
+      const start = document.rangeOf({ declaration, span: declared.block.header })?.start;
+      if (!start || !params.ranges.some((range) => range.start <= start.line && start.line <= range.end)) continue;
+      const there = first.get(start.line);
+      if (!there || start.character < there.character) {
+        first.set(start.line, { declared, character: start.character });
+      }
+    }
+  }
+  return [...first].map(([line, { declared }]) => ({ line, declared })).sort((one, other) => one.line - other.line);
+}
+
+/**
+ * Returns the subjects that events use for an element. A virtual machine in a group is both a resource and a machine.
+ */
+function subjectsOf({ subject, block }: Declared): readonly Subject[] {
+  return block.keyword.text === 'virtual_machine'
+    ? [subject, { kind: 'virtual_machine', name: subject.name }]
+    : [subject];
+}
+
+/**
+ * Returns the states of the elements in the requested lines. Elements are found by name, so a declaration that was
+ * edited since the run started still has its state.
+ */
+export async function lineStates(
+  workspace: Workspace,
+  simulations: Simulations,
+  params: LineStatesParams,
+): Promise<LineStatesResult> {
+  await workspace.ready(params.uri);
+  const open = workspace.get(params.uri);
+  const running = open && simulations.presentationOf(open.uri);
+  if (!running) return null;
+  const { design, run, history, state, step, event } = running.presentation;
+  const placed = visible(open.document, workspace.analyse(open).design.cluster, params);
+  const wordsOf = stateWords(design.cluster, state);
+  const changed = event ? changedBy(event) : new Set<string>();
+  return placed.flatMap(({ line, declared }): LineState[] => {
+    const words = wordsOf(declared);
+    if (!words) return [];
+    const isChanged = declaredKeys(declared.subject).some((key) => changed.has(key));
+    const because = lastChange(run, history, step, subjectsOf(declared));
+    return [{ line, ...words, changed: isChanged, because }];
+  });
+}
+
+/** The state of an element, shown at the end of its line. */
+export interface StateWords {
+  readonly text: string;
+  readonly tone: StateTone;
+}
+
+/** States that mean healthy or in transition. In all other states, the element is out of service. */
+const tones: Readonly<Record<string, StateTone>> = {
+  up: 'well',
+  online: 'well',
+  running: 'well',
+  joining: 'changing',
+  paused: 'changing',
+  pending: 'changing',
+  online_pending: 'changing',
+  offline_pending: 'changing',
+  partial_online: 'changing',
+  starting: 'changing',
+};
+
+/**
+ * Returns a function that describes the state of an element. It returns undefined if the run has no state for the
+ * element. Free memory is only computed if a node is requested.
+ */
+export function stateWords(cluster: Cluster, state: ClusterState): (one: Declared) => StateWords | undefined {
+  let free: ReadonlyMap<string, number> | undefined;
+  return ({ subject }) => {
+    const { kind, name } = subject;
+    const word = (property: StateProperty): string | undefined => {
+      const value = state.get(kind, name, property);
+      return value === null || value === '' ? undefined : String(value);
+    };
+    const now = observedState(cluster, state, subject);
+    if (now === undefined) return undefined;
+    const place = kind === 'resource' ? word('on') : word('owner');
+    const votes = kind === 'cluster' || kind === 'guest_cluster' ? word('present') : undefined;
+    if (kind === 'node') free ??= freeMemory(cluster, state);
+    const node = kind === 'node' && now !== 'down' ? cluster.nodes.get(name.toLowerCase()) : undefined;
+    const left = node?.values.memory === undefined ? undefined : free?.get(node.key);
+    const parts = [
+      place === undefined ? formatState(now) : `${formatState(now)} on ${place}`,
+      word('status') === now ? undefined : word('status'),
+      votes === undefined ? undefined : `${votes} of ${word('votes') ?? '0'} votes, ${word('needed') ?? '0'} needed`,
+      left === undefined ? undefined : describeFreeMemory(left),
+    ];
+    return { text: parts.flatMap((part) => (part ? [formatState(part)] : [])).join(' · '), tone: tones[now] ?? 'out' };
+  };
+}

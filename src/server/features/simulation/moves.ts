@@ -1,0 +1,57 @@
+import { stateViewOf } from '../../../diagram/state-view';
+import { writeName } from '../../../language/tokens';
+import type { Cluster } from '../../../model/cluster';
+import { possibleOwners } from '../../../model/owners';
+import type { MoveTargetsParams, MoveTargetsResult, MovesParams, MovesResult } from '../../../protocol/simulation';
+import type { ClusterState } from '../../../run/state';
+import type { Workspace } from '../../workspace/workspace';
+import type { Simulations } from './sessions';
+
+/** Answers requests about the owners of groups and the nodes they can move to. */
+export interface Moves {
+  groups(params: MovesParams): Promise<MovesResult>;
+  targets(params: MoveTargetsParams): Promise<MoveTargetsResult>;
+}
+
+/** A design and, during a simulation, its current state. */
+interface Seen {
+  readonly cluster: Cluster;
+  readonly state: ClusterState | undefined;
+}
+
+/** Uses the current design or, during a simulation, its current step. */
+export function createMoves(workspace: Workspace, simulations: Simulations): Moves {
+  const see = async (uri: string): Promise<Seen | undefined> => {
+    await workspace.ready(uri);
+    const running = simulations.presentationOf(uri)?.presentation;
+    if (running) return { cluster: running.design.cluster, state: running.state };
+    const open = workspace.get(uri);
+    return open && { cluster: workspace.analyse(open).design.cluster, state: undefined };
+  };
+  return {
+    groups: async ({ uri }) => {
+      const seen = await see(uri);
+      if (!seen) return [];
+      const standing = stateViewOf(seen.cluster, seen.state);
+      return seen.cluster.groups.all.map((group) => {
+        return { group: group.name, written: writeName(group.name), owner: standing.ownerOf(group) ?? null };
+      });
+    },
+    targets: async ({ uri, group: name }) => {
+      const seen = await see(uri);
+      const group = seen?.cluster.groups.get(name.toLowerCase());
+      if (!seen || !group) return [];
+      const { cluster } = seen;
+      const standing = stateViewOf(cluster, seen.state);
+      const owners = new Set(possibleOwners(cluster, group));
+      const others = cluster.nodes.all.filter((node) => node.name !== standing.ownerOf(group));
+      const targets = others.map((node) => ({
+        node: node.name,
+        written: writeName(node.name),
+        state: standing.nodeState(node),
+        possible: owners.has(node),
+      }));
+      return [...targets.filter(({ possible }) => possible), ...targets.filter(({ possible }) => !possible)];
+    },
+  };
+}

@@ -1,0 +1,197 @@
+import { blocksSimulation } from '../../../checks/codes';
+import { sameAddress } from '../../../debug/declarations';
+import type { Presentation, SessionHost, SimulatedDesign } from '../../../debug/playback';
+import { SimulationSession } from '../../../debug/session';
+import type { Step } from '../../../protocol/diagram';
+import { isRecord } from '../../../protocol/parse';
+import type { DebugEndParams, DebugMessageParams, StepParams } from '../../../protocol/simulation';
+import type { Run } from '../../../run/trace';
+import { traceOf, type Log } from '../../errors';
+import { fileNameOf } from '../../workspace/includes';
+import type { OpenDesign, Workspace, WorkspaceChange } from '../../workspace/workspace';
+
+/** A simulation and its current step. */
+export interface RunningSimulation {
+  readonly session: string;
+  /** Id of the run. Each run of a session has its own. */
+  readonly run: string;
+  readonly presentation: Presentation;
+}
+
+/** Receives the messages of the sessions. */
+export interface SimulationClient {
+  readonly message: (params: DebugMessageParams) => void;
+  readonly moment: (params: StepParams) => void;
+}
+
+/** The running simulations. Each belongs to a debug session. */
+export interface Simulations {
+  /**
+   * Passes a message to its session. `initialize` starts a session; any other message to an unknown session ends it.
+   */
+  handle(params: DebugMessageParams): void;
+  end(params: DebugEndParams): void;
+  /** Returns the simulation of a design that was moved last; undefined if there is none. */
+  presentationOf(uri: string): RunningSimulation | undefined;
+  /** Returns the simulation of a session; undefined if it has ended. */
+  presentationIn(session: string): RunningSimulation | undefined;
+  /** Whether a session currently shows this run. */
+  isShown(run: Run): boolean;
+  dispose(): void;
+}
+
+/** Returns the errors that prevent a simulation. */
+function invalidParts({ document }: OpenDesign, analysis: ReturnType<Workspace['analyse']>): readonly string[] {
+  return analysis.findings
+    .filter(({ code }) => blocksSimulation(code))
+    .map(({ place, message }) => {
+      const line = document.rangeOf(place)?.start.line;
+      return `${line === undefined ? fileNameOf(place.declaration.file) : `Line ${line + 1}`}: ${message}`;
+    });
+}
+
+/**
+ * Returns the current design for a simulation. Places are first looked up in the newest version of the files, which
+ * contains all declarations that were not edited since.
+ */
+function simulatedDesign(workspace: Workspace, open: OpenDesign): SimulatedDesign {
+  const analysis = workspace.analyse(open);
+  const newest = (): OpenDesign => workspace.get(open.uri) ?? open;
+  return {
+    uri: open.uri,
+    version: open.version,
+    cluster: analysis.design.cluster,
+    documents: analysis.design.documents,
+    findings: analysis.findings,
+    unclear: invalidParts(open, analysis),
+    locate: (place) => {
+      for (const document of [...workspace.files(newest()), ...analysis.design.documents]) {
+        const range = document.rangeOf(place);
+        if (range) return { uri: document.file, range };
+      }
+      return undefined;
+    },
+    spotAt: (source, line) => {
+      const document = workspace.files(newest()).find(({ file }) => sameAddress(source) === sameAddress(file));
+      return document?.spotAt({ line, character: Number.MAX_SAFE_INTEGER });
+    },
+  };
+}
+
+/**
+ * Checks whether two files belong to the same design. A simulation that was started from one of them is also shown in
+ * the other.
+ */
+export function isSameDesign(workspace: Workspace, file: string, another: string): boolean {
+  if (file === another) return true;
+  const [one, other] = [workspace.get(file), workspace.get(another)];
+  return one !== undefined && other !== undefined && workspace.analyse(one).id === workspace.analyse(other).id;
+}
+
+function isMessage(
+  value: unknown,
+): value is { readonly type: string; readonly seq: number; readonly command?: unknown } {
+  return isRecord(value) && typeof value['type'] === 'string' && typeof value['seq'] === 'number';
+}
+
+/** The id of a session's first run is that of the session. Later runs have a number added to it. */
+function runIdOf(session: string, before: RunningSimulation | undefined, { run }: Presentation): string {
+  if (!before) return session;
+  if (before.presentation.run === run) return before.run;
+  const number = Number(before.run.slice(session.length + 1)) || 1;
+  return `${session}#${number + 1}`;
+}
+
+/** Changes that can affect the content of a design. */
+const changesText: ReadonlySet<WorkspaceChange['cause']> = new Set<WorkspaceChange['cause']>(['edit', 'disk']);
+
+/** Starts without any simulation. `savedRun` returns the run of a saved trace that was opened. */
+export function createSimulations(
+  workspace: Workspace,
+  client: SimulationClient,
+  log: Log,
+  savedRun: (trace: string, design: SimulatedDesign) => Run | undefined,
+): Simulations {
+  const sessions = new Map<string, SimulationSession>();
+  const running = new Map<string, RunningSimulation>();
+
+  const present = (session: string, presentation: Presentation | undefined): void => {
+    const before = running.get(session);
+    running.delete(session);
+    if (presentation) {
+      const moved = { session, run: runIdOf(session, before, presentation), presentation };
+      running.set(session, moved);
+      client.moment({ uri: presentation.design.uri, session, moment: stepOf(moved) });
+    } else if (before) {
+      client.moment({ uri: before.presentation.design.uri, session, moment: null });
+    }
+  };
+
+  const begin = (id: string): SimulationSession => {
+    const host: SessionHost = {
+      open: (program) => {
+        const open = workspace.all().find(({ uri }) => sameAddress(uri) === sameAddress(program));
+        return open && simulatedDesign(workspace, open);
+      },
+      playbackOf: (other) => sessions.get(other)?.playback,
+      savedRun,
+      soon: (work) => {
+        setTimeout(work);
+      },
+      present: (presentation) => {
+        present(id, presentation);
+      },
+      report: (what, error) => {
+        log.error(`${what} of the simulation ${id}: ${traceOf(error)}`);
+      },
+    };
+    const session = new SimulationSession(host);
+    session.onDidSendMessage((message) => {
+      client.message({ session: id, message });
+    });
+    sessions.set(id, session);
+    return session;
+  };
+
+  workspace.onDidChange(({ uri, cause, others }) => {
+    if (!changesText.has(cause)) return;
+    for (const session of sessions.values()) {
+      const own = session.playback?.recording.design.uri;
+      if (own !== undefined && (own === uri || others.includes(own))) session.noteTextChange();
+    }
+  });
+
+  const end = ({ session }: DebugEndParams): void => {
+    const ending = sessions.get(session);
+    sessions.delete(session);
+    ending?.dispose();
+  };
+
+  return {
+    handle: ({ session, message }) => {
+      if (!isMessage(message)) return;
+      const known = sessions.get(session);
+      (known ?? begin(session)).handleMessage(message);
+      if (!known && message.command !== 'initialize') end({ session });
+    },
+    end,
+    presentationOf: (uri) =>
+      [...running.values()].reverse().find(({ presentation }) => isSameDesign(workspace, presentation.design.uri, uri)),
+    presentationIn: (session) => running.get(session),
+    isShown: (run) => [...running.values()].some(({ presentation }) => presentation.run === run),
+    dispose: () => {
+      for (const session of sessions.values()) session.dispose();
+      sessions.clear();
+    },
+  };
+}
+
+/**
+ * Returns the current step of a simulation, as shown by panels. `outdated`: the design has changed since the run
+ * started.
+ */
+export function stepOf({ run, presentation }: RunningSimulation, outdated = false): Step {
+  const { event, scenario, step, steps } = presentation;
+  const [time_ms, text] = [event?.time_ms ?? 0, event?.text ?? 'Before the first event'];
+  return { run, scenario, step, steps, time_ms, text, ...(outdated && { outdated }) };
+}

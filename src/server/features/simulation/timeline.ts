@@ -1,0 +1,107 @@
+import type { Presentation, SourceLocation } from '../../../debug/playback';
+import type { Place } from '../../../language/declaration';
+import { eventDetails } from '../../../presentation/timeline/event-details';
+import { eventPage, leavesAll, linksInSlices, textsInSlices } from '../../../presentation/timeline/events';
+import { timelineInSlices } from '../../../presentation/timeline/view';
+import type {
+  EventLink,
+  RunEventParams,
+  RunEventResult,
+  RunEventsParams,
+  RunEventsResult,
+  RunParams,
+  RunResult,
+} from '../../../protocol/timeline';
+import type { Run } from '../../../run/trace';
+import { inSlices } from '../../jobs/scheduling';
+import type { RunningSimulation, Simulations } from './sessions';
+
+/** Maximum number of events in one page. */
+const maxEvents = 500;
+
+/** Answers the requests of panels about the run they show. */
+export interface Runs {
+  run(params: RunParams): Promise<RunResult>;
+  events(params: RunEventsParams): Promise<RunEventsResult>;
+  event(params: RunEventParams): Promise<RunEventResult>;
+}
+
+function lineOf(location: SourceLocation | undefined): EventLink['place'] {
+  return location ? { uri: location.uri, line: location.range.start.line } : null;
+}
+
+/**
+ * Creates the service for the running simulations. The answer is null if the run is no longer shown. Slow computations
+ * are done once for each run, in slices, so that the user can continue stepping.
+ */
+export function createRuns(simulations: Simulations): Runs {
+  const isWanted = (run: Run): boolean => simulations.isShown(run);
+  const linksOf = runWork(({ run }) => linksInSlices(run), isWanted);
+  const textsOf = runWork(({ run }) => textsInSlices(run), isWanted);
+  const timelineOf = runWork(({ run, design }) => timelineInSlices(design.cluster, run), isWanted);
+  const shown = ({ uri, run }: RunParams): RunningSimulation | undefined => {
+    const running = simulations.presentationOf(uri);
+    return running?.run === run ? running : undefined;
+  };
+  return {
+    run: async (params) => {
+      const running = shown(params);
+      if (!running) return null;
+      const { run, session, presentation } = running;
+      const timeline = await timelineOf(presentation);
+      return timeline ? { run, session, ...timeline } : null;
+    },
+    events: async (params) => {
+      const running = shown(params);
+      if (!running) return null;
+      const { run } = running.presentation;
+      if (!leavesAll(params.words) && !(await textsOf(running.presentation))) return null;
+      const count = Math.min(maxEvents, params.count);
+      return { run: running.run, ...eventPage(run, params.words, params.first, count) };
+    },
+    event: async (params) => {
+      const running = shown(params);
+      if (!running) return null;
+      const { presentation } = running;
+      const { design, run } = presentation;
+      if (!(await linksOf(presentation))) return null;
+      const details = eventDetails(design.cluster, run, params.step, {
+        event: (event) => lineOf(presentation.locate(event)),
+        place: (place: Place) => lineOf(design.locate(place)),
+      });
+      return { run: running.run, ...details };
+    },
+  };
+}
+
+/** A run and its design. */
+export type RunOfDesign = Pick<Presentation, 'run' | 'design'>;
+
+/** A computation about a run that is done once, in slices, and shared by all callers. undefined if it was canceled. */
+export type RunWork<T> = (shown: RunOfDesign) => Promise<T | undefined>;
+
+/** Creates such a computation. It starts with the first call, and starts again after it was canceled or has failed. */
+export function runWork<T>(
+  begin: (shown: RunOfDesign) => Generator<unknown, T, undefined>,
+  isWanted: (run: Run) => boolean,
+): RunWork<T> {
+  const known = new WeakMap<Run, Promise<T | undefined>>();
+  return ({ run, design }) => {
+    const found = known.get(run);
+    if (found) return found;
+    let isDone = false;
+    const work = inSlices(
+      () => begin({ run, design }),
+      () => isWanted(run),
+    )
+      .then((result) => {
+        isDone = result !== undefined;
+        return result;
+      })
+      .finally(() => {
+        if (!isDone) known.delete(run);
+      });
+    known.set(run, work);
+    return work;
+  };
+}

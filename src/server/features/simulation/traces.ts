@@ -1,0 +1,89 @@
+import type { SimulatedDesign } from '../../../debug/playback';
+import { isStale, readTrace, replayedRun, savedTrace, writeTrace, type SavedTrace } from '../../../interchange/hatrace';
+import { writeDuration } from '../../../language/schema/units';
+import type { OpenTraceParams, OpenTraceResult, SaveTraceParams, SaveTraceResult } from '../../../protocol/simulation';
+import { emptyState } from '../../../run/state';
+import type { Run } from '../../../run/trace';
+import { startRun } from '../../../simulation/start/run';
+import type { FileReader } from '../../workspace/files';
+import { addressOf, fileNameOf, keyOf } from '../../workspace/includes';
+import type { Workspace } from '../../workspace/workspace';
+import type { Simulations } from './sessions';
+
+/** The saved traces that were opened. They are kept until the server ends. */
+export interface Traces {
+  /** Reads a trace and finds its design. */
+  open(params: OpenTraceParams): Promise<OpenTraceResult>;
+  /** Returns the run of an opened trace, to be shown with a design; undefined if it was not opened. */
+  runOf(uri: string, design: SimulatedDesign): Run | undefined;
+}
+
+/** Starts without traces. */
+export function createTraces(workspace: Workspace, files: FileReader): Traces {
+  const opened = new Map<string, SavedTrace>();
+
+  const designBeside = async (uri: string, name: string): Promise<string | undefined> => {
+    const beside = addressOf(uri, name);
+    if (beside === undefined) return undefined;
+    const isThere = workspace.get(beside) !== undefined || 'text' in (await files.read(beside));
+    return isThere ? beside : undefined;
+  };
+  /** Returns the design in the folder of the trace, or else one with the same name in the workspace. */
+  const designOf = async (uri: string, name: string | undefined): Promise<string | undefined> => {
+    if (name === undefined) return undefined;
+    const beside = await designBeside(uri, name);
+    if (beside !== undefined) return beside;
+    const open = workspace.all().find((one) => fileNameOf(one.uri) === name);
+    return open?.uri ?? (await files.find(workspace.folders())).find((one) => fileNameOf(one) === name);
+  };
+  const staleIn = async (trace: SavedTrace, program: string | undefined): Promise<boolean> => {
+    if (program === undefined) return false;
+    await workspace.ready(program);
+    const open = workspace.get(program);
+    return open !== undefined && isStale(trace, workspace.analyse(open).design.cluster);
+  };
+
+  return {
+    open: async ({ uri, program }) => {
+      const found = await files.read(uri);
+      if (!('text' in found))
+        return { kind: 'damaged', message: `The trace cannot be read: ${found.missing}`, at: null };
+      const read = readTrace(found.text);
+      if ('problem' in read) return { kind: 'damaged', message: read.problem, at: read.at ?? null };
+      const { trace } = read;
+      opened.set(keyOf(uri), trace);
+      const [file] = trace.design.files;
+      const design = program ?? (await designOf(uri, file?.name));
+      const { actions, expectations, until_ms } = trace;
+      return {
+        kind: 'trace',
+        cluster: trace.design.cluster,
+        file: file?.name ?? '',
+        program: design ?? null,
+        stale: await staleIn(trace, design),
+        madeBy: trace.made_by,
+        scenario: trace.scenario,
+        written: trace.written,
+        faults: actions.map(({ time_ms, text }) => `${writeDuration(time_ms)} ${text}`),
+        until: until_ms === null ? null : writeDuration(until_ms),
+        events: trace.events.length,
+        expectations: { passed: expectations.filter(({ passed }) => passed).length, all: expectations.length },
+      };
+    },
+    runOf: (uri, { cluster, unclear }) => {
+      const trace = opened.get(keyOf(uri));
+      // A design with errors has no initial state.
+      return trace && replayedRun(trace, cluster, unclear.length > 0 ? emptyState() : startRun(cluster).initial);
+    },
+  };
+}
+
+/** Returns the simulation that was moved last as the text of a trace file; null if none is running. */
+export function saveTrace(simulations: Simulations, { uri, madeBy }: SaveTraceParams): SaveTraceResult {
+  const running = simulations.presentationOf(uri);
+  if (!running) return null;
+  const { design, run, scenario } = running.presentation;
+  const trace = savedTrace(design.cluster, run, madeBy);
+  const injected = trace.written ? trace.actions.filter(({ apart }) => apart).map(({ text }) => text) : [];
+  return { text: writeTrace(trace), name: [scenario, ...injected].join(', ') };
+}

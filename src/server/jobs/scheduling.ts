@@ -1,0 +1,83 @@
+/**
+ * Runs work in slices, so that other requests can run in between. Resolves to its result; undefined if `isWanted`
+ * returned false in the meantime. Rejects if a slice throws.
+ */
+export function inSlices<S, T>(
+  begin: () => Generator<S, T, undefined>,
+  isWanted: () => boolean,
+): Promise<T | undefined> {
+  return new Promise((resolve, reject) => {
+    let work: Generator<S, T, undefined> | undefined;
+    const step = (): void => {
+      if (!isWanted()) {
+        resolve(undefined);
+        return;
+      }
+      try {
+        work ??= begin();
+        const next = work.next();
+        if (next.done) resolve(next.value);
+        else setTimeout(step);
+      } catch (error) {
+        reject(error instanceof Error ? error : new Error(String(error)));
+      }
+    };
+    setTimeout(step);
+  });
+}
+
+/**
+ * Returns a function that runs tasks in order, after waiting for `ready`. If nothing has to be waited for, a task runs
+ * immediately.
+ */
+export function inTurn(
+  ready: () => Promise<unknown> | undefined,
+  report: (error: unknown) => void,
+): (work: () => void) => void {
+  let last: Promise<void> | undefined;
+  return (work) => {
+    const waiting = ready();
+    if (!last && !waiting) {
+      work();
+      return;
+    }
+    const next = Promise.all([last, waiting])
+      .then(work)
+      .catch(report)
+      .finally(() => {
+        if (last === next) last = undefined;
+      });
+    last = next;
+  };
+}
+
+/** The running work for a key, and the work that follows it. */
+interface Flight<T> {
+  readonly current: Promise<T>;
+  next: Promise<T> | undefined;
+}
+
+/**
+ * Runs work for a key one at a time. All calls during a run share a single run that follows it. Because `work` reads
+ * the current state when it starts, this is sufficient for any number of calls.
+ */
+export function newestFor<T>(): (key: string, work: () => Promise<T>) => Promise<T> {
+  const flights = new Map<string, Flight<T>>();
+  const begin = (key: string, work: () => Promise<T>): Promise<T> => {
+    const current = work();
+    const flight: Flight<T> = { current, next: undefined };
+    flights.set(key, flight);
+    const settled = (): void => {
+      if (flights.get(key) === flight && !flight.next) flights.delete(key);
+    };
+    current.then(settled, settled);
+    return current;
+  };
+  return (key, work) => {
+    const flight = flights.get(key);
+    if (!flight) return begin(key, work);
+    const follow = (): Promise<T> => begin(key, work);
+    flight.next ??= flight.current.then(follow, follow);
+    return flight.next;
+  };
+}

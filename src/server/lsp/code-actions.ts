@@ -1,0 +1,322 @@
+import {
+  CodeActionKind,
+  type ClientCapabilities,
+  type CodeAction,
+  type CodeActionContext,
+  type CodeActionParams,
+  type Range,
+  type TextDocumentEdit,
+} from 'vscode-languageserver';
+import { checkDesign } from '../../checks/check';
+import { blocksSimulation } from '../../checks/codes';
+import { useDefaults, writeOut } from '../../checks/edits/short-form';
+import { fixAll } from '../../checks/fix';
+import { isBroken } from '../../checks/queries/syntax';
+import type { Edit, Finding } from '../../language/declaration';
+import type { Document } from '../../language/document';
+import { touches } from '../../language/span';
+import { readDesign, type Design } from '../../model/design';
+import { machinesOf } from '../../model/owners';
+import { isRecord } from '../../protocol/parse';
+import type { ServerOptions } from '../../protocol/server';
+import { unique } from '../../util/arrays';
+import { wizardActions } from '../features/high-availability';
+import type { Analysis, OpenDesign, Workspace } from '../workspace/workspace';
+import { diagnosticOf, diagnosticSupport, type DiagnosticSupport } from './diagnostics';
+import { editsTo, placed, workspaceEditOf, type PlacedEdit, type VersionOf } from './edits';
+
+/** Kind of the action that applies all preferred fixes. Users can add it to `editor.codeActionsOnSave`. */
+export const fixAllKind = `${CodeActionKind.SourceFixAll}.hacluster`;
+
+/** Identifies an action until its edit is requested. */
+export interface FixAllData {
+  readonly uri: string;
+  /** Version of the file for which the action was offered. */
+  readonly version: number;
+  /** Code of the rule whose findings are fixed; undefined: all rules. */
+  readonly code?: string;
+}
+
+/** Validates the data that the client returns with an action. */
+export function isFixAllData(value: unknown): value is FixAllData {
+  return (
+    isRecord(value) &&
+    typeof value['uri'] === 'string' &&
+    typeof value['version'] === 'number' &&
+    (value['code'] === undefined || typeof value['code'] === 'string')
+  );
+}
+
+function isFixable({ fixes }: Finding): boolean {
+  return fixes.some(({ preferred, snippet }) => preferred && snippet !== true);
+}
+
+/**
+ * Returns the action that fixes all findings of a design, without its edit. Returns nothing if no finding has a
+ * preferred fix.
+ */
+export function fixAllAction({ uri, version }: OpenDesign, { findings }: Analysis): CodeAction[] {
+  if (!findings.some(isFixable)) return [];
+  const data: FixAllData = { uri, version };
+  return [{ title: 'Fix all findings of the design', kind: fixAllKind, data }];
+}
+
+/** For each code with several fixable findings, returns an action that fixes all of them, without its edit. */
+export function fixAllOfKind(
+  { uri, version }: OpenDesign,
+  { findings }: Analysis,
+  codes: ReadonlySet<string>,
+): CodeAction[] {
+  return [...codes].flatMap((code) => {
+    const fixable = findings.filter((finding) => finding.code === code && isFixable(finding));
+    if (fixable.length < 2) return [];
+    const data: FixAllData = { uri, version, code };
+    return [{ title: `Fix all: ${code}`, kind: CodeActionKind.QuickFix, data }];
+  });
+}
+
+function errorsByCode(findings: readonly Finding[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const { code, severity } of findings) {
+    if (severity === 'error') counts.set(code, (counts.get(code) ?? 0) + 1);
+  }
+  return counts;
+}
+
+/** Checks whether the edit causes no new errors in another design that shares files with this one. */
+function hasNoNewErrors({ documents }: Design, fixed: ReadonlyMap<Document, Document>): boolean {
+  if (!documents.some((document) => fixed.has(document))) return true;
+  const before = checkDesign(readDesign(documents));
+  // A syntax error can hide other errors, which appear when it is fixed. They do not count as new.
+  if (before.some(({ code }) => blocksSimulation(code))) return true;
+  const after = checkDesign(readDesign(documents.map((document) => fixed.get(document) ?? document)));
+  const old = errorsByCode(before);
+  return [...errorsByCode(after)].every(([code, count]) => count <= (old.get(code) ?? 0));
+}
+
+/**
+ * Adds the edit to an action: one change in all files of the first design that contains the file. Findings of rules
+ * that the user has turned off are not fixed. The action stays without an edit if the file has changed since, or if
+ * another design would get new errors.
+ */
+export function withFixAllEdit(
+  action: CodeAction,
+  { version, code }: FixAllData,
+  open: OpenDesign,
+  [{ design, hidden }, ...others]: readonly [Analysis, ...Analysis[]],
+  versions: boolean,
+  versionOf: VersionOf,
+): CodeAction {
+  if (open.version !== version) return action;
+  const only = code ?? ((one: string): boolean => hidden?.has(one) !== true);
+  const { documents } = fixAll(design.documents, only);
+  const fixed = new Map(
+    documents.flatMap((document, index): [Document, Document][] => {
+      const before = design.documents[index];
+      return before && before !== document ? [[before, document]] : [];
+    }),
+  );
+  if (fixed.size === 0 || !others.every((other) => hasNoNewErrors(other.design, fixed))) return action;
+  const edits = [...fixed].flatMap(([before, document]) => editsTo(before, document.text()));
+  return { ...action, edit: workspaceEditOf(edits, versions, versionOf) };
+}
+
+/** Provides quick fixes and refactorings. */
+export interface CodeActions {
+  actions(params: CodeActionParams): Promise<CodeAction[]>;
+  /** Adds the edit to an action that was offered without one. */
+  resolve(action: CodeAction): Promise<CodeAction>;
+}
+
+/** The kinds of actions that the server announces. */
+export const codeActionKinds: readonly string[] = [CodeActionKind.QuickFix, CodeActionKind.RefactorRewrite, fixAllKind];
+
+/** Checks whether the client requests actions of a kind. It can name the kind, a parent of it, or no kind at all. */
+function wants({ only }: CodeActionContext, kind: string): boolean {
+  return only?.some((one) => one === '' || one === kind || kind.startsWith(`${one}.`)) ?? true;
+}
+
+/**
+ * Creates the actions for open files. Edits that fix many findings are only computed when the user selects them, if the
+ * client supports this.
+ */
+export function createCodeActions(
+  workspace: Workspace,
+  client: () => ClientCapabilities,
+  options: () => ServerOptions,
+): CodeActions {
+  const versionOf = (uri: string): number | null => workspace.get(uri)?.version ?? null;
+  const support = (): EditSupport & DiagnosticSupport => ({
+    ...editSupport(client()),
+    ...diagnosticSupport(client(), options()),
+  });
+
+  const fixes = (open: OpenDesign, range: Range): CodeAction[] => {
+    const { document } = open;
+    const own = support();
+    const single = quickFixes(document, workspace.analyses(open), range, own, versionOf);
+    if (!own.later) return single;
+    const analysis = workspace.analyse(open);
+    const codes = new Set(findingsAt(document, analysis, range).map(({ code }) => code));
+    return [...single, ...fixAllOfKind(open, analysis, codes)];
+  };
+  const withEdit = (action: CodeAction): CodeAction => {
+    const data: unknown = action.data;
+    if (!isFixAllData(data)) return action;
+    const open = workspace.get(data.uri);
+    if (!open) return action;
+    return withFixAllEdit(action, data, open, workspace.analyses(open), support().versions, versionOf);
+  };
+  /**
+   * Only offered if the client requests this kind explicitly, not in the menu of all actions: computing it requires at
+   * least one check of the whole design.
+   */
+  const all = (open: OpenDesign): CodeAction[] => {
+    const offered = fixAllAction(open, workspace.analyse(open));
+    return support().later ? offered : offered.map(withEdit).filter(({ edit }) => edit);
+  };
+
+  return {
+    actions: async ({ textDocument, range, context }) => {
+      await workspace.ready(textDocument.uri);
+      await workspace.checked(textDocument.uri);
+      const open = workspace.get(textDocument.uri);
+      if (!open) return [];
+      return [
+        ...(wants(context, CodeActionKind.QuickFix) ? fixes(open, range) : []),
+        ...(context.only && wants(context, fixAllKind) ? all(open) : []),
+        ...(wants(context, CodeActionKind.RefactorRewrite)
+          ? formActions(open, workspace.analyse(open), range, support().versions, versionOf)
+          : []),
+        ...(options().knowsMethods === true && wants(context, CodeActionKind.RefactorRewrite)
+          ? wizardActions(open, workspace.analyse(open), range)
+          : []),
+      ];
+    },
+    resolve: async (action) => {
+      const data: unknown = action.data;
+      if (isFixAllData(data)) await workspace.ready(data.uri);
+      return withEdit(action);
+    },
+  };
+}
+
+/** The features of edits that the client supports. */
+export interface EditSupport {
+  /** Edits can contain the version of the document. */
+  readonly versions: boolean;
+  readonly snippets: boolean;
+  /** The edit of an action can be requested when the user selects the action. */
+  readonly later: boolean;
+}
+
+/** Reads the supported features from the capabilities of the client. */
+export function editSupport({ workspace, textDocument }: ClientCapabilities): EditSupport {
+  const edit = workspace?.workspaceEdit;
+  const action = textDocument?.codeAction;
+  return {
+    versions: edit?.documentChanges === true,
+    snippets: edit?.snippetEditSupport === true,
+    later: action?.dataSupport === true && action.resolveSupport?.properties.includes('edit') === true,
+  };
+}
+
+function asSnippet({ range, newText }: PlacedEdit): TextDocumentEdit['edits'][number] {
+  return { range, snippet: { kind: 'snippet', value: newText } };
+}
+
+function touchesRange(one: Range, other: Range): boolean {
+  const before = (a: Range, b: Range): boolean =>
+    a.end.line < b.start.line || (a.end.line === b.start.line && a.end.character < b.start.character);
+  return !before(one, other) && !before(other, one);
+}
+
+function actionsFor(
+  finding: Finding,
+  document: Document,
+  analysis: Analysis,
+  support: EditSupport & DiagnosticSupport,
+  versionOf: VersionOf,
+): CodeAction[] {
+  const diagnostic = diagnosticOf(finding, document, analysis.design.documents, support);
+  return finding.fixes
+    .filter(({ snippet }) => snippet !== true || (support.snippets && support.versions))
+    .flatMap((fix): CodeAction[] => {
+      const edits = placed(fix.edits, analysis.design.documents);
+      if (!edits) return [];
+      return [
+        {
+          title: fix.title,
+          kind: CodeActionKind.QuickFix,
+          isPreferred: fix.preferred,
+          ...(diagnostic && { diagnostics: [diagnostic] }),
+          edit: workspaceEditOf(edits, support.versions, versionOf, fix.snippet ? asSnippet : undefined),
+        },
+      ];
+    });
+}
+
+/** Returns the findings that touch a range in one file of the design. */
+export function findingsAt(document: Document, { findings }: Analysis, range: Range): readonly Finding[] {
+  return findings.filter(({ place }) => {
+    const at = document.rangeOf(place);
+    return at !== undefined && touchesRange(at, range);
+  });
+}
+
+/**
+ * Returns the fixes of all findings that touch the range. If several designs offer the same fix, it is returned once.
+ * Fixes with placeholders are left out if the client does not support snippets.
+ */
+export function quickFixes(
+  document: Document,
+  analyses: readonly Analysis[],
+  range: Range,
+  support: EditSupport & DiagnosticSupport,
+  versionOf: VersionOf,
+): CodeAction[] {
+  const actions = analyses.flatMap((analysis) =>
+    findingsAt(document, analysis, range).flatMap((finding) =>
+      actionsFor(finding, document, analysis, support, versionOf),
+    ),
+  );
+  return analyses.length > 1 ? unique(actions, ({ title, edit }) => [title, edit]) : actions;
+}
+
+/**
+ * Returns the actions that change virtual machines to the short form, or write out what it implies: for the virtual
+ * machine at a range, or for all in the group there. Only offered if the meaning of the design does not change.
+ */
+export function formActions(
+  { document }: OpenDesign,
+  { design }: Analysis,
+  range: Range,
+  versions: boolean,
+  versionOf: VersionOf,
+): CodeAction[] {
+  const { cluster, documents } = design;
+  const { declaration, offset } = document.spotAt(range.start);
+  const group = cluster.groups.all.find((one) => one.declaration === declaration && touches(one.block.span, offset));
+  if (!group || isBroken(declaration)) return [];
+  const all = machinesOf(group);
+  const here = all.filter(({ block }) => touches(block.span, offset));
+  const machines = here.length > 0 ? here.slice(0, 1) : all;
+  const action = (title: string, edits: readonly Edit[] | undefined): CodeAction[] => {
+    const own = edits && placed(edits, documents);
+    if (!own) return [];
+    return [{ title, kind: CodeActionKind.RefactorRewrite, edit: workspaceEditOf(own, versions, versionOf) }];
+  };
+  const isShort = ({ shortForm }: (typeof machines)[number]): boolean => shortForm !== undefined;
+  return [
+    ...action('Write out configuration and dependencies', writeOut(cluster, group, machines.filter(isShort))),
+    ...action(
+      "Use the wizard's defaults",
+      useDefaults(
+        cluster,
+        documents,
+        group,
+        machines.filter((one) => !isShort(one)),
+      ),
+    ),
+  ];
+}

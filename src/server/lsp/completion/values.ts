@@ -1,0 +1,300 @@
+import { CompletionItemKind } from 'vscode-languageserver';
+import { nameIndexOf, type DeclaredName } from '../../../checks/queries/names';
+import { stateViewOf } from '../../../diagram/state-view';
+import { defaultIn } from '../../../language/reference/describe';
+import { quorumModels } from '../../../language/schema/cluster';
+import type { AttributeSchema, RefKind } from '../../../language/schema/types';
+import { durationUnits, sizeUnits, speedUnits, writeSize } from '../../../language/schema/units';
+import { atVersion, type Version } from '../../../language/schema/version';
+import { plainInSnippet, writeName, writeString } from '../../../language/tokens';
+import type { Cluster } from '../../../model/cluster';
+import type { Design } from '../../../model/design';
+import type { Disk, Group } from '../../../model/elements';
+import { machineMb, machineOverheadMb } from '../../../model/memory';
+import { firstWithModel } from '../../../model/profile';
+import { describeFreeMemory, freeMemoryOfNodes } from '../free-memory';
+import type { Frame, Typed } from './context';
+import { inRelease, nameProposals, wordProposal, type Proposal } from './item';
+
+/** The context in which a value is completed. */
+export interface ValueQuestion {
+  readonly design: Design;
+  readonly frames: readonly Frame[];
+  readonly typed: Typed;
+  /** Names that the value already contains, in lower case. */
+  readonly listed: ReadonlySet<string>;
+}
+
+/** Proposes the typed number with each unit. Returns nothing if no number was typed. */
+export function unitProposals(typed: Typed, units: Readonly<Record<string, number>>): readonly Proposal[] {
+  const digits = /^-?[0-9.]+/.exec(typed.prefix)?.[0];
+  if (digits === undefined) return [];
+  return Object.keys(units).map((unit) => wordProposal(digits + unit, { kind: CompletionItemKind.Unit }));
+}
+
+/** Proposes the typed number with each unit of time. */
+export function durationProposals(typed: Typed): readonly Proposal[] {
+  return unitProposals(typed, durationUnits);
+}
+
+function frameOf(frames: readonly Frame[], keyword: string): Frame | undefined {
+  return frames.findLast((frame) => frame.keyword === keyword);
+}
+
+/** Returns the members of the guest cluster around the cursor. They are the nodes of its groups. */
+function membersAround({ design, frames }: ValueQuestion): ReadonlySet<string> | undefined {
+  const guest = frameOf(frames, 'guest_cluster');
+  if (!guest || frames.at(-1) === guest) return undefined;
+  const members = design.cluster.guestClusters.get(guest.label?.toLowerCase())?.values.members ?? [];
+  return new Set(members.map(({ key }) => key));
+}
+
+/** Returns the keys of the other resources in the group around the cursor. */
+function siblings({ design, frames }: ValueQuestion): ReadonlySet<string> {
+  const key = frameOf(frames, 'group')?.label?.toLowerCase();
+  const self = frames.at(-1)?.label?.toLowerCase();
+  const { cluster } = design;
+  const guests = cluster.guestClusters.all.flatMap(({ groups }) => groups);
+  const group = cluster.groups.get(key) ?? guests.find((one) => one.key === key);
+  return new Set(group?.resources.map((one) => one.key).filter((one) => one !== self));
+}
+
+function references(to: RefKind, question: ValueQuestion, attribute: string): readonly Proposal[] {
+  const { design, typed, listed } = question;
+  if (to === 'resource') {
+    const near = siblings(question);
+    const wanted = attribute === 'configuration' ? 'virtual_machine_configuration' : undefined;
+    const fits = (one: DeclaredName): boolean => near.has(one.key) && (wanted === undefined || one.kind === wanted);
+    return nameProposals(design, to, typed, listed, fits);
+  }
+  const members = to === 'node' ? membersAround(question) : undefined;
+  if (members) return nameProposals(design, 'virtual_machine', typed, listed, ({ key }) => members.has(key));
+  return nameProposals(design, to, typed, listed);
+}
+
+/** Proposes disks for a resource of this kind: clustered disks that do not belong to a group yet. */
+export function diskProposals(design: Design, keyword: string, typed: Typed): readonly Proposal[] {
+  const { cluster } = design;
+  const isFree = ({ key }: DeclaredName): boolean => {
+    const disk = cluster.disks.get(key);
+    return disk?.values.clustered === true && !disk.values.shared_volume && !cluster.diskResources.get(key);
+  };
+  return nameProposals(design, 'disk', typed, new Set(), keyword === 'passthrough_disk' ? undefined : isFree);
+}
+
+/**
+ * Ranks a disk for the files of a virtual machine: first disks in its group, then Cluster Shared Volumes, then unused
+ * disks.
+ */
+function rankOf({ diskResources }: Cluster, { key, values }: Disk, group: Group | undefined): number {
+  const owner = diskResources.get(key)?.group;
+  if (owner !== undefined && owner === group?.key) return 2;
+  if (values.shared_volume) return 3;
+  return values.clustered && owner === undefined ? 4 : 6;
+}
+
+/**
+ * Proposes the paths of declared volumes, the most suitable first. Inside a string, a proposal replaces the whole
+ * string.
+ */
+export function pathProposals({ design, frames, typed }: ValueQuestion): readonly Proposal[] {
+  const { cluster } = design;
+  const group = cluster.groups.get(frameOf(frames, 'group')?.label?.toLowerCase());
+  return cluster.volumes.flatMap((volume): Proposal[] => {
+    const disk = cluster.disks.get(volume.disk);
+    const { guid } = volume.values;
+    const path = volume.path?.text ?? (guid === undefined ? undefined : `\\\\?\\Volume${guid}`);
+    if (!disk || path === undefined) return [];
+    const rank = rankOf(cluster, disk, group);
+    const kind = disk.values.shared_volume ? 'Cluster Shared Volume' : 'volume';
+    const folder = `${path}\\`;
+    const isString = typed.kind === 'string';
+    return [
+      {
+        label: folder,
+        kind: CompletionItemKind.Folder,
+        text: isString ? folder : `"${plainInSnippet(folder)}\${1}"`,
+        ...(isString ? { insideQuotes: true } : { snippet: true }),
+        detail: `${kind} of disk ${disk.name}${rank === 2 ? ', in this group' : ''}`,
+        rank,
+      },
+    ];
+  });
+}
+
+function witnessProposals({ design, typed, listed }: ValueQuestion): readonly Proposal[] {
+  const disks = nameProposals(design, 'disk', typed, listed);
+  if (typed.kind === 'string') return disks;
+  const share: Proposal = {
+    label: String.raw`"\\server\share"`,
+    kind: CompletionItemKind.Value,
+    text: `"${plainInSnippet('\\\\')}\${1:server}${plainInSnippet('\\')}\${2:share}"`,
+    snippet: true,
+    detail: 'file share witness',
+  };
+  return [...disks, share];
+}
+
+/** Proposes the default in the release of the design. */
+function defaultProposal(schema: AttributeSchema, { design, typed }: ValueQuestion): readonly Proposal[] {
+  if (typed.kind !== 'none' || schema.default === undefined) return [];
+  const value = typeof schema.default === 'object' ? atVersion(schema.default, design.cluster.version) : schema.default;
+  const text = defaultIn(schema, value);
+  return text === undefined ? [] : [wordProposal(text, { detail: 'default', kind: CompletionItemKind.Value })];
+}
+
+/** Returns the release that introduced a value; undefined if all releases have it. */
+function sinceOf(attribute: string, schema: AttributeSchema, word: string): Version | undefined {
+  const model = attribute === 'model' ? quorumModels.find((one) => one === word) : undefined;
+  return model ? firstWithModel(model) : schema.valuesSince?.[word];
+}
+
+function keywordProposals(
+  attribute: string,
+  schema: AttributeSchema & { readonly type: 'keyword' },
+  { design, typed }: ValueQuestion,
+): readonly Proposal[] {
+  return schema.words.map((word) => {
+    const text = typed.kind === 'string' ? writeString(word) : writeName(word);
+    const proposal = wordProposal(word, { text, filter: typed.kind === 'string' ? text : word });
+    return inRelease(proposal, sinceOf(attribute, schema, word), design.cluster.version);
+  });
+}
+
+/** Removes proposals with the same label as an earlier one. */
+function uniqueOf(proposals: readonly Proposal[]): readonly Proposal[] {
+  return [...new Map(proposals.toReversed().map((one) => [one.label, one] as const)).values()].toReversed();
+}
+
+/** Proposes values for an attribute. */
+export function valueProposals(
+  attribute: string,
+  schema: AttributeSchema,
+  question: ValueQuestion,
+): readonly Proposal[] {
+  const { typed } = question;
+  switch (schema.type) {
+    case 'boolean':
+      return ['true', 'false'].map((word) => wordProposal(word));
+    case 'keyword':
+      return keywordProposals(attribute, schema, question);
+    case 'reference':
+    case 'references':
+      return references(schema.to, question, attribute);
+    case 'dependency':
+      return references('resource', question, attribute);
+    case 'witness':
+      return witnessProposals(question);
+    case 'path':
+      return pathProposals(question);
+    case 'size':
+      return typed.kind === 'none'
+        ? uniqueOf([
+            ...defaultProposal(schema, question),
+            ...sizeProposals(attribute, question.design, question.frames),
+          ])
+        : unitProposals(typed, sizeUnits);
+    case 'duration':
+      return [...defaultProposal(schema, question), ...durationProposals(typed)];
+    case 'speed':
+      return [...defaultProposal(schema, question), ...unitProposals(typed, speedUnits)];
+    case 'integer':
+      return defaultProposal(schema, question);
+    case 'percentage':
+      return unitProposals(typed, { '%': 1 });
+    case 'string':
+    case 'strings':
+      return stringProposals(attribute, question);
+  }
+}
+
+/**
+ * Proposes texts that the design uses in the same attribute elsewhere, for example class names, switches or features.
+ */
+function stringProposals(attribute: string, { design, typed, listed, frames }: ValueQuestion): readonly Proposal[] {
+  const keyword = frames.at(-1)?.keyword;
+  const known = new Map<string, string>();
+  for (const { declaration } of design.bound) {
+    for (const block of declaration.blocks) {
+      if (block.keyword.text !== keyword) continue;
+      for (const item of block.items) {
+        if (item.kind !== 'attribute' || item.name.text !== attribute || item.value?.kind !== 'list') continue;
+        for (const one of item.value.items) if (one.kind === 'string') known.set(one.text.toLowerCase(), one.text);
+      }
+    }
+  }
+  return [...known]
+    .filter(([key]) => !listed.has(key))
+    .map(([, text]) => {
+      const written = writeString(text);
+      return wordProposal(text, { text: written, filter: typed.kind === 'string' ? written : text });
+    });
+}
+
+/** Proposes the nodes for which an attribute with a key can be set. */
+export function keyProposals(schema: AttributeSchema, { design, typed }: ValueQuestion): readonly Proposal[] {
+  return schema.keyed === undefined || nameIndexOf(design).all(schema.keyed).length === 0
+    ? []
+    : nameProposals(design, schema.keyed, typed, new Set());
+}
+
+const { MB, GB, TB } = sizeUnits;
+
+/** Common sizes in bytes, by block and attribute. The memory of virtual machines must also fit on a host. */
+const usual: Readonly<Partial<Record<string, readonly number[]>>> = {
+  'node.memory': [64 * GB, 128 * GB, 256 * GB, 384 * GB, 512 * GB, 768 * GB, TB],
+  'node.memory_reserve': [2 * GB, 4 * GB, 8 * GB, 16 * GB],
+  'disk.size': [100 * GB, 200 * GB, 500 * GB, TB, 2 * TB, 4 * TB, 8 * TB],
+  'vhd.size': [40 * GB, 60 * GB, 100 * GB, 200 * GB, 500 * GB, TB],
+};
+
+const machineSizes = [512 * MB, GB, 2 * GB, 4 * GB, 8 * GB, 16 * GB, 32 * GB, 64 * GB, 128 * GB, 256 * GB];
+
+interface Host {
+  readonly name: string;
+  /** Memory in MB that is available for the virtual machine. */
+  readonly free: number;
+}
+
+/**
+ * Returns the host on which the virtual machine around the cursor starts, with the memory of the virtual machine
+ * counted as free. If it is unknown, returns the host with the most free memory.
+ */
+function hostOf({ cluster }: Design, frames: readonly Frame[]): Host | undefined {
+  const label = (keyword: string): string | undefined =>
+    frames.findLast((frame) => frame.keyword === keyword)?.label?.toLowerCase();
+  const group = cluster.groups.get(label('group'));
+  const machine = cluster.virtualMachines.get(label('virtual_machine'));
+  const owner = group ? stateViewOf(cluster, undefined).ownerOf(group) : machine?.values.host?.name;
+  const free = freeMemoryOfNodes(cluster);
+  const hosts = cluster.nodes.all
+    .filter(({ values }) => values.memory !== undefined)
+    .map(({ name, key }) => ({ name, key, free: free.get(key) ?? 0 }));
+  const own = hosts.find(({ key }) => key === owner?.toLowerCase());
+  if (own) return { name: own.name, free: own.free + (machine ? machineMb(machine) : 0) - machineOverheadMb };
+  const [emptiest] = hosts.toSorted((one, other) => other.free - one.free);
+  return emptiest && { name: emptiest.name, free: emptiest.free - machineOverheadMb };
+}
+
+function proposalsOf(sizes: readonly number[], detail?: string): readonly Proposal[] {
+  return sizes.map((size) =>
+    wordProposal(writeSize(size), { kind: CompletionItemKind.Value, ...(detail !== undefined && { detail }) }),
+  );
+}
+
+/**
+ * Proposes sizes for an attribute of the block at the cursor. For the memory of a virtual machine: common sizes that
+ * are free on its host, and all of its free memory.
+ */
+export function sizeProposals(attribute: string, design: Design, frames: readonly Frame[]): readonly Proposal[] {
+  const keyword = frames.at(-1)?.keyword ?? '';
+  if (keyword !== 'virtual_machine' || !attribute.endsWith('memory')) {
+    return proposalsOf(usual[`${keyword}.${attribute}`] ?? []);
+  }
+  const host = hostOf(design, frames);
+  if (!host) return proposalsOf(machineSizes);
+  const fitting = machineSizes.filter((size) => size <= host.free * MB);
+  const all = Math.floor(host.free / 1024) * GB;
+  const rest = all > 0 && !fitting.includes(all) ? proposalsOf([all], `all free memory of ${host.name}`) : [];
+  return [...proposalsOf(fitting, `${host.name}: ${describeFreeMemory(host.free)}`), ...rest];
+}

@@ -1,0 +1,316 @@
+import {
+  DiagnosticSeverity,
+  DiagnosticTag,
+  type ClientCapabilities,
+  type Connection,
+  type Diagnostic,
+  type DiagnosticRelatedInformation,
+  type DocumentDiagnosticParams,
+  type DocumentDiagnosticReport,
+  type FullDocumentDiagnosticReport,
+} from 'vscode-languageserver';
+import { pageFile } from '../../checks/codes';
+import type { Finding, Related, Severity } from '../../language/declaration';
+import type { Document } from '../../language/document';
+import { methods, type ServerOptions } from '../../protocol/server';
+import { traceOf, type ErrorBoundary } from '../errors';
+import type { Analysis, OpenDesign, Workspace } from '../workspace/workspace';
+
+const severities: Readonly<Record<Severity, DiagnosticSeverity>> = {
+  error: DiagnosticSeverity.Error,
+  warning: DiagnosticSeverity.Warning,
+  info: DiagnosticSeverity.Information,
+  hint: DiagnosticSeverity.Hint,
+};
+
+const source = 'HA Cluster';
+
+/** What of a diagnostic the client can show. */
+export interface DiagnosticSupport {
+  readonly related: boolean;
+  readonly tags: boolean;
+  /** Address of the folder that the pages of the rules are in; undefined where the client has none. */
+  readonly pages: string | undefined;
+}
+
+/**
+ * Whether a client requests its diagnostics. One that cannot be told to request them again (Neovim 0.10 and 0.11) would miss those that
+ * come late or are in other open files, so they are pushed to it.
+ */
+export function pullsDiagnostics({ textDocument, workspace }: ClientCapabilities): boolean {
+  return textDocument?.diagnostic !== undefined && workspace?.diagnostics?.refreshSupport === true;
+}
+
+/** Reads from the capabilities of the client what it supports, for pushed and for pulled diagnostics. */
+export function diagnosticSupport(
+  { textDocument }: ClientCapabilities,
+  { rulePages }: Pick<ServerOptions, 'rulePages'>,
+): DiagnosticSupport {
+  const ways = [textDocument?.diagnostic, textDocument?.publishDiagnostics];
+  return {
+    related: ways.some((way) => way?.relatedInformation === true),
+    tags: ways.some((way) => way?.tagSupport !== undefined),
+    pages: rulePages,
+  };
+}
+
+function relatedInformation(
+  documents: readonly Document[],
+  related: readonly Related[],
+): DiagnosticRelatedInformation[] {
+  return related.flatMap(({ place, message }) => {
+    const range = documents.map((document) => document.rangeOf(place)).find((found) => found !== undefined);
+    return range ? [{ location: { uri: place.declaration.file, range }, message }] : [];
+  });
+}
+
+/** Converts a finding to a diagnostic of the protocol; undefined if it is in another file of the design. */
+export function diagnosticOf(
+  finding: Finding,
+  document: Document,
+  documents: readonly Document[],
+  support: DiagnosticSupport,
+): Diagnostic | undefined {
+  const range = document.rangeOf(finding.place);
+  if (!range) return undefined;
+  const { code, message, severity } = finding;
+  const related = support.related ? relatedInformation(documents, finding.related) : [];
+  return {
+    range,
+    severity: severities[severity],
+    code,
+    ...(support.pages !== undefined && { codeDescription: { href: `${support.pages}/${pageFile(code)}` } }),
+    source,
+    message,
+    ...(related.length > 0 && { relatedInformation: related }),
+    ...(finding.faded && support.tags && { tags: [DiagnosticTag.Unnecessary] }),
+  };
+}
+
+/** All findings in one document. */
+export function lspDiagnosticsOf(
+  { design, findings }: Analysis,
+  document: Document,
+  support: DiagnosticSupport,
+): Diagnostic[] {
+  return findings.flatMap((finding) => diagnosticOf(finding, document, design.documents, support) ?? []);
+}
+
+/** What is found at a place, whatever the design that it is found in. */
+function nameOf({ code, range }: Diagnostic): string {
+  return JSON.stringify([code, range]);
+}
+
+/** All findings in one document that belongs to several designs: what all of them find there, each once. */
+export function diagnosticsOfAll(
+  analyses: readonly Analysis[],
+  document: Document,
+  support: DiagnosticSupport,
+): Diagnostic[] {
+  const [first, ...others] = analyses;
+  const found = first ? lspDiagnosticsOf(first, document, support) : [];
+  for (const analysis of others) {
+    const known = new Set(found.map(nameOf));
+    found.push(...lspDiagnosticsOf(analysis, document, support).filter((one) => !known.has(nameOf(one))));
+  }
+  return found;
+}
+
+/** A part of a design that the editor has not open, with the analyses of all designs that it belongs to. */
+export interface ClosedPart {
+  readonly document: Document;
+  readonly analyses: readonly Analysis[];
+}
+
+/** The closed parts of the designs of open files, by address. Designs without any are not analysed for it. */
+export function closedParts(workspace: Workspace, open: readonly OpenDesign[]): ReadonlyMap<string, ClosedPart> {
+  const isClosed = ({ file }: Document): boolean => workspace.get(file) === undefined;
+  const analyses = open.flatMap((one) => (workspace.files(one).some(isClosed) ? workspace.analyses(one) : []));
+  const parts = new Map<string, ClosedPart>();
+  for (const analysis of new Set(analyses)) {
+    for (const document of analysis.design.documents.filter(isClosed)) {
+      const known = parts.get(document.file)?.analyses ?? [];
+      parts.set(document.file, { document, analyses: [...known, analysis] });
+    }
+  }
+  return parts;
+}
+
+type RelatedReports = Record<string, FullDocumentDiagnosticReport>;
+
+function full(items: Diagnostic[]): FullDocumentDiagnosticReport {
+  return { kind: 'full', items };
+}
+
+/** Answers clients that ask for diagnostics. One that takes them for related documents gets those of closed parts as well. */
+export function answerDiagnostics(
+  connection: Connection,
+  workspace: Workspace,
+  boundary: ErrorBoundary<{ readonly textDocument: { readonly uri: string } }>,
+  client: () => ClientCapabilities,
+  support: () => DiagnosticSupport,
+): void {
+  /** Closed parts that diagnostics were given for. */
+  const given = new Set<string>();
+
+  const related = (own: readonly Analysis[]): RelatedReports => {
+    const closed = closedParts(workspace, workspace.all());
+    const reports: RelatedReports = {};
+    for (const uri of given) {
+      if (!closed.has(uri)) reports[uri] = full([]);
+    }
+    for (const uri of Object.keys(reports)) given.delete(uri);
+    for (const [uri, { document, analyses }] of closed) {
+      if (!analyses.some((analysis) => own.includes(analysis))) continue;
+      reports[uri] = full(diagnosticsOfAll(analyses, document, support()));
+      given.add(uri);
+    }
+    return reports;
+  };
+
+  const report = (open: OpenDesign, previousResultId: string | undefined): DocumentDiagnosticReport => {
+    const analyses = workspace.analyses(open);
+    const resultId = analyses.map(({ id }) => id).join(' ');
+    if (previousResultId === resultId) return { kind: 'unchanged', resultId };
+    const items = diagnosticsOfAll(analyses, open.document, support());
+    const takesRelated = client().textDocument?.diagnostic?.relatedDocumentSupport === true;
+    const relatedDocuments = takesRelated ? related(analyses) : {};
+    return {
+      ...full(items),
+      resultId,
+      ...(Object.keys(relatedDocuments).length > 0 && { relatedDocuments }),
+    };
+  };
+
+  connection.languages.diagnostics.on(
+    boundary.orElse<DocumentDiagnosticParams, DocumentDiagnosticReport>(
+      'Diagnostics',
+      full([]),
+      async ({ textDocument, previousResultId }) => {
+        await workspace.ready(textDocument.uri);
+        await workspace.checked(textDocument.uri);
+        const open = workspace.get(textDocument.uri);
+        return open ? report(open, previousResultId) : full([]);
+      },
+    ),
+  );
+}
+
+/** Whose diagnostics are sent unasked: all files, or those of a design that the editor has not open and so does not ask for. */
+export type Pushed = 'all files' | 'closed parts';
+
+/** A file and all that is found in it. */
+interface Due {
+  readonly document: Document;
+  /** undefined for a file that is not open. */
+  readonly version: number | undefined;
+  readonly analyses: readonly Analysis[];
+}
+
+interface Sent extends Due {
+  readonly isEmpty: boolean;
+}
+
+function isSame(one: Due, other: Due): boolean {
+  return (
+    one.version === other.version &&
+    one.analyses.length === other.analyses.length &&
+    one.analyses.every(({ id }, index) => id === other.analyses[index]?.id)
+  );
+}
+
+/** The files whose diagnostics are sent, by address. */
+function dueFiles(workspace: Workspace, pushed: Pushed): ReadonlyMap<string, Due> {
+  const open = workspace.all();
+  const closed = [...closedParts(workspace, open)].map(([uri, part]): [string, Due] => [
+    uri,
+    { ...part, version: undefined },
+  ]);
+  if (pushed === 'closed parts') return new Map(closed);
+  const own = open.map((one): [string, Due] => [
+    one.uri,
+    { document: one.document, version: one.version, analyses: workspace.analyses(one) },
+  ]);
+  return new Map([...own, ...closed]);
+}
+
+/** Sends diagnostics after each change. Changes that arrive together are answered once; what has been sent is not sent again. */
+export function pushDiagnostics(
+  connection: Connection,
+  workspace: Workspace,
+  pushed: Pushed,
+  support: () => DiagnosticSupport,
+): void {
+  const sent = new Map<string, Sent>();
+  let isWaiting = false;
+
+  const send = (uri: string, due: Due): void => {
+    const known = sent.get(uri);
+    if (known && isSame(known, due)) return;
+    const { document, version, analyses } = due;
+    const diagnostics = diagnosticsOfAll(analyses, document, support());
+    const isEmpty = diagnostics.length === 0;
+    sent.set(uri, { ...due, isEmpty });
+    if (isEmpty && version === undefined && known?.isEmpty !== false) return;
+    void connection.sendDiagnostics({ uri, ...(version !== undefined && { version }), diagnostics });
+  };
+  const push = async (): Promise<void> => {
+    isWaiting = false;
+    await workspace.allReady();
+    await workspace.allChecked();
+    const files = dueFiles(workspace, pushed);
+    for (const [uri, due] of files) send(uri, due);
+    for (const [uri, { version, isEmpty }] of [...sent]) {
+      if (files.has(uri)) continue;
+      sent.delete(uri);
+      if (!isEmpty || version !== undefined) void connection.sendDiagnostics({ uri, diagnostics: [] });
+    }
+  };
+
+  workspace.onDidChange(() => {
+    if (isWaiting) return;
+    isWaiting = true;
+    setTimeout(() => {
+      push().catch((error: unknown) => {
+        const open = workspace.all().map(({ uri, version }) => `${uri}, version ${version}`);
+        connection.console.error(`Diagnostics for ${open.join('; ')}: ${traceOf(error)}`);
+      });
+    });
+  });
+}
+
+/** Changes within this time lead to one notification. In ms; too short for a person to notice. */
+const together_ms = 100;
+
+/** Calls `tell` some time after changes, once for all that come together, with the open files they may have an effect on. */
+function afterChanges(connection: Connection, workspace: Workspace, tell: (uris: string[]) => Promise<unknown>): void {
+  const touched = new Set<string>();
+  const begin = (): void => {
+    const uris = [...touched];
+    touched.clear();
+    tell(uris).catch((error: unknown) => {
+      connection.console.error(`Reporting changes in ${uris.join(', ')}: ${traceOf(error)}`);
+    });
+  };
+  workspace.onDidChange(({ others }) => {
+    if (others.length === 0) return;
+    if (touched.size === 0) setTimeout(begin, together_ms);
+    for (const uri of others) touched.add(uri);
+  });
+}
+
+/** Names the files whose pictures may be others now although they were not edited: a part of their design was. */
+export function notifyChangedFiles(connection: Connection, workspace: Workspace): void {
+  afterChanges(connection, workspace, (uris) => connection.sendNotification(methods.designChanged, { uris }));
+}
+
+/** Has the client ask again for what it shows of files that were not edited themselves. */
+export function refreshShown(connection: Connection, workspace: Workspace, client: ClientCapabilities): void {
+  const { diagnostics, inlayHint } = client.workspace ?? {};
+  if (diagnostics?.refreshSupport === true) {
+    afterChanges(connection, workspace, () => connection.languages.diagnostics.refresh());
+  }
+  if (inlayHint?.refreshSupport === true) {
+    afterChanges(connection, workspace, () => connection.languages.inlayHint.refresh());
+  }
+}

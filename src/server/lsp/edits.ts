@@ -1,0 +1,144 @@
+import { diffLines } from 'diff';
+import type { Range, TextDocumentEdit, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
+import { edited } from '../../checks/fix';
+import type { Edit, Place } from '../../language/declaration';
+import type { Document } from '../../language/document';
+import type { PlannedFile } from '../../protocol/files';
+
+/** Returns the files that edits change, with their new text. */
+export function changedFiles(
+  documents: readonly Document[],
+  edits: readonly Edit[],
+): readonly { readonly uri: string; readonly text: string }[] {
+  return documents
+    .map((document) => ({ document, changed: edited(document, edits) }))
+    .filter(({ document, changed }) => changed !== document)
+    .map(({ document, changed }) => ({ uri: document.file, text: changed.text() }));
+}
+
+/**
+ * Maximum number of changed lines for which small edits are searched, which takes about half a second. Beyond that, the
+ * whole text is replaced.
+ */
+const maxChangedLines = 2000;
+
+/** `old` begins at the offset `start` and is replaced by `put`. */
+interface Replacement {
+  readonly start: number;
+  readonly old: string;
+  readonly put: string;
+}
+
+function replacements(text: string, newText: string): readonly Replacement[] {
+  const changes = diffLines(text, newText, { maxEditLength: maxChangedLines });
+  if (!changes) return [{ start: 0, old: text, put: newText }];
+  const found: Replacement[] = [];
+  let at = 0;
+  let open: Replacement | undefined;
+  for (const { added, removed, value } of changes) {
+    if (!added && !removed) {
+      if (open) found.push(open);
+      open = undefined;
+      at += value.length;
+      continue;
+    }
+    const { start, old, put } = open ?? { start: at, old: '', put: '' };
+    open = added ? { start, old, put: put + value } : { start, old: old + value, put };
+    if (removed) at += value.length;
+  }
+  return open ? [...found, open] : found;
+}
+
+/** Checks whether an offset is in the middle of a surrogate pair or of a CRLF line break. */
+function isInside(text: string, offset: number): boolean {
+  return /^(?:\r\n|[\uD800-\uDBFF][\uDC00-\uDFFF])$/.test(text.slice(Math.max(0, offset - 1), offset + 1));
+}
+
+/** Removes the parts that the old and new text have in common at both ends. */
+function trimmed({ start, old, put }: Replacement): Replacement {
+  const most = Math.min(old.length, put.length);
+  let before = 0;
+  while (before < most && old[before] === put[before]) before += 1;
+  while (isInside(old, before) || isInside(put, before)) before -= 1;
+  let behind = 0;
+  while (behind < most - before && old.at(-1 - behind) === put.at(-1 - behind)) behind += 1;
+  while (isInside(old, old.length - behind) || isInside(put, put.length - behind)) behind -= 1;
+  return {
+    start: start + before,
+    old: old.slice(before, old.length - behind),
+    put: put.slice(before, put.length - behind),
+  };
+}
+
+/** Returns the smallest edits that change a document to the new text, so that all other text stays untouched. */
+export function editsTo(document: Document, newText: string): readonly PlacedEdit[] {
+  return replacements(document.text(), newText)
+    .map(trimmed)
+    .map(({ start, old, put }) => ({
+      uri: document.file,
+      range: { start: document.positionAt(start), end: document.positionAt(start + old.length) },
+      newText: put,
+    }));
+}
+
+/** An edit of one file. */
+export interface PlacedEdit {
+  readonly uri: string;
+  readonly range: Range;
+  readonly newText: string;
+}
+
+/** Returns the version of an open file; null for other files, as required by the protocol. */
+export type VersionOf = (uri: string) => number | null;
+
+function byUri(edits: readonly PlacedEdit[]): readonly (readonly [string, readonly PlacedEdit[]])[] {
+  const uris = new Set(edits.map(({ uri }) => uri));
+  return [...uris].map((uri) => [uri, edits.filter((edit) => edit.uri === uri)]);
+}
+
+function plain({ range, newText }: PlacedEdit): TextEdit {
+  return { range, newText };
+}
+
+/**
+ * Converts edits of several files to the format of the protocol. `versions`: whether to include the versions of the
+ * files. `write`: converts a single edit, for example to a snippet.
+ */
+export function workspaceEditOf(
+  edits: readonly PlacedEdit[],
+  versions: boolean,
+  versionOf: VersionOf,
+  write: (edit: PlacedEdit) => TextDocumentEdit['edits'][number] = plain,
+): WorkspaceEdit {
+  const files = byUri(edits);
+  if (!versions) return { changes: Object.fromEntries(files.map(([uri, own]) => [uri, own.map(plain)])) };
+  return {
+    documentChanges: files.map(([uri, own]) => ({
+      textDocument: { uri, version: versionOf(uri) },
+      edits: own.map(write),
+    })),
+  };
+}
+
+/** The same for the extension, which applies them itself. */
+export function plannedFiles(edits: readonly PlacedEdit[], versionOf: VersionOf): readonly PlannedFile[] {
+  return byUri(edits).map(([uri, own]) => ({ uri, version: versionOf(uri), edits: own.map(plain) }));
+}
+
+/** Returns the current file and range of a place; undefined if the text was removed. */
+export function rangeIn(documents: readonly Document[], place: Place): { uri: string; range: Range } | undefined {
+  for (const document of documents) {
+    const range = document.rangeOf(place);
+    if (range) return { uri: document.file, range };
+  }
+  return undefined;
+}
+
+/** Returns the current ranges of edits; undefined if the text of one of them was removed. */
+export function placed(edits: readonly Edit[], documents: readonly Document[]): readonly PlacedEdit[] | undefined {
+  const found = edits.flatMap(({ place, newText }) => {
+    const at = rangeIn(documents, place);
+    return at ? [{ ...at, newText }] : [];
+  });
+  return found.length === edits.length ? found : undefined;
+}

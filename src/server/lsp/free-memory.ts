@@ -1,0 +1,106 @@
+import { stateViewOf } from '../../diagram/state-view';
+import { changedBetween } from '../../util/arrays';
+import type { Cluster } from '../../model/cluster';
+import type { Group, VirtualMachine } from '../../model/elements';
+import { machineMb, nodeMb, formatMemory } from '../../model/memory';
+import { machinesOf, shouldRun } from '../../model/owners';
+
+/**
+ * The memory of the nodes in one version of a design, in MB, with the groups and virtual machines that were counted.
+ */
+interface Booked {
+  readonly groups: readonly Group[];
+  readonly machines: readonly VirtualMachine[];
+  readonly free: ReadonlyMap<string, number>;
+  /** By node key: the part of the used memory that belongs to groups, which move when the node fails. */
+  readonly moving: ReadonlyMap<string, number>;
+}
+
+/**
+ * Cache. The collection of nodes stays the same object until a node changes, so the next version only counts the
+ * differences.
+ */
+const known = new WeakMap<Cluster['nodes'], Booked>();
+
+function memoryOf(machines: readonly VirtualMachine[]): number {
+  return machines
+    .filter(({ values }) => values.state === 'running')
+    .reduce((sum, machine) => sum + machineMb(machine), 0);
+}
+
+/** Returns the memory of nodes without any virtual machines. */
+function emptyNodes({ nodes }: Cluster): Booked {
+  const free = nodes.all.map((node) => [node.key, nodeMb(node)] as const);
+  return { groups: [], machines: [], free: new Map(free), moving: new Map() };
+}
+
+function bookedIn(cluster: Cluster, before: Booked): Booked {
+  const groups = cluster.groups.all;
+  const machines = cluster.virtualMachines.all;
+  const free = new Map(before.free);
+  const moving = new Map(before.moving);
+  const give = (key: string | undefined, mb: number): void => {
+    const left = key === undefined ? undefined : free.get(key);
+    if (key !== undefined && left !== undefined) free.set(key, left + mb);
+  };
+  const standing = stateViewOf(cluster, undefined);
+  const count = (sign: number, some: readonly Group[], others: readonly VirtualMachine[]): void => {
+    for (const group of some) {
+      if (!shouldRun(group)) continue;
+      const owner = standing.ownerOf(group)?.toLowerCase();
+      const mb = memoryOf(machinesOf(group));
+      give(owner, sign * mb);
+      if (owner !== undefined) moving.set(owner, (moving.get(owner) ?? 0) - sign * mb);
+    }
+    for (const machine of others) {
+      if (machine.group === '') give(machine.values.host?.key, sign * memoryOf([machine]));
+    }
+  };
+  const changedGroups = changedBetween(before.groups, groups);
+  const changedMachines = changedBetween(before.machines, machines);
+  count(1, changedGroups.old, changedMachines.old);
+  count(-1, changedGroups.fresh, changedMachines.fresh);
+  return { groups, machines, free, moving };
+}
+
+/**
+ * Returns the free memory of each node in MB at the start of a run, by node key: its memory without the reserve and
+ * without running virtual machines, in its groups and outside groups. Negative if they do not fit.
+ */
+export function freeMemoryOfNodes(cluster: Cluster): ReadonlyMap<string, number> {
+  return book(cluster).free;
+}
+
+function book(cluster: Cluster): Booked {
+  const booked = bookedIn(cluster, known.get(cluster.nodes) ?? emptyNodes(cluster));
+  known.set(cluster.nodes, booked);
+  return booked;
+}
+
+/** The effect of a node failure on memory, in MB. */
+export interface AfterFailure {
+  /** Memory that the virtual machines in its groups need on other nodes. */
+  readonly needed: number;
+  /** Total free memory of the other nodes that are up, before the failure. */
+  readonly free: number;
+}
+
+/**
+ * Returns the effect of the failure of each node, by node key. It only shows whether the total free memory is
+ * sufficient; a simulation shows whether each group finds a node. Empty if there is only one node, or if the memory of
+ * a node is not declared.
+ */
+export function afterFailures(cluster: Cluster): ReadonlyMap<string, AfterFailure> {
+  const nodes = cluster.nodes.all.filter(({ values }) => values.state === 'up');
+  if (nodes.length < 2 || nodes.some(({ values }) => values.memory === undefined)) return new Map();
+  const { free, moving } = book(cluster);
+  const total = nodes.reduce((sum, { key }) => sum + (free.get(key) ?? 0), 0);
+  return new Map(
+    nodes.map(({ key }) => [key, { needed: moving.get(key) ?? 0, free: total - (free.get(key) ?? 0) }] as const),
+  );
+}
+
+/** Formats free memory: `12 GB free`, or by how much it is exceeded. */
+export function describeFreeMemory(mb: number): string {
+  return mb < 0 ? `${formatMemory(-mb)} short` : `${formatMemory(mb)} free`;
+}

@@ -1,0 +1,291 @@
+import { MarkupKind, type Hover } from 'vscode-languageserver';
+import type { DeclaredName } from '../../checks/queries/names';
+import { size } from '../../diagram/labels';
+import { stateViewOf } from '../../diagram/state-view';
+import {
+  defaultIn,
+  describeDefault,
+  describeRange,
+  describeSince,
+  describeType,
+} from '../../language/reference/describe';
+import { actionForms } from '../../language/schema/actions';
+import { blockSchema } from '../../language/schema/schema';
+import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
+import { bytesOf, millisecondsOf } from '../../language/schema/units';
+import { atVersion, type Version } from '../../language/schema/version';
+import { touches, type Position, type Span } from '../../language/span';
+import type { AtStatement, NumberValue, Value } from '../../language/tree';
+import type { Cluster } from '../../model/cluster';
+import { formatDuration } from '../../model/duration';
+import { groupOfDisk, machinesOf } from '../../model/owners';
+import { resolvePath } from '../../model/paths';
+import { countOf, formatList } from '../../util/text';
+import { describeFreeMemory, freeMemoryOfNodes } from './free-memory';
+import { nameAt, pathAt, schemaOf, whereIs, type NamedSubject, type Where } from './lookup';
+
+/** The hover text for a range. */
+interface Said {
+  readonly span: Span;
+  readonly markdown: string;
+}
+
+/**
+ * Characters with a meaning in Markdown, and the character in `https://…`, `www.…` or `name@…` that would make it a
+ * link.
+ */
+const special = /[\\`*_{}[\]<>()#+!|~&@-]|:(?=\/\/)|(?<=\bwww)\./gi;
+
+/** Escapes text from a design, so that it never becomes a link, formatting or an HTML entity. */
+function escape(text: string): string {
+  return text.replace(special, String.raw`\$&`);
+}
+
+function ofName(subject: NamedSubject, where: Where): Said | undefined {
+  const found = nameAt(subject, where);
+  if (!found) return undefined;
+  const { declared, span } = found;
+  const facts = factsOf(subject.design.cluster, declared).map((fact) => `- ${escape(fact)}`);
+  return {
+    span,
+    markdown: `**${escape(declared.name)}**: ${describeKind(declared.kind)}\n\n${facts.join('\n')}`.trim(),
+  };
+}
+
+function whereTo(cluster: Cluster, path: string): string {
+  const found = resolvePath(cluster, path);
+  switch (found.kind) {
+    case 'volume': {
+      const group = groupOfDisk(cluster, found.disk);
+      const volume = found.volume.path?.text ?? 'the volume with this GUID';
+      const owner = group ? `, which group ${group.name} owns` : found.disk.values.shared_volume ? ', shared' : '';
+      return `On ${volume} of disk ${found.disk.name}${owner}.`;
+    }
+    case 'local': {
+      const names = found.nodes.map((key) => cluster.nodes.get(key)?.name ?? key);
+      return `On local drive ${found.drive} of ${formatList(names)}.`;
+    }
+    case 'share':
+      return `On the share ${found.share} of ${found.server}.`;
+    case 'unknown':
+      return `No disk in the design has volume ${found.volume}.`;
+  }
+}
+
+function ofPath({ design }: NamedSubject, where: Where): Said | undefined {
+  const path = pathAt(where);
+  return path && { span: path.span, markdown: escape(whereTo(design.cluster, path.text)) };
+}
+
+function ofKeyword({ blocks, offset }: Where): Said | undefined {
+  const keyword = blocks.at(-1)?.keyword;
+  const schema = keyword && touches(keyword.span, offset) ? blockSchema(keyword.text) : undefined;
+  return keyword && schema && { span: keyword.span, markdown: describeBlock(keyword.text, schema) };
+}
+
+/** Formats a size or duration; undefined for other numbers. */
+function numberInWords({ value, unit }: NumberValue): string | undefined {
+  if (unit === undefined) return undefined;
+  const bytes = bytesOf(unit);
+  if (bytes !== undefined) return `${size(value * bytes)}, ${(value * bytes).toLocaleString('en-US')} bytes`;
+  const milliseconds = millisecondsOf(unit);
+  if (milliseconds === undefined) return undefined;
+  return `${formatDuration(value * milliseconds)}, ${(value * milliseconds).toLocaleString('en-US')} ms`;
+}
+
+function innermost(value: Value, offset: number): Value {
+  const inside = value.kind === 'list' ? value.items : 'operands' in value ? value.operands : [];
+  const found = inside.find(({ span }) => touches(span, offset));
+  return found ? innermost(found, offset) : value;
+}
+
+function ofValue(name: string, value: Value, schema: AttributeSchema, offset: number): Said | undefined {
+  const exact = innermost(value, offset);
+  if (!touches(exact.span, offset)) return undefined;
+  const number = exact.kind === 'number' ? numberInWords(exact) : undefined;
+  const meaning = `\`${name}\`: ${schema.doc}`;
+  return { span: exact.span, markdown: number === undefined ? meaning : `${number}\n\n${meaning}` };
+}
+
+function ofItem({ design }: NamedSubject, { blocks, item, offset }: Where): Said | undefined {
+  if (item?.kind === 'at') {
+    const { time, action } = item;
+    if (time && touches(time.span, offset)) return { span: time.span, markdown: numberInWords(time) ?? time.text };
+    const markdown = describeAction(item);
+    return action && markdown !== undefined && touches(action.span, offset)
+      ? { span: action.span, markdown }
+      : undefined;
+  }
+  if (item?.kind !== 'attribute') return undefined;
+  const { name, value } = item;
+  const schema = schemaOf(blocks.at(-1)?.keyword.text, name.text);
+  if (!schema) return undefined;
+  if (touches(name.span, offset)) {
+    return { span: name.span, markdown: describeAttribute(name.text, schema, design.cluster.version) };
+  }
+  return value && ofValue(name.text, value, schema, offset);
+}
+
+/**
+ * Returns the hover for a position: details of the named element, the disk of a path, or the description of a block,
+ * attribute or action.
+ */
+export function hoverAt(subject: NamedSubject, position: Position): Hover | null {
+  const where = whereIs(subject.document, position);
+  const said = ofName(subject, where) ?? ofPath(subject, where) ?? ofKeyword(where) ?? ofItem(subject, where);
+  if (!said) return null;
+  const range = subject.document.rangeOf({ declaration: where.declaration, span: said.span });
+  return { contents: { kind: MarkupKind.Markdown, value: said.markdown }, ...(range && { range }) };
+}
+
+function code(text: string): string {
+  return `\`${text}\``;
+}
+
+/** Formats a list in Markdown. Entries without text are left out. */
+function bullets(entries: readonly (readonly [string, string | undefined])[]): string {
+  return entries.flatMap(([name, text]) => (text === undefined ? [] : [`- ${name}: ${text}`])).join('\n');
+}
+
+/** Returns the default in the release of the design. If it differs between releases, all defaults are added. */
+function defaultLine(schema: AttributeSchema, version: Version): string | undefined {
+  const { default: value } = schema;
+  if (typeof value !== 'object') return describeDefault(schema);
+  const now = defaultIn(schema, atVersion(value, version));
+  return now === undefined ? undefined : `${now} for ${version} (${describeDefault(schema) ?? ''})`;
+}
+
+/** Describes an attribute in Markdown. */
+export function describeAttribute(name: string, schema: AttributeSchema, version: Version): string {
+  const range = describeRange(schema);
+  const head = `${code(name)}: ${[describeType(schema), ...(range === undefined ? [] : [range])].join(', ')}`;
+  const facts = bullets([
+    ['Default', schema.required ? undefined : defaultLine(schema, version)],
+    ['Required', schema.required ? 'yes' : undefined],
+    ['Windows property', schema.property === undefined ? undefined : code(schema.property)],
+    ['Available', describeSince(schema.since)],
+  ]);
+  return `${head}\n\n${schema.doc}\n\n${facts}`;
+}
+
+/** Describes a block in Markdown. */
+export function describeBlock(keyword: string, schema: BlockSchema): string {
+  const facts = bullets([
+    ['Windows resource type', schema.property === undefined ? undefined : code(schema.property)],
+    ['Available', describeSince(schema.since)],
+  ]);
+  return `${code(keyword)} block\n\n${schema.doc}\n\n${facts}`;
+}
+
+/** Describes an action of a scenario in Markdown; undefined if the action is not valid. */
+export function describeAction({ action }: AtStatement): string | undefined {
+  const form = actionForms.find(({ id }) => id === action?.form);
+  return form && `${code(form.pattern.replaceAll('?', ''))}\n\n${form.doc}`;
+}
+
+/** Formats the kind of an element for display, for example `virtual machine`. */
+export function describeKind(kind: string): string {
+  return kind.replaceAll('_', ' ');
+}
+
+type Facts = (cluster: Cluster, key: string) => readonly (string | undefined)[];
+
+function withSize(bytes: number | undefined, what: string): string | undefined {
+  return bytes === undefined ? undefined : `${size(bytes)} ${what}`;
+}
+
+const ofDisk: Facts = (cluster, key) => {
+  const disk = cluster.disks.get(key);
+  if (!disk) return [];
+  const { size, storage, lun, shared_volume: shared, clustered } = disk.values;
+  const group = groupOfDisk(cluster, disk);
+  const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []);
+  return [
+    withSize(size, 'in size'),
+    storage && `on ${storage.name}${lun === undefined ? '' : `, LUN ${lun}`}`,
+    paths.length > 0 ? `holds ${formatList(paths)}` : undefined,
+    group ? `in group ${group.name}` : shared ? 'Cluster Shared Volume' : clustered ? 'in no group' : 'not clustered',
+  ];
+};
+
+const ofMachine: Facts = (cluster, key) => {
+  const machine = cluster.virtualMachines.get(key);
+  if (!machine) return [];
+  const group = cluster.groups.get(machine.group);
+  const { host, memory, processors } = machine.values;
+  return [
+    withSize(memory, 'memory'),
+    countOf(processors, 'processor'),
+    group ? `in group ${group.name}` : host ? `on ${host.name}, not clustered` : 'not clustered',
+  ];
+};
+
+/** The most important properties of an element, by the keyword of its block. */
+const facts: Readonly<Record<string, Facts>> = {
+  node: (cluster, key) => {
+    const node = cluster.nodes.get(key);
+    const free = freeMemoryOfNodes(cluster).get(key);
+    return [
+      withSize(node?.values.memory, 'memory'),
+      node?.values.memory === undefined || free === undefined ? undefined : describeFreeMemory(free),
+      node?.values.processors === undefined ? undefined : countOf(node.values.processors, 'processor'),
+      node && node.values.state !== 'up' ? node.values.state : undefined,
+    ];
+  },
+  network: (cluster, key) => {
+    const network = cluster.networks.get(key);
+    return [network?.values.subnet, network && `carries ${describeKind(network.values.role)} traffic`];
+  },
+  storage: (cluster, key) => {
+    const count = cluster.disks.all.filter(({ values }) => values.storage?.key === key).length;
+    const kind = cluster.storages.get(key)?.values.kind;
+    return [kind && describeKind(kind), countOf(count, 'disk')];
+  },
+  disk: ofDisk,
+  physical_disk: ofDisk,
+  storage_class: ofDisk,
+  virtual_machine: ofMachine,
+  group: (cluster, key) => {
+    const group = cluster.groups.get(key);
+    const owner = group && stateViewOf(cluster, undefined).ownerOf(group);
+    return [
+      owner === undefined ? undefined : `owned by ${owner}`,
+      group && countOf(machinesOf(group).length, 'virtual machine'),
+      group && countOf(group.resources.length, 'resource'),
+    ];
+  },
+  affinity_rule: (cluster, key) => {
+    const rule = cluster.affinityRules.get(key);
+    return [
+      rule?.values.kind && describeKind(rule.values.kind),
+      rule?.values.groups && `groups ${formatList(rule.values.groups.map(({ name }) => name))}`,
+    ];
+  },
+  workload: (cluster, key) => {
+    const workload = cluster.workloads.get(key);
+    const machine = cluster.virtualMachines.get(workload?.machine);
+    return [machine && `in ${machine.name}`, workload && (workload.values.monitored ? 'monitored' : 'not monitored')];
+  },
+  guest_cluster: (cluster, key) => {
+    const guest = cluster.guestClusters.get(key);
+    return [guest?.values.members && `members ${formatList(guest.values.members.map(({ name }) => name))}`];
+  },
+  nlb_cluster: (cluster, key) => {
+    const farm = cluster.nlbClusters.get(key);
+    return [farm?.values.members && `members ${formatList(farm.values.members.map(({ name }) => name))}`];
+  },
+  scenario: (cluster, key) => {
+    const scenario = cluster.scenarios.get(key);
+    return [scenario && countOf(scenario.statements.length, 'statement')];
+  },
+};
+
+const ofResource: Facts = (cluster, key) => {
+  const group = cluster.groups.get(cluster.resources.get(key)?.group);
+  return [group && `in group ${group.name}`];
+};
+
+/** Returns the most important properties of an element as short texts, for example `32 GB memory` or `12 GB free`. */
+export function factsOf(cluster: Cluster, { kind, key }: Pick<DeclaredName, 'kind' | 'key'>): readonly string[] {
+  return (facts[kind] ?? ofResource)(cluster, key).flatMap((fact) => fact ?? []);
+}

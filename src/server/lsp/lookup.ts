@@ -1,0 +1,230 @@
+import type { Location } from 'vscode-languageserver';
+import {
+  meaningOf,
+  nameIndexOf,
+  referencesOf,
+  type DeclaredName,
+  type NameIndex,
+  type Namespace,
+  type Reference,
+} from '../../checks/queries/names';
+import type { Declaration, Place } from '../../language/declaration';
+import type { Document } from '../../language/document';
+import { resourceKeywords } from '../../language/schema/group';
+import { attributeSchema, blockSchema } from '../../language/schema/schema';
+import type { AttributeSchema } from '../../language/schema/types';
+import { touches, type Position, type Span } from '../../language/span';
+import type { Block, Item, Value } from '../../language/tree';
+import type { Design } from '../../model/design';
+
+/** A document in its current version, and the design it belongs to. */
+export interface NamedSubject {
+  readonly document: Document;
+  readonly design: Design;
+}
+
+/** A position in the syntax tree. */
+export interface Where {
+  readonly declaration: Declaration;
+  readonly offset: number;
+  /** The enclosing blocks, outermost first. */
+  readonly blocks: readonly Block[];
+  /** The attribute or statement at the position. */
+  readonly item: Exclude<Item, Block> | undefined;
+}
+
+/** Returns the item at `offset`. If two items touch there, the one that begins at `offset` is preferred. */
+function at<T extends Item>(items: readonly T[], offset: number): T | undefined {
+  const touched = items.filter(({ span }) => touches(span, offset));
+  return touched.find(({ span }) => offset < span.end) ?? touched[0];
+}
+
+/** Finds a position in the syntax tree. */
+export function whereIs(document: Document, position: Position): Where {
+  const { declaration, offset } = document.spotAt(position);
+  const blocks: Block[] = [];
+  let item: Item | undefined = at(declaration.blocks, offset);
+  while (item?.kind === 'block') {
+    blocks.push(item);
+    item = at(item.items, offset);
+  }
+  return { declaration, offset, blocks, item };
+}
+
+/** Returns the current location of a place, or undefined if no document of the design contains it any longer. */
+export function locate({ documents }: Design, place: Place): Location | undefined {
+  for (const document of documents) {
+    const range = document.rangeOf(place);
+    if (range) return { uri: document.file, range };
+  }
+  return undefined;
+}
+
+/** Returns the schema of an attribute in a block with this keyword. */
+export function schemaOf(keyword: string | undefined, name: string): AttributeSchema | undefined {
+  const block = keyword === undefined ? undefined : blockSchema(keyword);
+  return block && attributeSchema(block, name);
+}
+
+/** Checks whether two names are declared at the same position, and so belong to the same element. */
+function isSame(one: DeclaredName, other: DeclaredName): boolean {
+  return one.place.declaration === other.place.declaration && one.place.span.start === other.place.span.start;
+}
+
+const diskResources: ReadonlySet<string> = new Set(['physical_disk', 'storage_class']);
+
+/**
+ * Returns the element that has the name. For the resource of a declared disk, that is the disk: both share one name.
+ */
+function bearerOf(names: NameIndex, declared: DeclaredName): DeclaredName {
+  return diskResources.has(declared.kind) ? (names.find('disk', declared.key) ?? declared) : declared;
+}
+
+const namespaces: readonly Namespace[] = [
+  'node',
+  'network',
+  'storage',
+  'disk',
+  'site',
+  'rack',
+  'group',
+  'resource',
+  'virtual_machine',
+  'workload',
+  'scenario',
+  'affinity_rule',
+  'guest_cluster',
+  'nlb_cluster',
+];
+
+/** A name at a position, and what it refers to. */
+export interface NameAt {
+  readonly span: Span;
+  /** The declaration that the name refers to. At a declaration, it is the name itself. */
+  readonly declared: DeclaredName;
+}
+
+/** Blocks with references that are not in attributes: witnesses, and names in statements. */
+const withOthers: ReadonlySet<string> = new Set(['cluster', 'guest_cluster', 'scenario']);
+
+/**
+ * Returns the references of one declaration. The references of the whole design are only collected if the declaration
+ * has some outside attributes.
+ */
+function referencesIn(design: Design, declaration: Declaration): readonly Reference[] {
+  if (declaration.blocks.some(({ keyword }) => withOthers.has(keyword.text))) {
+    return referencesOf(design).filter(({ ref }) => ref.place.declaration === declaration);
+  }
+  return design.bound.find((bound) => bound.declaration === declaration)?.uses ?? [];
+}
+
+const resources: ReadonlySet<string> = new Set(resourceKeywords);
+
+/** Returns the namespaces to which the label of a block with this keyword can belong. */
+function namespacesOfBlock(keyword: string): readonly Namespace[] {
+  return namespaces.filter((one) => one === keyword || (one === 'resource' && resources.has(keyword)));
+}
+
+/**
+ * Returns the name at a position, in a reference or a declaration, or undefined if there is no name or it is
+ * undeclared.
+ */
+export function nameAt({ design }: NamedSubject, { declaration, offset, blocks }: Where): NameAt | undefined {
+  const names = nameIndexOf(design);
+  const reference = referencesIn(design, declaration).find(({ ref }) => touches(ref.place.span, offset));
+  const meaning = reference && meaningOf(names, reference);
+  if (reference && meaning) return { span: reference.ref.place.span, declared: meaning };
+  const block = blocks.at(-1);
+  const label = block?.label;
+  if (!label || !touches(label.span, offset)) return undefined;
+  const isHere = ({ place }: DeclaredName): boolean =>
+    place.declaration === declaration && place.span.start === label.span.start;
+  for (const namespace of namespacesOfBlock(block.keyword.text)) {
+    const first = names.find(namespace, label.text.toLowerCase());
+    const declared = first && isHere(first) ? first : names.all(namespace).find(isHere);
+    if (declared) return { span: label.span, declared };
+  }
+  return undefined;
+}
+
+/** An element and all references to it. */
+export interface Named {
+  readonly declared: DeclaredName;
+  readonly references: readonly Reference[];
+}
+
+/**
+ * Finds all references to the element that a name refers to. A disk and its resource count as one element because they
+ * share a name.
+ */
+export function named(design: Design, declared: DeclaredName): Named {
+  const names = nameIndexOf(design);
+  const bearer = bearerOf(names, declared);
+  const means = (reference: Reference): boolean => {
+    const found = meaningOf(names, reference);
+    return found !== undefined && isSame(bearerOf(names, found), bearer);
+  };
+  const references = referencesOf(design).filter((reference) => reference.ref.key === bearer.key && means(reference));
+  return { declared: bearer, references };
+}
+
+/**
+ * Returns the namespaces that contain the name of an element. A clustered virtual machine is also a resource, and a
+ * disk can have a resource.
+ */
+export function namespacesOf(design: Design, { declared }: Named): readonly Namespace[] {
+  const names = nameIndexOf(design);
+  return namespaces.filter((namespace) =>
+    names.all(namespace).some((one) => one.key === declared.key && isSame(bearerOf(names, one), declared)),
+  );
+}
+
+/** Returns every place where the name of an element is written, its declaration first, without duplicates. */
+export function placesOf({ declared, references }: Named): readonly Place[] {
+  const others = references
+    .map(({ ref }) => ref.place)
+    .filter(
+      (place) => place.declaration !== declared.place.declaration || place.span.start !== declared.place.span.start,
+    );
+  return [declared.place, ...others];
+}
+
+/** Yields every item of a syntax tree. Outer items come first. */
+export function* syntaxItemsOf(items: readonly Item[]): Generator<Item> {
+  for (const item of items) {
+    yield item;
+    if (item.kind === 'block') yield* syntaxItemsOf(item.items);
+  }
+}
+
+/** Yields a value and all values inside it. Outer values come first. */
+export function* syntaxValuesOf(value: Value | undefined): Generator<Value> {
+  if (!value) return;
+  yield value;
+  const inside = value.kind === 'list' ? value.items : 'operands' in value ? value.operands : [];
+  for (const one of inside) yield* syntaxValuesOf(one);
+}
+
+/** A Windows path in the text. */
+export interface PathAt {
+  readonly text: string;
+  readonly span: Span;
+}
+
+function textOf(value: Value | undefined): PathAt | undefined {
+  return value?.kind === 'string' ? { text: value.text, span: value.span } : undefined;
+}
+
+/** Returns the path at a position, in a value or in the label of a file; undefined if there is none. */
+export function pathAt({ blocks, item, offset }: Where): PathAt | undefined {
+  const block = blocks.at(-1);
+  if (!block) return undefined;
+  if (item?.kind === 'attribute') {
+    const isPath = schemaOf(block.keyword.text, item.name.text)?.type === 'path';
+    const path = isPath ? textOf(item.value) : undefined;
+    return path && touches(path.span, offset) ? path : undefined;
+  }
+  const { label } = block;
+  const isPath = blockSchema(block.keyword.text)?.label === 'path';
+  return isPath && label && touches(label.span, offset) ? { text: label.text, span: label.span } : undefined;
+}

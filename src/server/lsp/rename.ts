@@ -1,0 +1,156 @@
+import type { Location, Range } from 'vscode-languageserver';
+import { writeTerm } from '../../checks/edits/dependency';
+import {
+  meaningOf,
+  nameIndexOf,
+  nameOf,
+  referencesOf,
+  type DeclaredName,
+  type Reference,
+} from '../../checks/queries/names';
+import type { Place } from '../../language/declaration';
+import { expectedStates, subjectKinds } from '../../language/schema/actions';
+import type { Position } from '../../language/span';
+import { writeString } from '../../language/tokens';
+import type { Design } from '../../model/design';
+import { configurationName } from '../../model/implied/plan';
+import { unique } from '../../util/arrays';
+import { fileNameOf } from '../workspace/includes';
+import type { PlacedEdit } from './edits';
+import { describeKind } from './hover';
+import { locate, nameAt, named, namespacesOf, placesOf, whereIs, type Named, type NamedSubject } from './lookup';
+
+/** The edits that rename an element, or the reason why it cannot be renamed. */
+export type Renaming = { readonly edits: readonly PlacedEdit[] } | { readonly refused: string };
+
+/** Returns the range and the current name at a position, or undefined if nothing there can be renamed. */
+export function renameRangeAt(
+  subject: NamedSubject,
+  position: Position,
+): { range: Range; placeholder: string } | undefined {
+  const where = whereIs(subject.document, position);
+  const name = nameAt(subject, where);
+  const range = name && subject.document.rangeOf({ declaration: where.declaration, span: name.span });
+  return range && { range, placeholder: name.declared.name };
+}
+
+/** Words with a meaning of their own in the statements of a scenario. Names equal to them need quotes there. */
+const statementWords: ReadonlySet<string> = new Set([
+  ...expectedStates,
+  ...subjectKinds,
+  ...['at', 'always', 'by', 'below', 'cluster', 'from', 'live', 'no', 'of', 'on', 'outage', 'owned'],
+  ...['permanently', 'quick', 'to', 'within'],
+]);
+
+/** Formats a name for a place: in quotes if the old name had them or the new one needs them. */
+function written(name: string, { declaration, span }: Place, inStatement: boolean): string {
+  const quoted = declaration.text[span.start] === '"' || (inStatement && statementWords.has(name));
+  return quoted ? writeString(name) : writeTerm(name);
+}
+
+/** Formats a position for messages. The file name is included if the design has several files. */
+function describePlace({ documents }: Design, { uri, range }: Location): string {
+  const line = `line ${range.start.line + 1}`;
+  return documents.length > 1 ? `${line} of ${fileNameOf(uri)}` : line;
+}
+
+function line(design: Design, { place }: DeclaredName): string {
+  const found = locate(design, place);
+  return found ? ` in ${describePlace(design, found)}` : '';
+}
+
+/** Returns an error message if another element in the same namespace already has the new name. */
+function collision(design: Design, element: Named, name: string): string | undefined {
+  const names = nameIndexOf(design);
+  const key = name.toLowerCase();
+  if (key === element.declared.key) return undefined;
+  for (const namespace of namespacesOf(design, element)) {
+    const other = names.find(namespace, key);
+    if (other) {
+      return `A ${describeKind(other.kind)} named ${other.name} already exists${line(design, other)}. Use another name.`;
+    }
+  }
+  return undefined;
+}
+
+/** Returns an error message if a name in an expectation would refer to another element after renaming. */
+function confusion(design: Design, element: Named, name: string): string | undefined {
+  const names = nameIndexOf(design);
+  const key = name.toLowerCase();
+  if (key === element.declared.key) return undefined;
+  const rank = (reference: Reference, one: (namespace: Reference['namespaces'][number]) => boolean): number => {
+    const index = reference.namespaces.findIndex(one);
+    return index < 0 ? Number.POSITIVE_INFINITY : index;
+  };
+  const own = namespacesOf(design, element);
+  const rankOfElement = (reference: Reference): number => rank(reference, (namespace) => own.includes(namespace));
+  const rankOfOther = (reference: Reference): number =>
+    rank(reference, (namespace) => names.find(namespace, key) !== undefined);
+  const lost = element.references.find((reference) => rankOfOther(reference) < rankOfElement(reference));
+  const taken = referencesOf(design).find(
+    (reference) =>
+      reference.ref.key === key && meaningOf(names, reference) && rankOfElement(reference) < rankOfOther(reference),
+  );
+  const changed = lost ?? taken;
+  const at = changed && locate(design, changed.ref.place);
+  if (!at) return undefined;
+  return `${name} in ${describePlace(design, at)} would then refer to another element. Write its kind before the name, or use another name.`;
+}
+
+function refusal(design: Design, element: Named, name: string): string | undefined {
+  if (element.declared.isImplied)
+    return `${element.declared.name} is not declared: it gets its name from a virtual machine. Rename the virtual machine.`;
+  if (name.trim() === '') return 'A name cannot be empty.';
+  if (name !== name.trim()) return 'A name cannot begin or end with a space.';
+  if (/[\r\n]/.test(name)) return 'A name cannot contain a line break.';
+  return collision(design, element, name) ?? confusion(design, element, name);
+}
+
+/** Renames references to the implied configuration resource of a virtual machine, which is named after the machine. */
+function followers(design: Design, { declared }: Named, name: string): readonly PlacedEdit[] {
+  const { cluster } = design;
+  const machine = cluster.virtualMachines.get(declared.key);
+  const configuration = cluster.resources.get(machine?.values.configuration?.key);
+  if (declared.kind !== 'virtual_machine' || machine?.shortForm === undefined || !configuration?.isImplied) return [];
+  const next = machine.key === name.toLowerCase() ? `${name} Configuration` : configurationName(cluster, { name });
+  return named(design, nameOf(cluster, configuration)).references.flatMap(({ ref, attribute }) => {
+    const at = locate(design, ref.place);
+    return at ? [{ ...at, newText: written(next, ref.place, attribute === undefined) }] : [];
+  });
+}
+
+/** Removes the quotes that the user may have typed around a name. */
+function unquoted(text: string): string {
+  return /^"(?:[^"]|"")*"$/.test(text) ? text.slice(1, -1).replaceAll('""', '"') : text;
+}
+
+/**
+ * Renames the element at a position, with all references to it. Refuses names that would change the meaning of other
+ * references.
+ */
+export function renameAt(subject: NamedSubject, position: Position, newName: string): Renaming {
+  const { design } = subject;
+  const found = nameAt(subject, whereIs(subject.document, position));
+  if (!found) return { refused: 'Select the name of an element to rename it.' };
+  const element = named(design, found.declared);
+  const name = unquoted(newName);
+  const refused = refusal(design, element, name);
+  if (refused !== undefined) return { refused };
+  const statements = new Set(
+    element.references.filter(({ attribute }) => attribute === undefined).map(({ ref }) => ref.place),
+  );
+  const edits = placesOf(element).flatMap((place) => {
+    const at = locate(design, place);
+    return at ? [{ ...at, newText: written(name, place, statements.has(place)) }] : [];
+  });
+  return { edits: [...edits, ...followers(design, element, name)] };
+}
+
+/** Renames in every design that contains the file. If one of them refuses, nothing is renamed. */
+export function renameInAll(subjects: readonly NamedSubject[], position: Position, newName: string): Renaming {
+  const all = subjects.map((subject) => renameAt(subject, position, newName));
+  const refused = all.find((one) => 'refused' in one);
+  if (refused) return refused;
+  const edits = all.flatMap((one) => ('edits' in one ? one.edits : []));
+  return { edits: unique(edits, ({ uri, range }) => [uri, range]) };
+}

@@ -1,0 +1,46 @@
+import type { CallHierarchyItem, ClientCapabilities, Connection } from 'vscode-languageserver';
+import type { Position, Range } from '../../language/span';
+import type { ServerOptions } from '../../protocol/server';
+import type { ErrorBoundary } from '../errors';
+import type { Workspace } from '../workspace/workspace';
+import type { VerdictOf } from './code-lens';
+import type { NamedSubject } from './lookup';
+
+export interface OfDocument {
+  readonly textDocument: { readonly uri: string };
+}
+
+export interface OfUri {
+  readonly uri: string;
+}
+
+export interface AtPosition extends OfDocument {
+  readonly position: Position;
+}
+
+export interface InRange extends OfDocument {
+  readonly range: Range;
+}
+
+export interface OfItem extends OfUri {
+  readonly item: CallHierarchyItem;
+}
+
+/** What the registration functions of the language features need. */
+export interface FeatureServices {
+  readonly connection: Connection;
+  readonly workspace: Workspace;
+  readonly boundary: ErrorBoundary<OfDocument | OfUri>;
+  /** Capabilities of the client. Available after initialization. */
+  readonly client: () => ClientCapabilities;
+  /** Which of our own methods and commands the client supports. */
+  readonly options: () => ServerOptions;
+  /** Returns the last result of a scenario as text. */
+  readonly verdictOf: VerdictOf;
+}
+
+/** Returns the current design of a file after all included files have been read. */
+export type SubjectOf = (uri: string) => Promise<NamedSubject | undefined>;
+
+/** Like `SubjectOf`, for every design that contains the file. */
+export type SubjectsOf = (uri: string) => Promise<readonly NamedSubject[]>;

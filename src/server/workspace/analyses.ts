@@ -1,0 +1,175 @@
+import type { Slices } from '../../checks/check';
+import { createChecker, type Checker } from '../../checks/incremental/checker';
+import type { Finding } from '../../language/declaration';
+import type { Document } from '../../language/document';
+import { createDesignReader, type Design, type DesignReader } from '../../model/design';
+import type { Gathered } from '../../model/includes';
+import { keyOf } from './includes';
+
+/** A design and its findings. */
+export interface Analysis {
+  /** Unique for each version of each design. */
+  readonly id: number;
+  readonly design: Design;
+  /** Computed when first read, which can take long. Use `Workspace.checked` to wait for them without blocking. */
+  readonly findings: readonly Finding[];
+  /** Codes of rules that the user has turned off in the settings. Their findings are left out. */
+  readonly hidden?: ReadonlySet<string>;
+}
+
+/** Kept from one version of a design to the next, so that only the edited parts are read and checked again. */
+interface Memory {
+  readonly reader: DesignReader;
+  readonly checker: Checker;
+  last: { readonly gathered: Gathered; readonly analysis: Analysis; readonly check: Check } | undefined;
+}
+
+/** Analyses designs, once for each version of their files. */
+export interface Analyses {
+  of(gathered: Gathered): Analysis;
+  /** Resolves when the findings of a design are available, like `Check.finished`. */
+  checked(gathered: Gathered): Promise<void> | undefined;
+  /** Returns the files of every design at its last analysis. */
+  lastFiles(): readonly (readonly Document[])[];
+  /** Deletes the data of designs whose first file is not in this set. */
+  keepOnly(firstFiles: ReadonlySet<string>): void;
+}
+
+function isSame(one: Gathered, other: Gathered): boolean {
+  return (
+    one.documents.length === other.documents.length &&
+    one.documents.every((document, index) => document === other.documents[index]) &&
+    one.findings.length === other.findings.length &&
+    one.findings.every(({ message }, index) => message === other.findings[index]?.message)
+  );
+}
+
+/** Creates an analysis whose findings are computed when they are first read. */
+export function lazyAnalysis(
+  id: number,
+  design: Design,
+  find: () => readonly Finding[],
+  hidden?: ReadonlySet<string>,
+): Analysis {
+  let known: readonly Finding[] | undefined;
+  return {
+    id,
+    design,
+    get findings() {
+      return (known ??= find());
+    },
+    ...(hidden && { hidden }),
+  };
+}
+
+/** Starts without any analysed design. */
+export function createAnalyses(): Analyses {
+  const memories = new Map<string, Memory>();
+  let lastId = 0;
+
+  const memoryOf = (key: string): Memory => {
+    const memory = memories.get(key) ?? { reader: createDesignReader(), checker: createChecker(), last: undefined };
+    memories.set(key, memory);
+    return memory;
+  };
+
+  const lastOf = (gathered: Gathered): NonNullable<Memory['last']> => {
+    const memory = memoryOf(keyOf(gathered.documents[0]?.file ?? ''));
+    const { reader, checker, last } = memory;
+    if (last && isSame(last.gathered, gathered)) return last;
+    const design = reader.read(gathered.documents);
+    const check = createCheck(checker.checkInSlices(design), last?.check, () => checker.prepare());
+    const analysis = lazyAnalysis((lastId += 1), design, () => {
+      const found = check.findings();
+      return gathered.findings.length === 0 ? found : [...gathered.findings, ...found];
+    });
+    memory.last = { gathered, analysis, check };
+    return memory.last;
+  };
+  return {
+    of: (gathered) => lastOf(gathered).analysis,
+    checked: (gathered) => lastOf(gathered).check.finished(),
+    lastFiles: () => [...memories.values()].flatMap(({ last }) => (last ? [last.gathered.documents] : [])),
+    keepOnly: (firstFiles) => {
+      for (const key of memories.keys()) if (!firstFiles.has(key)) memories.delete(key);
+    },
+  };
+}
+
+/**
+ * The check of one version of a design. It runs in slices, or without interruption if a caller needs the result
+ * immediately.
+ */
+export interface Check {
+  /** Completes the check if necessary and returns the findings. Throws if the check failed. */
+  findings(): readonly Finding[];
+  /**
+   * Completes the check in slices, so that other requests can run. Resolves when the findings are available; undefined
+   * if they are already.
+   */
+  finished(): Promise<void> | undefined;
+  /** Runs one slice. Returns whether there is more to do. */
+  goOn(): boolean;
+}
+
+/** Duration of a slice in ms. Short enough for completion and hover to be answered without a noticeable delay. */
+const slice_ms = 8;
+
+type Outcome = { readonly findings: readonly Finding[] } | { readonly error: unknown };
+
+/**
+ * Creates a check from the work in `slices`. It starts after the check of the previous version (`before`) has finished.
+ * Afterwards, `prepare` is called in further slices until it returns false.
+ */
+export function createCheck(slices: Slices, before: Check | undefined, prepare: () => boolean): Check {
+  let ahead = before;
+  let outcome: Outcome | undefined;
+  let waiting: Promise<void> | undefined;
+
+  const goOn = (): boolean => {
+    if (outcome) return false;
+    if (ahead?.goOn() === true) return true;
+    ahead = undefined;
+    try {
+      const { done, value } = slices.next();
+      if (done === true) outcome = { findings: value };
+    } catch (error) {
+      outcome = { error };
+    }
+    return !outcome;
+  };
+  return {
+    goOn,
+    findings: () => {
+      while (goOn());
+      if (!outcome || 'error' in outcome) throw outcome?.error;
+      return outcome.findings;
+    },
+    finished: () => {
+      if (outcome) return undefined;
+      return (waiting ??= inTurns(goOn).then(() => {
+        // Callers that wait for the findings run first.
+        later(() => void inTurns(prepare));
+      }));
+    },
+  };
+}
+
+/** Calls a function in slices until it returns false. Other requests can run in between. */
+function inTurns(goOn: () => boolean): Promise<void> {
+  return new Promise((resolve) => {
+    const turn = (): void => {
+      const end = performance.now() + slice_ms;
+      while (goOn()) {
+        if (performance.now() < end) continue;
+        later(turn);
+        return;
+      }
+      resolve();
+    };
+    turn();
+  });
+}
+
+/** Web workers only have timers, which wait slightly longer than necessary. */
+const later: (turn: () => void) => unknown = typeof setImmediate === 'function' ? setImmediate : setTimeout;

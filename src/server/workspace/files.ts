@@ -1,0 +1,62 @@
+import type { Connection } from 'vscode-languageserver';
+import type { FindFilesParams, FindFilesResult, ReadFileResult } from '../../protocol/files';
+import { methods } from '../../protocol/server';
+import { traceOf } from '../errors';
+
+/** `isLegacy`: the file is not Unicode and was read as Windows-1252. */
+export interface LoadedText {
+  readonly text: string;
+  readonly isLegacy?: boolean;
+}
+
+/** The text of a file, or the reason why it cannot be read, for the user. */
+export type FileText = LoadedText | { readonly missing: string };
+
+/** Reads files that are not open in the editor. Files are identified by URI. */
+export interface FileReader {
+  read(uri: string): Promise<FileText>;
+  /** Returns the designs (`*.hacluster`) in folders, up to a maximum. */
+  find(folders: readonly string[]): Promise<readonly string[]>;
+}
+
+/** Limits for the search for designs. */
+export const searchLimits = {
+  /** Maximum number of files. Workspaces have only a few designs. */
+  files: 1000,
+  /** Maximum depth of folders. Deeper ones usually contain generated files. */
+  depth: 12,
+} as const;
+
+/** Extension of the files to search for. */
+export const designExtension = '.hacluster';
+
+/** For clients that do not support reading files. */
+export const noFiles: FileReader = {
+  read: () => Promise.resolve({ missing: 'this editor cannot read files of this type.' }),
+  find: () => Promise.resolve([]),
+};
+
+/** Reads files through the editor. Needed in a browser and for virtual file systems. */
+export function clientFiles(connection: Connection, isOffered: () => boolean): FileReader {
+  return {
+    read: async (uri) => {
+      if (!isOffered()) return noFiles.read(uri);
+      try {
+        return await connection.sendRequest<ReadFileResult>(methods.readFile, { uri });
+      } catch (error) {
+        connection.console.error(`Reading ${uri}: ${traceOf(error)}`);
+        return { missing: 'the editor could not read it.' };
+      }
+    },
+    find: async (folders) => {
+      if (!isOffered()) return [];
+      const params: FindFilesParams = { folders, most: searchLimits.files };
+      try {
+        return await connection.sendRequest<FindFilesResult>(methods.findFiles, params);
+      } catch (error) {
+        connection.console.error(`Looking for designs in ${folders.join(', ')}: ${traceOf(error)}`);
+        return [];
+      }
+    },
+  };
+}

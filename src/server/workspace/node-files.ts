@@ -1,0 +1,80 @@
+import { open, readdir, stat, type FileHandle } from 'node:fs/promises';
+import path from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { decode, notAFile, reasonOf, tooLarge } from '../../io/text-files';
+import { legacyEncoding } from '../../language/file-problems';
+import { fileLimits } from '../../protocol/files';
+import { designExtension, searchLimits, type FileReader, type FileText } from './files';
+
+/** Folders without designs but often with many files. */
+const skippedFolders: ReadonlySet<string> = new Set(['node_modules']);
+
+function isFileAddress(uri: string): boolean {
+  return uri.toLowerCase().startsWith('file:');
+}
+
+/**
+ * Reads an open file, up to one byte more than is allowed. A file can grow while it is read, and a device has no end.
+ */
+async function bytesOf(file: FileHandle): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = [];
+  let length = 0;
+  for await (const chunk of file.createReadStream({ end: fileLimits.bytes, autoClose: false })) {
+    if (!(chunk instanceof Uint8Array)) continue;
+    chunks.push(chunk);
+    length += chunk.length;
+  }
+  return Buffer.concat(chunks, length);
+}
+
+/** Checks the type of the file before opening it, because opening a pipe blocks until a program writes to it. */
+async function readFile(uri: string): Promise<FileText> {
+  const name = fileURLToPath(uri);
+  const status = await stat(name);
+  if (status.isDirectory()) return { missing: 'it is a directory: name a .hacluster file in it.' };
+  if (!status.isFile()) return { missing: notAFile };
+  if (status.size > fileLimits.bytes) return { missing: tooLarge };
+  const file = await open(name);
+  try {
+    const decoded = decode(await bytesOf(file));
+    if ('refused' in decoded) return { missing: decoded.refused };
+    const { text, encoding } = decoded;
+    return encoding.name === legacyEncoding ? { text, isLegacy: true } : { text };
+  } finally {
+    await file.close();
+  }
+}
+
+/** Searches a folder and its subfolders. Links to folders are ignored, because they can form cycles. */
+async function search(folder: string, depth: number, found: string[]): Promise<void> {
+  if (depth > searchLimits.depth || found.length >= searchLimits.files) return;
+  // Folders that cannot be read are skipped.
+  const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
+  for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
+    if (found.length >= searchLimits.files) return;
+    const inside = path.join(folder, entry.name);
+    if (entry.isDirectory()) {
+      if (!entry.name.startsWith('.') && !skippedFolders.has(entry.name)) await search(inside, depth + 1, found);
+    } else if (entry.name.endsWith(designExtension)) found.push(pathToFileURL(inside).href);
+  }
+}
+
+/** Reads files from the local file system. `others` reads all other URIs. */
+export function nodeFiles(others: FileReader): FileReader {
+  return {
+    read: async (uri) => {
+      if (!isFileAddress(uri)) return others.read(uri);
+      try {
+        return await readFile(uri);
+      } catch (error) {
+        return { missing: `${reasonOf(error)}.` };
+      }
+    },
+    find: async (folders) => {
+      const found: string[] = [];
+      for (const folder of folders.filter(isFileAddress)) await search(fileURLToPath(folder), 0, found);
+      const elsewhere = folders.filter((folder) => !isFileAddress(folder));
+      return elsewhere.length === 0 ? found : [...found, ...(await others.find(elsewhere))];
+    },
+  };
+}

@@ -1,0 +1,143 @@
+/**
+ * Works like `flatMap`, but is several times faster if `find` returns an empty list for most items: a new list is only
+ * created when there are two results to combine.
+ */
+export function ofEach<T, R>(list: readonly T[], find: (one: T) => readonly R[]): readonly R[] {
+  let first: readonly R[] = none;
+  let all: R[] | undefined;
+  const { length } = list;
+  // For lists of so many types, `for … of` would create an iterator and an object for each entry.
+  for (let at = 0; at < length; at += 1) {
+    const found = find(list[at] as T);
+    if (found.length === 0) continue;
+    if (first.length === 0) {
+      first = found;
+      continue;
+    }
+    all ??= [...first];
+    for (const each of found) all.push(each);
+  }
+  return all ?? first;
+}
+
+/** Concatenates lists. If only one of them has items, it is returned without copying. */
+export function together<R>(...lists: readonly (readonly R[])[]): readonly R[] {
+  return ofEach(lists, (list) => list);
+}
+
+/** Removes repeated items. Most lists have only one, and need no set. */
+export function distinct<T>(items: readonly T[]): readonly T[] {
+  return items.length < 2 ? items : [...new Set(items)];
+}
+
+const none: readonly never[] = [];
+
+/** Removes items with the same `key` as an earlier one. Keys are compared as JSON. */
+export function unique<T>(all: readonly T[], key: (one: T) => unknown): T[] {
+  const found = new Map<string, T>();
+  for (const one of all) {
+    const name = JSON.stringify(key(one));
+    if (!found.has(name)) found.set(name, one);
+  }
+  return [...found.values()];
+}
+
+/**
+ * Copies a row to an array of exactly its length. Arrays that grew with `push` or `filter` reserve memory for sixteen more entries, which is a
+ * sixth of the memory of a large design.
+ */
+export function fitted<T>(row: readonly T[]): readonly T[] {
+  return row.length === 0 ? none : row.slice();
+}
+
+/**
+ * Records from which array a version was created. Arrays are identified by separate objects, so that no version keeps
+ * another one in memory.
+ */
+interface Origin {
+  readonly self: object;
+  readonly from?: object;
+  readonly start: number;
+  readonly dropped: number;
+  readonly added: number;
+}
+
+const origins = new WeakMap<readonly unknown[], Origin>();
+
+function originOf(row: readonly unknown[]): Origin {
+  const known = origins.get(row) ?? { self: {}, start: 0, dropped: 0, added: 0 };
+  origins.set(row, known);
+  return known;
+}
+
+/** Returns a row in which `fresh` replaces `dropped` entries from `start` on, and records the difference. */
+export function spliced<T>(row: readonly T[], start: number, dropped: number, fresh: readonly T[]): readonly T[] {
+  const result = row.slice(0, start).concat(fresh, row.slice(start + dropped));
+  origins.set(result, { self: {}, from: originOf(row).self, start, dropped, added: fresh.length });
+  return result;
+}
+
+/** The difference between two versions of an array: the consecutive entries that were replaced. */
+export interface Changed<T> {
+  /** Index of the first different entry. */
+  readonly start: number;
+  readonly old: readonly T[];
+  readonly fresh: readonly T[];
+}
+
+/** Finds the difference between two arrays. Entries are compared by identity. */
+export function changedBetween<T>(old: readonly T[], fresh: readonly T[]): Changed<T> {
+  const before = origins.get(old);
+  const after = origins.get(fresh);
+  if (before && after?.from === before.self) {
+    const { start, dropped, added } = after;
+    const narrow = ends(old.slice(start, start + dropped), fresh.slice(start, start + added));
+    return { ...narrow, start: start + narrow.start };
+  }
+  return ends(old, fresh);
+}
+
+function ends<T>(old: readonly T[], fresh: readonly T[]): Changed<T> {
+  const shorter = Math.min(old.length, fresh.length);
+  let start = 0;
+  while (start < shorter && old[start] === fresh[start]) start += 1;
+  let end = 0;
+  while (end < shorter - start && old[old.length - 1 - end] === fresh[fresh.length - 1 - end]) end += 1;
+  return { start, old: old.slice(start, old.length - end), fresh: fresh.slice(start, fresh.length - end) };
+}
+
+/** Removes entries that are the same in both versions. Two changes far apart leave most entries between them unchanged. */
+export function withoutKept<T>({ start, old, fresh }: Changed<T>): Changed<T> {
+  if (old.length !== fresh.length) return { start, old, fresh };
+  return {
+    start,
+    old: old.filter((one, index) => one !== fresh[index]),
+    fresh: fresh.filter((one, index) => one !== old[index]),
+  };
+}
+
+const places = new WeakMap<object, number>();
+
+/** How far from its last position an entry is searched before the whole row is searched. */
+const near = 8;
+
+/**
+ * Returns the position of an entry in a row, or undefined. The last position is stored with the entry, because most entries stay there or move
+ * only a few places. An entry occurs once in a row.
+ */
+export function indexInList<T extends object>(row: readonly T[], entry: T): number | undefined {
+  const known = places.get(entry);
+  if (known !== undefined) {
+    for (let away = 0; away <= near; away += 1) {
+      if (row[known + away] === entry) return remember(entry, known + away);
+      if (row[known - away] === entry) return remember(entry, known - away);
+    }
+  }
+  const found = row.indexOf(entry);
+  return found < 0 ? undefined : remember(entry, found);
+}
+
+function remember(entry: object, place: number): number {
+  if (places.get(entry) !== place) places.set(entry, place);
+  return place;
+}

@@ -1,0 +1,12 @@
+import { h, render } from 'preact';
+import { connectHost } from './host';
+import { Panel } from './Panel';
+import '../styles/roles.css';
+import '../styles/page.css';
+import '../styles/bars.css';
+import './panel.css';
+import '../simulation/simulation.css';
+import { registerControls } from '../shared/controls';
+
+registerControls();
+render(h(Panel, { host: connectHost() }), document.getElementById('root') ?? document.body);

@@ -1,0 +1,347 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import type { Refusal } from '../../src/protocol/jobs';
+import { LinkButton } from './controls';
+import { Icon } from './icons';
+import { useSeen } from './measure';
+
+/** In px, as grid.css has them; rows and columns that are drawn beyond what can be seen. */
+const sizes = { row: 32, narrow: 640, beyond: 4 } as const;
+
+/** What is in a cell. */
+export interface GridCell {
+  /** Class of the cell. */
+  readonly tone: string;
+  readonly title?: string;
+  readonly content: ComponentChildren;
+}
+
+export interface GridProps {
+  /** Name of the table, and of its first column. */
+  readonly label: string;
+  readonly corner: ComponentChildren;
+  /** Widths of the columns and of the names of the rows, and the height of the head, px. */
+  readonly size: { readonly column: number; readonly name: number; readonly narrowName: number; readonly head: number };
+  /** Rows by their numbers, and headings between them. */
+  readonly lines: readonly (number | string)[];
+  readonly columns: readonly { readonly name: string; readonly detail?: string }[];
+  readonly headOf: (row: number) => { readonly title: string; readonly content: ComponentChildren };
+  readonly cellOf: (cell: CellAt) => GridCell;
+  readonly selected: CellAt | undefined;
+  readonly isFailure: (cell: CellAt) => boolean;
+  readonly onSelect: (cell: CellAt) => void;
+  /** Steps through what a cell is about. */
+  readonly onOpen: (cell: CellAt) => void;
+}
+
+interface Span {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** The rows or columns that can be seen, with some more on both sides. */
+function spanOf(start: number, room: number, size: number, count: number): Span {
+  const first = Math.max(0, Math.floor(start / size) - sizes.beyond);
+  return { first: Math.min(first, count), last: Math.min(count, Math.ceil((start + room) / size) + sizes.beyond) };
+}
+
+function indices({ first, last }: Span): readonly number[] {
+  return Array.from({ length: Math.max(0, last - first) }, (_, offset) => first + offset);
+}
+
+function cellId({ row, column }: CellAt): string {
+  return `cell-${row}-${column}`;
+}
+
+interface CellProps extends GridCell {
+  readonly at: CellAt;
+  readonly selected: boolean;
+}
+
+function Cell({ at, tone, title, content, selected }: CellProps): VNode {
+  return (
+    <td
+      id={cellId(at)}
+      class={tone}
+      title={title}
+      aria-colindex={at.column + 2}
+      aria-selected={selected}
+      data-row={at.row}
+      data-column={at.column}
+    >
+      {content}
+    </td>
+  );
+}
+
+/** Keeps the space of rows that are not drawn. */
+function Gap({ columns }: { readonly columns: number }): VNode | null {
+  return columns > 0 ? <td class="gap" aria-hidden="true" /> : null;
+}
+
+function cellIn(target: EventTarget | null): CellAt | undefined {
+  const cell = target instanceof Element ? target.closest('[data-column]') : null;
+  if (!(cell instanceof HTMLElement)) return undefined;
+  return { row: Number(cell.dataset['row']), column: Number(cell.dataset['column']) };
+}
+
+/** A table of results, as far as it can be seen. */
+export function Grid(props: GridProps): VNode {
+  const { label, corner, size, lines, columns: heads, headOf, cellOf, selected, isFailure, onSelect, onOpen } = props;
+  const scroller = useRef<HTMLDivElement>(null);
+  const seen = useSeen(scroller);
+  const isTight = seen.width < Math.min(sizes.narrow, size.name + heads.length * size.column);
+  const name = seen.width > 0 && isTight ? size.narrowName : size.name;
+  const rows = spanOf(seen.top, seen.height - size.head, sizes.row, lines.length);
+  const columns = spanOf(seen.left, seen.width - name, size.column, heads.length);
+  const after = heads.length - columns.last;
+
+  const place = selected ? lines.indexOf(selected.row) : -1;
+  useEffect(() => {
+    const here = scroller.current;
+    if (!here || !selected || place < 0) return;
+    const [top, left] = [place * sizes.row, selected.column * size.column];
+    const [height, width] = [here.clientHeight - size.head, here.clientWidth - name];
+    if (top < here.scrollTop) here.scrollTop = top;
+    else if (top + sizes.row > here.scrollTop + height) here.scrollTop = top + sizes.row - height;
+    if (left < here.scrollLeft) here.scrollLeft = left;
+    else if (left + size.column > here.scrollLeft + width) here.scrollLeft = left + size.column - width;
+  }, [place, selected?.column, name]);
+
+  const keys = (event: KeyboardEvent): void => {
+    if (event.altKey) return;
+    const { key, ctrlKey, metaKey, shiftKey } = event;
+    if ((key === 'Enter' || key === ' ') && selected) onOpen(selected);
+    else {
+      const numbers = lines.filter((line) => typeof line === 'number');
+      const cells: GridCells = { rows: numbers, columns: heads.length, selected, isFailure };
+      const next = cellAfter(cells, key, { ctrl: ctrlKey || metaKey, shift: shiftKey });
+      if (!next) return;
+      onSelect(next);
+    }
+    event.preventDefault();
+  };
+  const act = (event: MouseEvent, then: (cell: CellAt) => void): void => {
+    const cell = cellIn(event.target);
+    if (cell) then(cell);
+  };
+  const drawnColumns = 1 + columns.last - columns.first + Number(columns.first > 0) + Number(after > 0);
+  const isDrawn = selected && rows.first <= place && place < rows.last;
+  const width = name + heads.length * size.column;
+
+  return (
+    <div ref={scroller} class="grid-scroll">
+      <table
+        class="grid"
+        role="grid"
+        tabIndex={0}
+        aria-label={label}
+        aria-rowcount={lines.length + 1}
+        aria-colcount={heads.length + 1}
+        aria-activedescendant={isDrawn ? cellId(selected) : undefined}
+        style={{ width: `${width}px` }}
+        onKeyDown={keys}
+        onClick={(event) => act(event, onSelect)}
+        onDblClick={(event) => act(event, onOpen)}
+      >
+        <colgroup>
+          <col style={{ width: `${name}px` }} />
+          {columns.first > 0 && <col style={{ width: `${columns.first * size.column}px` }} />}
+          {indices(columns).map((column) => (
+            <col key={column} style={{ width: `${size.column}px` }} />
+          ))}
+          {after > 0 && <col style={{ width: `${after * size.column}px` }} />}
+        </colgroup>
+        <thead>
+          <tr aria-rowindex={1} style={{ height: `${size.head}px` }}>
+            <th scope="col" class="corner" aria-colindex={1}>
+              {corner}
+            </th>
+            <Gap columns={columns.first} />
+            {indices(columns).map((column) => {
+              const { name: text = '', detail } = heads[column] ?? {};
+              return (
+                <th
+                  key={column}
+                  scope="col"
+                  aria-colindex={column + 2}
+                  class={selected?.column === column ? 'along' : undefined}
+                  title={detail === undefined ? text : `${text}, ${detail}`}
+                >
+                  {text}
+                  {detail !== undefined && <span class="quiet">{detail}</span>}
+                </th>
+              );
+            })}
+            <Gap columns={after} />
+          </tr>
+        </thead>
+        <tbody>
+          {rows.first > 0 && <tr class="gap" aria-hidden="true" style={{ height: `${rows.first * sizes.row}px` }} />}
+          {indices(rows).map((index) => {
+            const row = lines[index] ?? '';
+            if (typeof row === 'string') {
+              return (
+                <tr key={row} class="heading" aria-rowindex={index + 2}>
+                  <th scope="rowgroup" aria-colindex={1} colSpan={drawnColumns}>
+                    <span>{row}</span>
+                  </th>
+                </tr>
+              );
+            }
+            const { title, content } = headOf(row);
+            return (
+              <tr key={row} aria-rowindex={index + 2}>
+                <th scope="row" aria-colindex={1} class={selected?.row === row ? 'along' : undefined} title={title}>
+                  {content}
+                </th>
+                <Gap columns={columns.first} />
+                {indices(columns).map((column) => (
+                  <Cell
+                    key={column}
+                    {...cellOf({ row, column })}
+                    at={{ row, column }}
+                    selected={selected?.row === row && selected.column === column}
+                  />
+                ))}
+                <Gap columns={after} />
+              </tr>
+            );
+          })}
+          {rows.last < lines.length && (
+            <tr class="gap" aria-hidden="true" style={{ height: `${(lines.length - rows.last) * sizes.row}px` }} />
+          )}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** A cell, by its positions in the table as it came. */
+export interface CellAt {
+  readonly row: number;
+  readonly column: number;
+}
+
+/** Keys that are held down with another. */
+export interface ModifierKeys {
+  readonly ctrl: boolean;
+  readonly shift: boolean;
+}
+
+/** What keys move through. */
+export interface GridCells {
+  /** Rows that are shown, in their order. */
+  readonly rows: readonly number[];
+  readonly columns: number;
+  readonly selected: CellAt | undefined;
+  readonly isFailure: (cell: CellAt) => boolean;
+}
+
+/** Rows that Page Up and Page Down go by. */
+const page = 20;
+
+const steps: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  PageUp: [-page, 0],
+  PageDown: [page, 0],
+  Home: [0, -Infinity],
+  End: [0, Infinity],
+};
+
+function within(value: number, count: number): number {
+  return Math.max(0, Math.min(count - 1, value));
+}
+
+/** The next cell with a failure, or the one before; after the last comes the first. */
+function nextFailure({ rows, columns, isFailure }: GridCells, from: CellAt, by: 1 | -1): CellAt | undefined {
+  const count = rows.length * columns;
+  const start = rows.indexOf(from.row) * columns + from.column;
+  for (let step = 1; step <= count; step += 1) {
+    const place = (start + by * step + 2 * count) % count;
+    const cell = { row: rows[Math.floor(place / columns)] ?? 0, column: place % columns };
+    if (isFailure(cell)) return cell;
+  }
+  return undefined;
+}
+
+/** Where a key leads to; undefined for a key that leads nowhere. */
+export function cellAfter(cells: GridCells, key: string, held: ModifierKeys): CellAt | undefined {
+  const { rows, columns, selected, isFailure } = cells;
+  if (rows.length === 0 || columns === 0) return undefined;
+  const from = selected ?? { row: rows[0] ?? 0, column: 0 };
+  if (key.toLowerCase() === 'f' && !held.ctrl) {
+    if (!selected && isFailure(from)) return from;
+    return nextFailure(cells, from, held.shift ? -1 : 1);
+  }
+  const step = steps[key];
+  if (!step) return undefined;
+  if (!selected) return from;
+  const [down, right] = held.ctrl && step[0] === 0 ? [step[1], step[1]] : step;
+  const place = within(Math.max(0, rows.indexOf(from.row)) + down, rows.length);
+  return { row: rows[place] ?? 0, column: within(from.column + right, columns) };
+}
+
+/** Goes to a line of a design. */
+export type GoTo = (place: { readonly uri: string; readonly line: number }) => void;
+
+/** Declarations of what a cell is about. */
+export function Links({
+  links,
+  goTo,
+}: {
+  readonly links: readonly { readonly label: string; readonly uri: string; readonly line: number }[];
+  readonly goTo: GoTo;
+}): VNode {
+  return (
+    <ul class="links">
+      {links.map(({ label, uri, line }) => (
+        <li key={label}>
+          <LinkButton onClick={() => goTo({ uri, line })}>{`${label}, line ${line + 1}`}</LinkButton>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** What has to be fixed before a design can be verified. */
+export function Refused({
+  title,
+  problems,
+  goTo,
+}: {
+  readonly title: string;
+  readonly problems: readonly Refusal[];
+  readonly goTo: GoTo;
+}): VNode {
+  return (
+    <main class="refused">
+      <h2>{title}</h2>
+      <p>Fix these errors first, then verify again.</p>
+      <ul>
+        {problems.map(({ message, place }, index) => (
+          <li key={index}>
+            <Icon name="error" />
+            <span>{message}</span>
+            {place && <LinkButton onClick={() => goTo(place)}>{`line ${place.line + 1}`}</LinkButton>}
+          </li>
+        ))}
+      </ul>
+    </main>
+  );
+}
+
+/** Says that a result is of an earlier text. */
+export function Outdated({ text, again }: { readonly text: string; readonly again: () => void }): VNode {
+  return (
+    <div class="message" role="status">
+      <Icon name="warning" />
+      <span>{text}</span>
+      <span class="space" />
+      <LinkButton onClick={again}>Verify again</LinkButton>
+    </div>
+  );
+}
