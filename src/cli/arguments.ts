@@ -20,7 +20,7 @@ import {
   type TestCall,
   type VerifyCall,
 } from './call';
-import { formatOfFile, graphFormatOption, viewOption, widthOption } from './commands/graph';
+import { formatOfFile, graphFormatOption, viewOption, widthOption } from './graph-options';
 import {
   duration,
   hostAndMemory,

@@ -16,7 +16,7 @@ import {
 } from './call';
 import { writeFiles } from './io/write';
 import { visible } from './output';
-import { isOutcome, isReport, type CommandWork } from './worker';
+import { isOutcome, isReport, type CommandWork } from './worker-messages';
 
 /** The bundle that holds the commands. */
 const workerFile = path.join(__dirname, 'cli-worker.js');

@@ -6,9 +6,9 @@ import type { Cluster } from '../model/cluster';
 import { isConfiguration, isDiskResource, isVirtualMachine, type Group, type VirtualMachine } from '../model/elements';
 import { allGroups } from '../model/guest-clusters';
 import { quorumSetup } from '../model/quorum';
+import { groupBy } from '../util/arrays';
 import type { FindingCount, ViewName } from './diagram';
 import { filesOf } from './files';
-import { groupBy } from './filter/merge';
 import { ids, machineId, resourceId, roleId, serviceId, servicesOf, soleMachineOf, volumeId } from './ids';
 
 interface Declared {

@@ -6,7 +6,7 @@ import type { VirtualMachine } from '../model/elements';
 import { resolveInGroup, type Resolution } from '../model/paths';
 import { shareOfPath } from '../model/shares';
 import type { PathValue } from '../model/values';
-import { groupBy } from './filter/merge';
+import { groupBy } from '../util/arrays';
 
 /** A file of a virtual machine. `parent` is the path of the parent of a differencing disk. */
 export interface MachineFile {

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { registerBranch } from './features/branch';
+import { registerBranch } from './features/branch/branch';
 import { registerCollector } from './features/collector';
 import { registerDiagram } from './features/diagram/diagram';
 import { registerHighAvailability } from './features/high-availability';
@@ -7,7 +7,7 @@ import { registerInlineState } from './features/inline-state';
 import { registerInterchange } from './features/interchange/interchange';
 import { registerRulePages } from './features/manual';
 import { registerMoves } from './features/moves';
-import { registerDesigns } from './features/new-design';
+import { registerDesigns } from './features/new-design/new-design';
 import { registerCapacity, registerMaintenance } from './features/plans/plans';
 import { registerReports } from './features/report';
 import { registerSimulation } from './features/simulation/simulation';

@@ -141,3 +141,16 @@ function remember(entry: object, place: number): number {
   if (places.get(entry) !== place) places.set(entry, place);
   return place;
 }
+
+
+/** Groups items by a key. Keys and items keep the order in which they first occur. */
+export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, [T, ...T[]]> {
+  const groups = new Map<K, [T, ...T[]]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}

@@ -30,7 +30,7 @@ describe('the views of the debugger', () => {
 
   it('stop a run where a group fails, once that is ticked', async () => {
     const { page } = window();
-    await openFile(page, 'figure1.hacluster');
+    await openFile(page, 'two-nodes-2008.hacluster');
     await simulate(page, 'LUN2');
     const filter = page.locator('.debug-breakpoints .monaco-list-row', { hasText: 'Group failed' });
     await filter.locator('.monaco-custom-toggle').click();

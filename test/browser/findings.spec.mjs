@@ -6,7 +6,7 @@ import { screenshot } from './driver/screenshot.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
-const name = 'figure1.hacluster';
+const name = 'two-nodes-2008.hacluster';
 const right = 'nodes = [HostA, HostB';
 const wrong = 'nodes = [HostA, Host';
 

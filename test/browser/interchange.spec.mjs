@@ -15,7 +15,7 @@ const machines = Array.from({ length: 20 }, (_, index) => `VM${String(index + 10
 const designed = 'designed.hacluster';
 const built = 'as-built.hacluster';
 // Windows Server 2008 has no cmdlets.
-const text = readFileSync(path.join(examplesFolder, 'figure1.hacluster'), 'utf8').replace('"2008"', '"2012R2"');
+const text = readFileSync(path.join(examplesFolder, 'two-nodes-2008.hacluster'), 'utf8').replace('"2008"', '"2012R2"');
 /** Another cluster: without a virtual machine, with an old role, and with other settings. */
 const rebuilt = 'rebuilt.hacluster';
 const other = text

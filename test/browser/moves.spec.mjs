@@ -79,7 +79,7 @@ describe('Explain State in the Variables view', () => {
 
   it('explains the element of the line, and goes to a cause', async () => {
     const { page } = window();
-    await openFile(page, 'figure1.hacluster');
+    await openFile(page, 'two-nodes-2008.hacluster');
     await runCommand(page, 'HA Cluster: Run Scenario…');
     await page.locator('.quick-input-widget .monaco-list-row').first().click();
     await showRun(page);

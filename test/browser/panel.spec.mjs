@@ -10,7 +10,7 @@ import { screenshot } from './driver/screenshot.mjs';
 import { setTheme, themes } from './driver/theme.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
-const name = 'figure1.hacluster';
+const name = 'two-nodes-2008.hacluster';
 
 describe('the diagram panel', () => {
   const window = useWindow();
@@ -78,7 +78,7 @@ describe('the diagram panel', () => {
       const { page, folder } = window();
       await frame.locator('.tabs').getByText('Dependencies').click();
       await drawn(page, 'dependencies');
-      const bytes = await saveAs(page, frame, format, path.join(folder, 'figure1 dependencies'));
+      const bytes = await saveAs(page, frame, format, path.join(folder, 'two-nodes-2008 dependencies'));
       const text = bytes.toString(format === 'PNG' ? 'latin1' : 'utf8');
       assert.match(text, what);
       if (format === 'SVG') assert.equal(await faultOf(frame, text), null);

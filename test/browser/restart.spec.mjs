@@ -15,7 +15,7 @@ import { useWindow } from './driver/workbench.mjs';
 /** How long a window may take after a restart until it shows what it showed before. In ms. */
 const restartMs = 90_000;
 
-const small = 'figure1.hacluster';
+const small = 'two-nodes-2008.hacluster';
 const reserve = 'node-in-reserve.hacluster';
 const lab = 'three-node-lab.hacluster';
 const built = 'as-built.hacluster';

@@ -6,7 +6,7 @@ import { drawn, endSimulation, fromMenu, headline } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
-const name = 'figure1.hacluster';
+const name = 'two-nodes-2008.hacluster';
 const other = 'node-in-reserve.hacluster';
 
 /** @typedef {import('playwright-core').Page} Page */

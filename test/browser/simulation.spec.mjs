@@ -8,7 +8,7 @@ import { setTheme, themes } from './driver/theme.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
-const name = 'figure1.hacluster';
+const name = 'two-nodes-2008.hacluster';
 
 describe('a failover', () => {
   const window = useWindow();

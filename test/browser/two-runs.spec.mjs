@@ -7,7 +7,7 @@ import { headline } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
-const name = 'figure1.hacluster';
+const name = 'two-nodes-2008.hacluster';
 
 describe('two simulations of one design', () => {
   const window = useWindow();

@@ -15,7 +15,7 @@ import { shape, showPicture } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { serveFolder } from './driver/static-server.mjs';
 
-const name = 'figure1.hacluster';
+const name = 'two-nodes-2008.hacluster';
 
 /**
  * Makes the workbench of a page take an extension from an address, which is how a site such as vscode.dev gives it its own.

@@ -8,8 +8,8 @@ import { serveFolder } from './driver/static-server.mjs';
 
 /** The finding of the unchanged design: one of its hosts has no group. */
 const remark = 'capacity/idle-reserve';
-const uri = 'file:///designs/figure1.hacluster';
-const right = readFileSync(path.join(examplesFolder, 'figure1.hacluster'), 'utf8');
+const uri = 'file:///designs/two-nodes-2008.hacluster';
+const right = readFileSync(path.join(examplesFolder, 'two-nodes-2008.hacluster'), 'utf8');
 const wrong = right.replace('nodes = [HostA, HostB]', 'nodes = [HostA, Host]');
 
 const emptyPage = '<!doctype html><title>Language server</title>';

@@ -13,7 +13,7 @@ function findingsIn(text: string, known: readonly string[] = []): { found: reado
   return { found, fixed: applyEdits(document, found[0]?.fixes[0]?.edits ?? []) };
 }
 
-const design = readFileSync('examples/figure1.hacluster', 'utf8');
+const design = readFileSync('examples/two-nodes-2008.hacluster', 'utf8');
 const known = findingsIn(design).found.map(({ message }) => message);
 
 /** All block headers in the design: place, keyword and name. */

@@ -1,7 +1,7 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { describe, expect, it } from 'vitest';
-import { figure1 } from '../server/figure1';
-import { at, eachSession, lastStop, source } from './figure1-session';
+import { twoNodes } from '../server/two-nodes-2008';
+import { at, eachSession, lastStop, source } from './example-session';
 import { sessionOver, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'], stopOnEntry: true };
@@ -245,7 +245,7 @@ describe('filters', () => {
   });
 
   it('stop where an expectation fails, at the time it is settled', () => {
-    const text = figure1.replace('at 30m repair node HostA', 'expect VM2 online within 6s');
+    const text = twoNodes.replace('at 30m repair node HostA', 'expect VM2 online within 6s');
     const other = sessionOver(() => text);
     other.start(scenario);
     other.body('setExceptionBreakpoints', { filters: ['expectationFailed'] });

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { isAction } from '../../src/debug/repl';
 import { runToJson } from '../../src/interchange/run-json';
 import type { Run } from '../../src/run/trace';
-import { figure1 } from '../server/figure1';
-import { eachSession } from './figure1-session';
+import { twoNodes } from '../server/two-nodes-2008';
+import { eachSession } from './example-session';
 import { sessionOver, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'] };
@@ -139,7 +139,7 @@ describe('an action in the console', () => {
     const typed = fc.record({ action: fc.constantFrom(...actions), step: fc.nat({ max: 60 }) });
     fc.assert(
       fc.property(fc.array(typed, { minLength: 1, maxLength: 3 }), (all) => {
-        const own = sessionOver(() => figure1);
+        const own = sessionOver(() => twoNodes);
         own.start({ scenario: 'HostA loses power', stopOnEntry: true });
         for (const { action, step } of all) {
           own.body('evaluate', { expression: 'now' });

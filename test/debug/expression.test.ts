@@ -7,10 +7,10 @@ import { readDesign } from '../../src/model/design';
 import { historyOf } from '../../src/run/history';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { documentOf } from '../support/design';
 
-const { cluster } = readDesign([documentOf(figure1)]);
+const { cluster } = readDesign([documentOf(twoNodes)]);
 const [scenario] = cluster.scenarios.all;
 if (!scenario) throw new Error('The design has no scenario.');
 const run = simulate(cluster, inputOfScenario(scenario));

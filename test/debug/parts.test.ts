@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { declarationIndexOf, sameAddress, sourceOf } from '../../src/debug/declarations';
 import { readDesign } from '../../src/model/design';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { documentOf } from '../support/design';
 
 describe('addresses', () => {
@@ -33,11 +33,11 @@ describe('addresses', () => {
 });
 
 describe('the elements of a design', () => {
-  const document = documentOf(figure1);
+  const document = documentOf(twoNodes);
   const things = declarationIndexOf(readDesign([document]).cluster);
 
   function at(text: string): string | undefined {
-    const { declaration, offset } = document.spotAt(document.positionAt(figure1.indexOf(text)));
+    const { declaration, offset } = document.spotAt(document.positionAt(twoNodes.indexOf(text)));
     const found = things.at(declaration, offset)?.subject;
     return found && `${found.kind} ${found.name}`;
   }

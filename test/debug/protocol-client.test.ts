@@ -4,11 +4,11 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { SimulationSession } from '../../src/debug/session';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
-import { figure1 } from '../server/figure1';
-import { at } from './figure1-session';
+import { twoNodes } from '../server/two-nodes-2008';
+import { at } from './example-session';
 
 /** The path of the design, as sent by clients that do not support URIs. */
-const program = '/designs/figure1.hacluster';
+const program = '/designs/two-nodes-2008.hacluster';
 const launch = { program, faults: ['0s fail node HostA'] };
 const thread = { threadId: 1 };
 
@@ -19,7 +19,7 @@ const reported: string[] = [];
 /** Starts a server that runs one simulation for each client, using the protocol over TCP. */
 function serveSession(): Server {
   return createServer((socket) => {
-    const document = createDocument(program, figure1);
+    const document = createDocument(program, twoNodes);
     const session = new SimulationSession({
       open: () => ({
         uri: program,

@@ -7,7 +7,7 @@ import { readDesign } from '../../src/model/design';
 import type { textChangedEvent, WhyAnswer } from '../../src/protocol/simulation';
 import type { Run } from '../../src/run/trace';
 
-export const uri = 'file:///designs/figure1.hacluster';
+export const uri = 'file:///designs/two-nodes-2008.hacluster';
 
 /** The answers of a session, by request. */
 interface Bodies {
@@ -173,7 +173,7 @@ export function sessionOver(
       ask('initialize', { adapterID: 'hacluster', pathFormat: 'path' });
       done('launch', { program: uri, ...launch });
       if (breakpoints.length > 0)
-        ask('setBreakpoints', { source: { path: '/designs/figure1.hacluster' }, breakpoints });
+        ask('setBreakpoints', { source: { path: '/designs/two-nodes-2008.hacluster' }, breakpoints });
       done('configurationDone');
     },
     frames,

@@ -1,8 +1,8 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { figure1 } from '../server/figure1';
-import { at, eachSession, lastStop, source } from './figure1-session';
+import { twoNodes } from '../server/two-nodes-2008';
+import { at, eachSession, lastStop, source } from './example-session';
 import { sessionOver, uri, type SessionClient } from './session-client';
 
 const failHostA = { faults: ['0s fail node HostA'] };
@@ -12,7 +12,7 @@ let session: SessionClient;
 let text: string;
 
 beforeEach(() => {
-  text = figure1;
+  text = twoNodes;
 });
 
 eachSession(
@@ -229,7 +229,7 @@ describe('stepping', () => {
   it('begins again with the text as it is now', () => {
     session.start(failHostA);
     session.move('continue');
-    text = figure1.replaceAll('HostB', 'HostX');
+    text = twoNodes.replaceAll('HostB', 'HostX');
     session.ask('restart');
     expect(session.frames()[0]?.name).toBe('0 s  HostA loses power');
     session.move('continue');
@@ -240,7 +240,7 @@ describe('stepping', () => {
 describe('beginning again', () => {
   it('says in words why it cannot, and stays where it is', () => {
     session.start(scenario);
-    text = figure1.replace('scenario "HostA loses power"', 'scenario "Another"');
+    text = twoNodes.replace('scenario "HostA loses power"', 'scenario "Another"');
     expect(session.ask('restart')).toMatchObject({
       success: false,
       message: expect.stringContaining('no scenario') as string,
@@ -363,7 +363,7 @@ describe('what is shown', () => {
     session.move('continue');
     const output = session.events('output').map(({ body }) => body);
     const lost = output.filter(({ output: line }) => line === '0 s  HostA loses power\n');
-    expect(lost).toMatchObject([{ line: at('node "HostA"'), source: { path: uri, name: 'figure1.hacluster' } }]);
+    expect(lost).toMatchObject([{ line: at('node "HostA"'), source: { path: uri, name: 'two-nodes-2008.hacluster' } }]);
     const all = output.map((body) => body.output).join('');
     expect(all).toContain('Virtual machine VM2 was down for 1 min 26.5 s.');
     expect(all).toContain('passed: VM2 online on HostB within 3m');

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Run } from '../../src/run/trace';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { sessionOver, type SessionClient } from './session-client';
 
 const launch = { faults: ['0s fail node HostA'], stopOnEntry: true };
@@ -23,17 +23,17 @@ function opened(text: string, saved?: Run): SessionClient {
 }
 
 function savedRun(): Run {
-  const run = opened(figure1).playback()?.recording.run;
+  const run = opened(twoNodes).playback()?.recording.run;
   if (!run) throw new Error('Nothing was played.');
   return run;
 }
 
 /** In this version, VM1 starts on the node that fails. */
-const otherOwner = figure1.replace('owner            = HostB', 'owner            = HostA');
+const otherOwner = twoNodes.replace('owner            = HostB', 'owner            = HostA');
 
 describe('what is done in a saved run', () => {
   it('happens in it where the design is the one it was saved with, and says from where on it is simulated', () => {
-    const session = opened(figure1, savedRun());
+    const session = opened(twoNodes, savedRun());
     session.ask('goToStep', { step: 10 });
     expect(session.body('inject', { action: 'crash virtual_machine VM1' }).text).toContain(fromHereOn);
     expect(session.events('output').map(({ body }) => body.output)).toContain(`${fromHereOn}\n`);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { placeOfShape, shapeAt } from '../../src/diagram/anchors';
 import { clusterOf } from '../support/design';
-import { figure1 } from './figure1';
+import { twoNodes } from './two-nodes-2008';
 
-const cluster = clusterOf(figure1);
+const cluster = clusterOf(twoNodes);
 
 /** Returns the declaration that contains a text, and the offset of the text in it. */
 function find(piece: string) {

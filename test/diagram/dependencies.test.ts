@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { contentOf, diagramOf, shapeOf } from './draw';
 import { exampleText } from './examples';
-import { figure1 } from './figure1';
+import { twoNodes } from './two-nodes-2008';
 
 const view = 'dependencies';
 const lab = exampleText('three-node-lab');
@@ -60,7 +60,7 @@ describe('the Dependencies view', () => {
   });
 
   it('draws a dependency that is missing', async () => {
-    const diagram = await diagramOf(figure1.replace('"VM1 Configuration" and LUN1', '"VM1 Configuration"'), { view });
+    const diagram = await diagramOf(twoNodes.replace('"VM1 Configuration" and LUN1', '"VM1 Configuration"'), { view });
     expect(shapeOf(diagram, 'resource:VM1')).toMatchObject({ findings: { severity: 'error' } });
     expect(JSON.stringify(diagram.drawing)).toContain('"missing"');
     expect(contentOf(diagram, 'group:VM1').map((one) => one.split(':')[0])).toEqual([

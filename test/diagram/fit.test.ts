@@ -73,7 +73,7 @@ describe('nothing is too wide, overlaps, is shortened or is too small', () => {
   });
 
   it('is noticed when a card is moved onto another', async () => {
-    const diagram = await draw(sourceOf(exampleText('figure1')), { view: 'overview' });
+    const diagram = await draw(sourceOf(exampleText('two-nodes-2008')), { view: 'overview' });
     const shapes = diagram.shapes.map((shape) => (shape.id === 'resource:VM2' ? { ...shape, y: shape.y - 10 } : shape));
     expect(fitProblems({ ...diagram, shapes })).toContain('resource:VM1 overlaps resource:VM2');
   });
@@ -138,7 +138,7 @@ describe('during a simulation of up to four nodes', () => {
   });
 
   it.each([
-    ['figure1', 'HostA'],
+    ['two-nodes-2008', 'HostA'],
     ['three-node-lab', 'LAB-02'],
     ['sql-and-file-server', 'SQL-NODE-01'],
   ])('%s has its nodes in one row, and the height that a panel of 540 px asks for', async (name, node) => {

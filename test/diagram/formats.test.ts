@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { scaleFor } from '../../src/diagram/formats/pixels';
 import { mermaidWarning, sceneToJson, toDot, toMermaid } from '../../src/diagram/formats/text';
 import { sceneOf } from './draw';
-import { figure1 } from './figure1';
+import { twoNodes } from './two-nodes-2008';
 
 const range = { start: { line: 1, character: 0 }, end: { line: 1, character: 5 } };
 
 describe('a scene as JSON', () => {
   it('has each element with its parent, state and place', () => {
-    const json = sceneToJson(sceneOf(figure1, 'storage'), 'storage', (id) => (id === 'disk:LUN2' ? range : undefined));
+    const json = sceneToJson(sceneOf(twoNodes, 'storage'), 'storage', (id) => (id === 'disk:LUN2' ? range : undefined));
     expect(json.version).toBe(1);
     expect(json.nodes.find(({ id }) => id === 'disk:LUN2')).toEqual({
       id: 'disk:LUN2',
@@ -35,7 +35,7 @@ describe('a scene as JSON', () => {
   });
 
   it('has every kind of edge that the storage view shows', () => {
-    const kinds = sceneToJson(sceneOf(figure1, 'storage'), 'storage', () => undefined).edges.map(({ kind }) => kind);
+    const kinds = sceneToJson(sceneOf(twoNodes, 'storage'), 'storage', () => undefined).edges.map(({ kind }) => kind);
     expect([...new Set(kinds)].sort()).toEqual(['holds', 'owns', 'parent_of', 'reaches', 'stores']);
   });
 });

@@ -14,7 +14,7 @@ describe('the Overview', () => {
     ['three-node-lab', 'node:LAB-02', ['WEB-02: online', 'BUILD-01: online']],
     ['three-node-lab', 'storage:Array', ['CSV1: online', 'CSV2: online']],
     ['sql-and-file-server', 'node:SQL-NODE-01', ['SQL Server (MSSQLSERVER): online']],
-    ['seed-storage', 'node:OFFICE-01', ['Files and print: online']],
+    ['luns-and-mount-points', 'node:OFFICE-01', ['Files and print: online']],
     ['stretched-sites', 'site:Airport', ['AIRPORT-1: up', 'FREIGHT-01: online', 'AIRPORT-2: up', 'TICKETS-01: online']],
     ['guests', 'guest_cluster:SQL-FC', ['Orders database: online']],
   ])('of %s has in %s', async (name, id, expected) => {
@@ -44,15 +44,20 @@ describe('the Overview', () => {
     [lab, ['0s disconnect node LAB-01 from storage Array'], 'storage:Array', 'no path from LAB-01'],
     [lab, ['0s disconnect node LAB-01 from network Cluster'], 'network:Cluster', '2 of 3 nodes'],
     [sql, ['0s fail witness', '1m fail node SQL-NODE-02', '1m fail network LAN'], 'network:LAN', 'down'],
-    [exampleText('figure1'), ['0s fail node HostA', '2m fail witness'], 'node:HostB', 'down: no quorum'],
-    [exampleText('figure1'), ['0s fail node HostA', '2m fail witness'], 'witness:Witness', '1 of 3 votes, 2 needed'],
+    [exampleText('two-nodes-2008'), ['0s fail node HostA', '2m fail witness'], 'node:HostB', 'down: no quorum'],
+    [
+      exampleText('two-nodes-2008'),
+      ['0s fail node HostA', '2m fail witness'],
+      'witness:Witness',
+      '1 of 3 votes, 2 needed',
+    ],
   ])('says what is the case, case %#', async (text, actions, id, words) => {
     const diagram = await (actions.length === 0 ? diagramOf(text, { view }) : diagramAfter(text, actions, { view }));
     expect(shapeOf(diagram, id).accessibleName).toContain(words);
   });
 
   it.each([
-    [exampleText('figure1'), ['0s fail witness'], 'disk:Witness', 'failed'],
+    [exampleText('two-nodes-2008'), ['0s fail witness'], 'disk:Witness', 'failed'],
     [sql, ['0s fail node SQL-NODE-01', '0s fail node SQL-NODE-02'], 'witness:\\\\DC01\\Witness', undefined],
     [
       sql.replace('{ depends_on = "FS IP Address" }', '{ depends_on = "File Data" }'),

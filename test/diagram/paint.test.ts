@@ -5,7 +5,7 @@ import { element, toSvgText } from '../../src/diagram/paint/tree';
 import { readXml } from '../support/xml';
 import { designs } from './designs';
 import { diagramOf, shapeOf, views } from './draw';
-import { figure1 } from './figure1';
+import { twoNodes } from './two-nodes-2008';
 
 describe('a diagram as a file', () => {
   it('is well-formed, needs nothing but itself, and is the same for the same design', async () => {
@@ -47,7 +47,7 @@ describe('text of a tree', () => {
 
 describe('a diagram in the panel', () => {
   it.each(views)('%s has one element for each shape, and no fixed colors', async (view) => {
-    const { drawing, shapes } = await diagramOf(figure1, { view });
+    const { drawing, shapes } = await diagramOf(twoNodes, { view });
     const ids = drawing.children.flatMap((child) =>
       typeof child === 'string' ? [] : (child.attributes['data-id'] ?? []),
     );
@@ -62,6 +62,6 @@ describe('a diagram in the panel', () => {
     ['dependencies', 'resource:VM1', 'Virtual machine VM1, online, VM · 4 GB, needs VM1 Configuration and LUN1'],
     ['storage', 'owner:disk:LUN2', 'owns LUN2, owner HostA'],
   ] as const)('%s names %s for screen readers', async (view, id, name) => {
-    expect(shapeOf(await diagramOf(figure1, { view }), id).accessibleName).toBe(name);
+    expect(shapeOf(await diagramOf(twoNodes, { view }), id).accessibleName).toBe(name);
   });
 });

@@ -4,7 +4,7 @@ import type { Finding } from '../../src/language/declaration';
 import { emptyState } from '../../src/run/state';
 import type { StateProperty, StateValue, SubjectKind } from '../../src/run/trace';
 import { clusterOf } from '../support/design';
-import { figure1 } from './figure1';
+import { twoNodes } from './two-nodes-2008';
 import { sceneOf } from './draw';
 
 /** Returns the elements as `id < parent`, in the order of the scene. */
@@ -133,7 +133,7 @@ describe('the scene of the Dependencies view', () => {
   });
 
   it('draws the dependency that a rule misses', () => {
-    const text = figure1.replace('"VM1 Configuration" and LUN1', '"VM1 Configuration"');
+    const text = twoNodes.replace('"VM1 Configuration" and LUN1', '"VM1 Configuration"');
     const cluster = clusterOf(text);
     const machine = cluster.resources.get('vm1');
     if (!machine) throw new Error('VM1 is not there.');
@@ -172,19 +172,19 @@ describe('a moment of a simulation', () => {
 
   it('moves disks, files and machines with their group', () => {
     const state = moment(['group', 'VM2', 'owner', 'HostB'], ['group', 'VM1', 'owner', 'HostB']);
-    const moved = outline(figure1, 'storage', state).filter((line) => /(LUN2|VM2) < node/.test(line));
+    const moved = outline(twoNodes, 'storage', state).filter((line) => /(LUN2|VM2) < node/.test(line));
     expect(moved).toEqual(['disk:LUN2 < node:HostB', 'resource:VM2 < node:HostB']);
   });
 
   it('gathers what nobody owns', () => {
-    const lines = outline(figure1, 'storage', moment(['group', 'VM1', 'owner', 'HostB']));
+    const lines = outline(twoNodes, 'storage', moment(['group', 'VM1', 'owner', 'HostB']));
     expect(lines).toContain('disk:LUN2 < gathering:no owner');
     expect(lines).toContain('resource:VM2 < gathering:no owner');
   });
 
   it('leaves Available Storage to the first node that is up', () => {
     const lines = outline(
-      figure1,
+      twoNodes,
       'storage',
       moment(['node', 'HostA', 'state', 'down'], ['node', 'HostB', 'state', 'up']),
     );
@@ -193,7 +193,7 @@ describe('a moment of a simulation', () => {
 
   it('shows the states of the moment', () => {
     const state = moment(['resource', 'VM2', 'state', 'online_pending'], ['group', 'VM2', 'state', 'pending']);
-    const states = sceneOf(figure1, 'dependencies', state).nodes.map(({ id, state: shown }) => `${id} ${shown ?? ''}`);
+    const states = sceneOf(twoNodes, 'dependencies', state).nodes.map(({ id, state: shown }) => `${id} ${shown ?? ''}`);
     expect(states).toContain('resource:VM2 online_pending');
     expect(states).toContain('group:VM2 pending');
   });

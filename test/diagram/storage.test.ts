@@ -7,8 +7,8 @@ import { guestDisks } from './guest-disks';
 
 const view = 'storage';
 const lab = exampleText('three-node-lab');
-const figure1 = exampleText('figure1');
-const seed = exampleText('seed-storage');
+const twoNodes = exampleText('two-nodes-2008');
+const seed = exampleText('luns-and-mount-points');
 
 /** Returns the node in whose column a shape is. */
 function columnOf(diagram: Diagram, id: string): string | undefined {
@@ -21,21 +21,21 @@ describe('the Storage view', () => {
     [lab, 'owner:disk:CSV2', 'LAB-02'],
     [lab, 'disk:CSV1>resource:SQL-01', 'LAB-03'],
     [lab, 'disk:CSV2>resource:SQL-01', 'LAB-03'],
-    [figure1, 'owner:disk:LUN2', 'HostA'],
+    [twoNodes, 'owner:disk:LUN2', 'HostA'],
     [exampleText('sql-and-file-server'), 'disk:File Data>group:Files', 'SQL-NODE-02'],
   ])('puts owners and roles under their nodes, case %#', async (text, id, node) => {
     expect(columnOf(await diagramOf(text, { view }), id)).toBe(node);
   });
 
   it('puts a disk and its VM that have moved into one box', async () => {
-    const diagram = await diagramAfter(figure1, ['0s move group VM2 to HostB'], { view });
+    const diagram = await diagramAfter(twoNodes, ['0s move group VM2 to HostB'], { view });
     expect(contentOf(diagram, 'left:disk:LUN2>node:HostA')).toEqual(['owned LUN2', 'VM2']);
     expect(contentOf(diagram, 'arrived:disk:LUN2>node:HostB')).toEqual(['owns LUN2', 'VM2: online']);
     expect(columnOf(diagram, 'owner:disk:LUN1')).toBe('HostA');
   });
 
   it.each([
-    ['a differencing chain', figure1, 'LUN2', ['configuration', 'vhd', 'vhd', 'differencing']],
+    ['a differencing chain', twoNodes, 'LUN2', ['configuration', 'vhd', 'vhd', 'differencing']],
     ['a mount point', seed, 'LUN2', ['mount_point', 'configuration', 'vhd']],
     ['a pass-through disk', guestDisks, 'Raw', ['passthrough']],
   ])('unfolds %s under its disk', async (_, text, disk, kinds) => {
@@ -54,14 +54,14 @@ describe('the Storage view', () => {
   });
 
   it('hangs a differencing disk from its parent', async () => {
-    const diagram = await diagramOf(figure1, { view, unfolded: ['contents:disk:LUN2'] });
+    const diagram = await diagramOf(twoNodes, { view, unfolded: ['contents:disk:LUN2'] });
     const [parent, child] = [shapeOf(diagram, 'file:g:\\base\\data.vhd'), shapeOf(diagram, 'file:g:\\vm2\\data.vhd')];
     expect([child.x > parent.x, child.y]).toEqual([true, parent.y + parent.height]);
   });
 
   it.each([
     [lab.replace('nodes = [LAB-01, LAB-02, LAB-03]', 'nodes = [LAB-01, LAB-02]'), 'disk:CSV1', 'no path from LAB-03'],
-    [figure1, 'disk:LUN2', 'owner HostA'],
+    [twoNodes, 'disk:LUN2', 'owner HostA'],
     [guestDisks, 'disk:Data', 'owner SQL2 in SQL-FC'],
     [lab.replace('C:\\ClusterStorage\\Volume1\\WEB-01', 'C:\\VMs'), 'root:C:', 'local, not on a cluster disk'],
     [clusterWith({ nodes: 12, machines: 300, volumes: 8 }), 'disk:CSV3', 'owner HV3'],

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { imageOf } from '../../src/diagram/paint/paint';
 import { lightTheme, type Theme } from '../../src/diagram/paint/theme';
 import { toSvgText } from '../../src/diagram/paint/tree';
-import { designText } from '../../src/extension/features/new-design';
+import { designText } from '../../src/extension/features/new-design/template';
 import { diagramOf, draw, stepsOf } from './draw';
 
 const background = 'var(--vscode-editor-background)';

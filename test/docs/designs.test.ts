@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { defaults, designText, readHosts, releases } from '../../src/extension/features/new-design';
+import { defaults, designText, readHosts, releases } from '../../src/extension/features/new-design/template';
 import { put, run, temporaryFolder } from '../cli/run';
 
 const root = path.resolve(import.meta.dirname, '../..');

@@ -45,9 +45,9 @@ function causesReachAction({ events }: Run): boolean {
   return reached.size === events.length;
 }
 
-describe('figure1.hacluster: virtual machine and disk end on HostB, and every event follows from the action', () => {
+describe('two-nodes-2008.hacluster: virtual machine and disk end on HostB, and every event follows from the action', () => {
   it.each(['0s fail node HostA', '0s move group VM2 to HostB'])('%s', (action) => {
-    const run = simulate(clusterOf('figure1.hacluster'), inputOfActions([action], '--at'));
+    const run = simulate(clusterOf('two-nodes-2008.hacluster'), inputOfActions([action], '--at'));
     const state = endState(run);
     expect([state.get('resource', 'VM2', 'state'), state.get('group', 'VM2', 'owner')]).toEqual(['online', 'HostB']);
     expect([state.get('disk', 'LUN2', 'state'), state.get('disk', 'LUN2', 'owner')]).toEqual(['online', 'HostB']);

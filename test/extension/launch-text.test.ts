@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { launchValueAt } from '../../src/extension/features/simulation/launch';
+import { launchValueAt } from '../../src/extension/features/simulation/launch-text';
 
 /** Returns a launch.json with one configuration. `|` marks the cursor. */
 const file = (inside: string): string => `{

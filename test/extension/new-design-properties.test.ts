@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
-import { designText, readMachines, releases, storageFor, type Answers } from '../../src/extension/features/new-design';
+import {
+  designText,
+  readMachines,
+  releases,
+  storageFor,
+  type Answers,
+} from '../../src/extension/features/new-design/template';
 import { format } from '../../src/language/format/format';
 import { readDesign } from '../../src/model/design';
 import { inputOfScenario } from '../../src/run/input';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaults, readHosts, readMachines, releases } from '../../src/extension/features/new-design';
+import { defaults, readHosts, readMachines, releases } from '../../src/extension/features/new-design/template';
 import { versions } from '../../src/language/schema/version';
 import { profileFor } from '../../src/model/profile';
 

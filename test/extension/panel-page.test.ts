@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { WebviewPanel } from 'vscode';
-import { pageInPanel } from '../../src/extension/shared/page-panel';
+import { pageInPanel } from '../../src/extension/shared/page-html';
 
 type Listener = (value: unknown) => void;
 

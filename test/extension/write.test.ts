@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type * as vscode from 'vscode';
-import { writeWhole, type WritableFiles } from '../../src/extension/shared/save';
+import { writeWhole, type WritableFiles } from '../../src/extension/shared/write';
 
 function uriOf(path: string): vscode.Uri {
   return { path, with: (change: { path: string }) => uriOf(change.path) } as unknown as vscode.Uri;

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 import { until } from './support/until';
 
@@ -19,7 +19,7 @@ describe('activation', () => {
 
   it('comes with a folder that holds designs, so that their scenarios are found before one is opened', async () => {
     await until('the extension to be active', () => theExtension().isActive);
-    const editor = await showFile('activation.hacluster', figure1);
+    const editor = await showFile('activation.hacluster', twoNodes);
     assert.equal(editor.document.languageId, 'hacluster');
   });
 

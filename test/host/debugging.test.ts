@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import * as vscode from 'vscode';
 import { hoveredNameAt } from '../../src/extension/features/simulation/adapter';
-import { figure1, lineOf } from '../server/figure1';
+import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 import { activeSession, endSimulations, simulate } from './support/simulation';
 import { until } from './support/until';
@@ -36,7 +36,7 @@ describe('debugging a simulation', () => {
   let design: vscode.Uri;
 
   beforeEach(async () => {
-    design = (await showFile('debugging.hacluster', figure1)).document.uri;
+    design = (await showFile('debugging.hacluster', twoNodes)).document.uri;
   });
   afterEach(async () => {
     await endSimulations();
@@ -65,7 +65,7 @@ describe('debugging a simulation', () => {
   });
 
   it('writes what log points say and does not stop there', async () => {
-    const place = new vscode.Location(design, new vscode.Position(lineOf(figure1, 'group "VM2"'), 0));
+    const place = new vscode.Location(design, new vscode.Position(lineOf(twoNodes, 'group "VM2"'), 0));
     const log = 'now {state} on {owner}';
     vscode.debug.addBreakpoints([new vscode.SourceBreakpoint(place, true, undefined, undefined, log)]);
     const run = await simulate(design, { ...failHostA, stopOnEntry: true });
@@ -133,12 +133,12 @@ describe('debugging a simulation', () => {
       edit.insert(new vscode.Position(0, 0), '# and another\n');
     });
     const { line } = await run.move('stepBack').then(() => run.move('next'));
-    assert.equal(line, lineOf(figure1, 'node "HostA"') + 2);
+    assert.equal(line, lineOf(twoNodes, 'node "HostA"') + 2);
     assert.equal(said(), 1);
   });
 
   it('is refused for a design with errors', async () => {
-    const broken = (await showFile('broken.hacluster', figure1.replace('[HostB, HostA]', '[HostB, Nobody]'))).document
+    const broken = (await showFile('broken.hacluster', twoNodes.replace('[HostB, HostA]', '[HostB, Nobody]'))).document
       .uri;
     const configuration = { type: 'hacluster', request: 'launch', name: 'Broken', program: broken.toString() };
     const answers: DebugProtocol.Response[] = [];

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 import { pictureTabs } from './support/pictures';
 import { until } from './support/until';
@@ -12,7 +12,7 @@ const show = {
 } as const;
 
 describe('the diagram panel', () => {
-  beforeEach(() => showFile('pictures.hacluster', figure1));
+  beforeEach(() => showFile('pictures.hacluster', twoNodes));
   afterEach(closeAll);
 
   it('opens beside the editor, which keeps the keyboard', async () => {
@@ -36,7 +36,7 @@ describe('the diagram panel', () => {
 
   it('follows the design in front, and stays with it while another file is', async () => {
     await vscode.commands.executeCommand(show.storage);
-    await showFile('other.hacluster', figure1);
+    await showFile('other.hacluster', twoNodes);
     await until('the other design', () => labels() === 'Diagram: other', labels);
     await showFile('notes.txt', 'Notes');
     assert.equal(labels(), 'Diagram: other');

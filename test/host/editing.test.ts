@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1, lineOf } from '../server/figure1';
+import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 
 /** Returns the names of symbols and of their children, down to `depth` levels. */
@@ -30,13 +30,13 @@ describe('editing', () => {
   });
 
   it('lists what a design declares', async () => {
-    const { document } = await showFile('symbols.hacluster', figure1);
+    const { document } = await showFile('symbols.hacluster', twoNodes);
     const symbols = await vscode.commands.executeCommand<vscode.DocumentSymbol[]>(
       'vscode.executeDocumentSymbolProvider',
       document.uri,
     );
     const group = symbols.find(({ name }) => name.includes('VM2'));
-    assert.equal(group?.range.start.line, lineOf(figure1, 'group "VM2"'));
+    assert.equal(group?.range.start.line, lineOf(twoNodes, 'group "VM2"'));
     assert.deepEqual(names([group], 2), [['VM2', 'LUN2', 'VM2 Configuration', 'VM2']]);
   });
 });

@@ -1,14 +1,14 @@
 import * as assert from 'node:assert/strict';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import * as vscode from 'vscode';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile, withChange } from './support/designs';
 import { endSimulations, simulate } from './support/simulation';
 import { until } from './support/until';
 
 /** HostB has enough memory for its own virtual machine only. */
-const withoutMemory = withChange(figure1, 'node "HostB" { memory = 32GB', 'node "HostB" { memory = 7GB');
-const failing = withChange(figure1, 'expect VM2 online on HostB within 3m', 'expect VM2 online on HostA at 3m');
+const withoutMemory = withChange(twoNodes, 'node "HostB" { memory = 32GB', 'node "HostB" { memory = 7GB');
+const failing = withChange(twoNodes, 'expect VM2 online on HostB within 3m', 'expect VM2 online on HostA at 3m');
 
 interface Row {
   readonly filter: string;
@@ -22,14 +22,14 @@ interface Row {
 const rows: readonly Row[] = [
   {
     filter: 'quorumLost',
-    text: figure1,
+    text: twoNodes,
     launch: { faults: ['0s fail node HostA', '1m fail witness'] },
     problem: /^Quorum lost: /,
     event: /^1 min/,
   },
   {
     filter: 'groupFailed',
-    text: figure1,
+    text: twoNodes,
     launch: { faults: ['0s fail disk LUN2'] },
     problem: /^Group failed: /,
     event: /VM2/,
@@ -81,7 +81,7 @@ describe('the step buttons of VS Code', () => {
   });
 
   it('step out to the settled state of the current group, and into the next event', async () => {
-    const { document } = await showFile('steps.hacluster', figure1);
+    const { document } = await showFile('steps.hacluster', twoNodes);
     const run = await simulate(document.uri, { faults: ['0s fail node HostA'] });
     for (let here = await run.place(); !here.event.endsWith('LUN2 stops on HostA');) here = await run.move('next');
     await until('the frame', () => vscode.debug.activeStackItem instanceof vscode.DebugStackFrame);

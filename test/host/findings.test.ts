@@ -6,14 +6,14 @@ import { diagnosticsOf } from '../../src/interchange/diagnostics';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
 import { runToEnd } from '../../src/util/slices';
-import { figure1, lineOf } from '../server/figure1';
+import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { headOf, machineGroup } from '../simulation/support';
 import { closeAll, showFile, showUntitled, withChange } from './support/designs';
 import { codeOf, codesOf, finding, fixesOf, nothingWrong } from './support/findings';
 import { until } from './support/until';
 
 const dependency = 'depends_on    = "VM2 Configuration" and LUN2';
-const withoutDisk = withChange(figure1, dependency, 'depends_on    = "VM2 Configuration"');
+const withoutDisk = withChange(twoNodes, dependency, 'depends_on    = "VM2 Configuration"');
 
 const places = [
   { where: 'a file', show: (text: string) => showFile('findings.hacluster', text) },
@@ -35,14 +35,14 @@ describe('findings', () => {
       assert.match(fix.title, /LUN2/);
       assert.ok(await vscode.workspace.applyEdit(fix.edit));
       await nothingWrong(document.uri);
-      assert.equal(document.getText(), figure1);
+      assert.equal(document.getText(), twoNodes);
     });
   }
 
   it('follow the typing', async () => {
-    const { document } = await showFile('typing.hacluster', figure1);
+    const { document } = await showFile('typing.hacluster', twoNodes);
     const edit = new vscode.WorkspaceEdit();
-    edit.insert(document.uri, document.positionAt(figure1.indexOf('LUN2" {')), 'X');
+    edit.insert(document.uri, document.positionAt(twoNodes.indexOf('LUN2" {')), 'X');
     await vscode.workspace.applyEdit(edit);
     await finding(document.uri, 'language/unresolved-reference');
     await vscode.commands.executeCommand('undo');

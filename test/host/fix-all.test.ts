@@ -1,13 +1,13 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile, withChange } from './support/designs';
 import { codeOf, finding } from './support/findings';
 import { until } from './support/until';
 
 const code = 'vm/storage-dependency-missing';
 const withoutDisk = withChange(
-  figure1,
+  twoNodes,
   'depends_on    = "VM2 Configuration" and LUN2',
   'depends_on    = "VM2 Configuration"',
 );
@@ -29,7 +29,7 @@ describe('what settings do with findings', () => {
     // A workbench in a browser saves automatically after one second. That would skip the fixes on save.
     await set('files', 'autoSave', 'off');
     await set('editor', 'codeActionsOnSave', { 'source.fixAll.hacluster': 'explicit' });
-    const { document } = await showFile('on-save.hacluster', figure1);
+    const { document } = await showFile('on-save.hacluster', twoNodes);
     const edit = new vscode.WorkspaceEdit();
     edit.replace(document.uri, new vscode.Range(0, 0, document.lineCount, 0), `${withoutDisk}\n# the end\n`);
     await vscode.workspace.applyEdit(edit);
@@ -40,7 +40,7 @@ describe('what settings do with findings', () => {
       () => !document.isDirty,
       () => document.getText(),
     );
-    assert.equal(document.getText(), `${figure1}\n# the end\n`);
+    assert.equal(document.getText(), `${twoNodes}\n# the end\n`);
   });
 
   it('shows findings as the user wants them, as soon as the setting changes', async () => {

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1, lineOf } from '../server/figure1';
+import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { closeAll, showFile, showUntitled } from './support/designs';
 import { codesOf, nothingWrong } from './support/findings';
 import { until } from './support/until';
@@ -9,7 +9,7 @@ const command = 'hacluster.makeHighlyAvailable';
 const disk3 = 'disk "LUN3" { storage = SAN1  lun = 3  size = 100GB  volume "H:" { } }\n';
 const vm3 = 'virtual_machine "VM3" { memory = 2GB  host = HostB  vhd "H:\\VM3\\os.vhd" { size = 20GB } }\n';
 const vm4 = 'virtual_machine "VM4" { memory = 2GB  vhd "C:\\VM4\\os.vhd" { size = 20GB } }\n';
-const loose = `${figure1}\n${disk3}${vm3}`;
+const loose = `${twoNodes}\n${disk3}${vm3}`;
 const newGroup = 'group "Virtual Machine(1)" {';
 
 /**
@@ -86,13 +86,13 @@ describe('making a virtual machine highly available', () => {
   it('changes the file that declares the machine', async () => {
     const part = await showFile('wizard-part.hacluster', disk3 + vm3);
     await closeAll();
-    const { document } = await showFile('wizard-whole.hacluster', `include "wizard-part.hacluster"\n${figure1}`);
+    const { document } = await showFile('wizard-whole.hacluster', `include "wizard-part.hacluster"\n${twoNodes}`);
     const wizard = start(document.uri, 'VM3');
     const text = (): string =>
       vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === part.document.uri.toString())?.getText() ??
       '';
     await chooseUntil('the group', () => text().includes(newGroup), text);
-    assert.equal(document.getText(), `include "wizard-part.hacluster"\n${figure1}`);
+    assert.equal(document.getText(), `include "wizard-part.hacluster"\n${twoNodes}`);
     assert.ok(!codesOf(document.uri).includes('vm/not-highly-available'));
     await wizard.end();
   });
@@ -140,9 +140,9 @@ describe('making a virtual machine highly available', () => {
   });
 
   it('says in words where there is nothing to do', async () => {
-    const { document } = await showFile('nothing.hacluster', figure1);
+    const { document } = await showFile('nothing.hacluster', twoNodes);
     await vscode.commands.executeCommand(command, document.uri);
     await vscode.commands.executeCommand(command, document.uri, 'VM1');
-    assert.equal(document.getText(), figure1);
+    assert.equal(document.getText(), twoNodes);
   });
 });

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 import { tabsOf } from './support/pictures';
 import { activeSession, endSimulations, simulate } from './support/simulation';
@@ -40,7 +40,7 @@ describe('commands without a design', () => {
 
   /** Opens a design in a permanent tab. A preview tab would be replaced by the next page. */
   const open = async (name: string): Promise<vscode.Uri> => {
-    const { uri } = (await showFile(name, figure1)).document;
+    const { uri } = (await showFile(name, twoNodes)).document;
     await vscode.commands.executeCommand('workbench.action.keepEditor');
     return uri;
   };
@@ -103,9 +103,12 @@ describe('commands without a design', () => {
   });
 
   it('step the simulation of a design when one of its other files is in front', async () => {
-    const cut = figure1.indexOf('group "VM1"');
-    const part = (await showFile('front-part.hacluster', figure1.slice(cut))).document.uri;
-    const whole = await showFile('front-whole.hacluster', `${figure1.slice(0, cut)}\ninclude "front-part.hacluster"\n`);
+    const cut = twoNodes.indexOf('group "VM1"');
+    const part = (await showFile('front-part.hacluster', twoNodes.slice(cut))).document.uri;
+    const whole = await showFile(
+      'front-whole.hacluster',
+      `${twoNodes.slice(0, cut)}\ninclude "front-part.hacluster"\n`,
+    );
     const run = await simulate(whole.document.uri, { faults: ['0s fail node HostA'] });
     await vscode.window.showTextDocument(part);
     await run.after('a step', () => vscode.commands.executeCommand('hacluster.stepForward'));

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1, lineOf } from '../server/figure1';
+import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 import { endSimulations, simulate } from './support/simulation';
 import { until } from './support/until';
@@ -24,9 +24,9 @@ describe('states at the ends of lines', () => {
   });
 
   it('appear with a simulation, follow it and the text, and go with it', async () => {
-    const editor = await showFile('states.hacluster', figure1);
+    const editor = await showFile('states.hacluster', twoNodes);
     const { uri } = editor.document;
-    const line = lineOf(figure1, 'node "HostA"');
+    const line = lineOf(twoNodes, 'node "HostA"');
     assert.equal(await stateAt(uri, line), undefined);
 
     const run = await simulate(uri, { ...failHostA, stopOnEntry: true });

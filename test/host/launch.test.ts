@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 import { until } from './support/until';
 
@@ -24,7 +24,7 @@ async function offeredIn(inside: string): Promise<readonly string[]> {
 
 describe('launch configurations', () => {
   beforeEach(async () => {
-    await showFile('launched.hacluster', figure1);
+    await showFile('launched.hacluster', twoNodes);
   });
   afterEach(async () => {
     await closeAll();

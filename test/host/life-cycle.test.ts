@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import * as vscode from 'vscode';
-import { figure1, lineOf } from '../server/figure1';
+import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 import { pictureTabs } from './support/pictures';
 import { activeSession, endSimulations, simulate } from './support/simulation';
@@ -17,7 +17,7 @@ describe('from the beginning of simulations to their end', () => {
   let design: vscode.Uri;
 
   beforeEach(async () => {
-    design = (await showFile('life.hacluster', figure1)).document.uri;
+    design = (await showFile('life.hacluster', twoNodes)).document.uri;
   });
   afterEach(async () => {
     await endSimulations();
@@ -50,7 +50,7 @@ describe('from the beginning of simulations to their end', () => {
 
   it('two of two designs keep their positions, and the end of one does not affect the other', async () => {
     const one = await simulate(design, failHostA);
-    const other = (await showFile('life-2.hacluster', figure1)).document.uri;
+    const other = (await showFile('life-2.hacluster', twoNodes)).document.uri;
     const two = await simulate(other, { faults: ['0s fail node HostB'] });
     await one.move('continue');
     assert.equal(await one.evaluate('HostA.state'), 'down');
@@ -65,7 +65,7 @@ describe('from the beginning of simulations to their end', () => {
   it('one keeps its design while the text is edited, and begins again with the new one', async () => {
     const run = await simulate(design, failHostA);
     const editor = await vscode.window.showTextDocument(design);
-    const line = lineOf(figure1, 'owner            = HostA');
+    const line = lineOf(twoNodes, 'owner            = HostA');
     await editor.edit((edit) => {
       edit.replace(editor.document.lineAt(line).range, '  owner            = HostB');
     });
@@ -75,7 +75,7 @@ describe('from the beginning of simulations to their end', () => {
   });
 
   it('none begins for a design with errors, and none is left behind', async () => {
-    const broken = (await showFile('life-3.hacluster', figure1.replace('[HostB, HostA]', '[HostB, Nobody]'))).document
+    const broken = (await showFile('life-3.hacluster', twoNodes.replace('[HostB, HostA]', '[HostB, Nobody]'))).document
       .uri;
     const configuration = { type: 'hacluster', request: 'launch', name: 'Broken', program: broken.toString() };
     const refused: string[] = [];

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { branchPanelType } from '../../src/protocol/branch';
 import { movesPanelType } from '../../src/protocol/moves';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 import { tabsOf } from './support/pictures';
 import { activeSession, endSimulations, simulate } from './support/simulation';
@@ -15,7 +15,7 @@ describe('verifying moves', () => {
   });
 
   it('shows one table for a design, beside the text, which keeps the keyboard', async () => {
-    const { document } = await showFile('moves.hacluster', figure1);
+    const { document } = await showFile('moves.hacluster', twoNodes);
     await vscode.commands.executeCommand('hacluster.verifyMoves', document.uri);
     const [tab] = await until('the table', () =>
       tabsOf(movesPanelType).length > 0 ? tabsOf(movesPanelType) : undefined,
@@ -27,7 +27,7 @@ describe('verifying moves', () => {
   });
 
   it('is offered for a design that no editor shows', async () => {
-    const { document } = await showFile('moves.hacluster', figure1);
+    const { document } = await showFile('moves.hacluster', twoNodes);
     await vscode.commands.executeCommand('workbench.action.closeActiveEditor');
     await vscode.commands.executeCommand('hacluster.verifyMoves', document.uri);
     await until('the table', () => tabsOf(movesPanelType).length === 1);
@@ -41,7 +41,7 @@ describe('a branch', () => {
   });
 
   it('is shown side by side with what it branched from, until it is closed', async () => {
-    const design = (await showFile('branch.hacluster', figure1)).document.uri;
+    const design = (await showFile('branch.hacluster', twoNodes)).document.uri;
     const run = await simulate(design, { faults: ['0s fail node HostA'], name: 'Fail HostA' });
     let branch: vscode.DebugSession | undefined;
     const started = vscode.debug.onDidStartDebugSession((one) => {

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 
 async function saved(design: vscode.Uri, name: string): Promise<string> {
@@ -13,7 +13,7 @@ describe('the report of a design', () => {
   afterEach(closeAll);
 
   it('is saved as a page with a diagram, or as Markdown', async () => {
-    const { document } = await showFile('reported.hacluster', figure1);
+    const { document } = await showFile('reported.hacluster', twoNodes);
     const page = await saved(document.uri, 'report.html');
     assert.match(page, /^<!doctype html>[^]*<h1[^>]*>\S+ [^<]*the loss of[^]*<svg/);
     assert.match(await saved(document.uri, 'report.md'), /^# \S+: failover cluster report\n/);

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1, lineOf } from '../server/figure1';
+import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { closeAll, showFile, showUntitled } from './support/designs';
 import { pictureTabs } from './support/pictures';
 import { activeSession, endSimulations, simulate, type Place, type Simulation } from './support/simulation';
@@ -19,7 +19,7 @@ describe('simulations', () => {
   let design: vscode.Uri;
 
   beforeEach(async () => {
-    design = (await showFile('simulation.hacluster', figure1)).document.uri;
+    design = (await showFile('simulation.hacluster', twoNodes)).document.uri;
   });
   afterEach(async () => {
     await endSimulations();
@@ -30,9 +30,9 @@ describe('simulations', () => {
     const run = await simulate(design, failHostA);
     const first = await run.standing();
     assert.match(first.event, /HostA loses power/);
-    assert.equal(first.line, lineOf(figure1, 'node "HostA"'));
+    assert.equal(first.line, lineOf(twoNodes, 'node "HostA"'));
 
-    await stepUntil(run, ({ line }) => line === lineOf(figure1, 'disk "LUN2"'));
+    await stepUntil(run, ({ line }) => line === lineOf(twoNodes, 'disk "LUN2"'));
     const moved = await run.standing();
     await run.move('next');
     assert.notDeepEqual(await run.standing(), moved);
@@ -53,7 +53,7 @@ describe('simulations', () => {
     const run = await simulate(design, failHostA);
     const frame = await until('the frame', () => vscode.debug.activeStackItem instanceof vscode.DebugStackFrame);
     assert.ok(frame);
-    const { line } = await stepUntil(run, (place) => place.line === lineOf(figure1, 'physical_disk LUN2'));
+    const { line } = await stepUntil(run, (place) => place.line === lineOf(twoNodes, 'physical_disk LUN2'));
     await until(
       'the editor to be at the line',
       () =>
@@ -64,7 +64,7 @@ describe('simulations', () => {
   });
 
   it('stop where a group with a breakpoint changes', async () => {
-    const line = lineOf(figure1, 'group "VM2"');
+    const line = lineOf(twoNodes, 'group "VM2"');
     vscode.debug.addBreakpoints([
       new vscode.SourceBreakpoint(new vscode.Location(design, new vscode.Position(line, 0))),
     ]);
@@ -93,9 +93,9 @@ describe('simulations', () => {
   });
 
   it('run a design that has no file', async () => {
-    const { document } = await showUntitled(figure1);
+    const { document } = await showUntitled(twoNodes);
     const run = await simulate(document.uri, { scenario: 'HostA loses power' });
-    assert.equal((await run.place()).line, lineOf(figure1, 'at 0s  fail node HostA'));
+    assert.equal((await run.place()).line, lineOf(twoNodes, 'at 0s  fail node HostA'));
     await run.move('continue');
     await run.finish('continue');
     assert.ok(run.console().includes('2 of 2 expectations passed.'));

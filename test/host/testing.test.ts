@@ -5,7 +5,7 @@ import { createCoverage, detailsFor, messageFor } from '../../src/extension/feat
 import { createContinuousRuns } from '../../src/extension/features/testing/testing';
 import type { DesignServer } from '../../src/extension/shared/client';
 import type { JudgedScenario, ListedFile, RunScenarioResult } from '../../src/protocol/scenarios';
-import { figure1, lineOf } from '../server/figure1';
+import { twoNodes, lineOf } from '../server/two-nodes-2008';
 import { closeAll, showFile, withChange } from './support/designs';
 import { verdicts, verdictsOf } from './support/lenses';
 import { activeSession, endSimulations, simulate } from './support/simulation';
@@ -13,7 +13,7 @@ import { until } from './support/until';
 
 const controllerId = 'hacluster.scenarios';
 const scenario = 'HostA loses power';
-const failing = withChange(figure1, 'expect VM2 online on HostB within 3m', 'expect VM2 online on HostA at 3m');
+const failing = withChange(twoNodes, 'expect VM2 online on HostB within 3m', 'expect VM2 online on HostA at 3m');
 
 async function itemsIn(uri: vscode.Uri): Promise<readonly (readonly string[])[]> {
   return vscode.commands.executeCommand('vscode.testing.getTestsInFile', uri);
@@ -40,7 +40,7 @@ describe('scenarios as tests', () => {
     const [folder] = vscode.workspace.workspaceFolders ?? [];
     assert.ok(folder);
     const uri = vscode.Uri.joinPath(folder.uri, 'closed-tests.hacluster');
-    await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(figure1));
+    await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(twoNodes));
     await vscode.commands.executeCommand('testing.refreshTests');
     const items = await until('the scenarios', async () => {
       const found = await itemsIn(uri);
@@ -57,7 +57,7 @@ describe('scenarios as tests', () => {
   });
 
   it('are judged one by one, with the verdict over them', async () => {
-    const { document } = await showFile('tests-1.hacluster', figure1);
+    const { document } = await showFile('tests-1.hacluster', twoNodes);
     const result = await testScenario(document.uri, scenario);
     assert.equal(result.passed, true);
     assert.equal(result.expectations.length, 2);
@@ -65,9 +65,9 @@ describe('scenarios as tests', () => {
   });
 
   it('count what is typed before what is saved', async () => {
-    const editor = await showFile('tests-2.hacluster', figure1);
+    const editor = await showFile('tests-2.hacluster', twoNodes);
     const { document } = editor;
-    const line = lineOf(figure1, 'expect VM2 online on HostB');
+    const line = lineOf(twoNodes, 'expect VM2 online on HostB');
     await editor.edit((edit) => {
       edit.replace(document.lineAt(line).range, '  expect VM2 online on HostA at 3m');
     });
@@ -87,10 +87,10 @@ describe('scenarios as tests', () => {
   });
 
   it('show their results when selected from a list', async () => {
-    const editor = await showFile('tests-9.hacluster', figure1);
+    const editor = await showFile('tests-9.hacluster', twoNodes);
     const { uri } = editor.document;
     const tested = vscode.commands.executeCommand('hacluster.testScenario', uri);
-    const line = lineOf(figure1, `scenario "${scenario}"`);
+    const line = lineOf(twoNodes, `scenario "${scenario}"`);
     await until('the scenario in the editor', async () => {
       await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
       return (
@@ -125,7 +125,7 @@ describe('scenarios as tests', () => {
   });
 
   it('are run with coverage', async () => {
-    const editor = await showFile('tests-5.hacluster', figure1);
+    const editor = await showFile('tests-5.hacluster', twoNodes);
     await until('the scenarios', async () => (await itemsIn(editor.document.uri)).length > 0);
     moveTo(editor, `scenario "${scenario}"`);
     await vscode.commands.executeCommand('testing.coverageAtCursor');
@@ -133,7 +133,7 @@ describe('scenarios as tests', () => {
   });
 
   it('are stepped through, and judged when that is over', async () => {
-    const editor = await showFile('tests-6.hacluster', figure1);
+    const editor = await showFile('tests-6.hacluster', twoNodes);
     const { uri } = editor.document;
     await until('the scenarios', async () => (await itemsIn(uri)).length > 0);
     moveTo(editor, `scenario "${scenario}"`);
@@ -148,9 +148,9 @@ describe('scenarios as tests', () => {
   });
 
   it('that are stepped through end when the run is cancelled, also behind another simulation', async () => {
-    const other = (await showFile('tests-8.hacluster', figure1)).document.uri;
+    const other = (await showFile('tests-8.hacluster', twoNodes)).document.uri;
     const run = await simulate(other, { faults: ['0s fail node HostA'] });
-    const editor = await showFile('tests-7.hacluster', figure1);
+    const editor = await showFile('tests-7.hacluster', twoNodes);
     await until('the scenarios', async () => (await itemsIn(editor.document.uri)).length > 0);
     let stepped: vscode.DebugSession | undefined;
     const ended: string[] = [];

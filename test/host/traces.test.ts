@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 import { activeSession, endSimulations, simulate } from './support/simulation';
 import { until } from './support/until';
@@ -43,7 +43,7 @@ describe('saved traces', () => {
   });
 
   it('are written beside the design and opened again in a session', async () => {
-    const { document } = await showFile('traced-1.hacluster', figure1);
+    const { document } = await showFile('traced-1.hacluster', twoNodes);
     const target = await savedTrace(document.uri);
     const text = new TextDecoder().decode(await vscode.workspace.fs.readFile(target));
     assert.match(text, /"format": "hatrace"/);
@@ -54,7 +54,7 @@ describe('saved traces', () => {
   });
 
   it('are opened by opening the file', async () => {
-    const { document } = await showFile('traced-2.hacluster', figure1);
+    const { document } = await showFile('traced-2.hacluster', twoNodes);
     const target = await savedTrace(document.uri);
     await vscode.commands.executeCommand('vscode.open', target);
     await until('the page', () => customTabs().some(({ viewType }) => viewType === 'hacluster.trace'));
@@ -62,7 +62,7 @@ describe('saved traces', () => {
   });
 
   it('of an older design are shown as saved, and can be rerun with the current design', async () => {
-    const editor = await showFile('traced-3.hacluster', figure1);
+    const editor = await showFile('traced-3.hacluster', twoNodes);
     const target = await savedTrace(editor.document.uri);
     await editor.edit((edit) => {
       edit.insert(new vscode.Position(0, 0), '# changed\n');
@@ -77,7 +77,7 @@ describe('saved traces', () => {
   });
 
   it('that are damaged start nothing', async () => {
-    const { document } = await showFile('traced-4.hacluster', figure1);
+    const { document } = await showFile('traced-4.hacluster', twoNodes);
     const target = beside(document.uri, 'damaged.hatrace');
     await vscode.workspace.fs.writeFile(target, new TextEncoder().encode('{ "format": "hatrace", '));
     await vscode.commands.executeCommand('hacluster.openTrace', target);

@@ -25,7 +25,7 @@ const examples = path.resolve(import.meta.dirname, '../../examples');
 const designs = readdirSync(examples)
   .filter((file) => file.endsWith('.hacluster'))
   .map((file) => [file, readFileSync(path.join(examples, file), 'utf8')] as const);
-const figure1 = designs.find(([file]) => file === 'figure1.hacluster')?.[1] ?? '';
+const twoNodes = designs.find(([file]) => file === 'two-nodes-2008.hacluster')?.[1] ?? '';
 
 function clusterOf(text: string): Cluster {
   return readDesign([createDocument('file:///designs/my%20design.hacluster', text)]).cluster;
@@ -74,7 +74,7 @@ describe('a saved trace', () => {
   });
 
   it('has one event a line and says which files it is of', () => {
-    const { run, trace } = saved(figure1);
+    const { run, trace } = saved(twoNodes);
     const text = writeTrace(trace);
     const lines = text.split('\n');
     expect(lines.filter((line) => line.startsWith('    {"id":'))).toHaveLength(run.events.length);
@@ -86,25 +86,25 @@ describe('a saved trace', () => {
   });
 
   it.each([
-    ['the same text', figure1, false],
-    ['other line ends', figure1.replaceAll('\n', '\r\n'), false],
-    ['a blank more', `${figure1} `, true],
-    ['another figure', figure1.replace('32GB', '64GB'), true],
+    ['the same text', twoNodes, false],
+    ['other line ends', twoNodes.replaceAll('\n', '\r\n'), false],
+    ['a blank more', `${twoNodes} `, true],
+    ['another figure', twoNodes.replace('32GB', '64GB'), true],
   ])('knows its text again: %s', (_, text, stale) => {
-    const { trace } = saved(figure1);
+    const { trace } = saved(twoNodes);
     expect(isStale(trace, readDesign([createDocument('other-name.hacluster', text)]).cluster)).toBe(stale);
   });
 
   it('is stale where a part has come', () => {
-    const { trace } = saved(figure1);
-    const documents = [createDocument('a.hacluster', figure1), createDocument('b.hacluster', '# part\n')];
+    const { trace } = saved(twoNodes);
+    const documents = [createDocument('a.hacluster', twoNodes), createDocument('b.hacluster', '# part\n')];
     expect(isStale(trace, readDesign(documents).cluster)).toBe(true);
   });
 
   it('is shown with a text that has changed: what the run touched as it was, all else as it is now', () => {
-    const { cluster, run, trace } = saved(figure1);
+    const { cluster, run, trace } = saved(twoNodes);
     const others = clusterOf(
-      `${figure1.replace('scenario "HostA loses power"', 'scenario "Another"').replaceAll('owner            = HostA', 'owner            = HostB')}
+      `${twoNodes.replace('scenario "HostA loses power"', 'scenario "Another"').replaceAll('owner            = HostA', 'owner            = HostB')}
 node "HostC" { memory = 8GB }
 `,
     );
@@ -119,7 +119,7 @@ node "HostC" { memory = 8GB }
   });
 
   it('is shown with a text that says nothing any more', () => {
-    const { trace } = saved(figure1);
+    const { trace } = saved(twoNodes);
     const nothing = clusterOf('');
     const replayed = replayedRun(reread(trace), nothing, emptyState());
     expect(replayed.events).toHaveLength(trace.events.length);
@@ -219,7 +219,7 @@ describe('reading a trace', () => {
   });
 
   it('never throws and always says what is wrong, however the text is damaged', () => {
-    const whole = writeTrace(saved(figure1).trace);
+    const whole = writeTrace(saved(twoNodes).trace);
     const damage = fc.record({ at: fc.nat(whole.length), drop: fc.nat(40), put: fc.oneof(fc.string(), fc.json()) });
     fc.assert(
       fc.property(fc.array(damage, { minLength: 1, maxLength: 3 }), (damages) => {
@@ -240,7 +240,7 @@ describe('reading a trace', () => {
     );
   });
 
-  const { trace } = saved(figure1);
+  const { trace } = saved(twoNodes);
   const with_ = (over: object): string => JSON.stringify({ ...trace, ...over });
   const [first, ...others] = trace.events;
 
@@ -298,7 +298,7 @@ describe('the position of a JSON error in a trace', () => {
 
 describe('the state of a replayed run', () => {
   it('comes back to its beginning from its end', () => {
-    const { cluster, trace } = saved(figure1);
+    const { cluster, trace } = saved(twoNodes);
     const { events, initial } = replayedRun(trace, cluster, startRun(cluster).initial);
     const timeline = createTimeline({ events, initial } as Run);
     timeline.goTo(events.length);

@@ -4,11 +4,11 @@ import { historyOf } from '../../src/run/history';
 import { readDesign } from '../../src/model/design';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
-import { figure1 } from '../server/figure1';
+import { twoNodes } from '../server/two-nodes-2008';
 import { documentOf } from '../support/design';
 import { createTimeline } from '../support/timeline';
 
-const { cluster } = readDesign([documentOf(figure1)]);
+const { cluster } = readDesign([documentOf(twoNodes)]);
 const [scenario] = cluster.scenarios.all;
 if (!scenario) throw new Error('The design has no scenario.');
 const run = simulate(cluster, inputOfScenario(scenario));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { historyOf } from '../../src/run/history';
 import { observedState } from '../../src/run/observed';
 import type { SubjectKind } from '../../src/run/trace';
-import { example } from '../server/run-view/support';
+import { example } from '../presentation/timeline/support';
 import { runOf } from '../simulation/support';
 
 const table = `
@@ -17,8 +17,8 @@ const table = `
   three-node-lab | fail storage Array   | WEB-01 is paused                    | group WEB-01             | down
   three-node-lab | fail storage Array   | Group WEB-01 is partial online      | group WEB-01             | down
   three-node-lab | offline group WEB-01 | Group WEB-01 is offline             | group WEB-01             | offline
-  figure1        | fail node HostA      | HostA loses power                   | disk LUN1                | down
-  figure1        | fail resource VM1    | Group VM1 is failed                 | group VM1                | failed
+  two-nodes-2008        | fail node HostA      | HostA loses power                   | disk LUN1                | down
+  two-nodes-2008        | fail resource VM1    | Group VM1 is failed                 | group VM1                | failed
   guests         | fail node APP-HV1    | APP-HV1 loses power                 | group Orders database    | down`;
 
 const rows = table

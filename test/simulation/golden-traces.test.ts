@@ -8,11 +8,11 @@ import { readable, runOf } from './support';
 
 /** Traces of the examples: what failovers look like, read line by line when something changes. */
 const traces: readonly (readonly [file: string, example: string, actions: readonly string[]])[] = [
-  ['host-loses-power', 'figure1', ['0s fail node HostA', '30m repair node HostA']],
-  ['disk-fails', 'figure1', ['0s fail disk LUN2', '1h repair disk LUN2', '2h move group VM2 to HostB']],
+  ['host-loses-power', 'two-nodes-2008', ['0s fail node HostA', '30m repair node HostA']],
+  ['disk-fails', 'two-nodes-2008', ['0s fail disk LUN2', '1h repair disk LUN2', '2h move group VM2 to HostB']],
   [
     'path-is-lost',
-    'seed-storage',
+    'luns-and-mount-points',
     ['0s disconnect node OFFICE-01 from storage SAN1', '3h connect node OFFICE-01 to storage SAN1'],
   ],
   ['drain', 'three-node-lab', ['0s drain node LAB-02', '1h resume node LAB-02', '2h fail node LAB-01']],

@@ -4,9 +4,9 @@ import { widthOf } from '../../src/diagram/paint/text';
 import { foldsOf } from '../../src/presentation/timeline/view';
 import { axisOf, within } from '../../webview/shared/axis';
 import { ticksOf, tickWord } from '../../webview/shared/ticks';
-import { example, ran } from '../server/run-view/support';
+import { example, ran } from '../presentation/timeline/support';
 
-const { view } = ran(example('figure1'), 'HostA loses power');
+const { view } = ran(example('two-nodes-2008'), 'HostA loses power');
 
 /**
  * Generates event times in ascending order, and the intervals that the time line omits, as calculated by the server.

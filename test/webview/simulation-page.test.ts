@@ -85,7 +85,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
   });
 
   it('says which votes a stopped cluster lacked, and shows no role as online', async () => {
-    const page = await open(exampleText('figure1'), { faults: ['0s fail node HostA', '2m fail witness'] });
+    const page = await open(exampleText('two-nodes-2008'), { faults: ['0s fail node HostA', '2m fail witness'] });
     await button(page, /^Stops/).click();
     await page.getByText(/Without the votes of the witness and HostA/).waitFor();
     expect(

@@ -1,9 +1,9 @@
-import { InvalidArgumentError, Option } from 'commander';
 import { declaredPlaces } from '../../diagram/anchors';
 import type { ViewName } from '../../diagram/diagram';
 import { drawDiagram } from '../../diagram/draw';
 import { scaleFor, sizeOf } from '../../diagram/formats/pixels';
 import { mermaidWarning, sceneToJson, toDot, toMermaid } from '../../diagram/formats/text';
+import { inlineLayout } from '../../diagram/layout/engine';
 import { imageOf } from '../../diagram/paint/paint';
 import { toSvgText } from '../../diagram/paint/tree';
 import type { DiagramSource } from '../../diagram/views/input';
@@ -12,11 +12,9 @@ import type { Range } from '../../language/span';
 import type { Design } from '../../model/design';
 import { sceneOf, sourceAtStart, sourceInRun } from '../../presentation/diagram-source';
 import type { RunInput } from '../../run/input';
-import { inlineLayout } from '../../diagram/layout/engine';
 import { simulate } from '../../simulation/simulate';
 import { answer, json, Unusable, type CommandOutcome, type GraphCall } from '../call';
 import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput } from '../io/read';
-import { wholeNumber } from '../option-values';
 import { inputOfActions, refuseProblems } from './common';
 import { diagnosticLines } from './diagnostics';
 
@@ -115,49 +113,4 @@ export async function graph(call: GraphCall, stdin: Uint8Array): Promise<Command
   if (call.output === undefined) return { ...answer(String(content), true), stderr };
   const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
   return { ...answer('', true), stderr, writes: [{ file: call.output, bytes }] };
-}
-
-/** The options of `hacluster graph`. */
-
-type GraphFormat = GraphCall['format'];
-
-const graphViews: readonly GraphCall['view'][] = ['overview', 'dependencies', 'storage', 'placement'];
-
-/** In px. A PNG file has twice as many pixels. */
-const defaultImageWidth = 900;
-const imageWidths = { min: 320, max: 8000 } as const;
-
-function imageWidth(text: string): number {
-  const width = wholeNumber(text);
-  if (width >= imageWidths.min && width <= imageWidths.max) return width;
-  throw new InvalidArgumentError(`Expected a width from ${imageWidths.min} to ${imageWidths.max}.`);
-}
-
-/** What `hacluster graph` can answer with. */
-const graphFormats: readonly GraphFormat[] = ['json', 'svg', 'png', 'mermaid', 'dot'];
-
-/** Formats by the endings of their files, where these are not called as the format is. */
-const endings: Readonly<Record<string, GraphFormat>> = { mmd: 'mermaid', gv: 'dot' };
-
-/** The format a file is to have by the ending of its name; JSON where that says nothing, or there is no file. */
-export function formatOfFile(name: string | undefined): GraphFormat {
-  const ending = /\.(\w+)$/.exec(name ?? '')?.[1]?.toLowerCase() ?? '';
-  return graphFormats.find((format) => format === ending) ?? endings[ending] ?? 'json';
-}
-
-export function viewOption(): Option {
-  return new Option('--view <view>', 'diagram to draw; placement is the same as overview')
-    .choices(graphViews)
-    .makeOptionMandatory();
-}
-
-export function graphFormatOption(): Option {
-  const description = 'output format (default: by the extension of the output file, otherwise json)';
-  return new Option('--format <format>', description).choices(graphFormats);
-}
-
-export function widthOption(): Option {
-  return new Option('--width <pixels>', 'svg, png: width to which the diagram is laid out')
-    .argParser(imageWidth)
-    .default(defaultImageWidth);
 }

@@ -1,8 +1,8 @@
 /** Finds everything that needs an element. Where one of several is enough, the loss of one is not passed on. */
 
+import { groupBy } from '../../util/arrays';
 import type { DependencyGraph, Unit } from '../views/dependency-graph';
 import type { Vertex } from '../views/dependency-vertices';
-import { groupBy } from './merge';
 
 /** Returns the ids of the vertices that are lost, or cannot do without what is lost. */
 export function lostVertices(vertices: readonly Vertex[], isLostAlready: (id: string) => boolean): ReadonlySet<string> {

@@ -1,5 +1,6 @@
 /** Merges elements that are alike into one card, and unfolds such cards again. All views use it. */
 
+import { groupBy } from '../../util/arrays';
 import type { Shape } from '../diagram';
 import type { ViewInput } from '../views/input';
 
@@ -64,16 +65,4 @@ export function merge<T extends { readonly id: string }>(
   return [...groups].flatMap(([key, members]) =>
     typeof key === 'string' ? entriesOf(`merged:${scope}/${key}`, members, unfolded) : [single(key)],
   );
-}
-
-/** Groups items by a key. Keys and items keep the order in which they first occur. */
-export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, [T, ...T[]]> {
-  const groups = new Map<K, [T, ...T[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
 }

@@ -3,7 +3,7 @@
  * several rows. A box can hold a graph of its own, whose arrows continue in the graph around it. Sizes are in px.
  */
 
-import { groupBy } from '../filter/merge';
+import { groupBy } from '../../util/arrays';
 import { wrapRows, type Block, type Canvas } from './blocks';
 import type { LayoutEngine, LayoutGraph, Position } from './engine';
 import { route, type Arrow, type Departure } from './routes';

@@ -3,7 +3,7 @@
  * and passes other rows in a gap or beside them. Arrows of one fork, or to one box, share their lines. Sizes are in px.
  */
 
-import { groupBy } from '../filter/merge';
+import { groupBy } from '../../util/arrays';
 import type { Line } from './blocks';
 
 /** `line` collects the points of the arrow, from the innermost layout to the outermost. */

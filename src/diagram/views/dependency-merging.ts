@@ -1,7 +1,8 @@
 /** Decides which units of the Dependencies view share a card, and makes that card. */
 
+import { groupBy } from '../../util/arrays';
 import { formatCount } from '../../util/text';
-import { groupBy, merge, type Entry } from '../filter/merge';
+import { merge, type Entry } from '../filter/merge';
 import { formatRange, kindNames } from '../labels';
 import type { Card } from '../layout/card';
 import type { DependencyGraph, Unit } from './dependency-graph';

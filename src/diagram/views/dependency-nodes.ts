@@ -1,6 +1,6 @@
 /** Turns the vertices of the Dependencies view into boxes for the layered layout: cards with their forks, and frames. */
 
-import { groupBy } from '../filter/merge';
+import { groupBy } from '../../util/arrays';
 import { cardBlock, centered, frame, type Block } from '../layout/blocks';
 import { naturalWidth, wordWidth, type Card } from '../layout/card';
 import type { LayoutEngine } from '../layout/engine';

@@ -6,8 +6,8 @@ import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isVirtualMachine, type Group, type Resource } from '../../model/elements';
 import { resolvePath } from '../../model/paths';
 import type { Dependency } from '../../model/values';
+import { groupBy } from '../../util/arrays';
 import { filesOf } from '../files';
-import { groupBy } from '../filter/merge';
 import { resourceId } from '../ids';
 
 /** Codes of the rules that report a missing dependency between resources. */

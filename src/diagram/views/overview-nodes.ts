@@ -3,21 +3,12 @@
 import type { ClusterNode, Rack, Site } from '../../model/elements';
 import { mbPerGb, nodeMb } from '../../model/memory';
 import { siteOf } from '../../model/sites';
+import { groupBy } from '../../util/arrays';
 import { formatCount, formatNumber } from '../../util/text';
-import { groupBy, merge, type Entry } from '../filter/merge';
+import { merge, type Entry } from '../filter/merge';
 import { ids } from '../ids';
 import { formatDuration, formatRange, size } from '../labels';
-import {
-  cardBlock,
-  columnsFor,
-  frame,
-  grid,
-  markBlock,
-  padding,
-  stack,
-  type Block,
-  type Canvas,
-} from '../layout/blocks';
+import { cardBlock, columnsFor, frame, grid, markBlock, padding, stack, type Block, type Canvas } from '../layout/blocks';
 import { detailStyle, nameWidth, naturalWidth, wordWidth, type Card } from '../layout/card';
 import { moveArrows, type MoveEnd } from '../layout/moves';
 import { label, memoryBar } from '../paint/marks';

@@ -2,39 +2,17 @@
 
 import type { Storage } from '../../model/elements';
 import { quorumSetup, witnessKinds } from '../../model/quorum';
+import { groupBy } from '../../util/arrays';
 import { formatCount, someOf } from '../../util/text';
-import { groupBy, merge, type Entry } from '../filter/merge';
+import { merge, type Entry } from '../filter/merge';
 import { ids, serviceId, servicesOf, type Service } from '../ids';
 import { formatRange, line } from '../labels';
-import {
-  cardBlock,
-  cardGap,
-  cardGrid,
-  columnsFor,
-  frame,
-  grid,
-  markBlock,
-  minCardWidth,
-  padding,
-  row,
-  space,
-  stack,
-  type Block,
-} from '../layout/blocks';
+import { cardBlock, cardGap, cardGrid, columnsFor, frame, grid, markBlock, minCardWidth, padding, row, space, stack, type Block } from '../layout/blocks';
 import { detailStyle, type Card } from '../layout/card';
 import { label } from '../paint/marks';
 import { worst } from '../paint/states';
 import { wrap } from '../paint/text';
-import {
-  countDisks,
-  disksOf,
-  elementCard,
-  hasPath,
-  serviceCard,
-  storageCard,
-  votesOf,
-  type OwnedDisk,
-} from './elements';
+import { countDisks, disksOf, elementCard, hasPath, serviceCard, storageCard, votesOf, type OwnedDisk } from './elements';
 import type { ViewInput } from './input';
 import type { Folding } from './overview-nodes';
 import { roleCard, roleOf, stateDetail } from './roles';

@@ -5,8 +5,9 @@
 
 import type { ClusterNode, Storage } from '../../model/elements';
 import { groupOfDisk, possibleOwners } from '../../model/owners';
+import { groupBy } from '../../util/arrays';
 import { formatCount } from '../../util/text';
-import { groupBy, merge } from '../filter/merge';
+import { merge } from '../filter/merge';
 import { ids } from '../ids';
 import { line } from '../labels';
 import { cardBlock, flow, markBlock, padding, stack, type Block, type Canvas } from '../layout/blocks';

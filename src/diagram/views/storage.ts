@@ -1,9 +1,10 @@
 /** The Storage view: one matrix, in which nodes are columns and disks are rows inside their storage. */
 
 import type { ClusterNode, Storage } from '../../model/elements';
+import { groupBy } from '../../util/arrays';
 import { formatCount, formatList } from '../../util/text';
 import { locationKey, type Root } from '../files';
-import { groupBy, merge, type Entry } from '../filter/merge';
+import { merge, type Entry } from '../filter/merge';
 import { ids } from '../ids';
 import { formatRange, line, size, sizeOf } from '../labels';
 import { cardBlock, cardGrid, frame, row as sideBySide, space, stack, type Block } from '../layout/blocks';

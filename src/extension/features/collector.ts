@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { commands, registerCommand } from '../shared/commands';
 import type { Feature } from '../shared/services';
-import { writeWhole } from '../shared/save';
+import { writeWhole } from '../shared/write';
 
 const script = 'Get-HaClusterDesign.ps1';
 

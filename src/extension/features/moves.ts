@@ -12,14 +12,8 @@ import { commands } from '../shared/commands';
 import { revealLine } from '../shared/designs';
 import { guard, messageOf, UserError } from '../shared/errors';
 import { fileNameOf } from '../shared/files';
-import {
-  designPageIn,
-  fillPanel,
-  pageInPanel,
-  registerDesignPages,
-  type DesignPage,
-  type PageOwner,
-} from '../shared/page-panel';
+import { pageInPanel } from '../shared/page-html';
+import { designPageIn, fillPanel, registerDesignPages, type DesignPage, type PageOwner } from '../shared/page-panel';
 import type { Feature, Services } from '../shared/services';
 
 /** *Verify Moves*: moves each group to each of its possible owners, and shows the results in a table beside the editor. */

@@ -15,14 +15,8 @@ import { commands, registerCommand } from '../shared/commands';
 import { revealLine } from '../shared/designs';
 import { guard, messageOf, UserError } from '../shared/errors';
 import { fileNameOf } from '../shared/files';
-import {
-  designPageIn,
-  fillPanel,
-  pageInPanel,
-  registerDesignPages,
-  type DesignPage,
-  type PageOwner,
-} from '../shared/page-panel';
+import { pageInPanel } from '../shared/page-html';
+import { designPageIn, fillPanel, registerDesignPages, type DesignPage, type PageOwner } from '../shared/page-panel';
 import type { Feature, Services } from '../shared/services';
 
 /** Other questions that the page answers, under the names that users search the palette for. */

@@ -7,8 +7,8 @@ import { commands, registerCommand } from '../shared/commands';
 import { revealRange } from '../shared/designs';
 import { guard, UserError } from '../shared/errors';
 import { fileNameOf } from '../shared/files';
-import { writeWhole } from '../shared/save';
 import type { Feature, Services } from '../shared/services';
+import { writeWhole } from '../shared/write';
 
 /** Type of the editor that opens `.hatrace` files. */
 const editorType = 'hacluster.trace';

@@ -8,12 +8,12 @@ import { formatOutage } from '../../../src/presentation/verdict';
 import { historyOf } from '../../../src/run/history';
 import { observedState } from '../../../src/run/observed';
 import { simulate } from '../../../src/simulation/simulate';
-import { example } from '../../server/run-view/support';
+import { example } from './support';
 import { actionOf, headOf, inputOf, machineGroup, runOf } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
 
-const [lab, figure1, campus] = [example('three-node-lab'), example('figure1'), example('sixteen-hosts')];
-const clusters = { lab, figure1, campus };
+const [lab, twoNodes, campus] = [example('three-node-lab'), example('two-nodes-2008'), example('sixteen-hosts')];
+const clusters = { lab, twoNodes, campus };
 
 type Design = keyof typeof clusters;
 
@@ -60,12 +60,12 @@ describe('the phases of a run', () => {
 
   // prettier-ignore
   const table: readonly (readonly [Design, actions: string, labels: string, state: string, result: string])[] = [
-    ['figure1', '0s fail node HostA', 'Fails, Detected, Fails over, Available', 'online', 'All roles are back after …'],
-    ['figure1', '0s fail resource VM1', 'Fails, Starts, Available', 'online', 'VM1 is back after …'],
-    ['figure1', '0s fail disk LUN1', 'Fails, Detected, Fails over, Stays down', 'failed', 'VM1 stays down'],
-    ['figure1', '0s fail workload "Order entry"', 'Fails', 'failed', 'Order entry stays down'],
-    ['figure1', '0s fail node HostA, 2m fail witness', 'HostA fails, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
-    ['figure1', '0s fail network LAN', 'Fails', 'unknown', 'The design does not say what this fault does'],
+    ['twoNodes', '0s fail node HostA', 'Fails, Detected, Fails over, Available', 'online', 'All roles are back after …'],
+    ['twoNodes', '0s fail resource VM1', 'Fails, Starts, Available', 'online', 'VM1 is back after …'],
+    ['twoNodes', '0s fail disk LUN1', 'Fails, Detected, Fails over, Stays down', 'failed', 'VM1 stays down'],
+    ['twoNodes', '0s fail workload "Order entry"', 'Fails', 'failed', 'Order entry stays down'],
+    ['twoNodes', '0s fail node HostA, 2m fail witness', 'HostA fails, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
+    ['twoNodes', '0s fail network LAN', 'Fails', 'unknown', 'The design does not say what this fault does'],
     ['lab', '0s fail witness', 'Fails', 'online', 'No outage'],
     ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 roles stay down'],
     ['lab', '0s move group WEB-01 to LAB-03 live', 'Moves, No outage', 'online', 'No outage'],
@@ -84,7 +84,7 @@ describe('the phases of a run', () => {
     ['0s fail disk LUN1', 'A necessary disk or file is unavailable.'],
     ['0s fail storage SAN1', 'VM1: a necessary disk or file is unavailable.'],
   ])('say why roles stay down after “%s”', (actions, sentence) => {
-    expect(describePhases(figure1, runIn('figure1', actions)).at(-1)?.sentence).toContain(sentence);
+    expect(describePhases(twoNodes, runIn('twoNodes', actions)).at(-1)?.sentence).toContain(sentence);
   });
 
   it.each([
@@ -92,19 +92,19 @@ describe('the phases of a run', () => {
     ['0s fail node HostA, 1m fail witness', 'HostA and Witness fail'],
     ['0s drain node HostA, 1h resume node HostA', 'HostA is drained and HostA resumes'],
   ])('of “%s” have the title “%s”', (actions, title) => {
-    expect(describeRun(figure1, runIn('figure1', actions))).toBe(title);
+    expect(describeRun(twoNodes, runIn('twoNodes', actions))).toBe(title);
   });
 });
 
 describe('a fault that is added at the end of a run', () => {
   it('leaves the phases before it as they were', () => {
     const added = {
-      ...actionOf(`${runIn('figure1', '0s fail node HostA').end_ms}ms fail witness`),
+      ...actionOf(`${runIn('twoNodes', '0s fail node HostA').end_ms}ms fail witness`),
       apart: true,
     } as const;
     const input = inputOf(['0s fail node HostA']);
-    const run = simulate(figure1, { ...input, actions: [...input.actions, added] });
-    const labels = describePhases(figure1, run).map(({ label }) => label);
+    const run = simulate(twoNodes, { ...input, actions: [...input.actions, added] });
+    const labels = describePhases(twoNodes, run).map(({ label }) => label);
     expect(labels).toEqual(['HostA fails', 'Fails over', 'Available', 'Witness fails', 'Stops']);
   });
 });
@@ -114,8 +114,8 @@ describe('the rows of the time line', () => {
   const table: readonly (readonly [Design, actions: string, rows: readonly string[]])[] = [
     ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online …', 'BUILD-01: online …', '2 others: online none']],
     ['lab', '0s fail witness', ['4 roles: online none']],
-    ['figure1', '0s fail workload "Order entry"', ['Order entry: failed stays down', '2 roles: online none']],
-    ['figure1', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: down', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
+    ['twoNodes', '0s fail workload "Order entry"', ['Order entry: failed stays down', '2 roles: online none']],
+    ['twoNodes', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: down', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
   ];
   it.each(table)('of %s with “%s” end as expected', (design, actions, expected) => {
     const rows = runToEnd(timelineRows(clusters[design], runIn(design, actions)));

@@ -44,7 +44,7 @@ function page(theme, view, origin) {
 <link rel="stylesheet" href="/panel.css">
 <title>Panel</title>
 </head>
-<body class="${themes[theme].bodyClass}" data-uri="file:///figure1.hacluster" data-view="${view}">
+<body class="${themes[theme].bodyClass}" data-uri="file:///two-nodes-2008.hacluster" data-view="${view}">
 <div id="root"></div>
 <script nonce="${nonce}" src="/fake-api.js"></script>
 <script nonce="${nonce}" src="/panel.js"></script>

@@ -12,8 +12,9 @@ import { commands } from '../../shared/commands';
 import { editorOf, revealLine, revealRange } from '../../shared/designs';
 import { messageOf, UserError } from '../../shared/errors';
 import { rulePagesOf } from '../../shared/manual';
-import { askForReportFile, reportOptions, saveReportFile, writeWhole } from '../../shared/save';
+import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
 import type { Services } from '../../shared/services';
+import { writeWhole } from '../../shared/write';
 import type { DiagramPanel } from './panel';
 
 type Action = Extract<FromPanel, { readonly type: 'reveal' | 'why' | 'place' | 'fix' | 'rule' | 'manual' | 'command' }>;

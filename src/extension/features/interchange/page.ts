@@ -12,7 +12,8 @@ import {
 import { isPosition, isRecord } from '../../../protocol/parse';
 import { messageOf, UserError } from '../../shared/errors';
 import { fileNameOf } from '../../shared/files';
-import { fillPanel, pageInPanel, pageOptions } from '../../shared/page-panel';
+import { pageInPanel } from '../../shared/page-html';
+import { fillPanel, pageOptions } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
 
 /** A page *Import* or *Compare*. */

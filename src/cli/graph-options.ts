@@ -1,0 +1,50 @@
+/** The views and formats that `hacluster graph` accepts. */
+
+import { InvalidArgumentError, Option } from 'commander';
+import type { GraphCall } from './call';
+import { wholeNumber } from './option-values';
+
+/** The options of `hacluster graph`. */
+
+type GraphFormat = GraphCall['format'];
+
+const graphViews: readonly GraphCall['view'][] = ['overview', 'dependencies', 'storage', 'placement'];
+
+/** In px. A PNG file has twice as many pixels. */
+const defaultImageWidth = 900;
+const imageWidths = { min: 320, max: 8000 } as const;
+
+function imageWidth(text: string): number {
+  const width = wholeNumber(text);
+  if (width >= imageWidths.min && width <= imageWidths.max) return width;
+  throw new InvalidArgumentError(`Expected a width from ${imageWidths.min} to ${imageWidths.max}.`);
+}
+
+/** What `hacluster graph` can answer with. */
+const graphFormats: readonly GraphFormat[] = ['json', 'svg', 'png', 'mermaid', 'dot'];
+
+/** Formats by the endings of their files, where these are not called as the format is. */
+const endings: Readonly<Record<string, GraphFormat>> = { mmd: 'mermaid', gv: 'dot' };
+
+/** The format a file is to have by the ending of its name; JSON where that says nothing, or there is no file. */
+export function formatOfFile(name: string | undefined): GraphFormat {
+  const ending = /\.(\w+)$/.exec(name ?? '')?.[1]?.toLowerCase() ?? '';
+  return graphFormats.find((format) => format === ending) ?? endings[ending] ?? 'json';
+}
+
+export function viewOption(): Option {
+  return new Option('--view <view>', 'diagram to draw; placement is the same as overview')
+    .choices(graphViews)
+    .makeOptionMandatory();
+}
+
+export function graphFormatOption(): Option {
+  const description = 'output format (default: by the extension of the output file, otherwise json)';
+  return new Option('--format <format>', description).choices(graphFormats);
+}
+
+export function widthOption(): Option {
+  return new Option('--width <pixels>', 'svg, png: width to which the diagram is laid out')
+    .argParser(imageWidth)
+    .default(defaultImageWidth);
+}

@@ -1,0 +1,113 @@
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../../src/checks/check';
+import { createChecker } from '../../../src/checks/incremental/checker';
+import { createCells } from '../../../src/checks/incremental/dependencies';
+import { createFactBook, type Statement } from '../../../src/checks/incremental/fact-store';
+import { checksFor } from '../../../src/checks/rule-index';
+import { checkedOf } from '../../../src/checks/run-rules';
+import { createDocument } from '../../../src/language/document';
+import { createDesignReader, readDesign } from '../../../src/model/design';
+
+const found = (text: string): readonly string[] =>
+  checkDesign(readDesign([createDocument('a', text)])).map(({ code, message }) => `${code} ${message}`);
+
+/** Returns the findings in the second text, from a checker that has checked the first one before. */
+function foundAfter(before: string, after: string): readonly string[] {
+  const reader = createDesignReader();
+  const checker = createChecker();
+  const document = createDocument('a', before);
+  checker.check(reader.read([document]));
+  const whole = { start: document.positionAt(0), end: document.positionAt(before.length) };
+  return checker.check(reader.read([document.change(whole, after)])).map(({ code, message }) => `${code} ${message}`);
+}
+
+const design = (volume: string): string => `cluster C { }
+node A { memory = 8GB }
+node B { memory = 8GB }
+storage S { }
+disk D1 { storage = S  volume "G:" }
+disk D2 { storage = S  volume "${volume}" }
+group VM1 {
+  physical_disk D1
+  virtual_machine VM1 { memory = 1GB  vhd "G:\\Data\\Deep\\a.vhdx" { } }
+}
+`;
+
+describe('paths after an edit of a volume', () => {
+  const volumes = ['H:', 'G:\\Data', 'G:\\Data\\Deep', 'G:\\Data\\Deep\\a.vhdx'];
+  const edits = volumes.flatMap((before) => volumes.map((after) => [before, after] as const));
+
+  it('lead to another volume after it is mounted in their folder', () => {
+    expect(found(design('G:\\Data\\Deep'))).not.toEqual(found(design('H:')));
+  });
+
+  it.each(edits)('are resolved again after an edit: %s becomes %s', (before, after) => {
+    expect(foundAfter(design(before), design(after))).toEqual(found(design(after)));
+  });
+});
+
+describe('facts about a declaration that is replaced', () => {
+  it('run dependent rules again only if the facts have changed', () => {
+    const { bound, ...rest } = checkedOf(readDesign([createDocument('a', design('H:'))]));
+    const group = bound.find(({ parts }) => parts.groups.length > 0);
+    if (!group) throw new Error('The design has a group.');
+    const book = createFactBook({ of: (one) => bound.indexOf(one), update: () => undefined }, createCells());
+    const steps = checksFor(group).facts;
+    const write = (before: readonly Statement[]): readonly Statement[] =>
+      steps.map((facts, step) => book.write(facts, group, before[step] ?? [], { ...rest, bound }));
+    const told = (step: number): readonly string[] => {
+      const cells: string[] = [];
+      book.tellTouched(step, (table, key) => cells.push(`${table} ${key}`));
+      return cells;
+    };
+    const said = write([]);
+    expect(told(0)).toContain('files vm1');
+    expect(told(1)).toContain('vhds g:\\data\\deep\\a.vhdx');
+    told(2);
+    steps.forEach((facts, step) => {
+      book.forget(facts, group, said[step] ?? []);
+    });
+    expect(told(0)).toContain('files vm1');
+    write([]);
+    expect(told(1)).toEqual([]);
+  });
+});
+
+describe('a comment typed above the cluster', () => {
+  const groups = Array.from({ length: 2000 }, (_, index) => `group G${index} { owner = A  physical_disk D${index} }\n`);
+  const text = `\ncluster C { }\nnode A { memory = 8GB }\n/* Groups */\n${groups.join('')}`;
+  const top = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
+
+  it('checks an incomplete design with few rules, and all again when it is complete', () => {
+    const reader = createDesignReader();
+    const checker = createChecker();
+    const whole = createDocument('a', text);
+    const before = checker.check(reader.read([whole]));
+    while (checker.prepare());
+    const commented = whole.change(top, '/*');
+    const checked = (document: typeof whole): { readonly findings: typeof before; readonly slices: number } => {
+      const work = checker.checkInSlices(reader.read([document]));
+      for (let slices = 0; ; slices += 1) {
+        const { done, value } = work.next();
+        if (done === true) return { findings: value, slices };
+      }
+    };
+    const inComment = checked(commented);
+    expect(inComment.findings).toEqual([]);
+    expect(inComment.slices).toBeLessThan(30);
+    const back = commented.change({ start: top.start, end: { line: 0, character: 2 } }, '');
+    const codes = (findings: typeof before): readonly string[] => findings.map(({ code, message }) => code + message);
+    const again = checked(back);
+    expect(codes(again.findings)).toEqual(codes(before));
+    expect(again.slices).toBeLessThan(10);
+  });
+
+  it('keeps findings in incomplete designs', () => {
+    const part = 'node A { memry = 1GB }\nnode A { }\ndisk D { storage = \uFFFD }\nscenario S { at 0s fail node A }\n';
+    const codes = found(part).map((one) => one.split(' ')[0]);
+    expect(codes).toEqual(
+      expect.arrayContaining(['language/unknown-attribute', 'language/duplicate-name', 'language/encoding']),
+    );
+    expect(codes).not.toContain('language/unresolved-reference');
+  });
+});

@@ -1,0 +1,272 @@
+import { machineGroup as group, sharedVolume } from '../../support/shared-volume';
+import { testPlaces, type Row } from './places';
+
+const small = { HostA: 'memory = 18GB', HostB: 'memory = 34GB' };
+const marked = { HostA: 'memory = «18GB»', HostB: 'memory = 34GB' };
+const free = ['tolerates = 0'];
+const apart = ['anti_affinity_class_names = ["DC"]'];
+const loose = (inner: string): string =>
+  `virtual_machine OLD-01 { memory = 9GB  host = HostA  vhd "C:\\VMs\\old.vhd" { }  ${inner} }\n`;
+
+const overcommitted: readonly Row[] = [
+  {
+    code: 'capacity/node-overcommitted',
+    what: 'two virtual machines need more than the node has without its reserve',
+    text:
+      sharedVolume(marked, free) +
+      group('MAIL', { owner: 'HostA', memory: '8GB' }) +
+      group('ERP', { owner: 'HostA', memory: '8GB' }),
+    says: [
+      'need 16.1 GB, including 64 MB of overhead for each, but HostA has only 16 GB for them: ERP waits for a node with enough memory',
+    ],
+  },
+  {
+    code: 'capacity/node-overcommitted',
+    what: 'they need exactly what the node has',
+    text:
+      sharedVolume(small, free) +
+      group('MAIL', { owner: 'HostA', memory: '8GB' }) +
+      group('ERP', { owner: 'HostA', memory: '8064MB' }),
+  },
+  {
+    code: 'capacity/node-overcommitted',
+    what: 'on 2008 the start fails',
+    text: sharedVolume(marked, free, '2008R2') + group('MAIL', { owner: 'HostA', memory: '17GB' }),
+    says: ['MAIL cannot start there'],
+  },
+  {
+    code: 'capacity/node-overcommitted',
+    what: 'a virtual machine outside any group starts first',
+    text: sharedVolume(marked, free) + group('MAIL', { owner: 'HostA', memory: '8GB' }) + loose(''),
+    says: ['MAIL waits'],
+  },
+  {
+    code: 'capacity/node-overcommitted',
+    what: 'virtual machines that are off, and groups that are offline, need no memory',
+    text:
+      sharedVolume(small, free) +
+      loose('state = off') +
+      group('MAIL', { owner: 'HostA', memory: '8GB' }) +
+      group('ERP', { owner: 'HostA', memory: '8GB', group: ['state = offline'] }) +
+      group('CRM', { owner: 'HostA', memory: '8GB', group: ['priority = no_auto_start'] }) +
+      group('BI', { owner: 'HostA', memory: '8GB', machine: ['state = saved'] }),
+  },
+  {
+    code: 'capacity/node-overcommitted',
+    what: 'a node that is down runs nothing',
+    text:
+      sharedVolume({ HostA: 'memory = 18GB  state = down', HostB: 'memory = 34GB' }, free) +
+      group('MAIL', { owner: 'HostA', memory: '17GB' }),
+  },
+  {
+    code: 'capacity/node-overcommitted',
+    what: 'without an owner, 2008 R2 uses the first preferred owner',
+    text:
+      sharedVolume(marked, free, '2008R2') +
+      group('MAIL', { memory: '17GB', group: ['preferred_owners = [HostA, HostB]'] }),
+  },
+  {
+    code: 'capacity/node-overcommitted',
+    what: 'from 2012 on the group starts on a node with enough memory',
+    text: sharedVolume(small, free) + group('MAIL', { memory: '17GB', group: ['preferred_owners = [HostA, HostB]'] }),
+  },
+  {
+    code: 'capacity/node-overcommitted',
+    what: 'a memory value with an error',
+    text:
+      sharedVolume({ HostA: 'memory = 18', HostB: 'memory = 34GB' }) +
+      group('MAIL', { owner: 'HostA', memory: '17GB' }),
+    besides: 'language/wrong-type',
+  },
+];
+
+const reserve: readonly Row[] = [
+  {
+    code: 'capacity/idle-reserve',
+    what: 'a node without groups',
+    text: sharedVolume().replace('node HostB', '«node HostB»') + group('MAIL', { owner: 'HostA' }),
+    says: ['No group starts on HostB. The reserve simplifies planning, but HostA carries its share'],
+  },
+  {
+    code: 'capacity/idle-reserve',
+    what: 'a virtual machine outside any group counts',
+    text: sharedVolume() + group('MAIL', { owner: 'HostB' }) + loose('').replace('memory = 9GB', 'memory = 1GB'),
+  },
+  { code: 'capacity/idle-reserve', what: 'an empty design', text: sharedVolume() },
+  {
+    code: 'capacity/idle-reserve',
+    what: 'groups that the placement policy distributes',
+    text: sharedVolume() + group('MAIL', { owner: 'HostA' }) + group('ERP'),
+  },
+  {
+    code: 'capacity/idle-reserve',
+    what: 'a node that is paused or down',
+    text:
+      sharedVolume({
+        HostA: 'memory = 32GB',
+        HostB: 'memory = 32GB  state = paused',
+        HostC: 'memory = 1GB  state = down',
+      }) + group('MAIL', { owner: 'HostA' }),
+  },
+];
+
+const uneven: readonly Row[] = [
+  {
+    code: 'capacity/uneven-load',
+    what: 'one node is nearly full, the other is not',
+    text:
+      sharedVolume(small, free).replace('node HostA', '«node HostA»') +
+      group('MAIL', { owner: 'HostA', memory: '10GB' }) +
+      group('ERP', { owner: 'HostA', memory: '4GB' }) +
+      group('WEB', { owner: 'HostB', memory: '4GB' }),
+    says: ['use 88% of its memory, those on HostB 13%'],
+  },
+  {
+    code: 'capacity/uneven-load',
+    what: 'an idle node is reported by another rule',
+    text: sharedVolume(small, free) + group('MAIL', { owner: 'HostA', memory: '14GB' }),
+  },
+  {
+    code: 'capacity/uneven-load',
+    what: 'the other node cannot take any group',
+    text:
+      sharedVolume(small, free) +
+      group('MAIL', { owner: 'HostA', memory: '15GB', machine: ['possible_owners = [HostA]'] }) +
+      group('WEB', { owner: 'HostB', memory: '4GB' }),
+  },
+  {
+    code: 'capacity/uneven-load',
+    what: 'the difference is small',
+    text:
+      sharedVolume(small, free) +
+      group('MAIL', { owner: 'HostA', memory: '5GB' }) +
+      group('ERP', { owner: 'HostA', memory: '4GB' }) +
+      group('WEB', { owner: 'HostB', memory: '1GB' }),
+  },
+  {
+    code: 'capacity/uneven-load',
+    what: 'both nodes are nearly full',
+    text:
+      sharedVolume(small, free) +
+      group('MAIL', { owner: 'HostA', memory: '14GB' }) +
+      group('WEB', { owner: 'HostB', memory: '24GB' }),
+  },
+];
+
+const four = { HostA: 'memory = 32GB  processors = 4', HostB: 'memory = 32GB  processors = 4' };
+
+const processors: readonly Row[] = [
+  {
+    code: 'capacity/processors',
+    what: 'more than eight for each on a node',
+    text:
+      sharedVolume({ ...four, HostA: 'memory = 32GB  processors = «4»' }) +
+      group('MAIL', { owner: 'HostA', processors: 33 }),
+    says: ['have 33 processors for its 4'],
+  },
+  {
+    code: 'capacity/processors',
+    what: 'more than eight for each after a node failure',
+    text:
+      sharedVolume(four, ['tolerates = «1»']) +
+      group('MAIL', { owner: 'HostA', processors: 17 }) +
+      group('ERP', { processors: 16 }),
+    says: ['After 1 node failure the virtual machines have 33 processors for the 4 of the remaining nodes'],
+  },
+  {
+    code: 'capacity/processors',
+    what: 'eight for each, also after a node failure',
+    text: sharedVolume(four) + group('MAIL', { owner: 'HostA', processors: 32 }),
+  },
+  {
+    code: 'capacity/processors',
+    what: 'the processors of a node are not declared',
+    text: sharedVolume({ ...four, HostB: 'memory = 32GB' }) + group('MAIL', { owner: 'HostB', processors: 60 }),
+  },
+];
+
+const enforced = ['tolerates = 0', 'cluster_enforced_anti_affinity = true'];
+const inClass = (name: string, names: string): string =>
+  group(name, { owner: 'HostA', group: [`anti_affinity_class_names = [${names}]`] });
+
+const affinity: readonly Row[] = [
+  {
+    code: 'affinity/unsatisfiable',
+    what: 'three groups on two nodes, with different capitals',
+    text: sharedVolume(undefined, enforced) + inClass('A', '"DC"') + inClass('B', '"x", "dc"') + inClass('C', '«"DC"»'),
+    says: [
+      '3 groups are in the enforced anti-affinity class DC, but only 2 nodes can own them: 1 group, including C, cannot run',
+    ],
+  },
+  {
+    code: 'affinity/unsatisfiable',
+    what: 'a warning if it only happens after a node failure',
+    text:
+      sharedVolume(undefined, ['tolerates = 1', 'cluster_enforced_anti_affinity = true']) +
+      inClass('A', '"DC"') +
+      inClass('B', '«"DC"»'),
+    says: ['after 1 node failure only 1 of them can run, and 1 group stays offline'],
+  },
+  {
+    code: 'affinity/unsatisfiable',
+    what: 'as many groups as nodes',
+    text: sharedVolume(undefined, enforced) + inClass('A', '"DC"') + inClass('B', '"DC"') + inClass('C', '"other"'),
+  },
+  {
+    code: 'affinity/unsatisfiable',
+    what: 'the class is not enforced',
+    text: sharedVolume() + inClass('A', '"DC"') + inClass('B', '"DC"') + inClass('C', '"DC"'),
+  },
+  {
+    code: 'affinity/unsatisfiable',
+    what: 'one of the groups does not run',
+    text:
+      sharedVolume(undefined, enforced) +
+      inClass('A', '"DC"') +
+      inClass('B', '"DC"') +
+      inClass('C', '"DC"').replace('owner =', 'state = offline\n  owner ='),
+  },
+  {
+    code: 'affinity/family-together',
+    what: 'two similar virtual machines on one node',
+    text:
+      sharedVolume() +
+      group('DNS-1', { owner: 'HostA' }).replace('machine DNS-1', 'machine «DNS-1»') +
+      group('DNS-2', { owner: 'HostA' }),
+    says: ['DNS-1 and DNS-2 seem to back each other up, but all start on HostA'],
+  },
+  {
+    code: 'affinity/family-together',
+    what: 'one of them on another node',
+    text:
+      sharedVolume() +
+      group('DNS-1', { owner: 'HostA' }) +
+      group('DNS-2', { owner: 'HostA' }) +
+      group('DNS-3', { owner: 'HostB' }),
+  },
+  {
+    code: 'affinity/family-together',
+    what: 'different virtual machines',
+    text: sharedVolume() + group('APP-1', { owner: 'HostA' }) + group('APP-2', { owner: 'HostA', memory: '4GB' }),
+  },
+  {
+    code: 'affinity/family-together',
+    what: 'already in one class',
+    text:
+      sharedVolume() +
+      group('DC-A', { owner: 'HostA', group: apart }) +
+      group('DC-B', { owner: 'HostA', group: apart }),
+  },
+  {
+    code: 'affinity/family-together',
+    what: 'names without a common part',
+    text: sharedVolume() + group('VM1', { owner: 'HostA' }) + group('VM2', { owner: 'HostA' }),
+  },
+  {
+    code: 'affinity/family-together',
+    what: 'members of an NLB cluster, which has a rule of its own',
+    text: `${sharedVolume()}${group('WEB-1', { owner: 'HostA' })}${group('WEB-2', { owner: 'HostA' })}nlb_cluster W { members = [WEB-1, WEB-2] }\n`,
+  },
+];
+
+testPlaces([...overcommitted, ...reserve, ...uneven, ...processors, ...affinity]);

@@ -1,0 +1,107 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { collected, machineResources } from '../../interchange/import/collected';
+import { put, run, soundDesign, temporaryFolder } from '../run';
+
+const folder = temporaryFolder();
+const design = put(folder, 'old.hacluster', soundDesign);
+const owners = 'virtual_machine "VM2" {\n    possible_owners = [HostB]';
+const changed = put(folder, 'new.hacluster', soundDesign.replace('virtual_machine "VM2" {', owners));
+const snapshot = put(folder, 'cluster.json', JSON.stringify(collected()));
+
+describe('hacluster compare', () => {
+  it('begins with what fails because of the difference', async () => {
+    const { status, stdout } = await run(['compare', design, changed]);
+    expect(status).toBe(1);
+    expect(stdout).toBe(`In new.hacluster, the failure of HostB stops VM2; in old.hacluster, it does not.
+
+Different (in old.hacluster → in new.hacluster):
+  possible_owners of VM2: every node → HostB
+
+Settings: 25 the same, 1 different.
+`);
+  });
+
+  it('prints data', async () => {
+    const { stdout } = await run(['compare', design, changed, '--format', 'json']);
+    expect(JSON.parse(stdout)).toEqual({
+      version: 1,
+      same: 25,
+      differences: [
+        {
+          subject: { kind: 'group', name: 'VM2' },
+          part: { kind: 'virtual_machine', name: 'VM2' },
+          setting: 'possible_owners',
+          a: 'every node',
+          b: ['HostB'],
+          verdict: 'different',
+          fix: '# Windows Server 2008 does not have Get-ClusterGroup. Make this change by hand, or correct the design.',
+        },
+      ],
+      state: [],
+      consequences: [{ faults: ['node HostB'], a: [], b: ['VM2'] }],
+      interruptions: [],
+      without_memory: [],
+    });
+  });
+
+  it('writes a script that makes the cluster as designed', async () => {
+    const script = path.join(folder, 'fixes.ps1');
+    const [stated = '', real = ''] = [changed, design].map((file, index) =>
+      put(folder, `${index}.hacluster`, readFileSync(file, 'utf8').replace('2008', '2022')),
+    );
+    const { status, stdout } = await run(['compare', stated, real, '--format', 'powershell', '-o', script]);
+    expect([status, stdout]).toEqual([1, '']);
+    expect(readFileSync(script, 'utf8')).toMatch(
+      /^\uFEFF# Makes the failover cluster .*\r\nStep 'possible_owners of virtual machine VM2 in group VM2: from every node to HostB.*' {\r\n.*Get-ClusterGroup -Name 'VM2' \|/s,
+    );
+    expect((await run(['compare', design, changed, '-o', changed])).stderr).toMatch(
+      /cannot write .*: this command reads it/,
+    );
+  });
+
+  it('compares a design with the cluster that it was imported from', async () => {
+    const imported = put(folder, 'imported.hacluster', (await run(['import', snapshot])).stdout);
+    const { status, stdout } = await run(['compare', imported, snapshot]);
+    expect([status, stdout]).toEqual([0, expect.stringMatching(/^Settings: \d+ the same, 0 different\.\n$/)]);
+    const resources = machineResources('SQL', { PossibleOwners: ['HV01'] });
+    const real = put(folder, 'real.json', JSON.stringify(collected({ Resources: resources })));
+    expect((await run(['compare', imported, real])).stdout).toMatch(
+      /^As built, the failure of HV01 stops SQL; as designed, it does not\./,
+    );
+  });
+
+  it('says what does not run even without a failure', async () => {
+    const large = put(
+      folder,
+      'large.hacluster',
+      soundDesign.replace(/(virtual_machine "VM2" \{\s+memory\s+= )\w+/, '$1900GB'),
+    );
+    expect((await run(['compare', design, large])).stdout).toMatch(
+      /^In large\.hacluster, VM2 does not run even without a failure; in old\.hacluster, it does\.\n/,
+    );
+  });
+
+  it('compares designs without memory, but does not simulate them', async () => {
+    const incomplete = put(
+      folder,
+      'incomplete.hacluster',
+      soundDesign.replace('node "HostB" { memory = 8GB }', 'node "HostB" { }'),
+    );
+    const { status, stdout } = await run(['compare', design, incomplete]);
+    expect(status).toBe(1);
+    expect(stdout).toMatch(/^Node failures are not simulated, because the memory of HostB is missing\.\n/);
+  });
+
+  it.each<readonly [string, readonly string[], RegExp]>([
+    ['a file that does not exist', [design, 'no.hacluster'], /cannot read no\.hacluster: there is no such file/],
+    ['a folder without known files', [design, temporaryFolder()], /the folder has no \.json, \.xml/],
+    ['one file', [design], /missing required argument 'b'/],
+    ['standard input for both', ['-', '-'], /standard input can be only one of the two designs/],
+  ])('refuses %s', async (_, args, message) => {
+    const { status, stdout, stderr } = await run(['compare', ...args]);
+    expect([status, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(message);
+  });
+});

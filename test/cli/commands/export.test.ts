@@ -1,0 +1,49 @@
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { put, run, soundDesign, temporaryFolder } from '../run';
+
+const folder = temporaryFolder();
+const design = put(folder, 'design.hacluster', soundDesign);
+const output = path.join(folder, 'design.json');
+
+describe('hacluster export', () => {
+  it('writes the design as JSON', async () => {
+    const { status, stdout } = await run(['export', design, '--to', 'json']);
+    expect(status).toBe(0);
+    expect(JSON.parse(stdout)).toMatchObject({ version: 1, cluster: { name: 'C' }, vms: { VM1: { memory: 2048 } } });
+    expect(await run(['export', design, '--to', 'json', '-o', output])).toMatchObject({ status: 0, stdout: '' });
+    expect(readFileSync(output, 'utf8')).toBe(stdout);
+  });
+
+  it('writes a PowerShell script with a byte order mark, and what it leaves out to standard error', async () => {
+    const { status, stdout, stderr } = await run(['export', design, '--to', 'powershell']);
+    expect([status, stdout.slice(0, 27)]).toEqual([0, '\uFEFF# Builds the failover clus']);
+    expect(stderr).toMatch(/^Not in the script:\n {2}- Windows Server 2008/);
+  });
+
+  it('exports a design that lacks a required value', async () => {
+    const lacking = soundDesign.replace('node "HostA" { memory = 8GB }', 'node "HostA" { }');
+    const { status, stdout } = await run(['export', '-', '--to', 'json'], lacking);
+    expect([status, JSON.parse(stdout)]).toMatchObject([0, { nodes: { HostA: { state: 'up' } } }]);
+  });
+
+  it.each([
+    ['a design with errors', soundDesign.replace('memory = 8GB', 'memry = 8GB'), 'language/unknown-attribute'],
+    ['a part of a design', 'node "HostA" { memory = 8GB }', 'language/missing-attribute'],
+    ['an empty file', '', 'language/missing-attribute'],
+  ])('refuses %s', async (_, text, code) => {
+    const { status, stdout } = await run(['export', '-', '--to', 'json'], text);
+    expect([status, JSON.parse(stdout)]).toMatchObject([1, { errors: [{ code }] }]);
+  });
+
+  it.each([
+    ['an unknown format', ['--to', 'pdf'], /--to <format>/],
+    ['no format', [], /--to <format>/],
+    ['its own input as output', ['--to', 'json', '-o', design], /this command reads it/],
+  ])('refuses %s', async (_, args, message) => {
+    const { status, stderr } = await run(['export', design, ...args]);
+    expect([status, stderr]).toEqual([2, expect.stringMatching(message)]);
+    expect(existsSync(design)).toBe(true);
+  });
+});

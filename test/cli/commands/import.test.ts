@@ -1,0 +1,107 @@
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { collected } from '../../interchange/import/collected';
+import { put, run, temporaryFolder } from '../run';
+
+const folder = temporaryFolder();
+const input = put(folder, 'cluster.json', JSON.stringify(collected()));
+const parts = path.join(folder, 'parts');
+mkdirSync(path.join(parts, 'Node_HV01'), { recursive: true });
+const { VMs: machines, ...others } = collected();
+put(parts, 'others.json', JSON.stringify(others));
+put(path.join(parts, 'Node_HV01'), 'GetVM.json', JSON.stringify(machines));
+put(parts, 'notes.txt', 'not part of the export');
+const empty = path.join(folder, 'empty');
+mkdirSync(empty);
+
+describe('hacluster import', () => {
+  it('writes the design, and the report to standard error', async () => {
+    const output = path.join(folder, 'design.hacluster');
+    const { status, stdout, stderr } = await run(['import', input, '-o', output]);
+    expect([status, stdout]).toEqual([0, '']);
+    expect(stderr).toMatch(/^Assumed:\n {2}- Each node keeps 2 GB/);
+    expect((await run(['check', output])).status).toBe(0);
+    const printed = await run(['import', input]);
+    expect(printed.stdout).toBe(readFileSync(output, 'utf8'));
+  });
+
+  it('keeps a copy of a design that it replaces, unless it was imported from the same files', async () => {
+    const output = path.join(folder, 'kept.hacluster');
+    const own = 'cluster "Mine" { }\n';
+    put(folder, 'kept.hacluster', own);
+    const replace = async (...args: readonly string[]): Promise<string> =>
+      (await run(['import', input, '-o', output, ...args])).stderr;
+    expect(await replace()).toContain(`\nReplaced ${output}. Its old content is in ${output}.bak.\n`);
+    expect(readFileSync(`${output}.bak`, 'utf8')).toBe(own);
+    expect(await replace()).not.toContain('Replaced');
+    expect(await replace('--hosts', '3', '--host-memory', '64GB')).toContain(`\nReplaced the import in ${output}.\n`);
+    // The new hosts may have been edited.
+    expect(await replace('--hosts', '4', '--host-memory', '64GB')).toContain(`Its old content is in ${output}.bak2.`);
+    const edited = `${readFileSync(output, 'utf8')}site "Berlin" { }\n`;
+    put(folder, 'kept.hacluster', edited);
+    expect(await replace()).toContain(`Its old content is in ${output}.bak3.`);
+    expect([`${output}.bak`, `${output}.bak3`].map((file) => readFileSync(file, 'utf8'))).toEqual([own, edited]);
+  });
+
+  it('reads folders and standard input', async () => {
+    const body = ({ stdout }: { stdout: string }): string => stdout.replace(/^#.*\n/, '');
+    const expected = body(await run(['import', input]));
+    expect(body(await run(['import', parts]))).toBe(expected);
+    expect(body(await run(['import', '-'], JSON.stringify(collected())))).toBe(expected);
+  });
+
+  it('has the design and the report as JSON', async () => {
+    const { stdout, stderr } = await run(['import', input, '--format', 'json']);
+    const { version, text, report } = JSON.parse(stdout) as { version: number; text: string; report: unknown };
+    expect(stderr).toBe('');
+    expect(version).toBe(1);
+    expect(text).toContain('cluster "HVCL"');
+    expect(report).toContainEqual(expect.objectContaining({ kind: 'assumed', subject: 'memory_reserve' }));
+  });
+
+  it('names commands that answer how many hosts are enough, for the hosts in question', async () => {
+    const output = path.join(folder, 'next one.hacluster');
+    const next = async (...hosts: readonly string[]): Promise<string | undefined> =>
+      /\nNext:\n[^]*\n {2}hacluster (capacity .*)\n {4}says (?:.*)\n$/.exec(
+        (await run(['import', input, '-o', output, ...hosts])).stderr,
+      )?.[1];
+    expect(await next()).toBe(`capacity "${output}"`);
+    expect(await next('--hosts', '4', '--host-memory', '96GB')).toBe(`capacity "${output}" --host-memory 96GB`);
+    const { stdout } = await run(['capacity', output, '--host-memory', '96GB']);
+    expect(stdout).toMatch(/^You need 2 nodes with 96 GB/);
+  });
+
+  it('leads from an inventory without hosts to an answer', async () => {
+    const servers = put(folder, 'servers.csv', '*Server name,*Cores,*Memory (In MB),*OS name\nAPP,4,8192,Linux\n');
+    const output = path.join(folder, 'servers.hacluster');
+    expect((await run(['check', servers])).stderr).toContain(`hacluster import "${servers}" -o cluster.hacluster`);
+    expect((await run(['import', servers, '-o', output])).stderr).toMatch(/\nNext: add the hosts with /);
+    expect(await run(['verify', output])).toMatchObject({
+      status: 1,
+      stdout: expect.stringMatching(/^The design has no nodes/) as string,
+    });
+    const planned = await run(['import', servers, '-o', output, '--hosts', '3', '--host-memory', '64 GiB']);
+    expect(planned.stderr).toContain(`hacluster verify ${output}`);
+    expect(readFileSync(output, 'utf8')).toContain('node "HV03" { memory = 64GB }');
+    expect((await run(['verify', output])).status).toBe(0);
+  });
+
+  it.each<readonly [string, readonly string[], RegExp]>([
+    ['a folder without known files', [empty], /the folder has no \.json, \.xml, \.csv, \.xlsx or \.zip file\./],
+    ['a file that does not exist', [path.join(folder, 'no.json')], /cannot read .*no\.json: there is no such file/],
+    [
+      'an unknown cluster',
+      [input, '--cluster', 'LAB'],
+      /there is no cluster LAB\. The input has 1 cluster: HVCL \(2 nodes\)/,
+    ],
+    ['memory without hosts', [input, '--host-memory', '768GB'], /add --hosts with their number/],
+    ['more hosts than a cluster can have', [input, '--hosts', '65'], /A cluster has 1 to 64 hosts/],
+    ['memory without a unit', [input, '--hosts', '2', '--host-memory', '768'], /Expected a size with its unit/],
+  ])('refuses %s', async (_, args, message) => {
+    const output = path.join(folder, 'refused.hacluster');
+    const { status, stdout, stderr } = await run(['import', ...args, '-o', output]);
+    expect([status, stdout, existsSync(output)]).toEqual([2, '', false]);
+    expect(stderr).toMatch(message);
+  });
+});

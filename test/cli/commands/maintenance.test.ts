@@ -1,0 +1,168 @@
+import { describe, expect, it } from 'vitest';
+import { put, run, temporaryFolder } from '../run';
+
+const folder = temporaryFolder();
+const design = `cluster "C" { version = "2022" }
+node "A 1" { memory = 32GB }
+node "B" { memory = 32GB }
+group "VM" { owner = "A 1"  virtual_machine "VM" { memory = 4GB } }
+`;
+const file = put(folder, 'c.hacluster', design);
+
+describe('hacluster maintenance', () => {
+  it('answers as data', async () => {
+    const { stdout, status } = await run(['maintenance', file, '--update-time', '10m', '--format', 'json']);
+    expect(JSON.parse(stdout)).toMatchObject({
+      version: 1,
+      steps: [
+        { host: 'A 1', from_ms: 0, moves: [{ vm: 'VM', to: 'B', mode: 'live' }], stuck: [] },
+        { host: 'B', moves: [] },
+      ],
+      interrupted: [],
+      possible: true,
+    });
+    expect(status).toBe(0);
+  });
+
+  it('writes a scenario that is a test of the design', async () => {
+    const low = 'group "Low" { owner = B  priority = low  virtual_machine "Low" { memory = 4GB } }\n';
+    const both = put(folder, 'both.hacluster', design + low);
+    const { stdout } = await run(['maintenance', both, '--format', 'scenario']);
+    expect(stdout).toMatch(
+      /^ {2}at 0s drain node [^]*^ {2}expect outage of Low below [^]*^ {2}expect no outage of VM$/m,
+    );
+    const planned = put(folder, 'planned.hacluster', design + low + stdout);
+    expect(await run(['test', planned])).toMatchObject({ status: 0 });
+  });
+
+  it.each<readonly [string, string, string]>([
+    ['the time of a drain', design, 'Drain, 50 s: 1 virtual machine (4 GB live)'],
+    ['the speed of live migrations', design, 'a network of 1Gbps and take 12.3 s for each GB.'],
+    [
+      'an interruption',
+      design.replace('owner', 'priority = low  owner'),
+      'Saving and restoring take 25.6 s for each GB, unless',
+    ],
+    ['the order', design, 'The nodes are in the order of the design.'],
+    [
+      'another order',
+      design.replace('owner', 'priority = high  owner'),
+      'Nodes with the fewest groups of high priority come first.',
+    ],
+  ])('explains %s', async (_, text, said) => {
+    const { stdout } = await run(['maintenance', put(folder, 'explained.hacluster', text)]);
+    expect(stdout).toContain(said);
+  });
+
+  it('says what a second failure would do, and why', async () => {
+    const witness = 'quorum { witness = "\\\\\\\\FILES\\\\Witness" } }';
+    const full = design.replace('}', witness).replace('4GB', '20GB').replaceAll('"VM"', '"VM 1"');
+    const other = 'group "VM 2" { owner = B  virtual_machine "VM 2" { memory = 20GB } }\n';
+    const third = 'node "C" { memory = 32GB }\n';
+    const { stdout } = await run(['maintenance', put(folder, 'full.hacluster', full + other + third)]);
+    expect(stdout).toMatch(
+      /if B fails meanwhile, 1 virtual machine stays down: no node has enough free memory; C must not fail either$/m,
+    );
+  });
+
+  it('warns until the storage is repaired', async () => {
+    const pool =
+      'storage S { kind = storage_spaces_direct }\ndisk D { storage = S  shared_volume = true  volume "C:\\ClusterStorage\\D" }\n';
+    const onPool = design.replace('4GB', '4GB  vhd "C:\\ClusterStorage\\D\\vm.vhdx"') + pool;
+    const { stdout } = await run(['maintenance', put(folder, 'pool.hacluster', onPool)]);
+    expect(stdout).toMatch(
+      /Storage repair, .*\. No reserve: if B fails meanwhile, 1 virtual machine stays down: a necessary/,
+    );
+    expect(stdout).toMatch(/^One node at a time: .* and 59 min 10 s for storage repairs\.$/m);
+  });
+
+  it('stops others before a drain that needs their memory', async () => {
+    const full = design.replace('{ owner = "A 1"', '{ owner = "A 1"  priority = high').replace('4GB', '20GB');
+    const other = 'group "VM 2" { owner = B  virtual_machine "VM 2" { memory = 20GB } }\n';
+    const preempting = put(folder, 'preempt.hacluster', full + other);
+    const { stdout, status } = await run(['maintenance', preempting]);
+    expect(stdout).toContain('    Stop first, to free memory: VM 2\n    to B: VM\n');
+    expect(stdout).toContain('    No other node can run VM 2: off while B restarts.\n');
+    expect(status).toBe(1);
+    const checklist = (await run(['maintenance', preempting, '--format', 'powershell'])).stdout;
+    expect(checklist).toMatch(
+      /Stop-ClusterGroup -Name 'VM 2'\nSuspend-[^]*Resume-[^]*\nStart-ClusterGroup -Name 'VM 2'\n/,
+    );
+    const scenario = (await run(['maintenance', preempting, '--format', 'scenario'])).stdout;
+    const planned = put(folder, 'preempt-planned.hacluster', full + other + scenario);
+    expect(await run(['test', planned])).toMatchObject({ status: 0 });
+  });
+
+  it('moves virtual machines live before a host stops that cannot be drained', async () => {
+    const witness = '"2008R2"  quorum { witness = "\\\\\\\\FILES\\\\Witness" }';
+    const old = put(folder, 'r2.hacluster', design.replace('"2022"', witness));
+    const { stdout } = await run(['maintenance', old]);
+    expect(stdout).toContain('    to B: VM\n');
+    expect(stdout).toMatch(/^Both nodes are updated after .*\. No service is interrupted\.\n/);
+    expect(stdout).not.toContain('Afterwards');
+    const checklist = (await run(['maintenance', old, '--format', 'powershell'])).stdout;
+    const move = "Move-ClusterVirtualMachineRole -Name 'VM' -Node";
+    const commands = checklist.split('\n').filter((line) => /^[A-Z]/.test(line));
+    expect(commands.slice(0, 4)).toEqual([
+      `${move} 'B'`,
+      "Stop-ClusterNode -Name 'A 1'",
+      "Start-ClusterNode -Name 'A 1'",
+      `${move} 'A 1'`,
+    ]);
+  });
+
+  it('says what has to be moved back', async () => {
+    const old = put(folder, 'old.hacluster', design.replace('2022', '2008'));
+    const { stdout } = await run(['maintenance', old, '--order', 'A 1']);
+    expect(stdout).toContain('\nAfterwards VM is on B: move it back.\n');
+  });
+
+  it('writes a checklist in which names stay text', async () => {
+    const odd = put(folder, 'odd.hacluster', design.replaceAll('"A 1"', '"A’; Get-Date"'));
+    const { stdout } = await run(['maintenance', odd, '--format', 'powershell']);
+    expect(stdout).toContain("Suspend-ClusterNode -Name 'A’’; Get-Date' -Drain -Wait\n");
+    expect(stdout).toContain("Resume-ClusterNode -Name 'B' -Failback Immediate\n");
+  });
+
+  it.each([
+    ['2016', 'Get-StorageFaultDomain Enable Disable'],
+    ['2019', 'Get-StorageScaleUnit Enable Disable'],
+    ['2022', ''],
+  ])('has storage maintenance mode between drain and resume where the release needs it: %s', async (version, words) => {
+    const text = `${design.replace('2022', version)}storage P { kind = storage_spaces_direct }\n`;
+    const { stdout } = await run(['maintenance', put(folder, 'pool.hacluster', text), '--format', 'powershell']);
+    const between = stdout.slice(stdout.indexOf('Suspend-ClusterNode'), stdout.indexOf('Resume-ClusterNode'));
+    expect([...new Set(between.match(/Get-Storage\w+|\w+(?=-StorageMaintenanceMode)/g))].join(' ')).toBe(words);
+    expect(stdout).toMatch(/^do \{ Start-Sleep .*\nif \(Get-VirtualDisk .* throw /m);
+  });
+
+  it('names file servers, which every move interrupts', async () => {
+    const files = `storage S { }
+disk D { storage = S  volume "D:" }
+group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depends_on = IP }  file_server Server { depends_on = FILES and D } }
+`;
+    const { stdout, status } = await run(['maintenance', put(folder, 'files.hacluster', design + files)]);
+    expect(stdout).toMatch(/^Interrupted: FS \(\d+ s\)\.\n {2}Roles without virtual machines cannot move live/m);
+    expect(stdout).toContain('if B fails meanwhile, 1 virtual machine and 1 other service stay down: ');
+    expect(status).toBe(0);
+  });
+
+  it('says first that a plan is not possible, in the script too', async () => {
+    const fixed = put(folder, 'fixed.hacluster', design.replace('}', 'dynamic_quorum = false }'));
+    const why = 'The cluster loses quorum during the maintenance of A 1 and B.';
+    const [text, script] = [
+      await run(['maintenance', fixed]),
+      await run(['maintenance', fixed, '--format', 'powershell']),
+    ];
+    expect(text.stdout.split('\n')[0]).toBe(`This plan is not possible without an outage. ${why}`);
+    expect(text.stdout).not.toContain('priority = low');
+    expect(script.stdout).toContain(`# WARNING: this plan is not possible without an outage.\n# ${why}\n`);
+    expect([text.status, script.status]).toEqual([1, 1]);
+  });
+
+  it('refuses a host that is not there', async () => {
+    const { stderr, status } = await run(['maintenance', file, '--order', 'B,A2']);
+    expect(stderr).toContain('there is no node "A2" in the design');
+    expect(status).toBe(2);
+  });
+});

@@ -1,0 +1,196 @@
+import { describe, expect, it } from 'vitest';
+import { parseArguments } from '../../../src/cli/arguments';
+import { runCall } from '../../../src/cli/commands';
+import { put, run, soundDesign, temporaryFolder } from '../run';
+
+const folder = temporaryFolder();
+const sound = put(folder, 'sound.hacluster', soundDesign);
+const tight = put(folder, 'tight.hacluster', soundDesign.replaceAll('memory        = 2GB', 'memory        = 4GB'));
+const unclear = put(folder, 'unclear.hacluster', soundDesign.replace('owner = HostA', 'owner = HostC'));
+
+describe('hacluster verify', () => {
+  it.each<readonly [string, readonly string[], number, object]>([
+    [
+      'as many faults as the design claims to tolerate, of nodes',
+      [sound],
+      0,
+      { failures: 1, kinds: ['node'], checked: 2, survived: 2, exhaustive: true, tolerates: 1, counterexamples: [] },
+    ],
+    [
+      'what is lost and why',
+      [tight, '--failures', '1'],
+      1,
+      {
+        survived: 0,
+        tolerates: 0,
+        counterexamples: [
+          {
+            faults: [{ kind: 'node', name: 'HostA' }],
+            lost: [{ kind: 'virtual_machine', name: 'VM1', why: 'memory' }],
+            placement_exists: false,
+          },
+          {
+            faults: [{ kind: 'node', name: 'HostB' }],
+            lost: [{ kind: 'virtual_machine', name: 'VM2', why: 'memory' }],
+            placement_exists: false,
+          },
+        ],
+      },
+    ],
+    ['kinds in the order asked for', [sound, '--kinds', 'disk,node'], 1, { kinds: ['disk', 'node'], checked: 5 }],
+    ['sequences', [sound, '--failures', '2', '--ordered'], 1, { failures: 2, checked: 4 }],
+    [
+      'moves',
+      [sound, '--moves'],
+      0,
+      {
+        moves: [
+          { group: 'VM1', to: 'HostB', starts: true, why: null },
+          { group: 'VM2', to: 'HostA', starts: true, why: null },
+        ],
+      },
+    ],
+    ['a move that leads to nothing', [tight, '--failures', '0', '--moves'], 1, { checked: 0, counterexamples: [] }],
+  ])('%s', async (_, args, status, expected) => {
+    const outcome = await run(['verify', ...args, '--format', 'json']);
+    expect(outcome.stderr).toBe('');
+    expect(JSON.parse(outcome.stdout)).toMatchObject({ version: 1, ...expected });
+    expect(outcome.status).toBe(status);
+  });
+
+  it('prints text', async () => {
+    expect((await run(['verify', sound, '--moves'])).stdout).toBe(
+      'C survives every single node failure.\n2 combinations of up to 1 fault (node) checked, 2 survived.\n\n2 moves tested, 0 failed.\n',
+    );
+    expect((await run(['verify', sound, '--failures', '0'])).stdout).toBe(
+      'No faults were simulated. Use --failures 1 to simulate each single fault.\n',
+    );
+    expect((await run(['verify', tight, '--moves'])).stdout).toBe(
+      [
+        'C does not survive every single node failure.',
+        'Not survived:',
+        '  After the loss of node HostA:',
+        '    VM1: no node has enough free memory',
+        `    To see it: hacluster simulate ${tight} --at "0s fail node HostA"`,
+        '  After the loss of node HostB:',
+        '    VM2: no node has enough free memory',
+        `    To see it: hacluster simulate ${tight} --at "0s fail node HostB"`,
+        '2 combinations of up to 1 fault (node) checked, 0 survived.',
+        '',
+        '  VM1 on HostB: the node has too little free memory',
+        '  VM2 on HostA: the node has too little free memory',
+        '2 moves tested, 2 failed.',
+        '',
+      ].join('\n'),
+    );
+  });
+
+  it('names virtual machines that the result does not cover, and kinds that the design does not have', async () => {
+    const bound = soundDesign.replace(
+      'virtual_machine "VM1" {',
+      'virtual_machine "VM1" {\n    possible_owners = [HostA]',
+    );
+    expect((await run(['verify', put(folder, 'bound.hacluster', bound)])).stdout).toBe(
+      'C survives every single node failure, except 1 virtual machine that is not protected: VM1.\n2 combinations of up to 1 fault (node) checked, 2 survived.\n',
+    );
+    expect((await run(['verify', sound, '--kinds', 'site,rack'])).stdout).toBe(
+      'The design has no site or rack that can fail.\n',
+    );
+  });
+
+  it('says which memory is not counted', async () => {
+    const growing = soundDesign.replace('memory        = 2GB', 'memory = 2GB  maximum_memory = 6GB');
+    expect((await run(['verify', put(folder, 'growing.hacluster', growing)])).stdout).toMatch(
+      /\n1 virtual machine has dynamic memory and counts with its startup memory; up to 4 GB more can be in use\.\n$/,
+    );
+  });
+
+  it('counts a role without virtual machines', async () => {
+    const files = `cluster "C" { version = "2022" }
+node A { memory = 32GB }
+node B { memory = 32GB }
+storage S { }
+disk D { storage = S  volume "D:" }
+group FS { owner = A  physical_disk D  ip_address IP  network_name FILES { depends_on = IP }  file_server Server { depends_on = FILES and D } }
+`;
+    const { stdout, status } = await run(['verify', put(folder, 'files.hacluster', files), '--failures', '2']);
+    expect(stdout).toContain('After the loss of node A:\n    FS: the cluster has lost quorum\n');
+    expect(status).toBe(1);
+  });
+
+  const balanced = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W" } }
+network LAN { }
+network Heartbeat { role = cluster }
+node A { memory = 64GB }
+node B { memory = 64GB }
+node C { memory = 64GB }
+group V1 { owner = B  virtual_machine V1 { memory = 40GB } }
+group V2 { owner = C  virtual_machine V2 { memory = 32GB } }
+group V3 { owner = C  virtual_machine V3 { memory = 24GB } }
+virtual_machine Local { host = B  memory = 1GB }`;
+
+  it.each<readonly [string, string, number, object]>([
+    [
+      'the start and the actions of a counterexample',
+      'node',
+      1,
+      { counterexamples: [{ from: 'settled', actions: ['1h fail node B'] }] },
+    ],
+    [
+      'unprotected services',
+      'node',
+      1,
+      { unprotected: [{ kind: 'virtual_machine', name: 'Local', why: 'not_clustered' }] },
+    ],
+    [
+      'faults that were not tested, which leave the exit status alone',
+      'network',
+      0,
+      {
+        checked: 2,
+        survived: 1,
+        counterexamples: [],
+        not_tested: [{ faults: [{ name: 'LAN' }], missing: 'virtual_switches' }],
+      },
+    ],
+  ])('lists %s', async (_, kinds, status, expected) => {
+    const outcome = await run(['verify', '-', '--kinds', kinds, '--format', 'json'], balanced);
+    expect([outcome.status, JSON.parse(outcome.stdout)]).toMatchObject([status, expected]);
+  });
+
+  it('says that a design without services has nothing to lose', async () => {
+    const { stdout, status } = await run(
+      ['verify', '-'],
+      'cluster C { }\nnode A { memory = 8GB }\nnode B { memory = 8GB }',
+    );
+    expect([status, stdout.split('\n')[0]]).toEqual([
+      0,
+      'C runs no virtual machine or role, so it has nothing to lose.',
+    ]);
+  });
+
+  it.each<readonly [readonly string[], number, RegExp, RegExp]>([
+    [[unclear], 1, /Not simulated: fix these errors first\./, /^$/],
+    [
+      [sound, '--kinds', 'node,moon'],
+      2,
+      /^$/,
+      /Expected kinds separated by commas: node, disk, storage, network, witness, site, rack/,
+    ],
+    [[sound, '--failures', 'many'], 2, /^$/, /whole number/],
+    [['missing.hacluster'], 2, /^$/, /missing\.hacluster/],
+  ])('%j', async (args, status, stdout, stderr) => {
+    const outcome = await run(['verify', ...args]);
+    expect(outcome.stdout).toMatch(stdout);
+    expect(outcome.stderr).toMatch(stderr);
+    expect(outcome.status).toBe(status);
+  });
+
+  it('reports its progress', async () => {
+    const parsed = parseArguments(['verify', sound, '--kinds', 'disk']);
+    if (!('call' in parsed)) throw new Error('The call was not understood.');
+    const told: string[] = [];
+    await runCall(parsed.call, new Uint8Array(), (progress) => told.push(progress));
+    expect(told).toEqual([0, 1, 2, 3].map((done) => `${done} of 3 combinations checked`));
+  });
+});

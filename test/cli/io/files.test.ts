@@ -1,0 +1,252 @@
+import { execFileSync } from 'node:child_process';
+import { chmodSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { runShell } from '../../program/program';
+import { put, run, soundDesign, temporaryFolder } from '../run';
+
+const folder = temporaryFolder();
+/** Contains `–` and `€`, which Latin-1 lacks, and `ü`, whose Latin-1 byte is invalid in UTF-8. */
+const western = `# Büro – A€\n${soundDesign}`;
+const legacy = Buffer.from(
+  western.replace(/[–€]/g, (one) => (one === '€' ? '\u0080' : '\u0096')),
+  'latin1',
+);
+const marked16 = Buffer.from(`\uFEFF${western}`, 'utf16le');
+
+const huge = put(folder, 'huge.hacluster', '');
+truncateSync(huge, 50 * 1024 ** 2);
+const directory = path.join(folder, 'directory');
+mkdirSync(directory);
+const locked = put(folder, 'locked.hacluster', soundDesign);
+chmodSync(locked, 0);
+
+const isReadable = (file: string): boolean => {
+  try {
+    readFileSync(file);
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+describe('a file that cannot be read: one line, status 2', () => {
+  it.each<readonly [string, RegExp]>([
+    [path.join(folder, 'missing.hacluster'), /missing\.hacluster: there is no such file: check the path/],
+    [path.join(folder, 'missing', 'a.hacluster'), /there is no such file/],
+    [path.join(put(folder, 'file', ''), 'a.hacluster'), /part of the path is not a directory/],
+    [directory, /it is a directory/],
+    [huge, /larger than 32 MB/],
+    ['/dev/zero', /it is not a regular file/],
+  ])('%s', async (file, message) => {
+    for (const command of [
+      ['check', file],
+      ['format', file],
+      ['test', file],
+      ['fix', file, '--write'],
+    ]) {
+      const { status, stdout, stderr } = await run(command);
+      expect(stderr).toMatch(message);
+      expect(stderr).toMatch(/^hacluster: [^\n]+\n$/);
+      expect([status, stdout]).toEqual([2, '']);
+    }
+  });
+
+  it.skipIf(isReadable(locked))('without permission (skipped for a user who may read everything)', async () => {
+    const { status, stderr } = await run(['check', locked]);
+    expect([status, stderr]).toEqual([
+      2,
+      `hacluster: cannot read ${locked}: access is denied: check the permissions of the file.\n`,
+    ]);
+  });
+
+  it('one of several: nothing is printed for the others', async () => {
+    const { status, stdout } = await run(['check', put(folder, 'good.hacluster', soundDesign), 'missing.hacluster']);
+    expect([status, stdout]).toEqual([2, '']);
+  });
+});
+
+describe('names with * and ?, which Windows shells do not expand', () => {
+  const own = path.join(folder, 'wild');
+  mkdirSync(own);
+  for (const name of ['b1.hacluster', 'B2.hacluster', 'a.hacluster', 'b1.txt', 'b[1].hacluster'])
+    put(own, name, soundDesign);
+
+  it.each([
+    ['b?.hacluster', 2],
+    ['*.hacluster', 4],
+    ['b[1]*', 1],
+  ])('%s: %i files', async (name, count) => {
+    const { stdout } = await run(['format', '--check', path.join(own, name)]);
+    expect(stdout).toBe(`0 files to format, ${String(count)} unchanged.\n`);
+  });
+
+  it('report that no file matches', async () => {
+    const { status, stderr } = await run(['check', path.join(own, 'c*.hacluster')]);
+    expect([status, stderr]).toEqual([2, `hacluster: no file matches ${own}/c*.hacluster. Check the path.\n`]);
+  });
+});
+
+describe('a file that is read with a diagnostic', () => {
+  it.each<readonly [string, string | Uint8Array, string, number]>([
+    ['empty', '', 'language/missing-attribute at 0:0', 1],
+    ['only a comment', '# later\n', 'language/missing-attribute at 0:0', 1],
+    ['not UTF-8', legacy, 'language/encoding at 0:3', 0],
+    ['zeros', new Uint8Array(100), 'language/syntax at 0:0', 1],
+    ['a picture', readFileSync('media/readme/failover.png'), 'language/syntax at 0:0', 1],
+  ])('%s', async (name, content, expected, exit) => {
+    const { status, stdout } = await run(['check', put(folder, `${name}.hacluster`, content), '--format', 'json']);
+    const report = JSON.parse(stdout) as {
+      files: { diagnostics: { code: string; range: { start: { line: number; character: number } } }[] }[];
+    };
+    const found = report.files[0]?.diagnostics.map(
+      ({ code, range: { start } }) => `${code} at ${start.line}:${start.character}`,
+    );
+    expect(found).toContain(expected);
+    expect(status).toBe(exit);
+  });
+
+  it('a byte order mark does not count as a column and stays', async () => {
+    const file = put(folder, 'mark.hacluster', '\uFEFFnodes "A" { }\n');
+    expect((await run(['check', file])).stdout).toMatch(/:1:1: error/);
+    expect((await run(['format', put(folder, 'mark2.hacluster', '\uFEFFnode   A\n'), '--write'])).status).toBe(0);
+    expect(readFileSync(path.join(folder, 'mark2.hacluster'), 'utf8')).toBe('\uFEFFnode A\n');
+  });
+});
+
+const encodings: readonly (readonly [string, (text: string) => Uint8Array])[] = [
+  ['UTF-8', (text) => Buffer.from(text)],
+  ['UTF-8 with a mark', (text) => Buffer.from(`\uFEFF${text}`)],
+  ['UTF-16, little endian', (text) => Buffer.from(text, 'utf16le')],
+  ['UTF-16, little endian, with a mark', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
+  ['UTF-16, big endian', (text) => Buffer.from(text, 'utf16le').swap16()],
+  ['UTF-16, big endian, with a mark', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
+];
+
+describe('every encoding that editors and PowerShell write', () => {
+  const fault = 'node "Büro" { memory = "8 GB" }\n';
+  const mended = 'node "Büro" { memory = 8GB }\n';
+
+  it.each(encodings)('%s is read alike and kept when a file is written', async (name, encode) => {
+    const file = put(folder, `${name}.hacluster`, encode(western + fault));
+    const stdin = encode(western);
+    expect((await run(['format', file])).stdout).toBe(western + fault);
+    expect((await run(['format', '-'], stdin)).stdout).toBe(western);
+    expect(await run(['fix', file, '--rule', 'language/wrong-type', '--write'])).toMatchObject({
+      status: 0,
+      stderr: '',
+    });
+    expect(readFileSync(file)).toEqual(Buffer.from(encode(western + mended)));
+  });
+
+  it('an included file too, whatever the encoding of the one that includes it', async () => {
+    put(folder, 'part16.hacluster', Buffer.from('\uFEFFnode "Büro" { memory = 8GB }\n', 'utf16le'));
+    const whole = put(folder, 'whole.hacluster', `${soundDesign}include "part16.hacluster"\n`);
+    expect((await run(['simulate', whole, '--at', '0s fail node "Büro"'])).stdout).toContain('Büro');
+  });
+
+  it('a UTF-16 file that lacks a byte is read and not written', async () => {
+    const file = put(folder, 'odd.hacluster', Buffer.concat([marked16, Buffer.from('\0')]));
+    expect((await run(['format', file])).stdout).toContain('Büro');
+    expect(
+      await run([
+        'fix',
+        put(
+          folder,
+          'odd2.hacluster',
+          Buffer.concat([Buffer.from(`\uFEFF${western}${fault}`, 'utf16le'), Buffer.from('n')]),
+        ),
+        '--write',
+      ]),
+    ).toMatchObject({ status: 2 });
+  });
+});
+
+describe('a file in Windows-1252', () => {
+  const file = put(folder, 'legacy.hacluster', legacy);
+  const cause = /legacy\.hacluster is not UTF-8 and is read as Windows-1252\. [^\n]*\[language\/encoding\]/;
+
+  it.each([
+    ['format'],
+    ['format', '--check'],
+    ['fix'],
+    ['simulate', '--at', '0s fail node HostA'],
+    ['test'],
+    ['verify'],
+    ['cutsets', '--of', 'VM1'],
+    ['availability'],
+    ['capacity'],
+    ['maintenance'],
+    ['graph', '--view', 'storage', '--format', 'dot'],
+  ])('is named as the cause by %s', async (command, ...options) => {
+    const { status, stderr } = await run([command, file, ...options]);
+    expect(stderr).toMatch(cause);
+    expect(status).toBeLessThan(2);
+  });
+
+  it('is reported in the same line as the error of an invalid call', async () => {
+    const { status, stderr } = await run(['simulate', file, '--scenario', 'Übung']);
+    expect(stderr).toMatch(/^hacluster: [^\n]* has no scenario 'Übung'[^\n]*Windows-1252[^\n]*\n$/);
+    expect(status).toBe(2);
+  });
+
+  it('keeps all characters and its encoding when it is written', async () => {
+    expect((await run(['format', file])).stdout).toBe(western);
+    const spaced = put(folder, 'spaced.hacluster', Buffer.concat([legacy, Buffer.from('node   X { memory = 1GB }\n')]));
+    await run(['format', spaced, '--write']);
+    expect(readFileSync(spaced)).toEqual(Buffer.concat([legacy, Buffer.from('node X { memory = 1GB }\n')]));
+  });
+});
+
+describe('a file that is not text', () => {
+  const picture = path.resolve('media/readme/failover.png');
+
+  it('results in one finding, also in a design that includes it', async () => {
+    const design = put(folder, 'with-picture.hacluster', `${soundDesign}include "${picture}"\n`);
+    // A new virtual hard disk contains almost only zeros.
+    const disk = put(folder, 'empty.vhd', Buffer.concat([Buffer.from('conectix'), Buffer.alloc(100_000)]));
+    for (const file of [picture, design, disk]) {
+      const { stdout } = await run(['check', file, '--format', 'json']);
+      expect(JSON.parse(stdout)).toMatchObject({ counts: { error: 1, warning: 0, info: 0, hint: 0 } });
+    }
+  });
+
+  it.each([['format'], ['format', '--write'], ['format', '--check'], ['fix']])(
+    'is refused by %s %s',
+    async (...args) => {
+      const { status, stdout } = await run([...args, picture]);
+      expect(stdout).toMatch(/^[^\n]*:1:1: error: This is not a text file[^\n]*\n[^\n]*\n$/);
+      expect(status).toBe(1);
+    },
+  );
+
+  it('is reported as the cause by other commands', async () => {
+    expect((await run(['verify', picture])).stdout).toMatch(/^[^\n]*This is not a text file[^\n]*\n[^\n]*\n$/);
+    expect((await run(['simulate', picture, '--at', '0s fail node A'])).stderr).toMatch(/is not a text file/);
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('pipes and devices', () => {
+  const pipe = path.join(folder, 'pipe');
+  execFileSync('mkfifo', [pipe]);
+
+  it('a pipe that a program writes to is read', async () => {
+    const written = runShell('cat "$1" > "$2"', [put(folder, 'piped.hacluster', western), pipe]);
+    expect((await run(['format', pipe])).stdout).toBe(western);
+    await written;
+  });
+
+  it('a pipe without a writer is refused', async () => {
+    expect(await run(['check', pipe])).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/no program writes to it/) as string,
+    });
+  });
+
+  it.each([pipe, '/dev/zero'])('an include of %s is refused where it stands', async (name) => {
+    const design = put(folder, 'with-pipe.hacluster', `${soundDesign}include "${name}"\n`);
+    const { status, stdout } = await run(['check', design]);
+    expect(stdout).toMatch(/:\d+:9: error: "[^\n]*it is not a regular file/);
+    expect(status).toBe(1);
+  });
+});

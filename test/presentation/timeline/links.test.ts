@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+import { linksInSlices } from '../../../src/presentation/timeline/events';
+import { runViewOf, timelineInSlices } from '../../../src/presentation/timeline/view';
+import { runWork, type RunOfDesign } from '../../../src/server/features/simulation/timeline';
+import { runToEnd } from '../../../src/util/slices';
+import { example, identity, ran } from './support';
+
+const { cluster, run } = ran(example('two-nodes-2008'), 'HostA loses power');
+const most = 3;
+
+describe('the links of a run', () => {
+  const links = runToEnd(linksInSlices(run));
+
+  it('lead from each event to what follows from it directly', () => {
+    for (const { id } of run.events) {
+      const following = run.events.filter(({ cause }) => cause === id);
+      const { count, first } = links.consequencesOf(id, most);
+      expect(count).toBe(following.length);
+      expect(first).toEqual(following.slice(0, most));
+    }
+  });
+
+  it('lead from nothing before the first event and beyond the last', () => {
+    for (const id of [0, run.events.length + 1])
+      expect(links.consequencesOf(id, most)).toEqual({ count: 0, first: [] });
+  });
+
+  it('hold the decisions of each group in their order', () => {
+    const decided = run.events.filter(({ placement }) => placement !== undefined);
+    expect(decided.length).toBeGreaterThan(0);
+    for (const name of new Set(decided.map(({ subject }) => subject.name))) {
+      expect(links.decisionsOf(name)).toEqual(decided.filter(({ subject }) => subject.name === name));
+    }
+    expect(links.decisionsOf('Nobody')).toEqual([]);
+  });
+
+  it('are computed once', () => {
+    expect(runToEnd(linksInSlices(run))).toBe(links);
+  });
+});
+
+describe('the time line of a run', () => {
+  it('is the same in slices', () => {
+    expect({ ...identity, ...runToEnd(timelineInSlices(cluster, run)) }).toEqual(runViewOf(cluster, run, identity));
+  });
+});
+
+describe('work on a run', () => {
+  const shown = { run, design: undefined } as unknown as RunOfDesign;
+
+  function counting(isWanted: () => boolean): { readonly begun: () => number; readonly ask: () => Promise<unknown> } {
+    let begun = 0;
+    const work = runWork(function* () {
+      begun += 1;
+      yield;
+      return 'done';
+    }, isWanted);
+    return { begun: () => begun, ask: () => work(shown) };
+  }
+
+  it('is done once for all who ask for it', async () => {
+    const work = counting(() => true);
+    expect(await Promise.all([work.ask(), work.ask()])).toEqual(['done', 'done']);
+    expect(await work.ask()).toBe('done');
+    expect(work.begun()).toBe(1);
+  });
+
+  it('is canceled when no longer needed, and restarts on the next request', async () => {
+    let isWanted = false;
+    const work = counting(() => isWanted);
+    expect(await work.ask()).toBeUndefined();
+    isWanted = true;
+    expect(await work.ask()).toBe('done');
+  });
+
+  it('restarts after a failure', async () => {
+    let fails = true;
+    const work = runWork(
+      function* () {
+        yield;
+        if (fails) throw new Error('No luck.');
+        return 'done';
+      },
+      () => true,
+    );
+    await expect(work(shown)).rejects.toThrow('No luck.');
+    fails = false;
+    expect(await work(shown)).toBe('done');
+  });
+});

@@ -1,0 +1,102 @@
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { expect, it, vi } from 'vitest';
+import { checkDesign } from '../../../../src/checks/check';
+import type { DiagramResult } from '../../../../src/protocol/diagram';
+import { createDiagrams } from '../../../../src/server/features/diagram/diagram';
+import { inlineLayout } from '../../../../src/diagram/layout/engine';
+import { designOf, documentOf } from '../../../support/design';
+
+const uri = 'file:///large.hacluster';
+const groups = Array.from(
+  { length: 900 },
+  (_, index) => `group G${index} { owner = A  virtual_machine VM${index} { memory = 1MB  depends_on = Missing } }`,
+);
+const text = ['cluster C { }', 'node A { memory = 64GB }', ...groups].join('\n');
+
+function wrongIn(result: DiagramResult): number {
+  return result.kind === 'diagram' ? result.diagram.shapes.filter(({ findings }) => findings).length : 0;
+}
+
+it('the first diagram of a large design does not wait for its findings: they come with the next one', async () => {
+  const design = designOf(text);
+  let isChecked = false;
+  let end = (): void => undefined;
+  const check = new Promise<void>((resolve) => {
+    end = () => {
+      isChecked = true;
+      resolve();
+    };
+  });
+  const told: string[] = [];
+  const workspace = {
+    ready: () => undefined,
+    get: () => ({ uri, version: 1, document: documentOf(text) }),
+    analyse: () => ({
+      id: 1,
+      design,
+      get findings() {
+        if (!isChecked) throw new Error('The check has been hurried.');
+        return checkDesign(design);
+      },
+    }),
+    checked: () => (isChecked ? undefined : check),
+  };
+  const diagrams = createDiagrams(
+    workspace,
+    { presentationOf: () => undefined },
+    inlineLayout(),
+    (one) => {
+      told.push(one);
+    },
+    {
+      error: (message) => {
+        throw new Error(message);
+      },
+    },
+  );
+  const view = 'dependencies';
+  const first = await diagrams.draw({ uri, view, width: 540, anyway: true });
+  expect([first.kind, wrongIn(first), told]).toEqual(['diagram', 0, []]);
+  end();
+  await expect.poll(() => told).toEqual([uri]);
+  expect(wrongIn(await diagrams.draw({ uri, view, width: 540, anyway: true }))).toBeGreaterThan(0);
+});
+
+it.each([
+  ['large', text],
+  ['small', text.split('\n').slice(0, 10).join('\n')],
+])('the diagrams of a %s design are freed when its file is closed', async (_, source) => {
+  setFlagsFromString('--expose-gc');
+  const collect = runInNewContext('gc') as () => void;
+  const ignore = (): void => undefined;
+  let open: { readonly design: ReturnType<typeof designOf>; readonly findings: [] } | undefined;
+  const diagrams = createDiagrams(
+    {
+      ready: () => undefined,
+      get: () => open && { uri, version: 1, document: documentOf('') },
+      analyse: () => ({ id: 1, design: open?.design ?? designOf(''), findings: [] }),
+      checked: () => undefined,
+    },
+    { presentationOf: () => undefined },
+    inlineLayout(),
+    ignore,
+    { error: ignore },
+  );
+  const show = async (): Promise<WeakRef<object>> => {
+    open = { design: designOf(source), findings: [] };
+    for (const view of ['dependencies', 'storage', 'overview'] as const)
+      await diagrams.draw({ uri, view, width: 540, anyway: true });
+    return new WeakRef(open.design.cluster);
+  };
+  const cluster = await show();
+  open = undefined;
+  // Test files share their modules, and the spy of warm.test.ts records the clusters that are simulated.
+  vi.clearAllMocks();
+  await expect
+    .poll(() => {
+      collect();
+      return cluster.deref() === undefined;
+    })
+    .toBe(true);
+});

@@ -1,0 +1,107 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { methods } from '../../../src/protocol/server';
+import type { LineState } from '../../../src/protocol/simulation';
+import { startClient, type TestClient } from '../client';
+import { twoNodes, lineOf } from '../two-nodes-2008';
+
+const uri = 'file:///designs/two-nodes-2008.hacluster';
+const everything = [{ start: 0, end: 1000 }];
+let client: TestClient;
+let seq = 0;
+
+beforeEach(async () => {
+  client = await startClient();
+  client.open(uri, twoNodes);
+});
+
+afterEach(() => {
+  client.stop();
+});
+
+function ask(command: string, given: object = {}): void {
+  seq += 1;
+  client.debug('one', { seq, type: 'request', command, arguments: given });
+}
+
+/** Simulates the failure of HostA to the end, or only to the first event. */
+async function simulate(toEnd: boolean): Promise<void> {
+  ask('initialize', { adapterID: 'hacluster', pathFormat: 'path' });
+  ask('launch', { program: uri, faults: ['0s fail node HostA'] });
+  ask('configurationDone');
+  await expect.poll(() => client.moments.length).toBeGreaterThan(0);
+  if (!toEnd) return;
+  const before = client.moments.length;
+  ask('continue', { threadId: 1 });
+  await expect.poll(() => client.moments.length).toBeGreaterThan(before);
+}
+
+async function statesIn(ranges = everything): Promise<readonly LineState[] | null> {
+  return client.request(methods.lineStates, { uri, ranges });
+}
+
+async function stateAt(text: string, design = twoNodes): Promise<LineState | undefined> {
+  return (await statesIn())?.find(({ line }) => line === lineOf(design, text));
+}
+
+describe('states at the ends of lines', () => {
+  it('are none while nothing runs, and none again when the run is over', async () => {
+    expect(await statesIn()).toBe(null);
+    await simulate(false);
+    expect(await statesIn()).not.toEqual([]);
+    client.endDebug('one');
+    expect(await statesIn()).toBe(null);
+  });
+
+  it('are none of a file that is not open', async () => {
+    expect(await client.request(methods.lineStates, { uri: 'file:///designs/b.hacluster', ranges: everything })).toBe(
+      null,
+    );
+  });
+
+  it('say at the first event that the node has just failed, and why', async () => {
+    await simulate(false);
+    expect(await stateAt('node "HostA"')).toMatchObject({ text: 'down', tone: 'out', changed: true });
+    expect((await stateAt('node "HostA"'))?.because).toEqual(['0 s  HostA loses power', '0 s  fail node HostA']);
+    expect(await stateAt('node "HostB"')).toMatchObject({ tone: 'well', changed: false, because: [] });
+    expect((await stateAt('node "HostB"'))?.text).toMatch(/^up · \d+(?:\.\d)? GB free$/);
+    expect((await stateAt('storage "SAN1"'))?.text).toBe('online');
+    expect((await stateAt('cluster "HV-CLUSTER"'))?.text).toMatch(/^running · \d of 3 votes, 2 needed$/);
+  });
+
+  it('say at the end where everything is, and what led there', async () => {
+    await simulate(true);
+    expect(await stateAt('group "VM2"')).toMatchObject({ text: 'online on HostB', tone: 'well' });
+    expect(await stateAt('virtual_machine "VM2"')).toMatchObject({ text: 'online on HostB', tone: 'well' });
+    expect(await stateAt('disk "LUN2"')).toMatchObject({ text: 'online on HostB' });
+    const because = (await stateAt('group "VM2"'))?.because ?? [];
+    expect(because[0]).toContain('VM2');
+    expect(because.at(-1)).toBe('0 s  fail node HostA');
+  });
+
+  it('are of the lines asked for alone', async () => {
+    await simulate(false);
+    const line = lineOf(twoNodes, 'node "HostB"');
+    expect((await statesIn([{ start: line, end: line }]))?.map((state) => state.line)).toEqual([line]);
+    expect(await statesIn([{ start: -20, end: -10 }])).toEqual([]);
+    expect(await statesIn([{ start: 5000, end: 5010 }])).toEqual([]);
+  });
+
+  it('follow the text while it is edited, also in the declaration itself', async () => {
+    await simulate(false);
+    const top = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
+    client.change(uri, 2, [{ range: top, text: '# above\n\n' }]);
+    const head = lineOf(twoNodes, 'node "HostA"') + 2;
+    const inside = { line: head, character: 'node "HostA" { '.length };
+    client.change(uri, 3, [{ range: { start: inside, end: inside }, text: 'processors = 4 ' }]);
+    const states = await statesIn();
+    expect(states?.find(({ line }) => line === head)).toMatchObject({ text: 'down', changed: true });
+  });
+
+  it('show one state for each line, of its first element', async () => {
+    const states = async (): Promise<readonly number[]> => ((await statesIn()) ?? []).map(({ line }) => line);
+    await simulate(false);
+    const lines = await states();
+    expect(lines).toEqual([...new Set(lines)].sort((a, b) => a - b));
+    expect(lines.length).toBeGreaterThan(10);
+  });
+});

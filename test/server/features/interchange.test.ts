@@ -1,0 +1,179 @@
+import { describe, expect, it } from 'vitest';
+import {
+  noChoices,
+  type ChosenFile,
+  type HostChoice,
+  type ImportChoices,
+  type ImportReviewResult,
+} from '../../../src/protocol/interchange';
+import { compareDesign } from '../../../src/server/features/interchange/compare';
+import { decodeText, reviewImport } from '../../../src/server/features/interchange/import';
+import { collected, group, machineResources } from '../../interchange/import/collected';
+import { designOf } from '../../support/design';
+
+function fileOf(name: string, content: string): ChosenFile {
+  return { name, data: Buffer.from(content).toString('base64') };
+}
+
+/** Machines of 16 GB in an RVTools export without hosts. */
+function inventory(clusters: readonly string[]): ChosenFile {
+  const rows = clusters.map((cluster, index) => `VM${String(index)},poweredOn,16384,${cluster}`);
+  return fileOf('RVTools_tabvInfo.csv', ['VM,Powerstate,Memory,Cluster', ...rows, ''].join('\n'));
+}
+
+const six = inventory(Array.from({ length: 6 }, () => 'PROD'));
+
+function review(files: readonly ChosenFile[], choices: Partial<ImportChoices> = {}): ImportReviewResult {
+  return reviewImport({ uri: '', files, choices: { ...noChoices, ...choices } });
+}
+
+function hosts(count: number, memory: number, more: Partial<HostChoice> = {}): HostChoice {
+  return { count, memory, reserve: null, processors: null, first: null, ...more };
+}
+
+describe('the review of an import', () => {
+  it.each<readonly [hosts: HostChoice | null, title: string, detail: RegExp]>([
+    [null, 'Choose the hosts', /^6 running virtual machines need 96\.4 GB, including 64 MB each for Hyper-V\./],
+    [hosts(3, 64), '2 of 3 hosts are enough', /The design survives the loss of any one node\.$/],
+    [hosts(3, 48), 'You need 4 hosts and have 3', /After the loss of HV01, .* 1 other service would stay down too\./],
+    [hosts(1, 512), 'One host cannot take over from another', /Add a second host/],
+  ])('says what fits with %o', (chosen, title, detail) => {
+    const result = review([six], { hosts: chosen });
+    expect(result).toMatchObject({ verdict: { title, detail: expect.stringMatching(detail) as string } });
+  });
+
+  it('offers the clusters of the input and shows the first', () => {
+    const files = [inventory(['PROD', 'LAB', 'LAB'])];
+    const first = review(files);
+    expect(first).toMatchObject({ cluster: 'PROD', clusters: ['PROD', 'LAB'] });
+    expect(review(files, { cluster: 'LAB' })).toMatchObject({
+      found: expect.arrayContaining([{ count: 2, what: 'virtual machines' }]) as unknown,
+    });
+  });
+
+  it('plans the cluster that the user has chosen', () => {
+    const chosen = hosts(3, 64, { reserve: 8, processors: 32, first: 'HV-09' });
+    const result = review([six], { hosts: chosen, name: 'NEW', version: '2022' });
+    expect(result).toMatchObject({ name: 'NEW', version: '2022', hostsInFiles: 0 });
+    const { text = '', remarks = [] } = 'refused' in result ? {} : result;
+    expect(text).toContain(
+      'cluster "NEW" {\n  # quorum: not in the input\n  # networks: not in the input\n  # disks: not in the input\n  version = "2022"\n}',
+    );
+    expect(text).toContain('node "HV-11" { memory = 64GB  memory_reserve = 8GB  processors = 32 }');
+    expect(remarks.map((one) => one.text).join(' ')).not.toMatch(/memory_reserve|release of Windows/);
+  });
+
+  it('leads from what is missing to its place in the design', () => {
+    const result = review([fileOf('cluster.json', JSON.stringify(collected({ Quorum: null })))]);
+    const { text = '', remarks = [] } = 'refused' in result ? {} : result;
+    const line = remarks.find((one) => one.text.startsWith('The quorum settings'))?.line ?? 0;
+    expect(text.split('\n')[line]).toBe('  # quorum: not in the input');
+  });
+
+  it('says why files cannot be imported', () => {
+    const result = review([fileOf('notes.json', '{"a":1}')]);
+    expect(result).toEqual({ refused: expect.stringContaining('notes.json has no known table') as string });
+  });
+
+  it.each([
+    ['UTF-8', Buffer.from('Büro')],
+    ['UTF-16 with a mark', Buffer.from('\uFEFFBüro', 'utf16le')],
+    ['UTF-16 without a mark', Buffer.from('Büro', 'utf16le')],
+    ['Windows-1252', Buffer.from('Büro', 'latin1')],
+  ])('reads text in %s', (_, bytes) => {
+    expect(decodeText(bytes)).toBe('Büro');
+  });
+});
+
+describe('the comparison for the page', () => {
+  const { cluster, documents } =
+    designOf(`cluster "HVCL" { version = "2022"  quorum { model = node_and_disk_majority  witness = "Cluster Disk 1" } }
+node "HV01" { memory = 64GB }
+node "HV02" { memory = 64GB }
+storage "SAN" { }
+disk "Cluster Disk 1" { storage = SAN }
+disk "Cluster Disk 2" { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }
+group "SQL" {
+  owner = HV01
+  virtual_machine "SQL" { memory = 4GB  processors = 2  possible_owners = [HV01, HV02]  vhd "C:\\ClusterStorage\\Volume1\\SQL\\os.vhdx" }
+}
+`);
+
+  it('begins with the failure that ends worse, and leads to the setting', () => {
+    const tables = collected({ Resources: machineResources('SQL', { PossibleOwners: ['HV01'] }) });
+    expect(
+      compareDesign(cluster, documents, { files: [fileOf('real.json', JSON.stringify(tables))], other: null }),
+    ).toMatchObject({
+      comparison: {
+        verdict: {
+          state: 'failed',
+          title: 'As built, the failure of HV01 stops SQL',
+          detail: 'As designed, it does not.',
+        },
+        failures: [{ node: 'HV01', action: 'fail node HV01', b: [{ state: 'failed' }] }],
+        settings: expect.arrayContaining([
+          {
+            name: 'SQL',
+            note: 'causes an outage',
+            rows: [
+              expect.objectContaining({
+                setting: 'Possible owners',
+                a: 'every node',
+                b: 'HV01',
+                place: { uri: 'test.hacluster', line: 8 },
+                fix: expect.stringMatching(/ \| Set-ClusterOwnerNode -Owners \(Get-ClusterNode\)\.Name$/) as string,
+              }),
+            ],
+          },
+        ]) as unknown,
+      },
+      script: expect.stringContaining(
+        'possible_owners of virtual machine SQL in group SQL: from HV01 to every node',
+      ) as string,
+    });
+  });
+
+  it('says yes and no for settings, and which side has an element', () => {
+    const tables = collected({ Groups: [group('SQL', { AutoFailbackType: 1 }), group('WEB')] });
+    const result = compareDesign(cluster, documents, {
+      files: [fileOf('real.json', JSON.stringify(tables))],
+      other: null,
+    });
+    const rows = 'comparison' in result ? result.comparison.settings.flatMap((one) => one.rows) : [];
+    expect(rows.map(({ setting, a, b }) => [setting, a, b])).toEqual(
+      expect.arrayContaining([
+        ['Auto failback', 'no', 'yes'],
+        ['Group', '–', 'exists'],
+      ]),
+    );
+  });
+
+  it('compares with the cluster of the same name, or the one that was chosen', () => {
+    const clusters = ['OTHER', 'HVCL'].map((name) =>
+      fileOf(`${name}.json`, JSON.stringify(collected({ Cluster: { Name: name, SameSubnetThreshold: 10 } }))),
+    );
+    const compareWith = (other: string | null): unknown =>
+      compareDesign(cluster, documents, { files: clusters, other });
+    expect(compareWith(null)).toMatchObject({ comparison: { other: 'HVCL', others: ['OTHER', 'HVCL'] } });
+    expect(compareWith('OTHER')).toMatchObject({ comparison: { other: 'OTHER' } });
+  });
+
+  it('offers edits of the design', () => {
+    const tables = collected({ Groups: [group('SQL', { AutoFailbackType: 1 })] });
+    const result = compareDesign(cluster, documents, {
+      files: [fileOf('real.json', JSON.stringify(tables))],
+      other: null,
+    });
+    const { comparison, edits = [] } = 'refused' in result ? {} : result;
+    const row = comparison?.settings.flatMap((one) => one.rows).find(({ setting }) => setting === 'Auto failback');
+    expect(edits[row?.edit ?? -1]).toMatchObject({ uri: 'test.hacluster', newText: '\n  auto_failback = true' });
+  });
+
+  it('refuses a file that is only a part of a design', () => {
+    const result = compareDesign(cluster, documents, {
+      files: [fileOf('part.hacluster', 'node "A" { memory = 1GB }')],
+      other: null,
+    });
+    expect(result).toEqual({ refused: expect.stringContaining('part.hacluster has no cluster block') as string });
+  });
+});

@@ -1,0 +1,341 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { build } from 'esbuild';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { CancellationTokenSource } from 'vscode-languageserver/node';
+import { bundles } from '../../../scripts/lib/bundles.mjs';
+import { createDocument } from '../../../src/language/document';
+import { readDesign } from '../../../src/model/design';
+import type { JudgedScenario, RunScenarioResult, ScenariosResult } from '../../../src/protocol/scenarios';
+import { methods } from '../../../src/protocol/server';
+import { listScenarios } from '../../../src/server/features/scenarios';
+import { inlineTrials } from '../../../src/server/scenarios/inline';
+import { threadTrials } from '../../../src/server/scenarios/thread';
+import type { TrialService } from '../../../src/server/scenarios/trials';
+import { run as runCommand } from '../../cli/run';
+import { headOf, machineGroup } from '../../simulation/support';
+import { startClient, vscodeCapabilities, type StartOptions, type TestClient } from '../client';
+import { diskOf } from '../disk';
+import { lineOf } from '../two-nodes-2008';
+
+const folder = 'file:///designs';
+const uri = `${folder}/a.hacluster`;
+const part = `${folder}/part.hacluster`;
+
+const body = [
+  headOf({ version: '2016', nodes: 2 }),
+  machineGroup({ name: 'V', group: 'owner = "HV-01"' }),
+  machineGroup({ name: 'W', group: 'owner = "HV-02"', machine: 'possible_owners = ["HV-02"]' }),
+  'virtual_machine L1 { memory = 1GB  host = "HV-01" }',
+  'virtual_machine L2 { memory = 1GB  host = "HV-02" }',
+  'guest_cluster SQL { members = [L1]  group DB { owner = L1 } }',
+].join('\n');
+
+const scenarios = `
+scenario "Holds" {
+  at 0s fail node "HV-01"
+  expect V online on "HV-02" within 10m
+}
+scenario "Falls short" {
+  at 0s fail node "HV-02"
+  expect V online
+  expect W online at 10m
+}
+scenario "Too much" { at 0s move group DB to L2 }
+`;
+
+const design = `${body}${scenarios}`;
+
+let client: TestClient | undefined;
+
+afterEach(() => {
+  client?.stop();
+  client = undefined;
+});
+
+async function started(options: StartOptions = {}): Promise<TestClient> {
+  const one = await startClient(vscodeCapabilities, { initializationOptions: { knowsMethods: true }, ...options });
+  client = one;
+  return one;
+}
+
+function namesIn(listed: ScenariosResult): unknown {
+  return Object.fromEntries(listed.map((file) => [file.uri, file.scenarios.map(({ name }) => name)]));
+}
+
+function judged(result: RunScenarioResult): JudgedScenario {
+  if (result.kind !== 'judged') throw new Error(`It was not judged: ${JSON.stringify(result)}`);
+  return result;
+}
+
+describe('the list of scenarios', () => {
+  const closed = `${folder}/closed.hacluster`;
+
+  it('has those of closed files, and the text of an open one before that of the disk', async () => {
+    const files = diskOf({
+      [uri]: 'scenario "On the disk" { }',
+      [closed]: 'scenario "Closed" { }',
+      [`${folder}/without.hacluster`]: 'node A { }',
+      'file:///elsewhere/b.hacluster': 'scenario "Elsewhere" { }',
+    });
+    const one = await started({ files, folder });
+    expect(namesIn(await one.request(methods.scenarios, {}))).toEqual({ [uri]: ['On the disk'], [closed]: ['Closed'] });
+    one.open(uri, design);
+    expect(namesIn(await one.request(methods.scenarios, {}))).toEqual({
+      [uri]: ['Holds', 'Falls short', 'Too much'],
+      [closed]: ['Closed'],
+    });
+    one.close(uri);
+    files.files.set(uri, 'scenario "Saved" { }');
+    expect(namesIn(await one.request(methods.scenarios, { uris: [uri] }))).toEqual({ [uri]: ['Saved'] });
+  });
+
+  it('lists their places, expectations and actions', async () => {
+    const one = await started();
+    one.open(uri, design);
+    const [file] = await one.request(methods.scenarios, {});
+    const found = file?.scenarios[1];
+    const line = lineOf(design, 'scenario "Falls short"');
+    expect(found).toMatchObject({
+      name: 'Falls short',
+      range: { start: { line, character: 0 }, end: { line: line + 4, character: 1 } },
+      tags: ['fail node'],
+      expectations: [
+        { text: 'V online', range: { start: { line: line + 2, character: 2 } } },
+        { text: 'W online at 10m', range: { start: { line: line + 3, character: 2 } } },
+      ],
+    });
+  });
+
+  it.each([
+    ['the first of two of one name', 'scenario "A" { }\nscenario "a" { at 0s fail witness }', [['A', [], 0]]],
+    ['none without a name', 'scenario { }', []],
+    [
+      'one that is not finished, with the lines that can be read',
+      'scenario "A" {\n  expect\n  expect V',
+      [['A', [], 0]],
+    ],
+    [
+      'each sort of action once',
+      'scenario "A" {\n  at 0s fail node B\n  at 1s fail node C\n  at 2s heal partition\n  expect cluster running\n}',
+      [['A', ['fail node', 'heal partition'], 1]],
+    ],
+  ])('has %s', (_, text, expected) => {
+    const { scenarios: found } = listScenarios(createDocument(uri, text));
+    expect(found.map(({ name, tags, expectations }) => [name, tags, expectations.length])).toEqual(expected);
+  });
+
+  it('is reported as changed once for edits in quick succession', async () => {
+    const told: unknown[] = [];
+    const one = await started({
+      prepare: (connection) => {
+        connection.onNotification(methods.scenariosChanged, (params) => void told.push(params));
+      },
+    });
+    one.open(uri, design);
+    await vi.waitUntil(() => told.length === 1, { timeout: 10_000 });
+    const top = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
+    one.change(uri, 2, [{ range: top, text: '# one\n' }]);
+    one.change(uri, 3, [{ range: top, text: '# two\n' }]);
+    await vi.waitUntil(() => told.length > 1, { timeout: 10_000 });
+    expect(told).toEqual([{ uris: [uri] }, { uris: [uri] }]);
+  });
+
+  it('reports a closed file that changes on the disk', async () => {
+    const told: unknown[] = [];
+    const files = diskOf({ [closed]: 'scenario "Closed" { }' });
+    const one = await started({
+      files,
+      folder,
+      prepare: (connection) => {
+        connection.onNotification(methods.scenariosChanged, (params) => void told.push(params));
+      },
+    });
+    expect(namesIn(await one.request(methods.scenarios, {}))).toEqual({ [closed]: ['Closed'] });
+    files.files.set(closed, 'scenario "Other" { }');
+    await one.connection.sendNotification('workspace/didChangeWatchedFiles', { changes: [{ uri: closed, type: 2 }] });
+    await vi.waitUntil(() => told.length > 0, { timeout: 10_000 });
+    expect(told).toEqual([{ uris: [closed] }]);
+    expect(namesIn(await one.request(methods.scenarios, { uris: [closed] }))).toEqual({ [closed]: ['Other'] });
+  });
+});
+
+describe('a scenario that is run', () => {
+  it('is judged as by the command line, with the place of each expectation', async () => {
+    const one = await started();
+    one.open(uri, design);
+    const told = await runCommand(['test', '-', '--format', 'json'], design);
+    const report = JSON.parse(told.stdout) as {
+      readonly files: readonly [{ readonly scenarios: readonly { readonly name: string; readonly passed: boolean }[] }];
+    };
+    expect(report.files[0].scenarios.length).toBeGreaterThan(1);
+    for (const { name, ...expected } of report.files[0].scenarios) {
+      const { kind, passed, duration_ms, expectations } = judged(
+        await one.request(methods.runScenario, { uri, name: name.toUpperCase() }),
+      );
+      const plain = expectations.map(({ text, range, passed: held, detail }) => {
+        return { text, file: '<stdin>', range, passed: held, detail };
+      });
+      expect({ kind, passed, expectations: plain, duration_ms }).toEqual({ kind: 'judged', ...expected });
+    }
+  });
+
+  it('reports the causes of a failure with their places, down to the action', async () => {
+    const one = await started();
+    one.open(uri, design);
+    const { expectations } = judged(await one.request(methods.runScenario, { uri, name: 'Falls short' }));
+    const [held, failed] = expectations;
+    expect(held).toMatchObject({ passed: true, causes: [] });
+    expect(failed).toMatchObject({ uri, passed: false, range: { start: { line: lineOf(design, 'expect W') } } });
+    expect(failed?.causes.length).toBeGreaterThan(1);
+    expect(failed?.causes[0]).toMatchObject({ uri, range: { start: { line: lineOf(design, 'group "W"') } } });
+    expect(failed?.causes.at(-1)).toMatchObject({
+      time_ms: 0,
+      range: { start: { line: lineOf(design, 'at 0s fail node "HV-02"') } },
+    });
+  });
+
+  it.each<readonly [string, string, string, object]>([
+    [
+      'asks for what cannot be done',
+      design,
+      'Too much',
+      { kind: 'refused', message: "There is no member of SQL called 'L2' in this design.", uri },
+    ],
+    [
+      'stands in a design that leaves open what it means',
+      design.replace('memory = 4GB', 'memory = '),
+      'Holds',
+      {
+        kind: 'refused',
+        message: expect.stringMatching(/^Fix this error before you simulate the design: /) as unknown,
+      },
+    ],
+    [
+      'stands in a part of a design that is not there',
+      'scenario "Holds" { at 0s fail witness }',
+      'Holds',
+      { kind: 'refused', message: expect.stringMatching(/only a part of a design/) as unknown, range: null },
+    ],
+    ['is not there', design, 'Nothing', { kind: 'unknown' }],
+  ])('is refused with the reason where it %s', async (_, text, name, expected) => {
+    const one = await started();
+    one.open(uri, text);
+    expect(await one.request(methods.runScenario, { uri, name })).toMatchObject(expected);
+  });
+
+  it('is unknown in a file that is not open', async () => {
+    const one = await started();
+    expect(await one.request(methods.runScenario, { uri, name: 'Holds' })).toEqual({ kind: 'unknown' });
+    expect(await one.request(methods.declared, { uri })).toBe(null);
+  });
+
+  it('may be in a different file than the cluster', async () => {
+    const files = diskOf({ [part]: scenarios });
+    const one = await started({ files, folder });
+    one.open(uri, `${body}\ninclude "part.hacluster"\n`);
+    one.open(part, scenarios);
+    const { expectations } = judged(await one.request(methods.runScenario, { uri: part, name: 'Falls short' }));
+    expect(expectations.map((expectation) => [expectation.uri, expectation.passed])).toEqual([
+      [part, true],
+      [part, false],
+    ]);
+    expect(expectations[1]?.causes[0]?.uri).toBe(uri);
+  });
+
+  it('reports the declared elements that it covers', async () => {
+    const one = await started();
+    one.open(uri, design);
+    const result = await one.request(methods.runScenario, { uri, name: 'Holds', coverage: true });
+    const declared = await one.request(methods.declared, { uri });
+    if (result.kind !== 'judged' || !declared) throw new Error('It was not run.');
+    expect(result.design).toBe(declared.design);
+    const names = result.exercised.map((position) => declared.things[position]?.name);
+    expect(names).toContain('group V');
+    expect(names).not.toContain('disk W disk');
+    expect(declared.things.find(({ name }) => name === 'group V')).toMatchObject({
+      uri,
+      range: { start: { line: lineOf(design, 'group "V"') } },
+    });
+    one.change(uri, 2, [{ text: `${design}\nnode "HV-03" { }` }]);
+    expect((await one.request(methods.declared, { uri }))?.design).not.toBe(declared.design);
+  });
+
+  it('has its verdict above it, which says so when the text has changed since', async () => {
+    const one = await started();
+    one.open(uri, design);
+    await one.request(methods.runScenario, { uri, name: 'Holds' });
+    await one.request(methods.runScenario, { uri, name: 'Falls short' });
+    await one.request(methods.runScenario, { uri, name: 'Too much' });
+    const titles = async (): Promise<readonly string[]> => {
+      const lenses = await one.connection.sendRequest<readonly { readonly command?: { readonly title: string } }[]>(
+        'textDocument/codeLens',
+        { textDocument: { uri } },
+      );
+      return lenses.flatMap(({ command }) => command?.title ?? []);
+    };
+    expect(await titles()).toEqual(['$(pass) Passed', '$(error) Failed: 1 of 2', '$(error) Could not be run']);
+    const top = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
+    one.change(uri, 2, [{ range: top, text: '# changed\n' }]);
+    expect((await titles())[0]).toBe('$(pass) Passed, before the last change');
+  });
+
+  it('is cancelled where the request is', async () => {
+    const one = await started();
+    one.open(uri, design);
+    const source = new CancellationTokenSource();
+    const asked = one.connection.sendRequest<RunScenarioResult>(
+      methods.runScenario,
+      { uri, name: 'Holds' },
+      source.token,
+    );
+    source.cancel();
+    expect(await asked.catch(() => ({ kind: 'cancelled' }))).toEqual({ kind: 'cancelled' });
+  });
+});
+
+describe('running them', () => {
+  const read = readDesign([createDocument(uri, design)]);
+  const scratch = mkdtempSync(path.join(tmpdir(), 'hacluster-'));
+  const script = path.join(scratch, 'trial-worker.js');
+  const services: TrialService[] = [];
+
+  beforeAll(async () => {
+    const bundle = bundles.find(({ outfile }) => outfile === 'dist/trial-worker.js');
+    const absWorkingDir = path.resolve(import.meta.dirname, '../../..');
+    await build({ absWorkingDir, bundle: true, ...bundle, outfile: script });
+  }, 60_000);
+  afterAll(() => {
+    for (const service of services) service.dispose();
+    rmSync(scratch, { recursive: true });
+  });
+  const serviceOf = (kind: string): TrialService => {
+    const service = kind === 'a thread' ? threadTrials(script) : inlineTrials();
+    services.push(service);
+    return service;
+  };
+  const trial = (name: string): { design: typeof read; name: string; coverage: boolean } => {
+    return { design: read, name, coverage: true };
+  };
+
+  it('gives the same in a thread of its own', async () => {
+    const [thread, inline] = [serviceOf('a thread'), serviceOf('this thread')];
+    for (const name of ['Holds', 'Falls short', 'Too much', 'Nothing']) {
+      expect(await thread.begin(trial(name)).result).toEqual(await inline.begin(trial(name)).result);
+    }
+  }, 30_000);
+
+  it.each(['a thread', 'this thread'])(
+    'in %s goes on after one that is given up, while it runs or while it waits',
+    async (kind) => {
+      const service = serviceOf(kind);
+      const [first, second, third] = ['Holds', 'Falls short', 'Holds'].map((name) => service.begin(trial(name)));
+      first?.cancel();
+      second?.cancel();
+      expect(await Promise.all([first?.result, second?.result])).toEqual(['cancelled', 'cancelled']);
+      expect(await third?.result).toMatchObject({ kind: 'judged', passed: true });
+    },
+    30_000,
+  );
+});

@@ -1,0 +1,128 @@
+import { describe, expect, it } from 'vitest';
+import { MarkupContent } from 'vscode-languageserver';
+import { declarationIndexOf } from '../../../../src/debug/declarations';
+import { completionsOf, isAction } from '../../../../src/debug/repl';
+import { actionForms } from '../../../../src/language/schema/actions';
+import { endState } from '../../../../src/run/state';
+import { faultChoices } from '../../../../src/server/features/simulation/faults';
+import { completionAt } from '../../../../src/server/lsp/completion/completion';
+import { hoverAt } from '../../../../src/server/lsp/hover';
+import { runOf } from '../../../simulation/support';
+import { clusterOf } from '../../../support/design';
+import { subjectOf } from '../../lsp/subject';
+
+const text = `cluster C { version = "2025"  quorum { model = node_and_file_share_majority  witness = "\\\\\\\\FS\\\\W" } }
+site East { }
+site West { }
+rack R1 { site = East }
+rack R2 { site = West }
+network LAN { role = cluster_and_client }
+storage SAN { }
+disk Data { storage = SAN  volume "E:" { } }
+node HostA { memory = 32GB  rack = R1 }
+node HostB { memory = 32GB  rack = R2 }
+group VM1 { owner = HostA  virtual_machine VM1 { memory = 1GB  workload Orders { } } }
+group VM2 { owner = HostB  virtual_machine VM2 { memory = 1GB } }
+group Files { owner = HostA  physical_disk Data }
+nlb_cluster Web { members = [VM1, VM2] }
+`;
+const design = clusterOf(text);
+
+/** An example of each action, by the id of its form, and what happens before it in a simulation. */
+const examples: Readonly<Record<string, readonly [action: string, ...before: readonly string[]]>> = {
+  'fail node': ['fail node HostA'],
+  'repair node': ['repair node HostA', 'fail node HostA'],
+  'stop node': ['stop node HostA'],
+  'start node': ['start node HostA', 'stop node HostA'],
+  'shutdown node': ['shutdown node HostA'],
+  'restart node': ['restart node HostA'],
+  'pause node': ['pause node HostA'],
+  'resume node': ['resume node HostA failback', 'drain node HostA'],
+  'drain node': ['drain node HostA'],
+  'isolate node': ['isolate node HostA'],
+  'rejoin node': ['rejoin node HostA', 'isolate node HostA'],
+  'fail disk': ['fail disk Data'],
+  'repair disk': ['repair disk Data', 'fail disk Data'],
+  'fail storage': ['fail storage SAN'],
+  'repair storage': ['repair storage SAN', 'fail storage SAN'],
+  'fail network': ['fail network LAN'],
+  'repair network': ['repair network LAN', 'fail network LAN'],
+  'fail witness': ['fail witness'],
+  'repair witness': ['repair witness', 'fail witness'],
+  'fail site': ['fail site East'],
+  'repair site': ['repair site East', 'fail site East'],
+  'fail rack': ['fail rack R2'],
+  'repair rack': ['repair rack R2', 'fail rack R2'],
+  'disconnect storage': ['disconnect node HostA from storage SAN'],
+  'connect storage': ['connect node HostA to storage SAN', 'disconnect node HostA from storage SAN'],
+  'disconnect network': ['disconnect node HostA from network LAN'],
+  'connect network': ['connect node HostA to network LAN', 'disconnect node HostA from network LAN'],
+  partition: ['partition [HostA] from [HostB]'],
+  'heal partition': ['heal partition', 'partition [HostA] from [HostB]'],
+  'fail resource': ['fail resource Data permanently'],
+  'repair resource': ['repair resource Data', 'fail resource Data permanently'],
+  'crash virtual_machine': ['crash virtual_machine VM1'],
+  'stop virtual_machine': ['stop virtual_machine VM1'],
+  'start virtual_machine': ['start virtual_machine VM1', 'offline group VM1'],
+  'save virtual_machine': ['save virtual_machine VM1'],
+  'fail workload': ['fail workload Orders'],
+  'repair workload': ['repair workload Orders', 'fail workload Orders'],
+  'move group': ['move group VM1 to HostB'],
+  'force quorum': ['force quorum on node HostB', 'fail witness', 'fail node HostA'],
+  'drain nlb_host': ['drain nlb_host VM1'],
+  'online group': ['online group VM1', 'offline group VM1'],
+  'offline group': ['offline group VM1'],
+  'online resource': ['online resource Data', 'offline resource Data'],
+  'offline resource': ['offline resource Data'],
+};
+
+const rows = actionForms.map(({ id, doc }) => {
+  const [action = '', ...before] = examples[id] ?? [];
+  return { id, doc, action, before };
+});
+
+/** What the fault picker offers after these actions, an hour apart. */
+function offered(before: readonly string[]): readonly string[] {
+  if (before.length === 0) return faultChoices(design).map(({ action }) => action);
+  const run = runOf(design, timed(before));
+  const performed = run.input.actions.map(({ phrase }) => phrase);
+  return faultChoices(design, { state: endState(run), performed }).map(({ action }) => action);
+}
+
+function timed(actions: readonly string[]): readonly string[] {
+  return actions.map((action, index) => `${String(index)}h ${action}`);
+}
+
+/** The words of an action, each with what is written before it. A list of nodes is one word. */
+function wordsOf(action: string): readonly { readonly start: string; readonly word: string }[] {
+  return [...action.matchAll(/\[.*?\]|\S+/g)].map(({ 0: word, index }) => ({ start: action.slice(0, index), word }));
+}
+
+describe('each action', () => {
+  it.each(rows)('$id: is in the fault picker when it has an effect', ({ action, before }) => {
+    expect(offered(before)).toContain(action);
+    const { events } = runOf(design, timed([...before, action]));
+    expect(events.filter(({ details }) => details?.['refused'] === true).map((event) => event.text)).toEqual([]);
+  });
+
+  it.each(rows)('$id: is completed word by word in a scenario', ({ action }) => {
+    for (const { start, word } of wordsOf(action)) {
+      const typed = subjectOf(`${text}scenario S {\n  at 0s ${start}¦\n}`);
+      const labels = completionAt(typed, typed.cursor, true).items.map(({ label }) => label);
+      expect(labels).toContain(word.startsWith('[') ? '[…]' : word);
+    }
+  });
+
+  it.each(rows)('$id: is completed and understood in the console of a simulation', ({ action }) => {
+    for (const { start, word } of wordsOf(action)) {
+      expect(completionsOf(design, declarationIndexOf(design), start).items.map((item) => item.text)).toContain(word);
+    }
+    expect(isAction(action)).toBe(true);
+  });
+
+  it.each(rows)('$id: has a hover', ({ action, doc }) => {
+    const pointed = subjectOf(`${text}scenario S {\n  at 0s ¦${action}\n}`);
+    const contents = hoverAt(pointed, pointed.cursor)?.contents;
+    expect(MarkupContent.is(contents) && contents.value).toContain(doc);
+  });
+});

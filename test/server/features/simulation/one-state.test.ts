@@ -1,0 +1,49 @@
+import { readFileSync } from 'node:fs';
+import { afterEach, describe, expect, it } from 'vitest';
+import { methods } from '../../../../src/protocol/server';
+import { formatState } from '../../../../src/util/text';
+import { startClient, type TestClient } from '../../client';
+import { lineOf } from '../../two-nodes-2008';
+
+const uri = 'file:///designs/design.hacluster';
+
+describe('diagram, editor and time line', () => {
+  let client: TestClient;
+  afterEach(() => {
+    client.stop();
+  });
+
+  it.each([
+    ['two-nodes-2008', 'fail node HostA', 'VM2', 'resource:VM2'],
+    ['two-nodes-2008', 'fail disk LUN1', 'VM1', 'resource:VM1'],
+    ['three-node-lab', 'fail node LAB-02', 'WEB-02', 'resource:WEB-02'],
+    ['three-node-lab', 'isolate node LAB-02', 'WEB-02', 'resource:WEB-02'],
+    ['three-node-lab', 'fail storage Array', 'SQL-01', 'resource:SQL-01'],
+    ['sql-and-file-server', 'fail node SQL-NODE-02', 'Files', 'group:Files'],
+  ])('show one state at every step of %s after “%s”', async (design, action, role, id) => {
+    const text = readFileSync(`examples/${design}.hacluster`, 'utf8');
+    client = await startClient();
+    client.open(uri, text);
+    let seq = 0;
+    const ask = (command: string, given: object = {}): void => {
+      client.debug('one', { seq: (seq += 1), type: 'request', command, arguments: given });
+    };
+    ask('initialize', { adapterID: 'hacluster', pathFormat: 'path' });
+    ask('launch', { program: uri, faults: [`0s ${action}`] });
+    ask('configurationDone');
+    await expect.poll(() => client.moments.length).toBe(1);
+    const view = await client.request(methods.run, { uri, run: 'one' });
+    const bars = view?.rows.find(({ name }) => name === role)?.bars ?? [];
+    const line = lineOf(text, `group "${role}"`);
+    expect(bars.length).toBeGreaterThan(1);
+    for (let step = 0; step <= (view?.times.length ?? 0); step += 1) {
+      ask('goToStep', { step });
+      const state = bars.findLast((bar) => bar.step <= step)?.state ?? '';
+      const drawn = await client.request(methods.diagram, { uri, view: 'overview', width: 540 });
+      const shape = drawn.kind === 'diagram' ? drawn.diagram.shapes.find((one) => one.id === id) : undefined;
+      const [inEditor] =
+        (await client.request(methods.lineStates, { uri, ranges: [{ start: line, end: line }] })) ?? [];
+      expect([step, shape?.state, inEditor?.text.split(/ on | · /)[0]]).toEqual([step, state, formatState(state)]);
+    }
+  });
+});

@@ -1,0 +1,116 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { createDocument } from '../../../../src/language/document';
+import { readDesign } from '../../../../src/model/design';
+import type { Finding } from '../../../../src/language/declaration';
+import type { Analysis, OpenDesign, Workspace, WorkspaceChange } from '../../../../src/server/workspace/workspace';
+import { twoNodes } from '../../two-nodes-2008';
+
+vi.mock('../../../../src/simulation/structure/structure', { spy: true });
+// Test files share loaded modules. The reset ensures that this test observes the first import.
+vi.resetModules();
+const { structureInSlices } = await import('../../../../src/simulation/structure/structure');
+const { createWarming } = await import('../../../../src/server/features/simulation/warm-up');
+
+const uri = 'file:///designs/two-nodes-2008.hacluster';
+const clear: readonly Finding[] = [];
+const reported: unknown[] = [];
+
+/** Creates a workspace with one design. `change` reports a change of the design. */
+function opened(findings = clear): {
+  readonly workspace: Workspace;
+  readonly change: (cause: WorkspaceChange['cause']) => void;
+} {
+  const listeners: ((change: WorkspaceChange) => void)[] = [];
+  let analysis = analysed(findings);
+  const workspace: Pick<Workspace, 'allReady' | 'allChecked' | 'all' | 'analyse' | 'onDidChange'> = {
+    allReady: () => undefined,
+    allChecked: () => undefined,
+    all: () => [{ uri } as OpenDesign],
+    analyse: () => analysis,
+    onDidChange: (listener) => listeners.push(listener),
+  };
+  return {
+    workspace: workspace as Workspace,
+    change: (cause) => {
+      if (cause === 'edit') analysis = analysed(findings);
+      for (const listener of listeners) listener({ uri, cause, others: [] });
+    },
+  };
+}
+
+function analysed(findings: readonly Finding[]): Analysis {
+  return { design: readDesign([createDocument(uri, twoNodes)]), findings } as unknown as Analysis;
+}
+
+function warmed(): number {
+  return new Set(vi.mocked(structureInSlices).mock.calls.map(([cluster]) => cluster)).size;
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.mocked(structureInSlices).mockClear();
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+  expect(reported).toEqual([]);
+});
+
+describe('designs', () => {
+  const report = (error: unknown): void => {
+    reported.push(error);
+  };
+
+  it('are warmed once when it has been quiet after they were opened', async () => {
+    const { workspace, change } = opened();
+    createWarming(workspace, () => true, report);
+    change('open');
+    expect(warmed()).toBe(0);
+    await vi.advanceTimersByTimeAsync(5000);
+    expect(warmed()).toBe(1);
+    vi.mocked(structureInSlices).mockClear();
+    change('open');
+    await vi.advanceTimersByTimeAsync(20_000);
+    expect(warmed()).toBe(0);
+  });
+
+  it('are not warmed while somebody types, and only as they are in the end', async () => {
+    const { workspace, change } = opened();
+    createWarming(workspace, () => true, report);
+    for (let key = 0; key < 20; key += 1) {
+      change('edit');
+      await vi.advanceTimersByTimeAsync(2000);
+    }
+    expect(warmed()).toBe(0);
+    await vi.advanceTimersByTimeAsync(20_000);
+    expect(warmed()).toBe(1);
+  });
+
+  it('are warmed at once where somebody chooses what is to fail', async () => {
+    const { workspace } = opened();
+    createWarming(workspace, () => true, report).begin(analysed(clear));
+    await vi.advanceTimersByTimeAsync(100);
+    expect(warmed()).toBe(1);
+  });
+
+  it.each([
+    ['for a client that does not simulate', false, clear, 'open'],
+    ['where no run takes them', true, [{ code: 'language/syntax' } as Finding], 'open'],
+    ['because of settings', true, clear, 'settings'],
+  ] as const)('are left alone %s', async (_, simulates, findings, cause) => {
+    const { workspace, change } = opened(findings);
+    createWarming(workspace, () => simulates, report);
+    change(cause);
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(warmed()).toBe(0);
+  });
+
+  it('are not warmed any more once the server ends', async () => {
+    const { workspace, change } = opened();
+    const warming = createWarming(workspace, () => true, report);
+    change('open');
+    warming.dispose();
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(warmed()).toBe(0);
+  });
+});

@@ -1,0 +1,152 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { methods } from '../../../src/protocol/server';
+import type { ToleranceDetails, ToleranceTable, VerifyToleranceParams } from '../../../src/protocol/tolerance';
+import { inputOfScenario } from '../../../src/run/input';
+import { simulate } from '../../../src/simulation/simulate';
+import { atOnce, headOf, machineGroup, runOf } from '../../simulation/support';
+import { clusterOf } from '../../support/design';
+import { startClient, type TestClient } from '../client';
+
+const uri = 'file:///designs/tolerance.hacluster';
+
+/** Without HV-01, no node has enough memory for Big. */
+const design = [
+  headOf({ nodes: 3, version: '2022', cluster: atOnce, node: 'mtbf = 700d  mttr = 4h' }),
+  machineGroup({ name: 'Big', group: 'owner = HV-01', memory: '24GB' }),
+  machineGroup({ name: 'Second', group: 'owner = HV-02', memory: '12GB' }),
+  machineGroup({ name: 'Third', group: 'owner = HV-03', memory: '12GB' }),
+  machineGroup({ name: 'Tied', group: 'owner = HV-03', machine: 'possible_owners = [HV-03]' }),
+].join('\n');
+
+let client: TestClient;
+let tables: ToleranceTable[] = [];
+
+beforeEach(async () => {
+  tables = [];
+  client = await startClient();
+  client.connection.onNotification(
+    methods.toleranceChanged,
+    ({ table }: { readonly table: ToleranceTable }) => void tables.push(table),
+  );
+});
+
+afterEach(() => {
+  expect(client.logged).toEqual([]);
+  client.stop();
+});
+
+/** The table at the end of the work. */
+async function verified(choice: Partial<VerifyToleranceParams> = {}, text = design): Promise<ToleranceTable> {
+  client.open(uri, text);
+  const result = await client.request(methods.verifyTolerance, { uri, failures: 1, kinds: undefined, ...choice });
+  if (result.kind !== 'table') throw new Error(`No table: ${JSON.stringify(result)}`);
+  await expect.poll(() => tables.at(-1)?.isWorking, { timeout: 20_000 }).toBe(false);
+  const last = tables.at(-1);
+  if (last?.id !== result.table.id) throw new Error('The table of this verification has not come.');
+  return last;
+}
+
+/** Rows as lines: `HV-01: Big waits`. */
+function linesOf({ rows, columns }: ToleranceTable): readonly string[] {
+  return rows.map(
+    ({ name, cells }) =>
+      `${name}: ${cells.map(({ column, tone }) => `${columns[column]?.name ?? '?'} ${tone}`).join(', ')}`,
+  );
+}
+
+async function detailsOf(
+  { id, rows, columns }: ToleranceTable,
+  row: string,
+  column: string,
+): Promise<ToleranceDetails> {
+  const [rowId = '', columnId = ''] = [
+    rows.find(({ name }) => name === row)?.id,
+    columns.find(({ name }) => name === column)?.id,
+  ];
+  const details = await client.request(methods.toleranceDetails, { id, row: rowId, column: columnId });
+  if (!details) throw new Error(`No details of ${row} and ${column}.`);
+  return details;
+}
+
+describe('the table of failures', () => {
+  it('shows what each failure does to each virtual machine', async () => {
+    const table = await verified();
+    expect(table.kinds.map(({ kind }) => kind)).toEqual(['node', 'disk', 'storage']);
+    expect(linesOf(table)).toEqual([
+      'HV-01: Big waits',
+      'HV-02: Second restarts',
+      'HV-03: Third restarts, Tied unprotected',
+      'SAN: Big down, Second down, Third down, Tied down',
+      'Witness: ',
+      'Big disk: Big down',
+      'Second disk: Second down',
+      'Third disk: Third down',
+      'Tied disk: Tied down',
+    ]);
+    expect(table.verdict.title).toBe('Does not survive the loss of HV-01');
+    expect(table.singlePoints.map(({ name, text }) => `${name}: ${text}`)).toEqual(['SAN: all 4 VMs', 'HV-01: Big']);
+    expect(table.singlePoints.map(({ causes }) => causes.join(' '))).toEqual([
+      expect.stringMatching(/^After its loss, .* is down: a necessary disk or file is unavailable\.$/),
+      'After its loss, Big is down: no node has enough free memory.',
+    ]);
+    expect(table.downtimes.facts.map(({ name }) => name)).toContain('Big');
+    expect(table.verdict.text).toContain('Not protected, and down with its own node: Tied.');
+  });
+
+  it('explains a cell: reason, memory, declarations and the smallest sets', async () => {
+    const details = await detailsOf(await verified(), 'HV-01', 'Big');
+    expect(details.title).toBe('HV-01 fails: Big waits for a node that can take it');
+    expect(details.sentences).toEqual([
+      'Reason: no node has enough free memory.',
+      expect.stringMatching(/^It needs 24\.1 GB\. Free memory: HV-02 .* GB and HV-03 .* GB\.$/),
+    ]);
+    expect(details.links.map(({ label }) => label)).toEqual(['node HV-01', 'group Big']);
+    expect(details.sets).toEqual(['HV-01', 'SAN', 'Big disk']);
+  });
+
+  it.each<readonly [string, string, readonly string[]]>([
+    ['HV-02', 'Second', ['Second has booted and is available']],
+    ['HV-02', 'Big', []],
+    ['HV-01', 'Big', []],
+  ])('lists the steps of an outage that ends: %s and %s', async (row, column, last) => {
+    const { steps } = await detailsOf(await verified(), row, column);
+    expect(steps.slice(-1).map(({ text }) => text)).toEqual(last);
+  });
+
+  it.each([
+    ['HV-01', 'Big', 'Big', false],
+    ['HV-02', 'Second', 'Second', true],
+    ['HV-02', 'Big', 'no outage', true],
+  ])('offers a scenario for %s and %s, which the design passes if it survives', async (row, column, about, passes) => {
+    const { scenario, actions } = await detailsOf(await verified(), row, column);
+    expect(scenario).toContain(about);
+    const cluster = clusterOf(`${design}\n${scenario}`);
+    expect(cluster.scenarios.all).toHaveLength(1);
+    const run = runOf(cluster, actions);
+    const [saved] = cluster.scenarios.all;
+    expect(saved && simulate(cluster, inputOfScenario(saved)).verdicts.map(({ passed }) => passed)).toEqual([passes]);
+    expect(run.outages.some(({ subject, to_ms }) => subject.name === column && to_ms === null)).toBe(!passes);
+  });
+
+  it('finds a virtual machine or a failure by its name', async () => {
+    const { id } = await verified();
+    await client.connection.sendNotification(methods.findTolerance, { id, words: 'second' });
+    await expect.poll(() => tables.at(-1)?.columns.map(({ name }) => name)).toEqual(['Second']);
+    await client.connection.sendNotification(methods.findTolerance, { id, words: 'hv-01' });
+    await expect
+      .poll(() => linesOf(tables.at(-1) ?? ({ rows: [], columns: [] } as never)))
+      .toEqual(['HV-01: Big waits']);
+  });
+
+  it('simulates the kinds and the number of failures that are selected', async () => {
+    const table = await verified({ failures: 2, kinds: ['node'] });
+    expect(table.total).toBe(6);
+    expect(table.rows.at(-1)?.section).toBe('Two failures at once');
+  });
+
+  it('is refused for a design with errors', async () => {
+    client.open(uri, `${design}\ngroup "X" { owner = Nobody }`);
+    const result = await client.request(methods.verifyTolerance, { uri, failures: 1, kinds: undefined });
+    expect(result).toMatchObject({ kind: 'refused', problems: [{ place: { uri } }] });
+  });
+});
