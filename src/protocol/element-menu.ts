@@ -1,0 +1,114 @@
+/**
+ * The context menu that the side bar and the diagrams share. VS Code draws it from package.json; this file decides which
+ * items an element gets. The diagram page imports it, so it must not import requests.
+ */
+
+/** The argument of the commands in the menu. `element` is an id such as `node:HV-01`. */
+export interface ElementTarget {
+  readonly uri: string;
+  readonly element: string;
+}
+
+/** Items that start a simulation or add an action to the running one. */
+export type ElementAction =
+  'fail' | 'repair' | 'drain' | 'resume' | 'shutDown' | 'restart' | 'isolate' | 'moveTo' | 'forceFailover';
+
+/** The command of an item is `hacluster.` followed by its name. */
+export type MenuItem =
+  | ElementAction
+  | 'addVirtualMachine'
+  | 'addDisk'
+  | 'changeOwner'
+  | 'changeMemory'
+  | 'showInDependencies'
+  | 'showInStorage'
+  | 'rename'
+  | 'delete'
+  | 'goToText';
+
+/** A row of the side bar or a shape of a diagram. */
+export interface MenuSubject {
+  readonly element: string;
+  /** The kind of the shape. It tells a virtual machine from other resources. */
+  readonly kind: string;
+  readonly state?: string | undefined;
+}
+
+interface KindMenu {
+  /** Actions while the element works. */
+  readonly actions: readonly ElementAction[];
+  /** Items that change the text. A running simulation would not follow them, so they are hidden then. */
+  readonly edits: readonly MenuItem[];
+  readonly views: readonly MenuItem[];
+}
+
+const bothViews = ['showInDependencies', 'showInStorage'] as const;
+
+/** By the part of the id before the colon. */
+const menus: Readonly<Record<string, KindMenu>> = {
+  node: {
+    actions: ['fail', 'drain', 'shutDown', 'restart', 'isolate'],
+    edits: ['addVirtualMachine', 'changeMemory', 'rename', 'delete'],
+    views: ['showInStorage'],
+  },
+  group: { actions: ['fail', 'moveTo'], edits: ['changeOwner', 'rename', 'delete'], views: bothViews },
+  resource: { actions: ['fail'], edits: ['rename'], views: ['showInDependencies'] },
+  virtual_machine: { actions: ['fail', 'shutDown'], edits: ['changeMemory', 'rename', 'delete'], views: bothViews },
+  workload: { actions: ['fail'], edits: ['rename'], views: ['showInDependencies'] },
+  storage: { actions: ['fail'], edits: ['addDisk', 'rename', 'delete'], views: bothViews },
+  disk: { actions: ['fail'], edits: ['rename', 'delete'], views: bothViews },
+  network: { actions: ['fail'], edits: ['rename', 'delete'], views: ['showInDependencies'] },
+  witness: { actions: ['fail'], edits: [], views: ['showInDependencies'] },
+  site: { actions: ['fail'], edits: ['rename'], views: [] },
+  rack: { actions: ['fail'], edits: ['rename'], views: [] },
+  switch: { actions: ['fail', 'restart'], edits: ['rename', 'delete'], views: [] },
+  server: { actions: ['fail', 'restart'], edits: ['rename', 'delete'], views: [] },
+  adapter: { actions: ['fail'], edits: [], views: [] },
+  replica: { actions: ['forceFailover'], edits: [], views: [] },
+  guest_cluster: { actions: [], edits: ['rename'], views: ['showInDependencies'] },
+  nlb_cluster: { actions: [], edits: ['rename'], views: ['showInDependencies'] },
+  scenario: { actions: [], edits: ['delete'], views: [] },
+};
+
+const clusteredMachine: KindMenu = {
+  actions: ['fail', 'shutDown', 'moveTo'],
+  edits: ['changeOwner', 'changeMemory', 'rename', 'delete'],
+  views: bothViews,
+};
+
+/** Returns the actions that make sense in a state. */
+function actionsIn(state: string | undefined, actions: readonly ElementAction[]): readonly ElementAction[] {
+  if (!actions.includes('fail')) return actions;
+  switch (state) {
+    case 'down':
+    case 'failed':
+    case 'offline':
+    case 'stopped':
+    case 'quarantined':
+      return ['repair', ...actions.filter((action) => action === 'moveTo')];
+    case 'isolated':
+      return ['repair', 'fail'];
+    case 'paused':
+    case 'draining':
+      return actions.map((action) => (action === 'drain' ? 'resume' : action));
+    default:
+      return actions;
+  }
+}
+
+/** Returns the items for an element, separated by spaces, as the `when` clauses in package.json expect them. */
+export function elementMenu({ element, kind, state }: MenuSubject, isSimulating: boolean): string {
+  const prefix = element.slice(0, element.indexOf(':'));
+  const menu = prefix === 'resource' && kind === 'virtual_machine' ? clusteredMachine : menus[prefix];
+  if (!menu) return 'goToText';
+  return [...actionsIn(state, menu.actions), ...(isSimulating ? [] : menu.edits), ...menu.views, 'goToText'].join(' ');
+}
+
+/**
+ * Returns the `data-vscode-context` attribute for a shape or, without one, for the background of a diagram. VS Code passes
+ * the object to the command as its {@link ElementTarget}.
+ */
+export function menuContext(uri: string, shape: MenuSubject | undefined, isSimulating: boolean): string {
+  const haclusterMenu = shape ? elementMenu(shape, isSimulating) : isSimulating ? '' : 'add';
+  return JSON.stringify({ uri, element: shape?.element ?? '', haclusterMenu, preventDefaultContextMenuItems: true });
+}
