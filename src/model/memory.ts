@@ -29,3 +29,12 @@ export function sayMemory(mb: number): string {
   if (Math.abs(mb) < mbPerGb) return `${Math.round(mb)} MB`;
   return `${Math.round((mb / mbPerGb) * 10) / 10} GB`;
 }
+
+/**
+ * Returns a realistic `memory_reserve` for a new node, in bytes: 8 % of its memory in whole GB, as in the sizer of ODIN for Azure Local,
+ * and at least 4 GB or, in a very small node, a quarter.
+ */
+export function recommendedReserve(memory: number): number {
+  const gb = memory / bytesPerMb / mbPerGb;
+  return Math.ceil(Math.max(gb * 0.08, Math.min(4, gb / 4))) * mbPerGb * bytesPerMb;
+}
