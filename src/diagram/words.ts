@@ -57,6 +57,7 @@ const typeNames: Readonly<Record<ResourceKind, string>> = {
   generic_service: 'Generic Service',
   generic_application: 'Generic Application',
   generic_script: 'Generic Script',
+  availability_group: 'SQL Server Availability Group',
   resource: 'Resource',
 };
 
@@ -78,6 +79,7 @@ export const resourceKinds: Readonly<Record<ResourceKind, ShapeKind>> = {
   generic_service: 'service',
   generic_application: 'application',
   generic_script: 'script',
+  availability_group: 'resource',
   resource: 'resource',
 };
 

@@ -34,6 +34,30 @@ export const sources = {
     title: 'Virtual Machine Compute Resiliency in Windows Server 2016',
     url: 'https://blogs.msdn.microsoft.com/clustering/2015/06/03/virtual-machine-compute-resiliency-in-windows-server-2016/',
   },
+  domainControllers: {
+    title: 'Things to consider when you host Active Directory domain controllers in virtual hosting environments',
+    url: `${learn}/troubleshoot/windows-server/active-directory/ad-dc-in-virtual-hosting-environment`,
+  },
+  dynamicMemory: {
+    title: 'Hyper-V Dynamic Memory',
+    url: `${learn}/windows-server/virtualization/hyper-v/dynamic-memory`,
+  },
+  failoverModes: {
+    title: 'Failover and failover modes (Always On availability groups)',
+    url: `${learn}/sql/database-engine/availability-groups/windows/failover-and-failover-modes-always-on-availability-groups`,
+  },
+  fileShareWitness: { title: 'Deploy a file share witness', url: `${clustering}/file-share-witness` },
+  hostNetwork: {
+    title: 'Host network requirements',
+    url: `${learn}/azure/azure-local/concepts/host-network-requirements`,
+  },
+  multipath: { title: 'Set-MPIOSetting', url: `${learn}/powershell/module/mpio/set-mpiosetting` },
+  planVolumes: { title: 'Plan volumes', url: `${learn}/windows-server/storage/storage-spaces/plan-volumes` },
+  scaleOutFileServer: { title: 'Scale-Out File Server overview', url: `${clustering}/sofs-overview` },
+  storageReplica: {
+    title: 'Storage Replica overview',
+    url: `${learn}/windows-server/storage/storage-replica/storage-replica-overview`,
+  },
   drain: {
     title: 'Configuring How VMs Are Moved when a Node is Drained',
     url: `${blog}/configuring-how-vms-are-moved-when-a-node-is-drained/ba-p/371848`,

@@ -9,7 +9,16 @@ export interface Split {
   readonly openComment: boolean;
 }
 
-const header = new RegExp(`(?:${[...topKeywords].join('|')})(?![A-Za-z0-9_-]|[ \\t]*=)`);
+/** Keywords that older designs may use as names at the start of a line, in a list or a dependency. */
+const alsoNames: readonly string[] = ['switch', 'server'];
+
+/** A name, then the body or the end of the line. */
+const restOfHeader = /[ \t]+(?!(?:and|or|AND|OR|And|Or)(?![\w-]))(?:"[^\r\n]*"|[^\s,=\])}#/"]+)[ \t]*(?:[{;#/\r\n]|$)/;
+
+const header = new RegExp(
+  `(?:(?:${[...topKeywords].filter((word) => !alsoNames.includes(word)).join('|')})(?![A-Za-z0-9_-]|[ \\t]*=)` +
+    `|(?:${alsoNames.join('|')})(?=${restOfHeader.source}))`,
+);
 
 /** The line break before a header, or the start of a block comment. */
 const headerOrComment = new RegExp(`[\\r\\n](?=${header.source})|/\\*`, 'g');

@@ -5,7 +5,7 @@ import type { Cluster, Collection } from './cluster';
 import { collectionOf, withReplaced } from './collection';
 import type { KeyOf } from './collection';
 import { ofEach } from './each';
-import type { ClusterNode, Volume } from './elements';
+import type { ClusterNode, DeclaredNode, Volume } from './elements';
 import { complete, isShort } from './implied/complete';
 import type { Completion } from './implied/complete';
 import type { Parts } from './parts';
@@ -45,6 +45,9 @@ export function buildCluster(written: readonly BoundDeclaration[], version: Vers
     unnumberedNodes: collect('unnumberedNodes'),
     sites: collect('sites'),
     racks: collect('racks'),
+    switches: collect('switches'),
+    servers: collect('servers'),
+    adapters: collect('adapters'),
     storages: collect('storages'),
     disks: collect('disks'),
     volumes: collect('volumes'),
@@ -156,6 +159,9 @@ function assemble(
     nodes,
     sites: collections.sites,
     racks: collections.racks,
+    switches: collections.switches,
+    servers: collections.servers,
+    adapters: collections.adapters,
     storages: collections.storages,
     disks: collections.disks,
     volumes: collections.volumes.all,
@@ -177,16 +183,27 @@ function assemble(
 function numbered(unnumbered: Collections['unnumberedNodes'], before: Built | undefined): Cluster['nodes'] {
   const known = before?.collections.unnumberedNodes;
   if (before && known === unnumbered) return before.cluster.nodes;
+  const adapterNetworks = adapterNetworksOf(unnumbered.all, before?.cluster.nodes.all[0]?.adapterNetworks);
   const all = unnumbered.all.map((node, index): ClusterNode => {
     const same = known?.all[index] === node ? before?.cluster.nodes.all[index] : undefined;
-    return same ?? numberedNode(node, index + 1);
+    return same?.adapterNetworks === adapterNetworks ? same : numberedNode(node, index + 1, adapterNetworks);
   });
   return collectionOf(all, known?.names === unnumbered.names ? before?.cluster.nodes.names : undefined);
 }
 
-function numberedNode(node: PartOf<'unnumberedNodes'>, id: number): ClusterNode {
-  const { kind, name, key, values, block, declaration } = node;
-  return { kind, name, key, values, block, declaration, id };
+function numberedNode(node: DeclaredNode, id: number, adapterNetworks: ReadonlySet<string>): ClusterNode {
+  const { kind, name, key, values, block, declaration, adapters } = node;
+  return { kind, name, key, values, block, declaration, adapters, id, adapterNetworks };
+}
+
+/** Returns the keys of the networks that adapters list: `known` if they are the same, so that nodes can be reused. */
+function adapterNetworksOf(
+  nodes: readonly DeclaredNode[],
+  known: ReadonlySet<string> | undefined,
+): ReadonlySet<string> {
+  const networks = nodes.flatMap(({ adapters }) => adapters.flatMap(({ values }) => values.networks ?? []));
+  const keys = new Set(networks.map(({ key }) => key));
+  return known?.size === keys.size && [...keys].every((key) => known.has(key)) ? known : keys;
 }
 
 function pathsOf(volumes: readonly Volume[], nodes: Cluster['nodes'], before: Built | undefined): PathIndex {

@@ -1,6 +1,7 @@
 import type { Version } from '../language/schema/version';
 import type { BoundDeclaration } from './bind/declaration';
 import type {
+  Adapter,
   AffinityRule,
   ClusterNode,
   ClusterSettings,
@@ -15,8 +16,10 @@ import type {
   Resource,
   RuleSettings,
   Scenario,
+  Server,
   Site,
   Storage,
+  Switch,
   VirtualMachine,
   Volume,
   Workload,
@@ -55,6 +58,10 @@ export interface Cluster {
   readonly nodes: Collection<ClusterNode>;
   readonly sites: Collection<Site>;
   readonly racks: Collection<Rack>;
+  readonly switches: Collection<Switch>;
+  readonly servers: Collection<Server>;
+  /** The adapters of all nodes, for looking up names. Nodes share these names, so `get` returns that of the first node. */
+  readonly adapters: Collection<Adapter>;
   readonly storages: Collection<Storage>;
   readonly disks: Collection<Disk>;
   /** All volumes of all disks, in order. */

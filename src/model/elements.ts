@@ -28,9 +28,37 @@ export type RuleSettings = Element<'rules'>;
 
 export type Network = Element<'network'>;
 
-/** A Hyper-V host. `id` is its number in file order, from 1. */
-export interface ClusterNode extends Element<'node'> {
+export type Switch = Element<'switch'>;
+
+/** A computer outside the cluster. */
+export type Server = Element<'server'>;
+
+/** A network adapter or host bus adapter of one node. Its values include those that it inherits from `defaults`. */
+export interface Adapter extends Element<'adapter'> {
+  /** Key of its node. */
+  readonly node: string;
+  /** The node has no block for the adapter, so `block` and `declaration` are those in `defaults`. */
+  readonly isInherited: boolean;
+}
+
+/** A node as its own block describes it. */
+export interface DeclaredNode extends Element<'node'> {
+  readonly adapters: readonly Adapter[];
+}
+
+/** A node of the cluster. `id` is its number in file order, from 1. */
+export interface ClusterNode extends DeclaredNode {
   readonly id: number;
+  /** Keys of the networks that an adapter of any node lists. Only nodes with such an adapter are connected to them. */
+  readonly adapterNetworks: ReadonlySet<string>;
+}
+
+/** A copy of a disk on another storage, or of an availability group on a node. */
+export interface Replica extends Element<'replica'> {
+  /** The storage or node with the copy. */
+  readonly target: Ref;
+  readonly isSynchronous: boolean;
+  readonly isAutomatic: boolean;
 }
 
 export type Storage = Element<'storage'>;
@@ -51,6 +79,7 @@ export interface Volume extends Element<'volume'> {
 
 export interface Disk extends Element<'disk'> {
   readonly volumes: readonly Volume[];
+  readonly replica: Replica | undefined;
 }
 
 export type ResourceKind = (typeof resourceKeywords)[number];
@@ -94,14 +123,19 @@ export interface VirtualMachine extends Element<'virtual_machine'>, InGroup {
 
 export interface VirtualMachineConfiguration extends Element<'virtual_machine_configuration'>, InGroup {}
 
+/** A SQL Server availability group. Its `possible_owners` are the nodes of all its replicas. */
+export interface AvailabilityGroup extends Element<'availability_group'>, InGroup {
+  readonly replicas: readonly Replica[];
+}
+
 type OtherKind = Exclude<
   ResourceKind,
-  'physical_disk' | 'storage_class' | 'virtual_machine' | 'virtual_machine_configuration'
+  'physical_disk' | 'storage_class' | 'virtual_machine' | 'virtual_machine_configuration' | 'availability_group'
 >;
 
 type OtherResource = { readonly [K in OtherKind]: Element<K> & InGroup }[OtherKind];
 
-export type Resource = DiskResource | VirtualMachine | VirtualMachineConfiguration | OtherResource;
+export type Resource = DiskResource | VirtualMachine | VirtualMachineConfiguration | AvailabilityGroup | OtherResource;
 
 export interface Group extends Element<'group'> {
   /** In file order. */
@@ -139,6 +173,11 @@ export function isDiskResource(resource: Resource): resource is DiskResource {
 /** Whether a resource is a virtual machine. */
 export function isVirtualMachine(resource: Resource): resource is VirtualMachine {
   return resource.kind === 'virtual_machine';
+}
+
+/** Whether a resource is an availability group. */
+export function isAvailabilityGroup(resource: Resource): resource is AvailabilityGroup {
+  return resource.kind === 'availability_group';
 }
 
 /** Whether a resource is a virtual machine configuration. */

@@ -61,6 +61,8 @@ function nodeOf(guest: GuestCluster, version: Version, machine: VirtualMachine, 
     block,
     declaration,
     id,
+    adapters: [],
+    adapterNetworks: new Set(),
     values: { ...element.values, memory, memory_reserve: 0, state },
   };
 }
@@ -89,7 +91,7 @@ function storageFor(guest: GuestCluster, storage: Storage): Storage {
   const named = guest.values.storage;
   const used = named === undefined || named.some(({ key }) => key === storage.key);
   const kind = isPool(storage) ? 'fibre_channel' : storage.values.kind;
-  return { ...storage, values: { ...storage.values, kind, nodes: used ? undefined : [] } };
+  return { ...storage, values: { ...storage.values, kind, networks: undefined, nodes: used ? undefined : [] } };
 }
 
 /**
@@ -114,6 +116,9 @@ export function guestModel(host: Cluster, guest: GuestCluster, isUp: (machine: V
     nodes: collectionOf(nodes),
     sites: collectionOf([]),
     racks: collectionOf([]),
+    switches: collectionOf([]),
+    servers: collectionOf([]),
+    adapters: collectionOf([]),
     storages: collectionOf(host.storages.all.map((storage) => storageFor(guest, storage))),
     disks: collectionOf(disksOf(host, guest)),
     volumes: host.volumes,

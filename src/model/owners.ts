@@ -2,7 +2,9 @@ import type { Cluster } from './cluster';
 import { distinct, ofEach } from './each';
 import { isVirtualMachine } from './elements';
 import type { ClusterNode, Disk, Group, Resource, Storage, VirtualMachine } from './elements';
+import { isConnected } from './networks';
 import { resolveInGroup } from './paths';
+import { storagesOf } from './replicas';
 import type { Dependency, Ref } from './values';
 
 /** Something that can own a resource: a name in a list, or a node. */
@@ -94,17 +96,20 @@ export function possibleOwners(cluster: Cluster, group: Group): readonly Cluster
   return cluster.nodes.all.filter((node) => lists.every((list) => list.has(node.key)));
 }
 
-/** Whether a node has a path to a storage by design: `nodes` left out means every node. */
+/** Whether a node has a path to a storage by design: it is among its `nodes`, and on one of its `networks`. */
 export function reaches(node: ClusterNode, storage: Storage | undefined): boolean {
-  const nodes = storage?.values.nodes;
-  return nodes === undefined || nodes.some((ref) => ref.key === node.key);
+  if (!storage) return true;
+  const { nodes, networks } = storage.values;
+  if (nodes && !nodes.some((ref) => ref.key === node.key)) return false;
+  return !networks?.length || networks.some((network) => isConnected(node, network));
 }
 
-/** Nodes that have a path to the disk's storage by design, in node order. If all have, the list is that of the cluster. */
+/** Nodes that have a path to the disk or its replica by design, in node order. If all have, the list is that of the cluster. */
 export function nodesWithPath(cluster: Cluster, disk: Disk): readonly ClusterNode[] {
   const storage = cluster.storages.get(disk.values.storage?.key);
-  if (!storage?.values.nodes) return cluster.nodes.all;
-  return cluster.nodes.all.filter((node) => reaches(node, storage));
+  if (!storage?.values.nodes && !storage?.values.networks) return cluster.nodes.all;
+  const storages = storagesOf(cluster, disk);
+  return cluster.nodes.all.filter((node) => storages.some((one) => reaches(node, one)));
 }
 
 /**

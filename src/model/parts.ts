@@ -11,6 +11,9 @@ export interface Parts {
   readonly unnumberedNodes: readonly DeclaredElements['node'][];
   readonly sites: readonly DeclaredElements['site'][];
   readonly racks: readonly DeclaredElements['rack'][];
+  readonly switches: readonly DeclaredElements['switch'][];
+  readonly servers: readonly DeclaredElements['server'][];
+  readonly adapters: DeclaredElements['node']['adapters'];
   readonly storages: readonly DeclaredElements['storage'][];
   readonly disks: readonly DeclaredElements['disk'][];
   readonly volumes: readonly Volume[];
@@ -53,6 +56,9 @@ export function partsIn(declared: readonly Declared[]): Parts {
     unnumberedNodes: byKind.node ?? none,
     sites: byKind.site ?? none,
     racks: byKind.rack ?? none,
+    switches: byKind.switch ?? none,
+    servers: byKind.server ?? none,
+    adapters: byKind.node?.flatMap((node) => node.adapters) ?? none,
     storages: byKind.storage ?? none,
     disks,
     volumes: ofEach(disks, (disk) => disk.volumes),

@@ -1,9 +1,9 @@
 import type { Cluster } from './cluster';
-import type { ClusterNode } from './elements';
+import type { ClusterNode, Server, Switch } from './elements';
 
-/** Returns the key of a node's site, which can also be that of its rack; undefined if it has none. */
-export function siteOf(cluster: Cluster, node: ClusterNode): string | undefined {
-  return node.values.site?.key ?? cluster.racks.get(node.values.rack?.key)?.values.site?.key;
+/** Returns the key of a device's site, which can also be that of its rack; undefined if it has none. */
+export function siteOf(cluster: Cluster, { values }: ClusterNode | Switch | Server): string | undefined {
+  return values.site?.key ?? cluster.racks.get(values.rack?.key)?.values.site?.key;
 }
 
 /** Returns the key of a node's fault domain for affinity rules: its site, or its rack if the design has no sites. */

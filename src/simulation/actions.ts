@@ -94,6 +94,16 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   partition: ['fault', partition],
   'heal partition': ['reconnection', ({ engine, cause }) => healPartition(engine, cause)],
 
+  'fail switch': ['fault', notSimulated],
+  'repair switch': ['fault', notSimulated],
+  'restart switch': ['fault', notSimulated],
+  'fail adapter': ['fault', notSimulated],
+  'repair adapter': ['fault', notSimulated],
+  'fail server': ['fault', notSimulated],
+  'repair server': ['fault', notSimulated],
+  'restart server': ['fault', notSimulated],
+  'force failover': ['fault', notSimulated],
+
   'fail site': ['fault', onDomain('site', true)],
   'repair site': ['reconnection', onDomain('site', false)],
   'fail rack': ['fault', onDomain('rack', true)],
@@ -116,6 +126,11 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'fail workload': ['order', onWorkload(failWorkload)],
   'repair workload': ['order', onWorkload(repairWorkload)],
 };
+
+function notSimulated({ engine, cause }: Action): void {
+  const subject = subjectOf('cluster', engine.cluster.name);
+  recordRefusal(engine, { kind: 'workload', subject, cause, text: 'This action is not simulated' });
+}
 
 function resume(engine: Engine, node: NodeRun, cause: number, { options }: ActionPhrase): void {
   resumeNode(engine, node, options.includes('failback'), cause);

@@ -52,7 +52,7 @@ export const nameFacts: FactTable<NameFacts> = {
   diskUses: { say: (bound, design) => together(usesIn(bound, design, 'disk'), disksOfPathsIn(bound, design)) },
   networkUses: { say: (bound, design) => usesIn(bound, design, 'network') },
   resourceUses: { say: (bound, design) => usesIn(bound, design, 'resource') },
-  storageUses: { about: ['storage=', 'scenario'], say: (bound, design) => usesIn(bound, design, 'storage') },
+  storageUses: { about: ['storage=', 'replica', 'scenario'], say: (bound, design) => usesIn(bound, design, 'storage') },
   taken: {
     say: ({ uses }) =>
       ofEach(uses, ({ attribute, ref }) => (exclusive.has(attribute) ? [[attribute, ref.key] as const] : [])),

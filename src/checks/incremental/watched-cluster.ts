@@ -19,6 +19,9 @@ export class WatchedCluster implements Cluster {
   readonly nodes: Cluster['nodes'];
   readonly sites: Cluster['sites'];
   readonly racks: Cluster['racks'];
+  readonly switches: Cluster['switches'];
+  readonly servers: Cluster['servers'];
+  readonly adapters: Cluster['adapters'];
   readonly storages: Cluster['storages'];
   readonly disks: Cluster['disks'];
   readonly groups: Cluster['groups'];
@@ -45,6 +48,9 @@ export class WatchedCluster implements Cluster {
     this.nodes = nodes(cluster.nodes);
     this.sites = watched('sites', cluster.sites);
     this.racks = watched('racks', cluster.racks);
+    this.switches = watched('switches', cluster.switches);
+    this.servers = watched('servers', cluster.servers);
+    this.adapters = watched('adapters', cluster.adapters);
     this.storages = watched('storages', cluster.storages);
     this.disks = watched('disks', cluster.disks);
     this.groups = watched('groups', cluster.groups);

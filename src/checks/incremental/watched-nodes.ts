@@ -63,6 +63,16 @@ class StandIn implements ClusterNode {
     return this.node.values;
   }
 
+  get adapters(): ClusterNode['adapters'] {
+    this.look(this.key);
+    return this.node.adapters;
+  }
+
+  get adapterNetworks(): ClusterNode['adapterNetworks'] {
+    this.look(this.key);
+    return this.node.adapterNetworks;
+  }
+
   get block(): ClusterNode['block'] {
     this.look(this.key);
     return this.node.block;

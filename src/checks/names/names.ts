@@ -7,7 +7,8 @@ import type { Group, GuestCluster } from '../../model/elements';
 import { labelOf } from './written';
 
 /** A set of elements in which names are unique. */
-export type Namespace = RefKind | 'workload' | 'scenario' | 'affinity_rule' | 'guest_cluster' | 'nlb_cluster';
+export type Namespace =
+  RefKind | 'adapter' | 'workload' | 'scenario' | 'affinity_rule' | 'guest_cluster' | 'nlb_cluster';
 
 /** A declared name with its spelling and place. */
 export interface DeclaredName {
@@ -58,6 +59,9 @@ const collections = {
   disk: 'disks',
   site: 'sites',
   rack: 'racks',
+  switch: 'switches',
+  server: 'servers',
+  adapter: 'adapters',
   group: 'groups',
   resource: 'resources',
   virtual_machine: 'virtualMachines',

@@ -75,8 +75,15 @@ function wordsOf(slot: string): string {
 }
 
 function nameOfSlot(slot: string): string {
-  return slot === 'NODES' ? 'a list of nodes in brackets' : `the name of a ${wordsOf(slot)}`;
+  return slotDescriptions[slot] ?? `the name of a ${wordsOf(slot)}`;
 }
+
+const slotDescriptions: Readonly<Record<string, string>> = {
+  NODES: 'a list of nodes in brackets',
+  ADAPTER: 'the name of an adapter',
+  NAME: 'the name of a disk or availability group',
+  REPLICA: 'the storage or node of a replica',
+};
 
 function takeArgument(line: Line, at: number, slot: string): { argument: Argument; next: number } | undefined {
   const token = line.tokens[at];

@@ -159,6 +159,7 @@ const labels: Readonly<Record<BlockSchema['label'], string>> = {
   path: ' "PATH"',
   'optional path': ' ["PATH"]',
   disk: ' DISK',
+  'storage or node': ' STORAGE|NODE',
   file: ' "FILE"',
 };
 

@@ -2,7 +2,8 @@ import { sources } from '../sources';
 import { assumed } from './assumed';
 import type { BlockSchema } from './types';
 
-const reliability = {
+/** The attributes of everything that the availability calculation lets fail. */
+export const reliability = {
   mtbf: {
     type: 'duration',
     min: 0,
@@ -55,6 +56,7 @@ export const fabricBlocks = {
     label: 'name',
     top: true,
     doc: 'A server in the cluster. Node IDs follow the order in the file.',
+    blocks: ['adapter'],
     attributes: {
       memory: {
         type: 'size',
@@ -90,7 +92,7 @@ export const fabricBlocks = {
         type: 'references',
         to: 'network',
         defaultText: 'every network',
-        doc: 'Networks that the node is connected to.',
+        doc: 'Networks that the node is connected to. For a network that an adapter lists, the adapters decide.',
       },
       features: {
         type: 'strings',
@@ -153,13 +155,13 @@ export const fabricBlocks = {
   site: {
     label: 'name',
     top: true,
-    doc: 'A site: nodes and storage that can fail together.',
+    doc: 'A site: nodes, storage, switches and servers that can fail together.',
     attributes: { ...reliability, assumed },
   },
   rack: {
     label: 'name',
     top: true,
-    doc: 'A rack: nodes that can fail together.',
+    doc: 'A rack: nodes, switches and servers that can fail together.',
     attributes: {
       site: { type: 'reference', to: 'site', doc: 'Site of the rack.' },
       ...reliability,
@@ -183,6 +185,21 @@ export const fabricBlocks = {
         defaultText: 'every node',
         doc: 'Nodes that have a path to this storage.',
       },
+      networks: {
+        type: 'references',
+        to: 'network',
+        defaultText: 'its paths do not depend on any network',
+        doc: 'Networks that lead to the storage. A node has one path for each adapter on one of them.',
+        source: sources.multipath,
+      },
+      path_timeout: {
+        type: 'duration',
+        min: 0,
+        defaultText: '20s; 60s for smb, and for iscsi with one path',
+        property: 'PDORemovePeriod, MaxRequestHoldTime, SessTimeout',
+        doc: 'How long I/O waits after a node has lost its last path. Then the node is disconnected from the storage.',
+        source: sources.multipath,
+      },
       site: {
         type: 'reference',
         to: 'site',
@@ -196,6 +213,37 @@ export const fabricBlocks = {
         doc: 'Storage Spaces Direct: time until the data on a server that returns is up to date. Until then the server does not count for the volumes.',
         source: sources.poolMaintenance,
       },
+      drives: {
+        type: 'integer',
+        min: 1,
+        max: 1000,
+        since: '2016',
+        doc: 'Storage Spaces Direct: number of capacity drives in each node.',
+        source: sources.planVolumes,
+      },
+      drive_size: {
+        type: 'size',
+        min: 1,
+        since: '2016',
+        doc: 'Storage Spaces Direct: size of each capacity drive. Sizes are binary: a drive labeled 3.84 TB has 3576GB.',
+        source: sources.planVolumes,
+      },
+      drive_type: {
+        type: 'keyword',
+        words: ['ssd', 'hdd'],
+        default: 'ssd',
+        since: '2016',
+        property: 'MediaType',
+        doc: 'Storage Spaces Direct: type of the capacity drives. It determines the efficiency of parity.',
+        source: sources.volumeResiliency,
+      },
+      cache_size: {
+        type: 'size',
+        min: 0,
+        since: '2016',
+        doc: 'Storage Spaces Direct: size of all cache drives in each node. Each TB adds 4GB to memory_reserve.',
+        source: sources.planVolumes,
+      },
       ...reliability,
     },
   },
@@ -203,7 +251,7 @@ export const fabricBlocks = {
     label: 'name',
     top: true,
     doc: 'A disk (LUN) on a storage system. A clustered disk moves between the nodes with its group.',
-    blocks: ['volume'],
+    blocks: ['volume', 'replica'],
     attributes: {
       storage: {
         type: 'reference',
@@ -219,7 +267,7 @@ export const fabricBlocks = {
       size: {
         type: 'size',
         min: 0,
-        doc: 'Usable capacity. Copies of Storage Spaces Direct need more in the pool, whose size is not checked.',
+        doc: 'Usable capacity. In Storage Spaces Direct, its copies need more in the pool.',
       },
       clustered: {
         type: 'boolean',

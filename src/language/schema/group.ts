@@ -14,6 +14,7 @@ export const resourceKeywords = [
   'generic_service',
   'generic_application',
   'generic_script',
+  'availability_group',
   'storage_class',
   'resource',
 ] as const;

@@ -33,6 +33,14 @@ export const machineBlocks = {
         property: 'MemoryMaximum',
         doc: 'Maximum memory with dynamic memory.',
       },
+      memory_demand: {
+        type: 'size',
+        min: 1,
+        since: '2008R2',
+        property: 'MemoryDemand',
+        doc: 'Memory that the guest uses, with dynamic memory. After its start, the virtual machine takes 120 % of this, within its minimum and maximum.',
+        source: sources.dynamicMemory,
+      },
       processors: {
         type: 'integer',
         min: 1,
@@ -206,6 +214,12 @@ export const machineBlocks = {
         source: sources.achievingAvailability,
       },
       size: { type: 'size', min: 0, property: 'Size', doc: 'Maximum size of the file.', source: sources.hyperVLimits },
+      used_size: {
+        type: 'size',
+        min: 0,
+        property: 'FileSize',
+        doc: 'Space that the file takes today, for the capacity calculation.',
+      },
     },
   },
   passthrough_disk: {

@@ -198,7 +198,17 @@ export const resourceBlocks = {
     doc: 'A clustered file server.',
     source: sources.resourceDependencies,
     property: 'File Server',
-    attributes: { ...generic },
+    attributes: {
+      ...generic,
+      scale_out: {
+        type: 'boolean',
+        default: false,
+        since: '2012',
+        property: 'Scale Out File Server',
+        doc: 'Whether it serves its shares on every node at once. It then needs no IP address or network name.',
+        source: sources.scaleOutFileServer,
+      },
+    },
   },
   file_share: {
     label: 'name',
@@ -251,6 +261,14 @@ export const resourceBlocks = {
         doc: 'Path of the script.',
       },
     },
+  },
+  availability_group: {
+    label: 'name',
+    doc: 'A SQL Server availability group. The owner of its group is the primary, and its replicas determine the possible and preferred owners.',
+    source: sources.failoverModes,
+    property: 'SQL Server Availability Group',
+    blocks: ['replica'],
+    attributes: { ...commonResourceAttributes, ...transitions(10_000, 2000) },
   },
   resource: {
     label: 'name',

@@ -3,6 +3,7 @@ import { fabricBlocks } from './fabric';
 import { fileBlocks } from './file';
 import { groupBlocks } from './group';
 import { guestBlocks } from './guest';
+import { infrastructureBlocks } from './infrastructure';
 import { machineBlocks } from './machine';
 import { resourceBlocks } from './resource';
 import type { AttributeSchema, BlockSchema } from './types';
@@ -14,6 +15,7 @@ import type { AttributeSchema, BlockSchema } from './types';
 export const blocks = {
   ...clusterBlocks,
   ...fabricBlocks,
+  ...infrastructureBlocks,
   ...groupBlocks,
   ...resourceBlocks,
   ...machineBlocks,

@@ -3,7 +3,17 @@ import type { ByVersion, Version } from './version';
 
 /** The namespaces that references can refer to. */
 export type RefKind =
-  'node' | 'network' | 'storage' | 'disk' | 'group' | 'resource' | 'site' | 'rack' | 'virtual_machine';
+  | 'node'
+  | 'network'
+  | 'storage'
+  | 'disk'
+  | 'group'
+  | 'resource'
+  | 'site'
+  | 'rack'
+  | 'virtual_machine'
+  | 'switch'
+  | 'server';
 
 /** The type of an attribute's value. Sizes are stored in bytes, durations in ms and speeds in Mbit/s. */
 export type ValueType =
@@ -19,7 +29,8 @@ export type ValueType =
   | { readonly type: 'percentage' }
   | { readonly type: 'keyword'; readonly words: readonly string[] }
   | { readonly type: 'reference'; readonly to: RefKind }
-  | { readonly type: 'references'; readonly to: RefKind }
+  /** `orTo`: a second namespace, for names that the first one lacks. */
+  | { readonly type: 'references'; readonly to: RefKind; readonly orTo?: RefKind }
   | { readonly type: 'dependency' }
   /** The name of a disk, or a file share or cloud account in quotes. The quorum model determines which one. */
   | { readonly type: 'witness' };
@@ -61,6 +72,8 @@ export type LabelSchema =
   | 'optional path'
   /** The name of a declared disk. */
   | 'disk'
+  /** The name of a declared storage in a disk, or of a node in an availability group. */
+  | 'storage or node'
   /** A file to include. */
   | 'file';
 

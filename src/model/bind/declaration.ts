@@ -6,8 +6,8 @@ import type { Block } from '../../language/tree';
 import { together } from '../each';
 import type {
   AffinityRule,
-  ClusterNode,
   ClusterSettings,
+  DeclaredNode,
   Disk,
   Group,
   GuestCluster,
@@ -17,8 +17,10 @@ import type {
   Rack,
   RuleSettings,
   Scenario,
+  Server,
   Site,
   Storage,
+  Switch,
   VirtualMachine,
   Volume,
 } from '../elements';
@@ -27,6 +29,7 @@ import type { Parts } from '../parts';
 import { bindElement, blocksIn } from './element';
 import type { Binding } from './element';
 import { bindGroup, bindVirtualMachine } from './group';
+import { bindDiskReplica, bindNode, checkDefaultAdapters } from './infrastructure';
 import { createReporter } from './report';
 import { checkStructure } from './structure';
 import type { Defaults } from './read-values';
@@ -39,7 +42,9 @@ import type { WrittenWords } from './written-words';
 export interface DeclaredElements {
   readonly cluster: ClusterSettings & { readonly quorum: Quorum | undefined; readonly rules: RuleSettings | undefined };
   readonly network: Network;
-  readonly node: Omit<ClusterNode, 'id'>;
+  readonly node: DeclaredNode;
+  readonly switch: Switch;
+  readonly server: Server;
   readonly site: Site;
   readonly rack: Rack;
   readonly storage: Storage;
@@ -129,6 +134,10 @@ function bindBlock(block: Block, binding: Binding): Declared | undefined {
     case 'network':
       return { kind, element: bindElement(kind, block, binding) };
     case 'node':
+      return { kind, element: bindNode(block, binding) };
+    case 'switch':
+      return { kind, element: bindElement(kind, block, binding) };
+    case 'server':
       return { kind, element: bindElement(kind, block, binding) };
     case 'site':
       return { kind, element: bindElement(kind, block, binding) };
@@ -162,6 +171,7 @@ function bindBlock(block: Block, binding: Binding): Declared | undefined {
 function checkDefaults(block: Block, binding: Binding): void {
   const kind = block.keyword.text;
   if (isBlockName(kind)) bindElement(kind, block, { ...binding, partial: true });
+  if (kind === 'node') checkDefaultAdapters(block, binding);
 }
 
 function bindCluster(block: Block, binding: Binding): Declared {
@@ -176,7 +186,7 @@ function bindCluster(block: Block, binding: Binding): Declared {
 function bindDisk(block: Block, binding: Binding): Disk {
   const { kind, name, key, values, declaration } = bindElement('disk', block, binding);
   const volumes = blocksIn(block, 'volume').map((inner) => bindVolume(inner, key, binding));
-  return { kind, name, key, values, block, declaration, volumes };
+  return { kind, name, key, values, block, declaration, volumes, replica: bindDiskReplica(block, binding) };
 }
 
 function bindVolume(block: Block, disk: string, binding: Binding): Volume {

@@ -15,6 +15,7 @@ import type {
 import type { Ref } from '../values';
 import { bindElement } from './element';
 import type { Binding } from './element';
+import { bindAvailabilityGroup } from './infrastructure';
 import { shortFormOf } from './short-form';
 import { alone } from './use';
 
@@ -38,6 +39,7 @@ function bindResource(block: Block, group: string, isHost: boolean, binding: Bin
   const kind = block.keyword.text;
   if (!isResourceKind(kind) || !block.label) return undefined;
   if (kind === 'virtual_machine') return bindVirtualMachine(block, group, binding, isHost);
+  if (kind === 'availability_group') return bindAvailabilityGroup(block, group, binding);
   if (kind === 'physical_disk' || kind === 'storage_class') return bindDiskResource(kind, block, group, binding);
   const { name, key, values, declaration } = bindElement(kind, block, binding);
   // The type is safe, because `kind` and `values` belong together. TypeScript cannot derive this.

@@ -53,7 +53,7 @@ export function readValue(schema: AttributeSchema, value: Value, context: ReadCo
     case 'reference':
       return readReference(schema.to, value, context);
     case 'references':
-      return readList(value, context, (item) => readReference(schema.to, item, context), 'names');
+      return readList(value, context, (item) => readReference(schema.to, item, context, schema.orTo), 'names');
     case 'dependency':
       return readDependency(value, context);
     case 'witness':
@@ -114,10 +114,10 @@ function readPath(value: Value, context: ReadContext): PathValue | undefined {
   return { text: windowsPath(value.text), place: { declaration: context.reporter.declaration, span: value.span } };
 }
 
-function readReference(to: RefKind, value: Value, context: ReadContext): Ref | undefined {
+function readReference(to: RefKind, value: Value, context: ReadContext, orTo?: RefKind): Ref | undefined {
   if (!isWordValue(value)) return wrongType(context, value, `the name of a ${to.replaceAll('_', ' ')}`);
   const ref = refOf(value, context);
-  context.uses.push({ namespaces: alone[to], ref, attribute: context.name });
+  context.uses.push({ namespaces: orTo ? [to, orTo] : alone[to], ref, attribute: context.name });
   return ref;
 }
 

@@ -48,8 +48,8 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
 
 /** Describes where a block is allowed. `defaults` is left out, because it only describes blocks that are elsewhere. */
 function placeOf(keyword: string): string {
-  const parents = ['cluster', 'disk', 'group', 'virtual_machine', 'guest_cluster'].filter((parent) =>
-    mayContain(parent, keyword),
+  const parents = ['cluster', 'node', 'disk', 'group', 'virtual_machine', 'availability_group', 'guest_cluster'].filter(
+    (parent) => mayContain(parent, keyword),
   );
   const places = [
     ...(mayContain(undefined, keyword) ? ['at the top of a file'] : []),
@@ -62,6 +62,7 @@ const labels: Readonly<Record<string, string>> = {
   name: 'a name',
   path: 'a path in quotes',
   disk: 'the name of a disk',
+  'storage or node': 'the name of a storage or node',
   file: 'the name of a file in quotes',
 };
 

@@ -18,6 +18,8 @@ export const alone: { readonly [K in RefKind]: readonly [K] } = {
   disk: ['disk'],
   site: ['site'],
   rack: ['rack'],
+  switch: ['switch'],
+  server: ['server'],
   group: ['group'],
   resource: ['resource'],
   virtual_machine: ['virtual_machine'],

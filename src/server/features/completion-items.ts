@@ -43,6 +43,7 @@ const labels: Readonly<Record<BlockSchema['label'], string>> = {
   path: ' "${1:path}"',
   'optional path': ' "${1:G:}"',
   disk: ' ${1:disk}',
+  'storage or node': ' ${1:name}',
   file: ' "${1:file.hacluster}"',
 };
 

@@ -98,6 +98,7 @@ const ranks: Readonly<Record<ResourceKind, number>> = {
   generic_service: 2,
   generic_application: 2,
   generic_script: 2,
+  availability_group: 3,
   file_share: 3,
 };
 

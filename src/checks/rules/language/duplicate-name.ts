@@ -15,6 +15,8 @@ const namespaces: readonly { readonly namespace: Namespace; readonly kind: strin
   { namespace: 'disk', kind: 'disks' },
   { namespace: 'site', kind: 'sites' },
   { namespace: 'rack', kind: 'racks' },
+  { namespace: 'switch', kind: 'switches' },
+  { namespace: 'server', kind: 'servers' },
   { namespace: 'group', kind: 'groups' },
   { namespace: 'affinity_rule', kind: 'affinity rules' },
   { namespace: 'resource', kind: 'resources' },

@@ -26,6 +26,9 @@ const kinds: Readonly<Record<Namespace, string>> = {
   disk: 'disk',
   site: 'site',
   rack: 'rack',
+  switch: 'switch',
+  server: 'server',
+  adapter: 'adapter',
   group: 'group',
   resource: 'resource',
   virtual_machine: 'virtual machine',
@@ -195,6 +198,8 @@ function bodyOf(design: Design, namespace: Namespace): Body | undefined {
     case 'storage':
     case 'site':
     case 'rack':
+    case 'switch':
+    case 'server':
       return { text: '{ }', snippet: false };
     case 'node':
     case 'virtual_machine':
@@ -205,6 +210,7 @@ function bodyOf(design: Design, namespace: Namespace): Body | undefined {
         ? { text: `{ storage = ${writeName(storage.name)} }`, snippet: false }
         : { text: '{ storage = ${1:name} }', snippet: true };
     }
+    case 'adapter':
     case 'group':
     case 'resource':
     case 'workload':

@@ -1,0 +1,196 @@
+/** The cabling of a design: where each cable ends, and what is still connected while switches or adapters are down. */
+import type { Cluster } from './cluster';
+import type { Adapter, ClusterNode, Network, Server, Storage, Switch } from './elements';
+import { adaptersOn, carries, isConnected } from './networks';
+import { reaches } from './owners';
+
+/** A part of the cabling that can fail. An adapter includes its cable and switch port. */
+export type CablingPart = Switch | Adapter;
+
+type NetworkKey = Pick<Network, 'key'>;
+
+/** Checks whether any node has an adapter. */
+export function hasAdapters({ nodes }: Cluster): boolean {
+  return nodes.all.some(({ adapters }) => adapters.length > 0);
+}
+
+/** Returns the adapters of all nodes, in node order. */
+export function adaptersOf({ nodes }: Cluster): readonly Adapter[] {
+  return nodes.all.flatMap(({ adapters }) => adapters);
+}
+
+/** The other end of an adapter's cable. */
+export type FarEnd =
+  | { readonly kind: 'switch'; readonly switch: Switch }
+  | { readonly kind: 'adapter'; readonly adapter: Adapter }
+  | { readonly kind: 'storage'; readonly storage: Storage };
+
+/** Returns the other end of an adapter's cable; undefined for an undeclared switch, or a direct cable without exactly two ends. */
+export function farEnd(cluster: Cluster, adapter: Adapter): FarEnd | undefined {
+  if (adapter.values.switch) {
+    const found = cluster.switches.get(adapter.values.switch.key);
+    return found && { kind: 'switch', switch: found };
+  }
+  const { nodes, storages } = othersOnNetworksOf(cluster, adapter);
+  const [storage] = storages;
+  if (storage) return storages.length === 1 ? { kind: 'storage', storage } : undefined;
+  const [own, [other]] = [cluster.nodes.get(adapter.node), nodes];
+  if (!own || !other || nodes.length > 1) return undefined;
+  // Several cables between the same two nodes connect their adapters in order.
+  const direct = ({ adapters }: ClusterNode): readonly Adapter[] =>
+    adapters.filter((one) => !one.values.switch && haveCommonNetwork(one, adapter));
+  const peer = direct(other)[direct(own).findIndex(({ key }) => key === adapter.key)];
+  return peer && { kind: 'adapter', adapter: peer };
+}
+
+/** Returns the other nodes and the storages on the networks of an adapter: the possible ends of a direct cable. */
+export function othersOnNetworksOf(
+  cluster: Cluster,
+  adapter: Adapter,
+): { readonly nodes: readonly ClusterNode[]; readonly storages: readonly Storage[] } {
+  return {
+    nodes: cluster.nodes.all.filter(
+      ({ key, adapters }) => key !== adapter.node && adapters.some((one) => haveCommonNetwork(one, adapter)),
+    ),
+    storages: cluster.storages.all.filter(({ values }) => values.networks?.some((one) => carries(adapter, one))),
+  };
+}
+
+function haveCommonNetwork(one: Adapter, other: Adapter): boolean {
+  return one.values.networks?.some((network) => carries(other, network)) ?? false;
+}
+
+/** Returns the adapters of a node that lead to a storage. Each is one path. */
+export function storagePaths(node: ClusterNode, storage: Storage): readonly Adapter[] {
+  const networks = reaches(node, storage) ? (storage.values.networks ?? []) : [];
+  return node.adapters.filter((adapter) => networks.some((network) => carries(adapter, network)));
+}
+
+/** `PDORemovePeriod` of MPIO. */
+const multipathTimeoutMs = 20_000;
+
+/** `SessTimeout` of SMB, and `MaxRequestHoldTime` of iSCSI without MPIO. */
+const sessionTimeoutMs = 60_000;
+
+/** Returns how long a node holds I/O after it has lost its last path to a storage. */
+export function pathTimeoutMs(node: ClusterNode, storage: Storage): number {
+  const { kind, networks = [], path_timeout } = storage.values;
+  const withoutAdapters = networks.filter((one) => !node.adapterNetworks.has(one.key) && isConnected(node, one));
+  const paths = storagePaths(node, storage).length + withoutAdapters.length;
+  return path_timeout ?? (kind === 'smb' || (kind === 'iscsi' && paths < 2) ? sessionTimeoutMs : multipathTimeoutMs);
+}
+
+/** The segment that contains the outside: clients, the witness, and servers without a switch. */
+const outside = 0;
+
+/**
+ * What is connected while some switches and adapters are down. It knows only the cabling: the caller accounts for
+ * failed nodes, networks and servers. A network that no adapter lists is always connected. Create a new instance
+ * whenever `isDown` changes.
+ */
+export class Connectivity {
+  /** By switch key: a number that working switches share if they are connected. */
+  readonly #segments = new Map<string, number>();
+  readonly #farEnds = new Map<Adapter, FarEnd | undefined>();
+
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly isDown: (part: CablingPart) => boolean = () => false,
+  ) {
+    const working = cluster.switches.all.filter((one) => !isDown(one));
+    const neighbors = new Map(working.map(({ key }): [string, string[]] => [key, []]));
+    for (const { key, values } of working) {
+      for (const uplink of values.uplinks ?? []) {
+        neighbors.get(key)?.push(uplink.key);
+        neighbors.get(uplink.key)?.push(key);
+      }
+    }
+    const spread = (start: string, segment: number): void => {
+      const queue = [start];
+      for (const key of queue) {
+        const next = neighbors.get(key);
+        if (!next || this.#segments.has(key)) continue;
+        this.#segments.set(key, segment);
+        queue.push(...next);
+      }
+    };
+    for (const one of working) if (isConnectedToOutside(cluster, one)) spread(one.key, outside);
+    working.forEach(({ key }, index) => spread(key, index + 1));
+  }
+
+  /** Checks whether an adapter, and the switch or adapter at the other end of its cable, work. */
+  isLinkUp(adapter: Adapter): boolean {
+    if (this.isDown(adapter)) return false;
+    if (adapter.values.switch) return this.#segmentOf(adapter) !== undefined;
+    const end = this.#farEnd(adapter);
+    return end !== undefined && (end.kind !== 'adapter' || !this.isDown(end.adapter));
+  }
+
+  /** Checks whether a node has a link on a network, even if that link leads nowhere. */
+  hasLink(node: ClusterNode, network: NetworkKey): boolean {
+    return this.#throughAdapters(node, network, () => true);
+  }
+
+  /** Checks whether two nodes can communicate over a network. */
+  shareNetwork(one: ClusterNode, other: ClusterNode, network: NetworkKey): boolean {
+    if (!one.adapterNetworks.has(network.key)) return isConnected(one, network) && isConnected(other, network);
+    return this.#throughAdapters(one, network, (own) =>
+      this.#throughAdapters(other, network, (theirs) => this.#areJoined(own, theirs)),
+    );
+  }
+
+  /** Checks whether a node reaches clients and the witness over a network. */
+  reachesOutside(node: ClusterNode, network: NetworkKey): boolean {
+    return this.#throughAdapters(node, network, (adapter) => this.#segmentOf(adapter) === outside);
+  }
+
+  /** Checks whether a node reaches a server over a network. */
+  reachesServer(node: ClusterNode, network: NetworkKey, server: Server): boolean {
+    const segment = server.values.switch ? this.#segmentOf(server) : outside;
+    if (!node.adapterNetworks.has(network.key)) return segment === outside && isConnected(node, network);
+    return segment !== undefined && this.#throughAdapters(node, network, (one) => this.#segmentOf(one) === segment);
+  }
+
+  /** Checks whether a server is connected to the outside. */
+  isServerConnected(server: Server): boolean {
+    return !server.values.switch || this.#segmentOf(server) === outside;
+  }
+
+  /** Returns the working paths of a node to a storage. The storage is attached to the switch of each path. */
+  workingPaths(node: ClusterNode, storage: Storage): readonly Adapter[] {
+    return storagePaths(node, storage).filter((adapter) => this.isLinkUp(adapter));
+  }
+
+  /** Checks whether a node has a working path to a storage. */
+  reachesStorage(node: ClusterNode, storage: Storage): boolean {
+    const { networks = [] } = storage.values;
+    return reaches(node, storage) && (networks.length === 0 || networks.some((one) => this.hasLink(node, one)));
+  }
+
+  #throughAdapters(node: ClusterNode, network: NetworkKey, leadsThere: (adapter: Adapter) => boolean): boolean {
+    if (!node.adapterNetworks.has(network.key)) return isConnected(node, network);
+    return adaptersOn(node, network.key).some((adapter) => this.isLinkUp(adapter) && leadsThere(adapter));
+  }
+
+  #areJoined(one: Adapter, other: Adapter): boolean {
+    if (one.values.switch) return this.#segmentOf(one) === this.#segmentOf(other);
+    const end = this.#farEnd(one);
+    return end?.kind === 'adapter' && end.adapter === other;
+  }
+
+  /** Undefined without a working switch. An undeclared switch counts as the outside, so that it causes only one finding. */
+  #segmentOf({ values }: Adapter | Server): number | undefined {
+    if (!values.switch) return undefined;
+    return this.cluster.switches.get(values.switch.key) ? this.#segments.get(values.switch.key) : outside;
+  }
+
+  #farEnd(adapter: Adapter): FarEnd | undefined {
+    if (!this.#farEnds.has(adapter)) this.#farEnds.set(adapter, farEnd(this.cluster, adapter));
+    return this.#farEnds.get(adapter);
+  }
+}
+
+/** Checks whether a switch is connected to the outside without another switch. An undeclared uplink counts as the outside. */
+export function isConnectedToOutside({ switches }: Cluster, { values: { uplinks = [] } }: Switch): boolean {
+  return uplinks.length === 0 || uplinks.some(({ key }) => !switches.get(key));
+}

@@ -1,0 +1,21 @@
+/** Queries about replicas: those of availability groups, and those of disks (Storage Replica). */
+import type { Cluster } from './cluster';
+import { isAvailabilityGroup } from './elements';
+import type { AvailabilityGroup, Disk, Group, Replica, Storage } from './elements';
+
+/** Returns the availability group among the resources of a group. */
+export function availabilityGroupOf({ resources }: Group): AvailabilityGroup | undefined {
+  return resources.find(isAvailabilityGroup);
+}
+
+/** Returns the replica of a disk, unless it names the disk's own storage or an undeclared one. */
+export function usableReplicaOf({ storages }: Cluster, { replica, values }: Disk): Replica | undefined {
+  return replica && replica.key !== values.storage?.key && storages.get(replica.key) ? replica : undefined;
+}
+
+/** Returns the declared storages that hold a copy of a disk: its own, then that of its replica. */
+export function storagesOf(cluster: Cluster, disk: Disk): readonly Storage[] {
+  return [disk.values.storage, usableReplicaOf(cluster, disk)]
+    .map((one) => cluster.storages.get(one?.key))
+    .filter((storage) => storage !== undefined);
+}
