@@ -16,7 +16,10 @@ export type ElementAction =
 /** The command of an item is `hacluster.` followed by its name. */
 export type MenuItem =
   | ElementAction
+  | 'stepThrough'
+  | 'addNode'
   | 'addVirtualMachine'
+  | 'addRole'
   | 'addDisk'
   | 'changeOwner'
   | 'changeMemory'
@@ -67,7 +70,7 @@ const menus: Readonly<Record<string, KindMenu>> = {
   replica: { actions: ['forceFailover'], edits: [], views: [] },
   guest_cluster: { actions: [], edits: ['rename'], views: ['showInDependencies'] },
   nlb_cluster: { actions: [], edits: ['rename'], views: ['showInDependencies'] },
-  scenario: { actions: [], edits: ['delete'], views: [] },
+  scenario: { actions: [], edits: ['delete'], views: ['stepThrough'] },
 };
 
 const clusteredMachine: KindMenu = {
@@ -109,6 +112,7 @@ export function elementMenu({ element, kind, state }: MenuSubject, isSimulating:
  * the object to the command as its {@link ElementTarget}.
  */
 export function menuContext(uri: string, shape: MenuSubject | undefined, isSimulating: boolean): string {
-  const haclusterMenu = shape ? elementMenu(shape, isSimulating) : isSimulating ? '' : 'add';
+  const additions: readonly MenuItem[] = isSimulating ? [] : ['addNode', 'addVirtualMachine', 'addRole', 'addDisk'];
+  const haclusterMenu = shape ? elementMenu(shape, isSimulating) : additions.join(' ');
   return JSON.stringify({ uri, element: shape?.element ?? '', haclusterMenu, preventDefaultContextMenuItems: true });
 }
