@@ -1,7 +1,5 @@
-import type { DeclaredElements } from './bind/declaration';
 import type { Cluster } from './cluster';
-import type { ClusterNode, Group, Network, Resource, VirtualMachine } from './elements';
-import { machinesOf } from './owners';
+import type { ClusterNode, Network, Resource, Adapter } from './elements';
 
 /** Checks whether a network carries heartbeats. Its role is 1 or 3 in Windows. */
 export function carriesHeartbeats({ values }: Network): boolean {
@@ -13,9 +11,23 @@ export function carriesClients({ values }: Network): boolean {
   return values.role === 'client' || values.role === 'cluster_and_client';
 }
 
-/** Checks whether a node is connected to a network. Nodes without a list are connected to all networks. */
-export function isConnected({ values }: ClusterNode, { key }: Pick<Network, 'key'>): boolean {
-  return values.networks?.some((ref) => ref.key === key) ?? true;
+/** Checks whether an adapter carries a network. */
+export function carries({ values }: Adapter, { key }: Pick<Network, 'key'>): boolean {
+  return values.networks?.some((ref) => ref.key === key) ?? false;
+}
+
+/** Returns the adapters of a node that carry a network. Several are a team. */
+export function adaptersOn({ adapters }: ClusterNode, key: string): readonly Adapter[] {
+  return adapters.filter((adapter) => carries(adapter, { key }));
+}
+
+/**
+ * Checks whether a node is connected to a network by design. If any adapter lists the network, the node needs such an
+ * adapter. Otherwise its list of networks decides; without one, it is connected.
+ */
+export function isConnected(node: ClusterNode, network: Pick<Network, 'key'>): boolean {
+  if (node.adapterNetworks.has(network.key)) return node.adapters.some((adapter) => carries(adapter, network));
+  return node.values.networks?.some((ref) => ref.key === network.key) ?? true;
 }
 
 /** An IP address, split at its dots or colons. */
@@ -70,69 +82,4 @@ export function networkOfAddress({ networks }: Cluster, resource: Resource): Net
 export function isSameSubnet(one: string, other: string): boolean {
   const [start = '', length] = one.trim().split('/');
   return Number(length) === Number(other.split('/')[1]) && isInSubnet(start, other) === true;
-}
-
-/** Checks whether a node has a virtual switch. Nodes without a list are assumed to have all switches. */
-export function hasSwitch({ values }: DeclaredElements['node'], name: string): boolean {
-  const switches = values.virtual_switches;
-  return switches === undefined || switches.some((one) => one.toLowerCase() === name.toLowerCase());
-}
-
-/** Returns the networks that a virtual switch is on. */
-export function networksOfSwitch({ networks }: Cluster, name: string): readonly Network[] {
-  const isSame = (other: string): boolean => other.toLowerCase() === name.toLowerCase();
-  return networks.all.filter(({ values }) => values.virtual_switches?.some(isSame));
-}
-
-/**
- * Returns why virtual machines on a virtual switch cannot run on a node, as the end of a sentence: it does not have the switch, or is on none of the
- * networks of the switch. undefined if they can; what is not declared counts as there.
- */
-export function missingSwitch(cluster: Cluster, node: ClusterNode, name: string): string | undefined {
-  if (!hasSwitch(node, name)) return `has no virtual switch ${name}`;
-  const networks = networksOfSwitch(cluster, name);
-  const [first] = networks;
-  if (!first || networks.some((network) => isConnected(node, network))) return undefined;
-  return `is not connected to network ${first.name}, which virtual switch ${name} is on`;
-}
-
-const nowhere: ReadonlySet<string> = new Set();
-
-/** Returns a function that finds the nodes on which virtual machines of a group cannot run. On its declared owner they can. */
-export function unpluggedFinder(
-  cluster: Cluster,
-  nodes: readonly ClusterNode[],
-): (group: Group) => ReadonlySet<string> {
-  const known = new Map<string, ReadonlySet<string>>();
-  const without = (name: string): ReadonlySet<string> => {
-    const found =
-      known.get(name) ??
-      new Set(nodes.filter((node) => missingSwitch(cluster, node, name) !== undefined).map(({ key }) => key));
-    known.set(name, found);
-    return found;
-  };
-  return (group) => {
-    const names = machinesOf(group).flatMap(({ values }) => values.virtual_switches ?? []);
-    const all = names.flatMap((name) => [...without(name)]).filter((key) => key !== group.values.owner?.key);
-    return all.length === 0 ? nowhere : new Set(all);
-  };
-}
-
-/** Returns the networks of each virtual switch of a virtual machine: several if switches on different nodes have the same name. */
-export function networksBySwitch(cluster: Cluster, { values }: VirtualMachine): readonly (readonly Network[])[] {
-  return (values.virtual_switches ?? [])
-    .map((name) => networksOfSwitch(cluster, name))
-    .filter((some) => some.length > 0);
-}
-
-/** Returns those of the networks by switch that clients use; all of them if none is for clients. */
-export function ofClients(networks: readonly (readonly Network[])[]): readonly (readonly Network[])[] {
-  const some = networks.filter((own) => own.some(carriesClients));
-  return some.length > 0 ? some : networks;
-}
-
-/** Returns the networks to which the virtual switches of a virtual machine are connected. */
-export function networksOfMachine(cluster: Cluster, machine: VirtualMachine): readonly Network[] {
-  const own = networksBySwitch(cluster, machine).flat();
-  return cluster.networks.all.filter((network) => own.includes(network));
 }

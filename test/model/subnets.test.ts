@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { isInSubnet, networkOfAddress, networksOfMachine } from '../../src/model/networks';
+import { isInSubnet, networkOfAddress } from '../../src/model/networks';
+import { networksOfMachine } from '../../src/model/virtual-switches';
 import { clusterOf } from '../support/design';
 
 describe('subnets', () => {

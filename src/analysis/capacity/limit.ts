@@ -2,8 +2,8 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { machineMb } from '../../model/memory';
-import { unpluggedFinder } from '../../model/networks';
 import { nodesThatCanTake } from '../../model/owners';
+import { unpluggedFinder } from '../../model/virtual-switches';
 import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import type { Fault } from '../failures/faults';

@@ -1,9 +1,10 @@
 /** What a design leaves open: faults whose effect it does not describe, and what verdicts assume in place of a missing attribute. */
 import type { Cluster } from '../../model/cluster';
 import type { Network, Storage } from '../../model/elements';
-import { carriesClients, carriesHeartbeats, networksBySwitch } from '../../model/networks';
+import { carriesClients, carriesHeartbeats } from '../../model/networks';
 import { isShare, quorumSetup, serverOfShare } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
+import { networksBySwitch } from '../../model/virtual-switches';
 import { isAssumedMirrored, type Fault } from './faults';
 import { needsAnyDisk } from './reasons';
 import { servicesOf, type Service } from './services';

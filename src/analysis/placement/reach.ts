@@ -1,11 +1,11 @@
 /** The nodes on which a group can run, whatever memory they have free. */
 import type { Cluster } from '../../model/cluster';
-import { ofEach } from '../../util/arrays';
 import type { ClusterNode, Group } from '../../model/elements';
 import { nodesThatCanTake } from '../../model/owners';
-import { unpluggedFinder } from '../../model/networks';
+import { unpluggedFinder } from '../../model/virtual-switches';
 import type { FilePlace } from '../../simulation/structure/dependencies';
 import { structureOf } from '../../simulation/structure/structure';
+import { ofEach } from '../../util/arrays';
 
 /** Where a group can run. Lists of the same nodes are the same object, so that results can be kept for each list. */
 export interface Reach {

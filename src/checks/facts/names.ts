@@ -47,7 +47,10 @@ export const nameFacts: FactTable<NameFacts> = {
   diskUses: { collect: (bound, design) => together(usesIn(bound, design, 'disk'), disksOfPathsIn(bound, design)) },
   networkUses: { collect: (bound, design) => usesIn(bound, design, 'network') },
   resourceUses: { collect: (bound, design) => usesIn(bound, design, 'resource') },
-  storageUses: { about: ['storage=', 'scenario'], collect: (bound, design) => usesIn(bound, design, 'storage') },
+  storageUses: {
+    about: ['storage=', 'replica', 'scenario'],
+    collect: (bound, design) => usesIn(bound, design, 'storage'),
+  },
   taken: {
     collect: ({ uses }) =>
       ofEach(uses, ({ attribute, ref }) => (exclusive.has(attribute) ? [[attribute, ref.key] as const] : [])),

@@ -2,8 +2,8 @@ import { atVersion, isAtLeast, type ByVersion, type Version } from '../../langua
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Disk, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
-import { hasSwitch } from '../../model/networks';
 import { nodesWithPath, possibleOwners } from '../../model/owners';
+import { hasSwitch } from '../../model/virtual-switches';
 import { formatList } from '../../util/text';
 import { namesOfSome } from '../phrases';
 import { termsOf } from '../queries/dependencies';

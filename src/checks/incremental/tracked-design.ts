@@ -46,6 +46,9 @@ export const collectionNames = [
   'nodes',
   'sites',
   'racks',
+  'switches',
+  'servers',
+  'adapters',
   'storages',
   'disks',
   'groups',
@@ -74,6 +77,9 @@ export class WatchedCluster implements Cluster {
   readonly nodes: Cluster['nodes'];
   readonly sites: Cluster['sites'];
   readonly racks: Cluster['racks'];
+  readonly switches: Cluster['switches'];
+  readonly servers: Cluster['servers'];
+  readonly adapters: Cluster['adapters'];
   readonly storages: Cluster['storages'];
   readonly disks: Cluster['disks'];
   readonly groups: Cluster['groups'];
@@ -100,6 +106,9 @@ export class WatchedCluster implements Cluster {
     this.nodes = nodes(cluster.nodes);
     this.sites = watched('sites', cluster.sites);
     this.racks = watched('racks', cluster.racks);
+    this.switches = watched('switches', cluster.switches);
+    this.servers = watched('servers', cluster.servers);
+    this.adapters = watched('adapters', cluster.adapters);
     this.storages = watched('storages', cluster.storages);
     this.disks = watched('disks', cluster.disks);
     this.groups = watched('groups', cluster.groups);
@@ -316,6 +325,16 @@ class StandIn implements ClusterNode {
   get values(): ClusterNode['values'] {
     this.look(this.key);
     return this.node.values;
+  }
+
+  get adapters(): ClusterNode['adapters'] {
+    this.look(this.key);
+    return this.node.adapters;
+  }
+
+  get adapterNetworks(): ClusterNode['adapterNetworks'] {
+    this.look(this.key);
+    return this.node.adapterNetworks;
   }
 
   get block(): ClusterNode['block'] {

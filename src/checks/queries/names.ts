@@ -13,7 +13,8 @@ import { elementsIn } from './elements';
 import { labelOf } from './syntax';
 
 /** A set of elements in which names are unique. */
-export type Namespace = RefKind | 'workload' | 'scenario' | 'affinity_rule' | 'guest_cluster' | 'nlb_cluster';
+export type Namespace =
+  RefKind | 'adapter' | 'workload' | 'scenario' | 'affinity_rule' | 'guest_cluster' | 'nlb_cluster';
 
 /** A declared name with its spelling and place. */
 export interface DeclaredName {
@@ -64,6 +65,9 @@ const collections = {
   disk: 'disks',
   site: 'sites',
   rack: 'racks',
+  switch: 'switches',
+  server: 'servers',
+  adapter: 'adapters',
   group: 'groups',
   resource: 'resources',
   virtual_machine: 'virtualMachines',
@@ -238,6 +242,11 @@ const slots: Readonly<Record<string, readonly Namespace[]>> = {
   NETWORK: alone.network,
   SITE: alone.site,
   RACK: alone.rack,
+  SWITCH: alone.switch,
+  SERVER: alone.server,
+  ADAPTER: ['adapter'],
+  NAME: ['disk', 'resource'],
+  REPLICA: ['storage', 'node', 'virtual_machine'],
   RESOURCE: alone.resource,
   GROUP: alone.group,
   VIRTUAL_MACHINE: alone.virtual_machine,

@@ -15,9 +15,10 @@ import {
   type VirtualMachine,
 } from '../../model/elements';
 import { findGroup, membersOf } from '../../model/guest-clusters';
-import { networkOfAddress, networksBySwitch, ofClients } from '../../model/networks';
+import { networkOfAddress } from '../../model/networks';
 import { neededOf } from '../../model/quorum';
 import type { Dependency } from '../../model/values';
+import { networksBySwitch, ofClients } from '../../model/virtual-switches';
 import { frameOrCardId, isOneCard } from '../anchors';
 import { locationOf, locationsOfMachine, type FileLocation, type Root } from '../files';
 import { ids, machineId, serviceId, servicesOf, type Service } from '../ids';

@@ -1,5 +1,5 @@
-import { assumed } from './assumed';
 import { sources } from '../sources';
+import { assumed } from './assumed';
 import type { BlockSchema } from './types';
 import { versions } from './version';
 
@@ -33,6 +33,21 @@ export const clusterBlocks = {
         defaultText: '1, or 0 with a single node',
         doc: 'Number of nodes that may fail so that every virtual machine and role can still run on the others.',
         source: sources.achievingAvailability,
+      },
+      domain_controllers: {
+        type: 'references',
+        to: 'server',
+        orTo: 'virtual_machine',
+        defaultText: 'the domain is always available',
+        doc: 'Servers or virtual machines that provide Active Directory and DNS to the cluster.',
+        source: sources.domainControllers,
+      },
+      processor_ratio: {
+        type: 'integer',
+        min: 1,
+        max: 64,
+        defaultText: 'a warning above 8, and no limit for the capacity',
+        doc: 'Number of virtual processors to plan for each logical processor. It never blocks a failover.',
       },
       same_subnet_delay: {
         type: 'duration',
@@ -220,6 +235,14 @@ export const clusterBlocks = {
         property: 'QuorumResource',
         doc: 'The witness: a declared disk, a file share ("\\\\server\\share") or a cloud account, as the model requires. Without a model, any other text in quotes is a cloud account.',
         source: sources.quorum,
+      },
+      local_account: {
+        type: 'boolean',
+        default: false,
+        since: '2019',
+        property: 'Credential (Set-ClusterQuorum)',
+        doc: 'Whether the cluster opens the file share witness with a local account, so that it needs no domain controller.',
+        source: sources.fileShareWitness,
       },
       assumed,
     },

@@ -6,7 +6,6 @@ import {
   isDiskResource,
   isVirtualMachine,
   type AffinityRule,
-  type ClusterNode,
   type ClusterSettings,
   type Disk,
   type DiskResource,
@@ -24,11 +23,15 @@ import {
   type VirtualMachine,
   type Volume,
   type Workload,
+  type DeclaredNode,
+  type Server,
+  type Switch,
 } from '../elements';
 import { bindElement, blocksIn, type Binding } from './element';
 import { bindGroup, bindVirtualMachine } from './group';
+import { bindDiskReplica, bindNode, checkDefaultAdapters } from './infrastructure';
 import type { Defaults } from './read-values';
-import { alone, createReporter, type Use } from './report';
+import { createReporter, alone, type Use } from './report';
 import { checkStructure } from './structure';
 import { wordsIn, type WrittenWords } from './written-words';
 
@@ -36,7 +39,9 @@ import { wordsIn, type WrittenWords } from './written-words';
 export interface DeclaredElements {
   readonly cluster: ClusterSettings & { readonly quorum: Quorum | undefined; readonly rules: RuleSettings | undefined };
   readonly network: Network;
-  readonly node: Omit<ClusterNode, 'id'>;
+  readonly node: DeclaredNode;
+  readonly switch: Switch;
+  readonly server: Server;
   readonly site: Site;
   readonly rack: Rack;
   readonly storage: Storage;
@@ -126,6 +131,10 @@ function bindBlock(block: Block, binding: Binding): Declared | undefined {
     case 'network':
       return { kind, element: bindElement(kind, block, binding) };
     case 'node':
+      return { kind, element: bindNode(block, binding) };
+    case 'switch':
+      return { kind, element: bindElement(kind, block, binding) };
+    case 'server':
       return { kind, element: bindElement(kind, block, binding) };
     case 'site':
       return { kind, element: bindElement(kind, block, binding) };
@@ -159,6 +168,7 @@ function bindBlock(block: Block, binding: Binding): Declared | undefined {
 function checkDefaults(block: Block, binding: Binding): void {
   const kind = block.keyword.text;
   if (isBlockName(kind)) bindElement(kind, block, { ...binding, partial: true });
+  if (kind === 'node') checkDefaultAdapters(block, binding);
 }
 
 function bindCluster(block: Block, binding: Binding): Declared {
@@ -173,7 +183,7 @@ function bindCluster(block: Block, binding: Binding): Declared {
 function bindDisk(block: Block, binding: Binding): Disk {
   const { kind, name, key, values, declaration } = bindElement('disk', block, binding);
   const volumes = blocksIn(block, 'volume').map((inner) => bindVolume(inner, key, binding));
-  return { kind, name, key, values, block, declaration, volumes };
+  return { kind, name, key, values, block, declaration, volumes, replica: bindDiskReplica(block, binding) };
 }
 
 function bindVolume(block: Block, disk: string, binding: Binding): Volume {
@@ -204,6 +214,9 @@ export interface Parts {
   readonly unnumberedNodes: readonly DeclaredElements['node'][];
   readonly sites: readonly DeclaredElements['site'][];
   readonly racks: readonly DeclaredElements['rack'][];
+  readonly switches: readonly DeclaredElements['switch'][];
+  readonly servers: readonly DeclaredElements['server'][];
+  readonly adapters: DeclaredElements['node']['adapters'];
   readonly storages: readonly DeclaredElements['storage'][];
   readonly disks: readonly DeclaredElements['disk'][];
   readonly volumes: readonly Volume[];
@@ -246,6 +259,9 @@ export function partsIn(declared: readonly Declared[]): Parts {
     unnumberedNodes: byKind.node ?? none,
     sites: byKind.site ?? none,
     racks: byKind.rack ?? none,
+    switches: byKind.switch ?? none,
+    servers: byKind.server ?? none,
+    adapters: byKind.node?.flatMap((node) => node.adapters) ?? none,
     storages: byKind.storage ?? none,
     disks,
     volumes: ofEach(disks, (disk) => disk.volumes),

@@ -1,7 +1,7 @@
 /** Virtual machines on a node that has lost one of their networks: they move live, or clients cannot reach them. */
 import { isAtLeast } from '../../language/schema/version';
 import type { Network } from '../../model/elements';
-import { ofClients } from '../../model/networks';
+import { ofClients } from '../../model/virtual-switches';
 import { formatList } from '../../util/text';
 import {
   beginLiveMigration,

@@ -2,7 +2,8 @@
  * A requested move, by an administrator or for a drain, a failback or load balancing: it is planned, then refused with a
  * reason or begun.
  */
-import { isConnected, missingSwitch } from '../../model/networks';
+import { isConnected } from '../../model/networks';
+import { missingSwitch } from '../../model/virtual-switches';
 import type { Rejection } from '../../run/trace';
 import { newRivalOn } from '../placement/affinity';
 import { place, recordPlacement, rejectionOf, type Placement } from '../placement/placement';

@@ -1,7 +1,8 @@
 /** What guest clusters notice of their hosts: networks, partitions and paths to storage. */
 import type { Cluster } from '../../model/cluster';
 import type { Disk, Network, Storage } from '../../model/elements';
-import { carriesClients, isConnected, networksBySwitch } from '../../model/networks';
+import { carriesClients, isConnected } from '../../model/networks';
+import { networksBySwitch } from '../../model/virtual-switches';
 import { subjectOf } from '../../run/trace';
 import { formatList } from '../../util/text';
 import {

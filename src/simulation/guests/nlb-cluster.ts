@@ -1,6 +1,6 @@
 /** Network Load Balancing (NLB) clusters in virtual machines. */
 import type { NlbCluster, VirtualMachine } from '../../model/elements';
-import { networksBySwitch } from '../../model/networks';
+import { networksBySwitch } from '../../model/virtual-switches';
 import type { Setting } from '../../run/recorder';
 import { subjectOf, type NlbState } from '../../run/trace';
 import { formatState } from '../../util/text';

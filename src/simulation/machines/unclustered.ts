@@ -1,6 +1,6 @@
 /** Virtual machines outside any group. They stay on their host, and the cluster does not monitor them. */
 import { machineMb } from '../../model/memory';
-import { networksBySwitch, ofClients } from '../../model/networks';
+import { networksBySwitch, ofClients } from '../../model/virtual-switches';
 import { firstLostNetwork, hasNetworkFaults } from '../questions/networks';
 import { freeMb, isUp, uncommittedMb } from '../questions/nodes';
 import { memoryObstacle, processorsObstacle } from '../questions/obstacles';

@@ -14,9 +14,10 @@ import {
   type VirtualMachine,
 } from '../../model/elements';
 import { machineMb } from '../../model/memory';
-import { isConnected, networkOfAddress, networksBySwitch, unpluggedFinder } from '../../model/networks';
+import { isConnected, networkOfAddress } from '../../model/networks';
 import { nodesLackingProcessors, possibleOwners, shouldRun } from '../../model/owners';
 import { sharedDisksOf } from '../../model/shares';
+import { networksBySwitch, unpluggedFinder } from '../../model/virtual-switches';
 import type { SubjectNumbers } from '../../run/state';
 import { subjectOf, type Subject } from '../../run/trace';
 import { fitted } from '../../util/arrays';

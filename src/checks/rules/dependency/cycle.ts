@@ -2,10 +2,10 @@ import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Resource, ResourceKind } from '../../../model/elements';
 import type { Ref } from '../../../model/values';
-import { termsOf } from '../../queries/dependencies';
 import { removeTerm } from '../../edits/dependency';
-import type { Checked, DesignRule, Found } from '../../rule';
 import { anyKey } from '../../facts/fact';
+import { termsOf } from '../../queries/dependencies';
+import type { Checked, DesignRule, Found } from '../../rule';
 
 /** Finds resources that depend on each other. None of them can ever come online. */
 export const dependencyCycle: DesignRule = {
@@ -98,6 +98,7 @@ const ranks: Readonly<Record<ResourceKind, number>> = {
   generic_service: 2,
   generic_application: 2,
   generic_script: 2,
+  availability_group: 3,
   file_share: 3,
 };
 

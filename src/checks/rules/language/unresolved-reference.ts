@@ -23,6 +23,9 @@ const kinds: Readonly<Record<Namespace, string>> = {
   disk: 'disk',
   site: 'site',
   rack: 'rack',
+  switch: 'switch',
+  server: 'server',
+  adapter: 'adapter',
   group: 'group',
   resource: 'resource',
   virtual_machine: 'virtual machine',
@@ -192,6 +195,8 @@ function bodyOf(design: Design, namespace: Namespace): Body | undefined {
     case 'storage':
     case 'site':
     case 'rack':
+    case 'switch':
+    case 'server':
       return { text: '{ }', snippet: false };
     case 'node':
     case 'virtual_machine':
@@ -202,6 +207,7 @@ function bodyOf(design: Design, namespace: Namespace): Body | undefined {
         ? { text: `{ storage = ${writeName(storage.name)} }`, snippet: false }
         : { text: '{ storage = ${1:name} }', snippet: true };
     }
+    case 'adapter':
     case 'group':
     case 'resource':
     case 'workload':

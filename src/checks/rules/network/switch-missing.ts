@@ -1,6 +1,7 @@
 import type { Cluster } from '../../../model/cluster';
 import type { Network } from '../../../model/elements';
-import { hasSwitch, isConnected } from '../../../model/networks';
+import { isConnected } from '../../../model/networks';
+import { hasSwitch } from '../../../model/virtual-switches';
 import { ofEach } from '../../../util/arrays';
 import { attributeIn } from '../../edits/text';
 import { elementsIn } from '../../queries/elements';

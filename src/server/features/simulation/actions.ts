@@ -14,9 +14,10 @@ import {
   type Storage,
   type VirtualMachine,
 } from '../../../model/elements';
-import { carriesClients, isConnected, networkOfAddress, networksOfMachine } from '../../../model/networks';
+import { carriesClients, isConnected, networkOfAddress } from '../../../model/networks';
 import { reaches } from '../../../model/owners';
 import { siteOf } from '../../../model/sites';
+import { networksOfMachine } from '../../../model/virtual-switches';
 import type { FaultChoice } from '../../../protocol/simulation';
 import type { StateValue } from '../../../run/trace';
 import { shortListOf } from '../../../util/text';
