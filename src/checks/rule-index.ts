@@ -1,7 +1,8 @@
 import type { BoundDeclaration } from '../model/bind/declaration';
 import type { WrittenWords } from '../model/bind/written-words';
 import type { Fact } from './facts/fact';
-import { factNames, factTables, type FactTypes } from './facts/facts';
+import { factNames, factTables } from './facts/facts';
+import type { FactTypes } from './facts/types';
 import type { DeclarationRule } from './rule';
 import { rules } from './rules';
 

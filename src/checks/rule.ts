@@ -1,17 +1,11 @@
 import type { Finding, Severity } from '../language/declaration';
 import type { BoundDeclaration } from '../model/bind/declaration';
 import type { SchemaWord } from '../model/bind/written-words';
-import type { Design } from '../model/design';
-import type { Facts } from './facts/facts';
+import type { Checked } from './facts/types';
 
 /** A finding as a rule returns it. Code and severity come from the rule; set `severity` only if a rule has two. */
 export type Found = Omit<Finding, 'code' | 'severity' | 'related' | 'fixes'> &
   Partial<Pick<Finding, 'severity' | 'related' | 'fixes'>>;
-
-/** The design that a rule checks, and `facts` about how its declarations use each other. */
-export interface Checked extends Design {
-  readonly facts: Facts;
-}
 
 interface Described {
   readonly code: string;

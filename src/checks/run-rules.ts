@@ -2,9 +2,10 @@ import type { Declaration, Finding, Place } from '../language/declaration';
 import type { BoundDeclaration } from '../model/bind/declaration';
 import type { Design } from '../model/design';
 import { runToEnd } from '../util/slices';
-import { factsIn, factTables, type FactTableRow, type FactTypes } from './facts/facts';
+import { factsIn, factTables, type FactTableRow } from './facts/facts';
+import type { FactTypes, Checked } from './facts/types';
 import type { CollectedFacts } from './incremental/fact-store';
-import type { Checked, DeclarationRule, DesignRule, Found, Rule } from './rule';
+import type { DeclarationRule, DesignRule, Found, Rule } from './rule';
 import { checksFor, namedFacts, type ApplicableChecks, type NamedFact } from './rule-index';
 import { rules } from './rules';
 

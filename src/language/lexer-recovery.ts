@@ -21,7 +21,7 @@ const hidden = /[\u200B\u200E\u200F\u202A-\u202E\u2060-\u2064]/;
 const allHidden = new RegExp(hidden, 'g');
 
 /** Returns the word that ends at `at`, if the following text belongs to it. */
-export function wordEndingAt(at: number, tokens: readonly Token[]): Token | undefined {
+export function wordBefore(at: number, tokens: readonly Token[]): Token | undefined {
   const last = tokens.at(-1);
   return last?.end === at && (last.kind === 'name' || last.kind === 'number') ? last : undefined;
 }
@@ -29,7 +29,7 @@ export function wordEndingAt(at: number, tokens: readonly Token[]): Token | unde
 /** Reads text that is not a token of the language, as what the user probably meant. Returns the offset after it. */
 export function lexInvalid(text: string, at: number, tokens: Token[], push: Push, report: ReportProblem): number {
   const character = text.charAt(at);
-  const begun = wordEndingAt(at, tokens);
+  const begun = wordBefore(at, tokens);
   const bad = match(badRun, text, at) || character;
   const end = at + bad.length;
   if (/\s/.test(character)) return at + 1;

@@ -1,5 +1,5 @@
 import type { Comment, Problem } from './declaration';
-import { lexHidden, lexInvalid, wordEndingAt, type Push, type ReportProblem } from './lexer-recovery';
+import { lexHidden, lexInvalid, wordBefore, type Push, type ReportProblem } from './lexer-recovery';
 import { blocks } from './schema/schema';
 import { endOfLine } from './span';
 import { endOf, isNumber, match, punctuation, type Token, type TokenKind } from './tokens';
@@ -72,7 +72,7 @@ export function lex(text: string): Lexed {
       at = lexPowerShellComment(text, at, comments, report);
     } else {
       const number = match(numberRun, text, at);
-      if (isNumber(number) && !wordEndingAt(at, tokens)) {
+      if (isNumber(number) && !wordBefore(at, tokens)) {
         push('number', at, at + number.length, number);
         at += number.length;
       } else at = lexInvalid(text, at, tokens, push, report);

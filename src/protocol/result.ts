@@ -1,5 +1,5 @@
 import type { Assumption } from '../simulation/rules';
-import type { CandidateRow, ExpectationRow, RunParams } from './timeline';
+import type { CandidateRow, ExpectationRow, RunParams } from './common';
 
 /**
  * The result of a run as shown on the result page of a panel. Times are simulated, in ms; texts are ready for display.

@@ -1,4 +1,5 @@
 import type { DifferenceParams, DifferenceResult } from './branch';
+import type { RunParams } from './common';
 import type {
   DesignChangedParams,
   DiagramParams,
@@ -84,14 +85,7 @@ import type {
   SaveTraceResult,
   StepParams,
 } from './simulation';
-import type {
-  RunEventParams,
-  RunEventResult,
-  RunEventsParams,
-  RunEventsResult,
-  RunParams,
-  RunResult,
-} from './timeline';
+import type { RunEventParams, RunEventResult, RunEventsParams, RunEventsResult, RunResult } from './timeline';
 import type {
   FindToleranceParams,
   ToleranceDetailsParams,

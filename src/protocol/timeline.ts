@@ -1,4 +1,5 @@
 import type { Assumption } from '../simulation/rules';
+import type { CandidateRow, ExpectationRow, RunParams } from './common';
 import type { ResultView, RemedyRow } from './result';
 
 /**
@@ -102,26 +103,6 @@ export interface EventLink {
   readonly place: { readonly uri: string; readonly line: number } | null;
 }
 
-/** A node that was considered in a placement decision. */
-export interface CandidateRow {
-  readonly node: string;
-  readonly chosen: boolean;
-  /** Why it was or was not chosen. */
-  readonly rule: string;
-  /** Memory; null if this Windows release does not check it. */
-  readonly free: string | null;
-  readonly needs: string | null;
-}
-
-/** An expectation and its result at the current step. */
-export interface ExpectationRow {
-  readonly text: string;
-  readonly state: 'open' | 'passed' | 'failed';
-  readonly detail: string;
-  /** Position of the expectation; the line counts from 0. */
-  readonly place: { readonly uri: string; readonly line: number } | null;
-}
-
 /** Details of the event at which a run is paused. */
 export interface EventDetails {
   readonly run: string;
@@ -148,12 +129,6 @@ export interface EventDetails {
   readonly expectations: readonly ExpectationRow[];
   readonly changes: readonly { readonly name: string; readonly before: string; readonly after: string }[];
   readonly changeCount: number;
-}
-
-/** `hacluster/run`: the run with this id, if the panels of the design show it. */
-export interface RunParams {
-  readonly uri: string;
-  readonly run: string;
 }
 /** null: the run has ended, or another one is shown. */
 export type RunResult = RunView | null;

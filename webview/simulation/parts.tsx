@@ -2,7 +2,8 @@
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { CandidateRow, EventDetails, ExpectationRow } from '../../src/protocol/timeline';
+import type { CandidateRow, ExpectationRow } from '../../src/protocol/common';
+import type { EventDetails } from '../../src/protocol/timeline';
 import type { Send } from '../diagram/host';
 import { LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';

@@ -6,12 +6,12 @@ import { isDiskResource, type Disk, type DiskResource, type Group, type Resource
 import { possibleOwners } from '../../model/owners';
 import { hostVolumeOf } from '../../model/paths';
 import { formatList } from '../../util/text';
+import type { Checked } from '../facts/types';
 import { requires, waitsFor } from '../queries/dependencies';
 import { diskHomeOf, isBuiltIn } from '../queries/disks';
 import { filesOf } from '../queries/files';
 import { meaningOf, nameIndexOf } from '../queries/names';
 import { isBroken, isUnreadable, labelOf } from '../queries/syntax';
-import type { Checked } from '../rule';
 import { requireAll } from './dependency';
 import { mergeGroups } from './groups';
 import { addDiskResources } from './resources';

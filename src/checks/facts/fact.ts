@@ -1,6 +1,6 @@
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { SchemaWord } from '../../model/bind/written-words';
-import type { Checked } from '../rule';
+import type { Checked } from './types';
 
 /** Returns the facts that one declaration states about others, by key. */
 export type FactSource<T> = (bound: BoundDeclaration, design: Checked) => readonly (readonly [string, T])[];

@@ -1,23 +1,9 @@
 import type { FactTable } from './fact';
-import { groupFacts, machineFacts, type GroupFacts, type MachineFacts } from './groups';
-import { nameFacts, type NameFacts } from './names';
-import {
-  affinityFacts,
-  capacityFacts,
-  loadFacts,
-  nodeFacts,
-  type AffinityFacts,
-  type CapacityFacts,
-  type NodeFacts,
-} from './placement';
-import { fileFacts, storageFacts, zoningFacts, type FileFacts, type StorageFacts } from './storage';
-
-/** Facts that declarations state about each other, by kind. A lookup by key returns them in the order of the declarations. */
-export interface FactTypes
-  extends FileFacts, NameFacts, StorageFacts, GroupFacts, MachineFacts, CapacityFacts, AffinityFacts, NodeFacts {}
-
-/** Returns the facts under a key, in the order of the declarations. */
-export type Facts = { readonly [F in keyof FactTypes]: (key: string) => readonly FactTypes[F][] };
+import { groupFacts, machineFacts } from './groups';
+import { nameFacts } from './names';
+import { affinityFacts, capacityFacts, loadFacts, nodeFacts } from './placement';
+import { fileFacts, storageFacts, zoningFacts } from './storage';
+import type { FactTypes, Facts } from './types';
 
 /** Facts are computed in three steps. Each step can use the facts of earlier ones. */
 export const factTables: readonly FactTable<FactTypes>[] = [

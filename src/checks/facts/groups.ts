@@ -1,21 +1,12 @@
 import type { Cluster } from '../../model/cluster';
-import type { Resource, VirtualMachine } from '../../model/elements';
+import type { VirtualMachine } from '../../model/elements';
 import { ofEach } from '../../util/arrays';
 import { classKeysOf } from '../edits/anti-affinity';
 import { waitsForItself } from '../queries/dependencies';
 import { elementsIn, groupsIn, looseMachinesIn, machinesIn, resourcesIn } from '../queries/elements';
 import { loosePathsOf } from '../queries/files';
 import { all, type FactTable } from './fact';
-
-/** Facts about groups and their resources. */
-export interface GroupFacts {
-  /** By configuration key: the virtual machines that use the configuration. */
-  readonly claims: VirtualMachine;
-  /** By anti-affinity class in lower case: one entry for each of its groups. */
-  readonly classMembers: true;
-  /** By `anyKey`: resources that depend on themselves, directly or indirectly. */
-  readonly rings: Resource;
-}
+import type { GroupFacts, MachineFacts } from './types';
 
 export const groupFacts: FactTable<GroupFacts> = {
   claims: {
@@ -34,14 +25,6 @@ export const groupFacts: FactTable<GroupFacts> = {
     collect: (bound, { cluster }) => all(resourcesIn(bound).filter((one) => waitsForItself(cluster, one))),
   },
 };
-
-/** Facts about virtual machines. */
-export interface MachineFacts {
-  /** By virtual machine key: one entry if it belongs to a guest cluster or NLB cluster. */
-  readonly memberships: true;
-  /** By disk key: virtual machines outside groups with a file on the disk, or with the disk as a pass-through disk. */
-  readonly looseOnDisk: VirtualMachine;
-}
 
 export const machineFacts: FactTable<MachineFacts> = {
   memberships: {

@@ -1,4 +1,3 @@
-import type { Declaration } from '../../language/declaration';
 import { lostBytes } from '../../language/tokens';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { hostVolumeOf, resolvePath, type Resolution } from '../../model/paths';
@@ -7,33 +6,9 @@ import { ofEach, together } from '../../util/arrays';
 import { elementsIn, looseMachinesIn, resourcesIn } from '../queries/elements';
 import { filesIn } from '../queries/files';
 import { danglingIn, referencesIn, type Namespace, type Reference } from '../queries/names';
-import { brokenTextIn, unknownKeywordsIn, unknownLabelsIn, type BrokenText } from '../queries/unparsed';
-import type { Checked } from '../rule';
+import { brokenTextIn, unknownKeywordsIn, unknownLabelsIn } from '../queries/unparsed';
 import { all, nothing, type FactTable } from './fact';
-
-/** Facts about names: which are used, which are not declared, and which may be declared in text that could not be read. */
-export interface NameFacts {
-  /** By disk key: one entry for each use of the disk. */
-  readonly diskUses: true;
-  /** By name in lower case: one entry for each reference to a network, a resource or a storage. */
-  readonly networkUses: true;
-  readonly resourceUses: true;
-  readonly storageUses: true;
-  /** By attribute: names to which it is set. Only for attributes whose value must be unique. */
-  readonly taken: string;
-  /** By name in lower case: references in scenarios that can mean a group. */
-  readonly groupsNamed: Reference;
-  /** By `danglingKey`: references to undeclared names. */
-  readonly dangling: Reference;
-  /** Text with syntax errors. By each word in it, in lower case, and by `anyKey`. */
-  readonly brokenTexts: BrokenText;
-  /** Labels of unknown blocks, in lower case. */
-  readonly unknownLabels: true;
-  /** By `anyKey`: unknown keywords of top-level blocks. */
-  readonly unknownKeywords: string;
-  /** By file: declarations with bytes that could not be decoded. */
-  readonly damaged: Declaration;
-}
+import type { Checked, NameFacts } from './types';
 
 /** Returns a key for references that are looked up in the same namespaces. */
 export function danglingKey({ namespaces }: Pick<Reference, 'namespaces'>): string {

@@ -7,24 +7,8 @@ import { classKeysOf } from '../edits/anti-affinity';
 import { elementsIn, groupsIn, looseMachinesIn } from '../queries/elements';
 import { memberRefs } from '../queries/guests';
 import { familyOf } from '../queries/owners';
-import type { Checked } from '../rule';
 import { anyKey, type FactTable } from './fact';
-
-/** Facts about virtual machines that should run on different nodes. */
-export interface AffinityFacts {
-  /** By anti-affinity class in lower case: keys of its groups that should run. */
-  readonly runningInClass: string;
-  /** By group key: keys of the affinity rules that contain the group. */
-  readonly affinityRules: string;
-  /** By family, which is a set of virtual machines with similar names: keys of the machines. */
-  readonly families: string;
-  /** By node key: the family of each virtual machine that runs on the node at the start. */
-  readonly familiesOn: string;
-  /** By virtual machine key: names of the guest clusters it belongs to. */
-  readonly guestClusterOf: string;
-  /** By virtual machine key: names of the NLB clusters it belongs to. */
-  readonly farmOf: string;
-}
+import type { Checked, AffinityFacts, CapacityFacts, NodeFacts } from './types';
 
 export const affinityFacts: FactTable<AffinityFacts> = {
   runningInClass: {
@@ -76,22 +60,6 @@ export const affinityFacts: FactTable<AffinityFacts> = {
       elementsIn(bound, 'nlb_cluster').flatMap((team) => memberRefs(team).map(({ key }) => [key, team.name] as const)),
   },
 };
-
-/** Facts about the load of the nodes at the start of a simulation. */
-export interface CapacityFacts {
-  /** By node key: the groups on the node. */
-  readonly groupsOn: Group;
-  /** By node key: the virtual machines outside groups on the node. */
-  readonly looseOn: VirtualMachine;
-  /** By node key: one entry for each of `groupsOn` and `looseOn`. For rules that only need the number. */
-  readonly hosts: true;
-  /** By `anyKey`: virtual processors of each group that Windows places by load. */
-  readonly roaming: number;
-  /** By node key: memory used by its virtual machines, in MB. */
-  readonly loadMb: number;
-  /** By node key: number of virtual processors that run on the node. */
-  readonly virtualProcessors: number;
-}
 
 export const capacityFacts: FactTable<CapacityFacts> = {
   groupsOn: {
@@ -160,24 +128,6 @@ function processorsOf(machines: readonly VirtualMachine[]): number {
 export function machinesOn({ facts }: Checked, { key }: Pick<ClusterNode, 'key'>): readonly VirtualMachine[] {
   const loose = facts.looseOn(key).filter(({ values }) => values.state === 'running');
   return together(loose, ofEach(facts.groupsOn(key), startingMachines));
-}
-
-/** Facts about the nodes that virtual machines can move to. */
-export interface NodeFacts {
-  /**
-   * By node key: names of virtual machines, one for each group, that can run on the node. By `anyKey`: those that can
-   * run on every node.
-   */
-  readonly mayHost: string;
-  /**
-   * By node key: one entry for each virtual machine that runs on the node at the start. By `anyKey`: one entry for each
-   * group.
-   */
-  readonly running: true;
-  /** By `anyKey`: one entry for each node whose processor generation is declared. */
-  readonly generation: true;
-  /** By `anyKey`: the number of logical processors of each node that declares it. */
-  readonly logicalProcessors: number;
 }
 
 export const nodeFacts: FactTable<NodeFacts> = {

@@ -1,44 +1,11 @@
-import {
-  isDiskResource,
-  type Disk,
-  type DiskResource,
-  type Vhd,
-  type VirtualMachine,
-  type Volume,
-} from '../../model/elements';
+import { isDiskResource } from '../../model/elements';
 import { resolvePath } from '../../model/paths';
-import type { PathValue } from '../../model/values';
 import { ofEach } from '../../util/arrays';
-import { disksByStorage, isLettered, isPartial, mountHostOf, type DisksOfGroup } from '../queries/disks';
+import { disksByStorage, isLettered, isPartial, mountHostOf } from '../queries/disks';
 import { allGroupsIn, disksIn, elementsIn, groupsIn, machinesIn, ofResources } from '../queries/elements';
-import { filesIn, isInRing, resolvedFiles, storedPathsIn, type ClusteredFile } from '../queries/files';
+import { filesIn, isInRing, resolvedFiles, storedPathsIn } from '../queries/files';
 import { all, anyKey, nothing, type FactTable } from './fact';
-
-/** Facts about disks, files and storage. */
-export interface StorageFacts {
-  /** By disk key: virtual hard disks and configuration files of groups, but not parent disks. */
-  readonly filesOnDisk: ClusteredFile;
-  /** By disk key: the files of all virtual machines. Parent disks and configurations are included as paths. */
-  readonly storedOnDisk: Vhd | PathValue;
-  /** By disk key: differencing disks whose parent is on it. */
-  readonly childrenOfDisk: Vhd;
-  /** By disk key: its resources in groups of the host cluster. */
-  readonly resourcesOfDisk: DiskResource;
-  /** By disk key: virtual machines that use it as a pass-through disk. */
-  readonly passedTo: VirtualMachine;
-  /** By disk key: other disks with a volume mounted in one of its folders. */
-  readonly mountedOn: Disk;
-  /** Virtual hard disks, by path in lower case. */
-  readonly vhds: Vhd;
-  /** By `anyKey`: differencing disks that are their own ancestors. */
-  readonly ringedVhds: Vhd;
-  /** By `anyKey`: volumes with a drive letter. */
-  readonly lettered: Volume;
-  /** By storage key: one entry if some nodes have no access. By `anyKey`: one entry for each such storage. */
-  readonly partialStorages: true;
-  /** By key of a storage to which some nodes have no access: the groups with disks on it. */
-  readonly zoned: DisksOfGroup;
-}
+import type { StorageFacts, FileFacts } from './types';
 
 export const storageFacts: FactTable<StorageFacts> = {
   filesOnDisk: {
@@ -121,12 +88,6 @@ export const zoningFacts: FactTable<StorageFacts> = {
         : ofEach(groupsIn(bound), (group) => disksByStorage(design, group)),
   },
 };
-
-/** The files of clustered virtual machines. */
-export interface FileFacts {
-  /** By resource key: its files and the volumes that contain them. Used by `filesOf`. */
-  readonly files: ClusteredFile;
-}
 
 /** Computed first, because many facts and rules need the same files, and resolving paths is slow. */
 export const fileFacts: FactTable<FileFacts> = {

@@ -4,9 +4,9 @@ import { isConfiguration, type Disk, type Group, type VirtualMachine } from '../
 import { configurationFile, configurationName } from '../../model/implied/plan';
 import { resolvePath, type Resolution } from '../../model/paths';
 import type { PathValue } from '../../model/values';
+import type { Checked } from '../facts/types';
 import { diskHomeOf, groupsOnDisk, mountHostOf } from '../queries/disks';
 import { chainOf, managedPath } from '../queries/files';
-import type { Checked } from '../rule';
 
 /** The configuration resource of a virtual machine: its path, and the disk resource it depends on. */
 export interface PlannedConfiguration {

@@ -1,7 +1,7 @@
-import type { Edit, Place } from '../../language/declaration';
+import type { Edit } from '../../language/declaration';
 import { endOfLine, type Span } from '../../language/span';
 import { writeName, writeString } from '../../language/tokens';
-import type { ClusterNode, Disk, Group, VirtualMachine } from '../../model/elements';
+import type { Disk, VirtualMachine } from '../../model/elements';
 import { plainMarkdown as plain } from '../../model/markdown';
 import { formatList } from '../../util/text';
 import { endWithComments, insertAtEnd, leadingLines, removeBlock } from '../edits/groups';
@@ -19,22 +19,10 @@ import {
   removeStatement,
   startOfLine,
 } from '../edits/text';
+import type { Checked } from '../facts/types';
 import { diskResourceKeyword } from '../queries/disks';
-import type { Checked } from '../rule';
 import { groupContentsOf, plannedPartsOf, type MachineParts } from './parts';
-import { confirmPlan, targetGroupOf } from './validate';
-
-/** One result of the checks before the change. An error prevents the change; a warning does not. */
-export interface PlanCheck {
-  readonly severity: 'error' | 'warning';
-  readonly message: string;
-  readonly place: Place;
-}
-
-/** The group of the virtual machines: an existing one, or a new one on `owner`. */
-export type TargetGroup =
-  | { readonly kind: 'existing'; readonly group: Group; readonly name: string }
-  | { readonly kind: 'new'; readonly name: string; readonly owner: ClusterNode | undefined };
+import { confirmPlan, targetGroupOf, type PlanCheck, type TargetGroup } from './validate';
 
 /** The steps that make a virtual machine highly available, as in the High Availability Wizard of Windows. */
 export interface HighAvailabilityPlan {

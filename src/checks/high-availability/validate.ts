@@ -1,10 +1,12 @@
+import type { Place } from '../../language/declaration';
 import { atVersion, isAtLeast, type ByVersion, type Version } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Disk, VirtualMachine } from '../../model/elements';
+import type { ClusterNode, Disk, VirtualMachine, Group } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
 import { nodesWithPath, possibleOwners } from '../../model/owners';
 import { hasSwitch } from '../../model/virtual-switches';
 import { formatList } from '../../util/text';
+import type { Checked } from '../facts/types';
 import { namesOfSome } from '../phrases';
 import { termsOf } from '../queries/dependencies';
 import { diskHomeOf, diskResourceKeyword } from '../queries/disks';
@@ -12,7 +14,6 @@ import { isInRing, localText, managedPath } from '../queries/files';
 import { nameIndexOf } from '../queries/names';
 import { lacks } from '../queries/nodes';
 import { isBroken, isUnreadable, labelOf, writtenValueOf } from '../queries/syntax';
-import type { Checked } from '../rule';
 import {
   disksOfContents,
   looseFilesOf,
@@ -21,7 +22,6 @@ import {
   type LooseFile,
   type MachineParts,
 } from './parts';
-import type { PlanCheck, TargetGroup } from './plan';
 
 /** The planned change, as far as it could be determined. */
 export interface PlanDraft extends GroupContents {
@@ -265,3 +265,15 @@ function freeName(design: Checked, machine: VirtualMachine): string {
   while (names.spelling('group', write(number).toLowerCase()) !== undefined) number += 1;
   return write(number);
 }
+
+/** One result of the checks before the change. An error prevents the change; a warning does not. */
+export interface PlanCheck {
+  readonly severity: 'error' | 'warning';
+  readonly message: string;
+  readonly place: Place;
+}
+
+/** The group of the virtual machines: an existing one, or a new one on `owner`. */
+export type TargetGroup =
+  | { readonly kind: 'existing'; readonly group: Group; readonly name: string }
+  | { readonly kind: 'new'; readonly name: string; readonly owner: ClusterNode | undefined };

@@ -1,8 +1,8 @@
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { indexInList } from '../../util/arrays';
 import { nothing } from '../facts/fact';
-import { factNames, factsIn, factTables, type Facts, type FactTableRow } from '../facts/facts';
-import type { Checked } from '../rule';
+import { factNames, factsIn, factTables, type FactTableRow } from '../facts/facts';
+import type { Facts, Checked } from '../facts/types';
 import type { NamedFact } from '../rule-index';
 import type { Touch } from './changes';
 import type { Notes } from './dependencies';

@@ -2,8 +2,7 @@ import type { Cluster, Collection } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import type { PathIndex } from '../../model/paths';
-import type { Facts } from '../facts/facts';
-import type { Checked } from '../rule';
+import type { Facts, Checked } from '../facts/types';
 import type { Notes } from './dependencies';
 
 /** Returns a design that records everything that is read from it. */

@@ -1,6 +1,6 @@
 import type { AffinityRule, Group } from '../../model/elements';
 import { classKeysOf } from '../edits/anti-affinity';
-import type { Checked } from '../rule';
+import type { Checked } from '../facts/types';
 
 export type AffinityKind = NonNullable<AffinityRule['values']['kind']>;
 

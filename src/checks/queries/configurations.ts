@@ -8,7 +8,7 @@ import {
   type VirtualMachineConfiguration,
 } from '../../model/elements';
 import { nearest } from '../../util/text';
-import type { Checked } from '../rule';
+import type { Checked } from '../facts/types';
 import { requires, termsOf } from './dependencies';
 import { filesOf } from './files';
 

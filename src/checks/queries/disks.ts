@@ -13,8 +13,8 @@ import { possibleOwners, reaches } from '../../model/owners';
 import { driveKeysOf, hostVolumeOf, resolvePath, type Resolution } from '../../model/paths';
 import { witnessDisk } from '../../model/quorum';
 import { shareOfPath } from '../../model/shares';
+import type { DisksOfGroup, Checked } from '../facts/types';
 import { figures } from '../phrases';
-import type { Checked } from '../rule';
 import { filesOf } from './files';
 
 /** The role of a disk in the cluster. */
@@ -172,12 +172,6 @@ export function clusteredRoots(cluster: Cluster, group: Group): readonly string[
 /** Removes the drive or the volume GUID from a path. */
 export function withoutRoot(path: string): string {
   return path.replace(/^(?:[A-Za-z]:|\\\\\?\\[^\\]*)/, '');
-}
-
-/** A group, and its disks on one storage. */
-export interface DisksOfGroup {
-  readonly group: Group;
-  readonly disks: readonly Disk[];
 }
 
 /**

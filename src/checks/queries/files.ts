@@ -13,24 +13,9 @@ import {
 import { guidInPath, resolveInGroup, resolvePath, type Resolution } from '../../model/paths';
 import type { PathValue } from '../../model/values';
 import { ofEach, together } from '../../util/arrays';
+import type { ClusteredFile, Checked, StoredPath } from '../facts/types';
 import { namesOfSome } from '../phrases';
-import type { Checked } from '../rule';
 import { groupsIn, looseMachinesIn, machinesIn, ofResources } from './elements';
-
-/** A path of a virtual machine's file, and the volume that contains it. */
-export interface StoredPath {
-  readonly path: PathValue;
-  /** The virtual hard disk with this path; undefined for parent disks and configurations. */
-  readonly vhd: Vhd | undefined;
-  readonly resolution: Resolution;
-}
-
-/** A file of a clustered virtual machine. */
-export interface ClusteredFile extends StoredPath {
-  readonly role: 'vhd' | 'parent' | 'configuration';
-  readonly resource: VirtualMachine | VirtualMachineConfiguration;
-  readonly group: Group;
-}
 
 /**
  * Resolves the paths of a resource's files. Returns nothing for resources other than virtual machines and

@@ -6,7 +6,7 @@ import type { ClusterNode, Group } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
 import { nodesThatCanTake, startingMachines } from '../../model/owners';
 import { setAttribute } from '../edits/text';
-import type { Checked } from '../rule';
+import type { Checked } from '../facts/types';
 import { isBroken } from './syntax';
 
 /** Checks whether a node is up at the start, with a declared amount of memory. */

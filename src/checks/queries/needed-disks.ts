@@ -10,11 +10,12 @@ import {
 } from '../../model/elements';
 import { requireAll } from '../edits/dependency';
 import { addDiskResources } from '../edits/resources';
+import type { ClusteredFile, Checked } from '../facts/types';
 import { failsToStart } from '../phrases';
-import type { Checked, Found } from '../rule';
+import type { Found } from '../rule';
 import { requires, waitsFor } from './dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from './disks';
-import { filesOf, type ClusteredFile } from './files';
+import { filesOf } from './files';
 import { headerOf, isBroken, isUnreadable, labelOf } from './syntax';
 
 type Stored = VirtualMachine | VirtualMachineConfiguration;

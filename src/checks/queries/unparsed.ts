@@ -4,14 +4,8 @@ import type { Block } from '../../language/tree';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { nearest } from '../../util/text';
 import { anyKey, nothing } from '../facts/fact';
-import type { Checked } from '../rule';
+import type { BrokenText, Checked } from '../facts/types';
 import { isBroken } from './syntax';
-
-/** The text, in lower case, of a declaration that could not be read completely: it may declare any name in the text. */
-export interface BrokenText {
-  readonly declaration: Declaration;
-  readonly text: string;
-}
 
 const words = /[a-z0-9_-]+/g;
 

@@ -3,7 +3,7 @@ import type { Disk } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import { hostVolumeOf } from '../../model/paths';
 import { formatList } from '../../util/text';
-import type { Checked } from '../rule';
+import type { Checked } from '../facts/types';
 import { diskHomeOf, isPartial } from './disks';
 
 /** Minimum size of a disk witness in bytes. */

@@ -1,5 +1,4 @@
 import type { Edit, Place } from '../../language/declaration';
-import type { BlockName } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
 import { isStated } from '../../model/stated';
 import { properties } from '../export/powershell/settings';
@@ -10,18 +9,13 @@ import { fixOf } from './fix';
 import { nameIn, otherNames, withOtherKeys, type OtherNames } from './other-names';
 import { pairsOf, regrouped, type Pair } from './pairs';
 import { attributesOf, namesOf, settingOf, type Names, type Setting, type ShownValue } from './setting';
-import type { Snapshot } from './snapshot';
+import type { Snapshot, NamedElement } from './snapshot';
 
 /** One side of a comparison. */
 export interface Side {
   readonly cluster: Cluster;
   /** What an imported cluster is known for; undefined for a design, which says all that it means. */
   readonly snapshot: Snapshot | undefined;
-}
-
-export interface NamedElement {
-  readonly kind: BlockName;
-  readonly name: string;
 }
 
 /** How two sides differ. `unknown`: a side is an import that does not contain the setting, which is not a difference. */

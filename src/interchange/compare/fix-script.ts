@@ -3,10 +3,10 @@ import type { Cluster } from '../../model/cluster';
 import type { Dependency } from '../../model/values';
 import { firstCommands, readBackFunctions, requirements } from '../export/powershell/preamble';
 import { commentText, literal, scriptText } from '../export/powershell/text';
-import { designAndReal, type Comparison, type Difference, type NamedElement, type Side } from './compare';
+import { designAndReal, type Comparison, type Difference, type Side } from './compare';
 import { oldestRelease } from './releases';
 import type { ShownValue } from './setting';
-import { unnamed } from './snapshot';
+import { unnamed, type NamedElement } from './snapshot';
 
 function elementText({ kind, name }: NamedElement): string {
   return `${kind.replaceAll('_', ' ')} ${name}`.trim();

@@ -7,7 +7,7 @@ import { writeCompleted } from './completed';
 import { snapshotOf, withoutMadeUp } from './snapshot';
 
 export { compareSettings } from './compare';
-export type { Comparison, Difference, NamedElement, Verdict } from './compare';
+export type { Comparison, Difference, Verdict } from './compare';
 export { fixScript } from './fix-script';
 export type { ShownValue } from './setting';
 

@@ -1,7 +1,6 @@
-import { attributeSchema, blockSchema } from '../../language/schema/schema';
+import { attributeSchema, blockSchema, type BlockName } from '../../language/schema/schema';
 import { withoutDanglingReferences } from '../import/cluster/cluster';
 import { isAccepted, plainText, type Draft } from '../import/draft';
-import type { NamedElement } from './compare';
 import type { ComparedElement } from './elements';
 
 /** What the files of an import contain, as opposed to what is merely the default in the design made from them. */
@@ -88,4 +87,9 @@ export function withoutMadeUp(drafts: readonly Draft[]): readonly Draft[] {
     const { rack = null, site = null } = draft.values ?? {};
     return { ...draft, values: { ...draft.values, rack, site } };
   });
+}
+
+export interface NamedElement {
+  readonly kind: BlockName;
+  readonly name: string;
 }

@@ -4,7 +4,8 @@ import { formatDuration } from '../../model/duration';
 import { isDiskResource, type Group } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { formatMemory } from '../../model/memory';
-import type { CandidateRow, EventDetails, EventLink, ExpectationRow } from '../../protocol/timeline';
+import type { CandidateRow, ExpectationRow } from '../../protocol/common';
+import type { EventDetails, EventLink } from '../../protocol/timeline';
 import type { TimedExpectation } from '../../run/input';
 import { candidatesOf } from '../../run/placements';
 import {
@@ -20,8 +21,7 @@ import {
 import { assumptionsIn, timings } from '../../simulation/rules';
 import { runToEnd } from '../../util/slices';
 import { countOf, formatList, formatState } from '../../util/text';
-import { linksInSlices, type EventLinks } from './events';
-import { settledTime } from './view';
+import { linksInSlices, settledTime, type EventLinks } from './events';
 
 /** Maximum number of consequences to list. The rest is only counted. */
 const maxConsequences = 5;

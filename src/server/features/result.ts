@@ -1,6 +1,7 @@
 import { findRemedies, shorterOutages, type CheckedDesign, type TestedRemedy } from '../../analysis/remedies/remedies';
 import type { Place } from '../../language/declaration';
 import { remedyRow, resultOf, resultReport } from '../../presentation/result/result';
+import type { ExpectationRow, RunParams } from '../../protocol/common';
 import type {
   RemediesParams,
   RemediesResult,
@@ -12,7 +13,6 @@ import type {
   ResultResult,
   ResultView,
 } from '../../protocol/result';
-import type { ExpectationRow, RunParams } from '../../protocol/timeline';
 import type { Run } from '../../run/trace';
 import { inSlices } from '../jobs/scheduling';
 import { changedFiles } from '../lsp/edits';

@@ -4,11 +4,12 @@ import { faultDomainOf } from '../../../model/sites';
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import { classesOf, classKeysOf } from '../../edits/anti-affinity';
+import type { Checked } from '../../facts/types';
 import { wishes, type AffinityKind } from '../../queries/affinity';
 import { groupsIn } from '../../queries/elements';
 import { groupMb, nodesWithFreeMemory, startOn } from '../../queries/load';
 import { headerOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups whose owners break an affinity rule or an anti-affinity class from the start. */
 export const brokenAtStart: DeclarationRule = {

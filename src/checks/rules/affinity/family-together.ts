@@ -2,12 +2,13 @@ import type { Fix } from '../../../language/declaration';
 import type { Group, VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
 import { putInOneClass } from '../../edits/anti-affinity';
+import type { Checked } from '../../facts/types';
+import { namesOfSome } from '../../phrases';
+import { areKeptApart } from '../../queries/affinity';
 import { elementsIn } from '../../queries/elements';
 import { nodeOf } from '../../queries/load';
-import { namesOfSome } from '../../phrases';
-import type { Checked, DeclarationRule, Found } from '../../rule';
-import { areKeptApart } from '../../queries/affinity';
 import { isBroken, labelOf } from '../../queries/syntax';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines that seem to back each other up, but all start on one node without an anti-affinity class. */
 export const familyTogether: DeclarationRule = {

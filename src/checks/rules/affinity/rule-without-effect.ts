@@ -1,9 +1,10 @@
 import type { AffinityRule } from '../../../model/elements';
 import { countOf, formatList } from '../../../util/text';
+import type { Checked } from '../../facts/types';
 import { wishes, type AffinityKind } from '../../queries/affinity';
 import { elementsIn } from '../../queries/elements';
 import { headerOf, writtenValueOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** For each kind of rule, the kinds with the opposite effect. */
 const opposites: Readonly<Record<AffinityKind, readonly AffinityKind[]>> = {

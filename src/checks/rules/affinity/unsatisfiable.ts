@@ -1,14 +1,15 @@
 import type { Place } from '../../../language/declaration';
-import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { possibleOwners, shouldRun } from '../../../model/owners';
+import { ofEach } from '../../../util/arrays';
 import { countOf } from '../../../util/text';
 import { classesOf } from '../../edits/anti-affinity';
 import { attributeIn } from '../../edits/text';
+import type { Checked } from '../../facts/types';
 import { groupsIn } from '../../queries/elements';
-import type { Checked, DeclarationRule, Found } from '../../rule';
 import { headerOf } from '../../queries/syntax';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds enforced anti-affinity classes with more groups than nodes. */
 export const unsatisfiable: DeclarationRule = {

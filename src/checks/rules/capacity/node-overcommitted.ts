@@ -2,12 +2,13 @@ import type { Edit, Fix } from '../../../language/declaration';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { machineMb, machineOverheadMb, nodeMb, formatMemory } from '../../../model/memory';
 import { formatList } from '../../../util/text';
-import { elementsIn } from '../../queries/elements';
 import { machinesOn } from '../../facts/placement';
-import { groupMb, isInService, loadMb, nodeOf, nodesWithFreeMemory, startOn } from '../../queries/load';
+import type { Checked } from '../../facts/types';
 import { namesOfSome } from '../../phrases';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import { elementsIn } from '../../queries/elements';
+import { groupMb, isInService, loadMb, nodeOf, nodesWithFreeMemory, startOn } from '../../queries/load';
 import { isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds nodes whose virtual machines need more memory at the start than is available. */
 export const nodeOvercommitted: DeclarationRule = {

@@ -1,12 +1,13 @@
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { ClusterNode } from '../../../model/elements';
 import { countOf } from '../../../util/text';
-import { elementsIn } from '../../queries/elements';
 import { anyKey } from '../../facts/fact';
+import type { Checked } from '../../facts/types';
 import { figures } from '../../phrases';
+import { elementsIn } from '../../queries/elements';
 import { isInService, nodeOf } from '../../queries/load';
-import type { Checked, DeclarationRule, Found } from '../../rule';
 import { writtenValueOf } from '../../queries/syntax';
+import type { DeclarationRule, Found } from '../../rule';
 
 /**
  * Finds nodes with more virtual processors for each logical processor than recommended, at the start or after failures.

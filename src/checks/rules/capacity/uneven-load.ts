@@ -3,10 +3,11 @@ import type { ClusterNode, Group } from '../../../model/elements';
 import { nodeMb } from '../../../model/memory';
 import { nodesThatCanTake } from '../../../model/owners';
 import { anyKey } from '../../facts/fact';
+import type { Checked } from '../../facts/types';
 import { figures } from '../../phrases';
 import { groupMb, hostsAnything, isInService, loadMb, startOn } from '../../queries/load';
-import type { Checked, DesignRule, Found } from '../../rule';
 import { headerOf } from '../../queries/syntax';
+import type { DesignRule, Found } from '../../rule';
 
 /** Finds nodes with a much higher load than another node that could take some of it. */
 export const unevenLoad: DesignRule = {

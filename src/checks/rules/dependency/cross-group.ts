@@ -6,13 +6,14 @@ import type { Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
 import { removeTerm } from '../../edits/dependency';
 import { mergeFix } from '../../edits/merge-fix';
+import type { Checked } from '../../facts/types';
 import { termsOf, waitsFor } from '../../queries/dependencies';
 import { groupsOnDisk } from '../../queries/disks';
 import { resourcesIn } from '../../queries/elements';
 import { filesOf } from '../../queries/files';
 import { nameIndexOf } from '../../queries/names';
 import { labelOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds dependencies on a resource in another group, which can be on another node. */
 export const crossGroupDependency: DeclarationRule = {

@@ -4,8 +4,9 @@ import type { Resource, ResourceKind } from '../../../model/elements';
 import type { Ref } from '../../../model/values';
 import { removeTerm } from '../../edits/dependency';
 import { anyKey } from '../../facts/fact';
+import type { Checked } from '../../facts/types';
 import { termsOf } from '../../queries/dependencies';
-import type { Checked, DesignRule, Found } from '../../rule';
+import type { DesignRule, Found } from '../../rule';
 
 /** Finds resources that depend on each other. None of them can ever come online. */
 export const dependencyCycle: DesignRule = {

@@ -6,10 +6,11 @@ import { needsOf, provides } from '../../../model/required-providers';
 import type { Dependency, Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
 import { removeTerm } from '../../edits/dependency';
+import type { Checked } from '../../facts/types';
 import { impliedBy, neededBy, waitsFor } from '../../queries/dependencies';
 import { allGroupsIn } from '../../queries/elements';
 import { filesOf } from '../../queries/files';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 type Term = Extract<Dependency, { kind: 'resource' }>;
 

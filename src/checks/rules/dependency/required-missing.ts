@@ -4,10 +4,11 @@ import { needsOf, providerNames, provides, type Provider } from '../../../model/
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import { requireAll } from '../../edits/dependency';
+import type { Checked } from '../../facts/types';
 import { isAlwaysOneOf, termsOf, waitsFor } from '../../queries/dependencies';
 import { allGroupsIn } from '../../queries/elements';
 import { headerOf, isBroken, isUnreadable } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds resources that do not depend on a provider which their type requires. */
 export const requiredDependencyMissing: DeclarationRule = {

@@ -6,13 +6,14 @@ import { ofEach } from '../../../util/arrays';
 import { formatList, nearest } from '../../../util/text';
 import { removeTerm, writeTerm } from '../../edits/dependency';
 import { addDiskResources } from '../../edits/resources';
+import type { Checked } from '../../facts/types';
 import { termsOf, waitsFor } from '../../queries/dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from '../../queries/disks';
 import { looseMachinesIn, resourcesIn } from '../../queries/elements';
 import { nameIndexOf } from '../../queries/names';
 import { isBroken } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds names in `depends_on` that no resource has: the resource waits for something that never comes online. */
 export const unknownDependency: DeclarationRule = {

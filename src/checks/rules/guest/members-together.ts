@@ -4,11 +4,12 @@ import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements
 import { membersOf } from '../../../model/guest-clusters';
 import { possibleOwners } from '../../../model/owners';
 import { putInOneClass } from '../../edits/anti-affinity';
+import type { Checked } from '../../facts/types';
 import { namesOfSome } from '../../phrases';
 import { areKeptApart } from '../../queries/affinity';
 import { guestRoleOf, membersPlace, startOf, teamsIn, type GuestTeam } from '../../queries/guests';
 import { isBroken, labelOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds members of a guest cluster or NLB cluster that one node failure takes down together. */
 export const membersTogether: DeclarationRule = {

@@ -1,11 +1,12 @@
 import { atVersion, type ByVersion, type Version } from '../../../language/schema/version';
 import type { VirtualMachine } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';
+import type { Checked } from '../../facts/types';
 import { machinesIn } from '../../queries/elements';
 import { systemOf, type GuestSystem } from '../../queries/guests';
 import { releaseName } from '../../queries/releases';
 import { writtenValueOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** First version of Windows Server that can be a node of a guest cluster. */
 const firstClustered = 2008;

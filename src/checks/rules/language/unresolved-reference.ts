@@ -8,12 +8,13 @@ import { nearest } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
 import { insertion, lineBreakOf } from '../../edits/text';
 import { danglingKey } from '../../facts/names';
+import type { Checked } from '../../facts/types';
 import { termsOf } from '../../queries/dependencies';
 import { machinesIn } from '../../queries/elements';
 import { danglingIn, spellingsOf, type Namespace, type Reference } from '../../queries/names';
 import { attributeAt, isBroken } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Names of the namespaces in messages. */
 const kinds: Readonly<Record<Namespace, string>> = {

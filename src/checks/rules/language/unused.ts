@@ -1,13 +1,14 @@
 import type { Place } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
+import type { Disk } from '../../../model/elements';
 import { together } from '../../../util/arrays';
 import { classKeysOf } from '../../edits/anti-affinity';
 import { attributeIn } from '../../edits/text';
-import { disksIn, elementsIn, groupsIn } from '../../queries/elements';
-import type { Checked, DeclarationRule, Found } from '../../rule';
-import { headerOf } from '../../queries/syntax';
+import type { Checked } from '../../facts/types';
 import { isWitness } from '../../queries/disks';
-import type { Disk } from '../../../model/elements';
+import { disksIn, elementsIn, groupsIn } from '../../queries/elements';
+import { headerOf } from '../../queries/syntax';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds elements that nothing in the design uses. They are unnecessary, or something should use them. */
 export const unused: DeclarationRule = {

@@ -1,8 +1,9 @@
 import type { Fix } from '../../../language/declaration';
 import { setQuorum } from '../../edits/quorum';
+import type { Checked } from '../../facts/types';
 import { modelPlace, quorumsIn, splitOf, type QuorumScope } from '../../queries/quorum';
 import { mayMissSome } from '../../queries/unparsed';
-import type { Checked, DeclarationRule } from '../../rule';
+import type { DeclarationRule } from '../../rule';
 import { adviceOf, type Advice } from './advice';
 import { useFreeDisk, useShare, useWritten } from './witness-fixes';
 

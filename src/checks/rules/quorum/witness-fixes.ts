@@ -2,8 +2,8 @@ import type { Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import { modelForWitness } from '../../../model/quorum';
 import { setQuorum } from '../../edits/quorum';
+import type { Checked } from '../../facts/types';
 import type { QuorumScope } from '../../queries/quorum';
-import type { Checked } from '../../rule';
 import { freeWitnessDisks, obstaclesOf } from '../../queries/witness-disk';
 import { modelFor } from './advice';
 

@@ -5,10 +5,11 @@ import type { Disk } from '../../../model/elements';
 import { isShare, modelForWitness, serverOfShare, witnessKinds } from '../../../model/quorum';
 import { formatList } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
+import type { Checked } from '../../facts/types';
 import { quorumsIn, type QuorumScope } from '../../queries/quorum';
 import { labelOf } from '../../queries/syntax';
 import { isTooSmall, leastWitness, obstaclesOf } from '../../queries/witness-disk';
-import type { Checked, DeclarationRule } from '../../rule';
+import type { DeclarationRule } from '../../rule';
 import { useFreeDisk, useShare, useWritten } from './witness-fixes';
 
 /** Finds witnesses that do not work, or that fail together with the nodes. */

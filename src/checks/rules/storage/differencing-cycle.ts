@@ -1,9 +1,10 @@
-import { ofEach } from '../../../util/arrays';
 import type { Vhd, VirtualMachine } from '../../../model/elements';
-import { chainOf } from '../../queries/files';
-import { machinesIn } from '../../queries/elements';
+import { ofEach } from '../../../util/arrays';
 import { anyKey } from '../../facts/fact';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { Checked } from '../../facts/types';
+import { machinesIn } from '../../queries/elements';
+import { chainOf } from '../../queries/files';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds differencing disks that are their own ancestors. Each cycle is reported once, at its first disk. */
 export const differencingCycle: DeclarationRule = {

@@ -1,8 +1,9 @@
 import { isDiskResource, type DiskResource } from '../../../model/elements';
+import type { Checked } from '../../facts/types';
 import { groupsOnDisk } from '../../queries/disks';
 import { ofResources } from '../../queries/elements';
 import { labelOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds disks with several resources. If several groups have files on the disk, another rule reports it. */
 export const diskInTwoGroups: DeclarationRule = {

@@ -1,9 +1,10 @@
 import type { ClusterNode, Volume } from '../../../model/elements';
 import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
+import type { Checked } from '../../facts/types';
 import { lettersFree, nodesOfDisk } from '../../queries/disks';
 import { headerOf, labelOf } from '../../queries/syntax';
-import type { Checked, DesignRule, Found } from '../../rule';
+import type { DesignRule, Found } from '../../rule';
 
 /** Finds nodes with fewer free drive letters than volumes. Only the node with the largest shortage is reported. */
 export const driveLettersExhausted: DesignRule = {

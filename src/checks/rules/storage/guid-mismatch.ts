@@ -5,7 +5,8 @@ import { possibleOwners } from '../../../model/owners';
 import { guidInPath } from '../../../model/paths';
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
-import { filesIn, managedPath, type ClusteredFile } from '../../queries/files';
+import type { ClusteredFile } from '../../facts/types';
+import { filesIn, managedPath } from '../../queries/files';
 import { labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 

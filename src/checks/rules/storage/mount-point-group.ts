@@ -2,11 +2,12 @@ import type { Fix } from '../../../language/declaration';
 import type { Disk, Group, Volume } from '../../../model/elements';
 import { mergeFix } from '../../edits/merge-fix';
 import { addDiskResources } from '../../edits/resources';
+import type { Checked } from '../../facts/types';
 import { diskHomeOf, groupOfDisk, groupsOnDisk, isBuiltIn, mountHostOf } from '../../queries/disks';
 import { ofVolumePaths } from '../../queries/elements';
 import { labelOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds volumes that are mounted on a disk of another group, or of no group. */
 export const mountPointGroup: DeclarationRule = {

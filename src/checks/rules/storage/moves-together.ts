@@ -2,11 +2,12 @@ import type { Fix } from '../../../language/declaration';
 import { isVirtualMachine, type Group, type VirtualMachine } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';
 import { splitGroup } from '../../edits/groups';
+import type { Checked } from '../../facts/types';
 import { namesOfSome } from '../../phrases';
 import { ownResources } from '../../queries/configurations';
 import { groupsIn } from '../../queries/elements';
 import { headerOf, isBroken, labelOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups with several virtual machines. They only move and fail over together, which users may not expect. */
 export const movesTogether: DeclarationRule = {

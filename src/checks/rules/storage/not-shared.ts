@@ -5,7 +5,8 @@ import { isVirtualMachine, type ClusterNode, type Storage } from '../../../model
 import { possibleOwners, reaches } from '../../../model/owners';
 import { formatList, shortListOf } from '../../../util/text';
 import { addToList, attributeIn, attributeText, insertStatements } from '../../edits/text';
-import { isPartial, type DisksOfGroup } from '../../queries/disks';
+import type { DisksOfGroup } from '../../facts/types';
+import { isPartial } from '../../queries/disks';
 import { elementsIn } from '../../queries/elements';
 import { labelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';

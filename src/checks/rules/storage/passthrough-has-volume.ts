@@ -1,7 +1,8 @@
 import type { VirtualMachine } from '../../../model/elements';
+import type { Checked } from '../../facts/types';
 import { machinesIn } from '../../queries/elements';
-import type { Checked, DeclarationRule, Found } from '../../rule';
 import { labelOf } from '../../queries/syntax';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds pass-through disks that also contain files of a host. Each disk is reported once. */
 export const passthroughHasVolume: DeclarationRule = {

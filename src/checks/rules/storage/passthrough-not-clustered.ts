@@ -8,13 +8,14 @@ import {
 } from '../../../model/elements';
 import { requireAll } from '../../edits/dependency';
 import { addDiskResources, addToCluster, clusterDisk } from '../../edits/resources';
+import type { Checked } from '../../facts/types';
 import { failsToStart } from '../../phrases';
 import { requires } from '../../queries/dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn, type Home } from '../../queries/disks';
 import { groupsIn } from '../../queries/elements';
 import { isBroken, isUnreadable, labelOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds pass-through disks that are not a resource in the group of their virtual machine, so that they do not move with it. */
 export const passthroughNotClustered: DeclarationRule = {

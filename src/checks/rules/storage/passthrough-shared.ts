@@ -1,8 +1,9 @@
 import type { VirtualMachine } from '../../../model/elements';
-import { machinesIn } from '../../queries/elements';
+import type { Checked } from '../../facts/types';
 import { namesOfSome } from '../../phrases';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import { machinesIn } from '../../queries/elements';
 import { labelOf } from '../../queries/syntax';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds disks that are pass-through disks of several virtual machines. Each disk is reported once, at the second virtual machine. */
 export const passthroughShared: DeclarationRule = {

@@ -5,9 +5,10 @@ import { isVirtualMachine, type Disk } from '../../../model/elements';
 import type { Resolution } from '../../../model/paths';
 import { ofEach } from '../../../util/arrays';
 import { addToCluster } from '../../edits/resources';
+import type { ClusteredFile } from '../../facts/types';
 import { failsToStart } from '../../phrases';
 import { clusteredRoots, isMountFault, withoutRoot } from '../../queries/disks';
-import { filesIn, localText, type ClusteredFile } from '../../queries/files';
+import { filesIn, localText } from '../../queries/files';
 import { labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 

@@ -1,11 +1,12 @@
-import { ofEach } from '../../../util/arrays';
 import type { Disk, Group } from '../../../model/elements';
+import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
-import { groupsOnDisk, diskHomeOf } from '../../queries/disks';
 import { mergeFix } from '../../edits/merge-fix';
+import type { Checked } from '../../facts/types';
+import { groupsOnDisk, diskHomeOf } from '../../queries/disks';
 import { disksIn } from '../../queries/elements';
-import type { Checked, DeclarationRule, Found } from '../../rule';
 import { labelOf } from '../../queries/syntax';
+import type { DeclarationRule, Found } from '../../rule';
 
 /**
  * Finds disks that several groups need: the disk moves with one group, and the others lose their files. Files on pass-through disks are reported

@@ -8,12 +8,13 @@ import type { PathValue } from '../../../model/values';
 import { ofEach, together } from '../../../util/arrays';
 import { nearest } from '../../../util/text';
 import { insertion, insertStatements, lineBreakOf } from '../../edits/text';
+import type { Checked } from '../../facts/types';
 import { mountHostOf } from '../../queries/disks';
 import { disksIn, groupsIn, looseMachinesIn } from '../../queries/elements';
 import { filesOf, hasFiles, loosePathsOf, namesFile } from '../../queries/files';
 import { isBroken } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds paths on undeclared volumes. Each volume is reported once for each group. */
 export const unknownVolume: DeclarationRule = {

@@ -1,10 +1,11 @@
 import { writeSize } from '../../../language/schema/units';
-import { ofEach } from '../../../util/arrays';
 import type { Disk } from '../../../model/elements';
 import type { PathValue } from '../../../model/values';
+import { ofEach } from '../../../util/arrays';
+import type { Checked } from '../../facts/types';
 import { disksIn } from '../../queries/elements';
-import type { Checked, DeclarationRule, Found } from '../../rule';
 import { writtenValueOf } from '../../queries/syntax';
+import type { DeclarationRule, Found } from '../../rule';
 
 /**
  * Finds virtual hard disks that need more space than their disk has. Fixed disks take their full size from the start. If only the maximum size

@@ -9,10 +9,11 @@ import { isPool, serversOf } from '../../../model/pools';
 import { profileFor, profiles, type MachineLimits } from '../../../model/profile';
 import { ofEach, together } from '../../../util/arrays';
 import { anyKey } from '../../facts/fact';
+import type { Checked } from '../../facts/types';
 import { elementsIn, machinesIn } from '../../queries/elements';
 import { guestRelease, releaseName } from '../../queries/releases';
 import { headerOf, writtenValueOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds elements that exceed a limit of the release. */
 export const limit: DeclarationRule = {

@@ -11,6 +11,7 @@ import {
 import { configurationFile, configurationName } from '../../../model/implied/plan';
 import { addDiskResources, configurationBlock, nameConfiguration } from '../../edits/resources';
 import { insertStatements } from '../../edits/text';
+import type { Checked } from '../../facts/types';
 import { failsToStart } from '../../phrases';
 import { unclaimedConfiguration } from '../../queries/configurations';
 import { waitsFor } from '../../queries/dependencies';
@@ -18,7 +19,7 @@ import { diskHomeOf, groupsOnDisk, isBuiltIn } from '../../queries/disks';
 import { ofResources } from '../../queries/elements';
 import { filesOf, managedPath } from '../../queries/files';
 import { headerOf, isBroken, isUnreadable, writtenValueOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds clustered virtual machines without a configuration resource. Other nodes cannot start them. */
 export const configurationMissing: DeclarationRule = {

@@ -9,13 +9,14 @@ import {
 import { resolvePath } from '../../../model/paths';
 import { ofEach, together } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
+import type { Checked } from '../../facts/types';
 import { failsToStart } from '../../phrases';
 import { orphanConfigurations } from '../../queries/configurations';
 import { groupsOnDisk } from '../../queries/disks';
 import { groupsIn } from '../../queries/elements';
 import { headerOf, isBroken, isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds configuration resources that do not belong to exactly one virtual machine of the same group. */
 export const configurationShared: DeclarationRule = {

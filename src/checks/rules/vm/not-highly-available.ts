@@ -1,12 +1,13 @@
 import type { Fix } from '../../../language/declaration';
 import type { VirtualMachine } from '../../../model/elements';
+import type { Checked } from '../../facts/types';
 import { disksOfContents } from '../../high-availability/parts';
 import { planHighAvailability, type HighAvailabilityPlan } from '../../high-availability/plan';
 import { figures, namesOfSome } from '../../phrases';
 import { diskHomeOf } from '../../queries/disks';
 import { looseMachinesIn } from '../../queries/elements';
 import { headerOf, isBroken, labelOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines outside groups. No cluster monitors them. */
 export const notHighlyAvailable: DeclarationRule = {

@@ -5,11 +5,14 @@ import { panelType, type PanelState, type ViewName } from '../../../protocol/dia
 import { parsePanelState } from '../../../protocol/parse';
 import { methods } from '../../../protocol/server';
 import { createDisposables } from '../../shared/async';
+import type { DesignServer } from '../../shared/client';
 import { commands, registerCommand, type CommandId } from '../../shared/commands';
 import { isDesign, sameUri } from '../../shared/designs';
+import { UserError } from '../../shared/errors';
 import { columnOfPages, pageOptions } from '../../shared/page-panel';
 import type { Feature } from '../../shared/services';
-import { createResultDocuments, createRunControl, exportDiagram } from './actions';
+import { writeWhole } from '../../shared/write';
+import { createResultDocuments, createRunControl } from './actions';
 import type { PanelFeed } from './feed';
 import { createDiagramPanel, type DiagramPanel } from './panel';
 
@@ -117,3 +120,36 @@ export const registerDiagram: Feature = (services) => {
   disposables.add({ dispose: () => current()?.dispose() });
   return disposables;
 };
+
+/** Asks the user for a format and a location, by default next to the design, and saves what the panel shows. */
+export async function exportDiagram(panel: DiagramPanel, server: DesignServer): Promise<void> {
+  const { uri } = panel;
+  const choice = await vscode.window.showQuickPick(formats, {
+    placeHolder: 'Select an image format',
+    ignoreFocusOut: true,
+  });
+  if (!choice) return;
+  const { format, label, extension } = choice;
+  const options = { ...(await panel.options()), selected: undefined, height: undefined };
+  const params = { ...options, uri: uri.toString(), format: format === 'png' ? 'svg' : format } as const;
+  const text = await server.request(methods.diagramText, params);
+  if (text === null) throw new UserError('The design is no longer open.');
+  const bytes = format === 'png' ? await panel.rasterize(text) : new TextEncoder().encode(text);
+  const name = uri.path.slice(uri.path.lastIndexOf('/') + 1).replace(/\.hacluster$/, '');
+  const beside =
+    uri.scheme === 'untitled' ? vscode.workspace.workspaceFolders?.[0]?.uri : vscode.Uri.joinPath(uri, '..');
+  const target = await vscode.window.showSaveDialog({
+    ...(beside && { defaultUri: vscode.Uri.joinPath(beside, `${name} ${options.view}.${extension}`) }),
+    filters: { [`${label} image`]: [extension] },
+  });
+  if (target) await writeWhole(vscode.workspace.fs, target, bytes);
+}
+
+/** *Export Diagram…*: saves the view of the panel as an image, or as text for other tools. */
+
+export const formats = [
+  { format: 'svg', label: 'SVG', description: 'sharp at any size, for documents and web pages', extension: 'svg' },
+  { format: 'png', label: 'PNG', description: 'pixels at twice the size', extension: 'png' },
+  { format: 'mermaid', label: 'Mermaid', description: 'text for Markdown files and wikis', extension: 'mmd' },
+  { format: 'dot', label: 'DOT', description: 'text for Graphviz', extension: 'dot' },
+] as const;

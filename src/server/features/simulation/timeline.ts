@@ -3,13 +3,13 @@ import type { Place } from '../../../language/declaration';
 import { eventDetails } from '../../../presentation/timeline/event-details';
 import { eventPage, leavesAll, linksInSlices, textsInSlices } from '../../../presentation/timeline/events';
 import { timelineInSlices } from '../../../presentation/timeline/view';
+import type { RunParams } from '../../../protocol/common';
 import type {
   EventLink,
   RunEventParams,
   RunEventResult,
   RunEventsParams,
   RunEventsResult,
-  RunParams,
   RunResult,
 } from '../../../protocol/timeline';
 import type { Run } from '../../../run/trace';
