@@ -64,6 +64,6 @@ export const bundles = [
   { entryPoints: ['webview/moves/main.ts'], outfile: 'dist/webview/moves.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/tolerance/main.ts'], outfile: 'dist/webview/tolerance.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/interchange/main.ts'], outfile: 'dist/webview/interchange.js', ...browser, format: 'iife' },
-  { entryPoints: ['webview/plans/main.ts'], outfile: 'dist/webview/plans.js', ...browser, format: 'iife' },
+  { entryPoints: ['webview/planning/main.ts'], outfile: 'dist/webview/plans.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/branch/main.ts'], outfile: 'dist/webview/branch.js', ...browser, format: 'iife' },
 ];

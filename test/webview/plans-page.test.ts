@@ -33,7 +33,7 @@ describe.skipIf(!hasBrowser)('the planning pages in a browser (needs scripts/wor
   let served: Awaited<ReturnType<typeof serve>>;
 
   beforeAll(async () => {
-    [browser, served] = await Promise.all([launch(), serve('webview/plans/main.ts')]);
+    [browser, served] = await Promise.all([launch(), serve('webview/planning/main.ts')]);
     mkdirSync(pictures, { recursive: true });
   }, 60_000);
   afterAll(async () => {

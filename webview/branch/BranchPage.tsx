@@ -3,7 +3,7 @@ import { useCallback, useEffect, useReducer } from 'preact/hooks';
 import type { ComparedRun, Difference, FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
 import { formatDuration } from '../../src/diagram/labels';
 import type { PageHost } from '../shared/host';
-import { StateGlyph } from '../simulation/rows';
+import { StateGlyph } from '../shared/StateGlyph';
 import { LinkButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { Outages } from './Outages';

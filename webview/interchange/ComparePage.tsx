@@ -10,7 +10,7 @@ import {
 import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { figure, Notice, useContent, VerdictLine, type PageProps, type Send } from '../shared/parts';
-import { StateGlyph } from '../simulation/rows';
+import { StateGlyph } from '../shared/StateGlyph';
 
 interface PartProps {
   readonly comparison: ComparisonView;

@@ -5,7 +5,7 @@ import { Grid, Links, Outdated, Refused, type CellAt, type GridCell, type GridPr
 import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
 import type { PageHost } from '../shared/host';
 import { Icon } from '../shared/icons';
-import { StateGlyph } from '../simulation/rows';
+import { StateGlyph } from '../shared/StateGlyph';
 import {
   coverageOf,
   figure,

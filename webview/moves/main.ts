@@ -4,7 +4,7 @@ import '../styles/roles.css';
 import '../styles/page.css';
 import '../styles/tool-bar.css';
 import '../styles/bars.css';
-import '../grid/grid.css';
+import '../shared/grid.css';
 import './moves.css';
 import { registerControls } from '../shared/controls';
 import { parseToMoves } from './messages';

@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { FromInterchangePage, ToInterchangePage, Verdict } from '../../src/protocol/interchange';
 import type { PageHost } from './host';
-import { StateGlyph } from '../simulation/rows';
+import { StateGlyph } from './StateGlyph';
 
 export interface PageProps {
   readonly host: PageHost<ToInterchangePage, FromInterchangePage>;

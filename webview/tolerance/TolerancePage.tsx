@@ -4,7 +4,7 @@ import type { FromTolerancePage, ToleranceTable, ToleranceTone, ToTolerancePage 
 import { Grid, Outdated, Refused, type CellAt, type GridCell } from '../shared/Grid';
 import { LinkButton } from '../shared/controls';
 import type { KeepingHost } from '../shared/host';
-import { StateGlyph } from '../simulation/rows';
+import { StateGlyph } from '../shared/StateGlyph';
 import { Side, ToolBar, verifyAgain } from './Side';
 import { cellAt, isFailure, linesOf, nothingShown, reduceTolerance } from './state';
 

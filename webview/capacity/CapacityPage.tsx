@@ -1,10 +1,18 @@
-import type { VNode } from 'preact';
+import type { VNode, ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { CapacityHosts, CapacityMore, CapacityReplaced, PlanAction, PlanValues } from '../../src/protocol/plans';
+import type {
+  CapacityHosts,
+  CapacityMore,
+  CapacityReplaced,
+  PlanAction,
+  PlanValues,
+  PlanAnswer,
+  PlanReason,
+} from '../../src/protocol/plans';
 import { Button, LinkButton } from '../shared/controls';
 import { figure, Notice } from '../shared/parts';
-import { Amount, Choice, ExplainedRow, Question, Reply, Work } from './parts';
-import { usePlan, type PlanHost } from './state';
+import { usePlan, type PlanHost } from '../shared/plan-state';
+import { Amount, Choice, ExplainedRow, Work, Why } from '../shared/planning';
 
 /** Sizes of virtual machines and servers on the sliders, and the most that can be typed, GB. */
 const sizes = {
@@ -261,6 +269,39 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
           </div>
         )}
       </main>
+    </div>
+  );
+}
+
+interface QuestionProps {
+  readonly title: string;
+  readonly fields: ComponentChildren;
+  readonly picture: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+/** A question with the values it depends on, its answer and a picture of it. */
+function Question({ title, fields, picture, children }: QuestionProps): VNode {
+  return (
+    <section class="question" aria-label={title}>
+      <div class="fields">
+        <h2>{title}</h2>
+        <div>{fields}</div>
+      </div>
+      <div class="reply">{children}</div>
+      <div class="picture">{picture}</div>
+    </section>
+  );
+}
+
+/** The answer in a few words, what it means, and why it is not better. `why`: of another number that the user asks about. */
+function Reply({ answer, why = answer.why }: { readonly answer: PlanAnswer; readonly why?: PlanReason | null }): VNode {
+  const { title, detail } = answer.verdict;
+  return (
+    <div role="status">
+      <h3 class="result">{title}</h3>
+      <p>{detail}</p>
+      {why && <Why why={why} />}
     </div>
   );
 }

@@ -5,8 +5,8 @@ import { Notice, VerdictLine, figure } from '../shared/parts';
 import { Button, IconButton, LinkButton, ToolButton } from '../shared/controls';
 import { Field } from '../shared/Field';
 import { Icon } from '../shared/icons';
-import { Amount, Explanation, Why, Work } from './parts';
-import { usePlan } from './state';
+import { Amount, Explanation, Why, Work } from '../shared/planning';
+import { usePlan } from '../shared/plan-state';
 
 /** Most that can be typed: a week, and Gbit/s. */
 const most = { minutes: 10_080, speed: 1000 } as const;

@@ -1,10 +1,10 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Explained, PlanAnswer, PlanReason } from '../../src/protocol/plans';
-import { ToolButton } from '../shared/controls';
-import { Field } from '../shared/Field';
-import { Icon } from '../shared/icons';
-import type { PlanHost, PlanShown } from './state';
+import type { Explained, PlanReason } from '../../src/protocol/plans';
+import { Field } from './Field';
+import { ToolButton } from './controls';
+import { Icon } from './icons';
+import type { PlanHost, PlanShown } from './plan-state';
 
 interface WorkProps {
   readonly shown: PlanShown;
@@ -34,27 +34,6 @@ export function Work({ shown: { isWorking, progress, isStopped }, host }: WorkPr
         Stop
       </ToolButton>
     </>
-  );
-}
-
-interface QuestionProps {
-  readonly title: string;
-  readonly fields: ComponentChildren;
-  readonly picture: ComponentChildren;
-  readonly children: ComponentChildren;
-}
-
-/** A question with the values it depends on, its answer and a picture of it. */
-export function Question({ title, fields, picture, children }: QuestionProps): VNode {
-  return (
-    <section class="question" aria-label={title}>
-      <div class="fields">
-        <h2>{title}</h2>
-        <div>{fields}</div>
-      </div>
-      <div class="reply">{children}</div>
-      <div class="picture">{picture}</div>
-    </section>
   );
 }
 
@@ -116,24 +95,6 @@ export function ExplainedRow({ children, figure, columns, ...look }: RowProps): 
         </tr>
       )}
     </>
-  );
-}
-
-/** The answer in a few words, what it means, and why it is not better. `why`: of another number that the user asks about. */
-export function Reply({
-  answer,
-  why = answer.why,
-}: {
-  readonly answer: PlanAnswer;
-  readonly why?: PlanReason | null;
-}): VNode {
-  const { title, detail } = answer.verdict;
-  return (
-    <div role="status">
-      <h3 class="result">{title}</h3>
-      <p>{detail}</p>
-      {why && <Why why={why} />}
-    </div>
   );
 }
 

@@ -7,11 +7,13 @@ import '../styles/page.css';
 import '../styles/tool-bar.css';
 import '../styles/bars.css';
 import '../styles/sheet.css';
-import './plans.css';
+import '../shared/planning.css';
+import '../capacity/capacity.css';
+import '../maintenance/maintenance.css';
 import { registerControls } from '../shared/controls';
-import { CapacityPage } from './CapacityPage';
-import { MaintenancePage } from './MaintenancePage';
-import type { PlanHost } from './state';
+import { CapacityPage } from '../capacity/CapacityPage';
+import { MaintenancePage } from '../maintenance/MaintenancePage';
+import type { PlanHost } from '../shared/plan-state';
 
 /** Only the extension can send messages to a webview: their type is enough to tell them apart. */
 function parse(data: unknown): ToPlanPage | undefined {

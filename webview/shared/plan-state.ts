@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { FromPlanPage, PlanPart, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/plans';
-import type { KeepingHost } from '../shared/host';
+import type { KeepingHost } from './host';
 
 export type PlanHost = KeepingHost<ToPlanPage, FromPlanPage>;
 
