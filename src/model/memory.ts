@@ -1,3 +1,4 @@
+/** How much memory virtual machines need, and how much a node has for them. */
 import type { ClusterNode, VirtualMachine } from './elements';
 
 /** Bytes in a MB, as in PowerShell. */
@@ -8,15 +9,30 @@ export const mbPerGb = 1024;
 /** Memory in MB that a virtual machine needs on its host in addition to its own. */
 export const machineOverheadMb = 64;
 
-/** Returns the memory in MB that a virtual machine needs on its host, including the additional memory. */
-export function machineMb(machine: VirtualMachine): number {
-  return Math.ceil((machine.values.memory ?? 0) / bytesPerMb) + machineOverheadMb;
+/** Dynamic memory gives a virtual machine this much more than its guest uses. It is the default buffer of Hyper-V. */
+const bufferPercent = 20;
+
+function startupMb({ values }: VirtualMachine): number {
+  return Math.ceil((values.memory ?? 0) / bytesPerMb);
 }
 
-/**
- * Returns the memory of a node in MB that is available for virtual machines: all except the reserve of the parent
- * partition.
- */
+function demandMb({ values: { memory_demand: demand, maximum_memory: maximum } }: VirtualMachine): number {
+  return demand === undefined
+    ? 0
+    : Math.ceil(Math.min((demand * (100 + bufferPercent)) / 100, maximum ?? Infinity) / bytesPerMb);
+}
+
+/** Returns the memory in MB that a virtual machine needs on its host: its startup memory or, if more, its demand with the buffer; plus the overhead. */
+export function machineMb(machine: VirtualMachine): number {
+  return Math.max(startupMb(machine), demandMb(machine)) + machineOverheadMb;
+}
+
+/** Returns the attribute that decides how much memory a virtual machine needs. */
+export function memoryAttribute(machine: VirtualMachine): 'memory' | 'memory_demand' {
+  return demandMb(machine) > startupMb(machine) ? 'memory_demand' : 'memory';
+}
+
+/** Returns the memory of a node in MB that is available for virtual machines: all except its reserve. */
 export function nodeMb({ values }: Pick<ClusterNode, 'values'>): number {
   return Math.floor(((values.memory ?? 0) - values.memory_reserve) / bytesPerMb);
 }
@@ -38,3 +54,6 @@ export function recommendedReserve(memory: number): number {
   const gb = memory / bytesPerMb / mbPerGb;
   return Math.ceil(Math.max(gb * 0.08, Math.min(4, gb / 4))) * mbPerGb * bytesPerMb;
 }
+
+/** Memory that servers are sold with, GB. */
+export const serverMemoryGb = [64, 96, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096, 6144, 8192] as const;

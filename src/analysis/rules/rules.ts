@@ -28,9 +28,9 @@ export function* simulationFindings(
   const simulator = new FailureSimulator(cluster);
   const tolerance = yield* checkTolerance(simulator);
   return shownLater(design, [
-    ...notTolerant(cluster, tolerance),
+    ...(yield* notTolerant(design, simulator, tolerance)),
     ...unsatisfiableAfter(cluster, tolerance),
-    ...ruleMissesPlacement(cluster, tolerance),
+    ...(yield* ruleMissesPlacement(design, tolerance)),
     ...unexplainedFailures(design, tolerance, () => found ?? checkDesign(design)),
     ...notVerified(cluster, tolerance),
     ...(yield* singlePointsOfFailure(design, simulator, tolerance)),

@@ -44,6 +44,8 @@ export interface Tolerance {
   readonly others: Counterexample[];
   /** False if some combinations were skipped. */
   readonly isComplete: boolean;
+  /** A node has too little memory for the groups that start on it, so no failure was simulated. */
+  readonly isOvercommitted: boolean;
 }
 
 function shortfallOf(
@@ -101,15 +103,14 @@ export function* checkTolerance(simulator: FailureSimulator): Generator<Progress
   const { cluster, services } = simulator;
   const atRest = counterexampleAtRest(simulator);
   // capacity/node-overcommitted comes first: its fix changes the placement.
-  const isOvercommitted = (): boolean =>
-    snapshotOf(cluster, simulator.atRest.run.initial).nodes.some(
-      ({ node, groups, freeMb }) => freeMb < 0 && groups.length > 0 && node.values.state !== 'down',
-    );
+  const isOvercommitted = snapshotOf(cluster, simulator.atRest.run.initial).nodes.some(
+    ({ node, groups, freeMb }) => freeMb < 0 && groups.length > 0 && node.values.state !== 'down',
+  );
   const { counterexamples, isComplete } =
-    atRest || services.length === 0 || cluster.tolerates < 1 || isOvercommitted()
+    atRest || services.length === 0 || cluster.tolerates < 1 || isOvercommitted
       ? { counterexamples: atRest ? [atRest] : [], isComplete: true }
       : yield* checkNodeFailures(simulator, cluster.tolerates);
-  const found: Tolerance = { shortfalls: [], conflicts: [], misses: [], others: [], isComplete };
+  const found: Tolerance = { shortfalls: [], conflicts: [], misses: [], others: [], isComplete, isOvercommitted };
   for (const [done, counterexample] of counterexamples.entries()) {
     yield { done, total: counterexamples.length };
     classify(simulator, counterexample, found);

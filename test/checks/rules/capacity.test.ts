@@ -31,7 +31,7 @@ const overcommitted: readonly Row[] = [
   {
     code: 'capacity/node-overcommitted',
     what: 'on 2008 the start fails',
-    text: sharedVolume(marked, free, '2008R2') + group('MAIL', { owner: 'HostA', memory: '17GB' }),
+    text: sharedVolume(small, free, '2008R2') + group('MAIL', { owner: 'HostA', memory: '«17GB»' }),
     says: ['MAIL cannot start there'],
   },
   {
@@ -62,8 +62,8 @@ const overcommitted: readonly Row[] = [
     code: 'capacity/node-overcommitted',
     what: 'without an owner, 2008 R2 uses the first preferred owner',
     text:
-      sharedVolume(marked, free, '2008R2') +
-      group('MAIL', { memory: '17GB', group: ['preferred_owners = [HostA, HostB]'] }),
+      sharedVolume(small, free, '2008R2') +
+      group('MAIL', { memory: '«17GB»', group: ['preferred_owners = [HostA, HostB]'] }),
   },
   {
     code: 'capacity/node-overcommitted',

@@ -1,29 +1,63 @@
+/** Finds node failures that the cluster should tolerate, but after which the other nodes have too little memory for all groups. */
 import { analysisFinding } from '../../../checks/codes';
 import { setAttribute } from '../../../checks/edits/text';
 import { namesOfSome } from '../../../checks/phrases';
 import { isBroken, labelOf } from '../../../checks/queries/syntax';
-import type { Finding, Fix } from '../../../language/declaration';
+import type { Finding, Fix, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
+import type { Design } from '../../../model/design';
+import type { VirtualMachine } from '../../../model/elements';
 import { formatMemory, machineMb } from '../../../model/memory';
 import { startingMachines } from '../../../model/owners';
+import type { FailureSimulator } from '../../failures/simulator';
+import type { Progress } from '../../progress';
+import { checkNodeFailures } from '../../tolerance/node-failures';
+import { counterexampleAtRest, type Counterexample } from '../../tolerance/verify';
 import { claimPlace, ifTheyFail, otherSets, type Shortfall, type Tolerance } from '../tolerance';
+import { withMemoryFixes } from './memory-fixes';
 
-/** Finds node failures that the cluster should tolerate, but after which the other nodes have too little memory for all groups. */
-export function notTolerant(cluster: Cluster, { shortfalls }: Tolerance): readonly Finding[] {
+type Work = Generator<Progress, readonly Finding[], undefined>;
+
+export function* notTolerant(design: Design, simulator: FailureSimulator, tolerance: Tolerance): Work {
+  const { cluster } = design;
+  const { shortfalls, isOvercommitted } = tolerance;
   const [first] = shortfalls;
   const place = claimPlace(cluster);
-  if (!first || !place) return [];
+  if (!place) return [];
+  if (!first) return isOvercommitted ? yield* overcommittedByOne(design, simulator, place) : [];
   const machines = first.left.flatMap((group) => startingMachines(group));
-  const found = {
-    message: `${ifTheyFail(first.counterexample)}, ${namesOfSome(machines)} ${machines.length === 1 ? 'finds' : 'find'} no node with enough memory: ${describeShortfall(first)}.${otherSets(shortfalls.length - 1, 'leave virtual machines offline')}`,
+  const finding = analysisFinding('capacity/not-tolerant', {
+    message: `${describeNoNode(first.counterexample, machines)}: ${describeShortfall(first)}.${otherSets(shortfalls.length - 1, 'leave virtual machines offline')}`,
     place,
     related: machines.map((machine) => ({
       place: labelOf(machine),
       message: `${machine.name} needs ${formatMemory(machineMb(machine))} and finds no node with enough memory ${ifTheyFail(first.counterexample, 'if')}.`,
     })),
-    fixes: claimLess(cluster, shortfalls),
-  };
-  return [analysisFinding('capacity/not-tolerant', found)];
+    fixes: claimLess(
+      cluster,
+      shortfalls.map(({ counterexample }) => counterexample),
+    ),
+  });
+  return [yield* withMemoryFixes(design, finding, machines)];
+}
+
+/**
+ * capacity/node-overcommitted reports a node that is too full from the start, and offers other owners. This adds a finding only if the
+ * cluster cannot make up for it, and one virtual machine is the cause.
+ */
+function* overcommittedByOne(design: Design, simulator: FailureSimulator, place: Place): Work {
+  const atRest = counterexampleAtRest(simulator);
+  const first = atRest ?? (yield* checkNodeFailures(simulator, design.cluster.tolerates, 1)).counterexamples[0];
+  const machines =
+    first?.lost.flatMap(({ service, why }) => (why === 'memory' && service.group ? (service.machine ?? []) : [])) ?? [];
+  if (!first || machines.length === 0) return [];
+  const found = { message: `${describeNoNode(first, machines)}.`, place, fixes: claimLess(design.cluster, [first]) };
+  const finding = yield* withMemoryFixes(design, analysisFinding('capacity/not-tolerant', found), machines);
+  return finding.place === place ? [] : [finding];
+}
+
+function describeNoNode(counterexample: Counterexample, machines: readonly VirtualMachine[]): string {
+  return `${ifTheyFail(counterexample)}, ${namesOfSome(machines)} ${machines.length === 1 ? 'finds' : 'find'} no node with enough memory`;
 }
 
 function describeShortfall({
@@ -43,10 +77,10 @@ function describeShortfall({
   return `${whose} ${formatMemory(neededMb)}, but ${where} have only ${formatMemory(freeMb)} free, at most ${formatMemory(largestMb)} on one node`;
 }
 
-/** Lowers `tolerates` to what the nodes have memory for. Only the user can decide to add memory or remove virtual machines. */
-function claimLess({ settings }: Cluster, shortfalls: readonly Shortfall[]): readonly Fix[] {
+/** Lowers `tolerates` to what the nodes have memory for. This gives up availability, so it is the last fix. */
+function claimLess({ settings }: Cluster, counterexamples: readonly Counterexample[]): readonly Fix[] {
   if (!settings || isBroken(settings.declaration)) return [];
-  const held = Math.min(...shortfalls.map(({ counterexample }) => counterexample.faults.length)) - 1;
+  const held = Math.min(...counterexamples.map(({ faults }) => faults.length)) - 1;
   if (held < 0) return [];
   const edits = [setAttribute(settings, 'tolerates', String(held))];
   return [{ title: `Set tolerates to ${held}`, preferred: false, edits }];

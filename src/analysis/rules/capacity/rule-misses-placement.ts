@@ -1,13 +1,19 @@
+/** Finds node failures after which all groups would fit, but the placement policy of the release leaves some without a node. */
 import { analysisFinding } from '../../../checks/codes';
 import { namesOfSome } from '../../../checks/phrases';
 import { releaseName } from '../../../checks/queries/releases';
 import { labelOf } from '../../../checks/queries/syntax';
 import type { Finding } from '../../../language/declaration';
-import type { Cluster } from '../../../model/cluster';
+import type { Design } from '../../../model/design';
+import type { Progress } from '../../progress';
 import { claimPlace, ifTheyFail, otherSets, type Tolerance } from '../tolerance';
+import { withMemoryFixes } from './memory-fixes';
 
-/** After the loss of some nodes every group has a place, and the policy of the release leaves some without one. */
-export function ruleMissesPlacement(cluster: Cluster, { misses }: Tolerance): readonly Finding[] {
+export function* ruleMissesPlacement(
+  design: Design,
+  { misses, shortfalls }: Tolerance,
+): Generator<Progress, readonly Finding[], undefined> {
+  const { cluster } = design;
   const [first] = misses;
   const place = claimPlace(cluster);
   if (!first || !place) return [];
@@ -20,5 +26,7 @@ export function ruleMissesPlacement(cluster: Cluster, { misses }: Tolerance): re
       message: `${machine.name} cannot start ${ifTheyFail(first, 'if')}. Set preferred owners for other groups, so that they leave enough memory for it.`,
     })),
   };
-  return [analysisFinding('capacity/rule-misses-placement', found)];
+  const finding = analysisFinding('capacity/rule-misses-placement', found);
+  // The fixes of capacity/not-tolerant cover these failures too.
+  return [shortfalls.length > 0 ? finding : yield* withMemoryFixes(design, finding, machines)];
 }

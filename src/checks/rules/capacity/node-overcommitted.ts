@@ -1,14 +1,13 @@
 import type { Edit, Fix } from '../../../language/declaration';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
-import { machineMb, machineOverheadMb, nodeMb, formatMemory } from '../../../model/memory';
+import { machineMb, machineOverheadMb, memoryAttribute, nodeMb, formatMemory } from '../../../model/memory';
 import { formatList } from '../../../util/text';
 import { machinesOn } from '../../facts/placement';
-import type { Checked } from '../../facts/types';
 import { namesOfSome } from '../../phrases';
 import { elementsIn } from '../../queries/elements';
 import { groupMb, isInService, loadMb, nodeOf, nodesWithFreeMemory, startOn } from '../../queries/load';
 import { isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
-import type { DeclarationRule, Found } from '../../rule';
+import type { Checked, DeclarationRule, Found } from '../../rule';
 
 /** Finds nodes whose virtual machines need more memory at the start than is available. */
 export const nodeOvercommitted: DeclarationRule = {
@@ -28,6 +27,7 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
   const neededMb = machines.reduce((sum, machine) => sum + machineMb(machine), 0);
   if (machines.length === 0 || neededMb <= nodeMb(node)) return [];
   const left = leftOut(machines, nodeMb(node));
+  const tooLarge = soleCause(machines, neededMb - nodeMb(node));
   const { profile } = design.cluster;
   const outcome = profile.queuesGroups
     ? `${left.length === 1 ? 'waits' : 'wait'} for a node with enough memory`
@@ -35,7 +35,7 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
   return [
     {
       message: `The virtual machines that start on ${node.name} need ${formatMemory(neededMb)}, including ${String(machineOverheadMb)} MB of overhead for each, but ${node.name} has only ${formatMemory(nodeMb(node))} for them: ${namesOfSome(left)} ${outcome}.`,
-      place: writtenValueOf(node, 'memory'),
+      place: tooLarge ? writtenValueOf(tooLarge, memoryAttribute(tooLarge)) : writtenValueOf(node, 'memory'),
       related: left.map((machine) => ({
         place: labelOf(machine),
         message: `${machine.name} needs ${formatMemory(machineMb(machine))}, more than ${node.name} has left.`,
@@ -45,6 +45,12 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
   ];
 }
 
+/** Returns the virtual machine that takes more than twice as much as all others on a node, if the others fit without it. */
+function soleCause(machines: readonly VirtualMachine[], missingMb: number): VirtualMachine | undefined {
+  const neededMb = machines.reduce((sum, machine) => sum + machineMb(machine), 0);
+  return machines.find((machine) => machineMb(machine) > Math.max((2 * neededMb) / 3, missingMb));
+}
+
 /** From 2012 on, Windows selects a node with enough memory. Only a group with a declared owner starts on a node without it. */
 function staysHere({ cluster }: Checked, machine: VirtualMachine): boolean {
   if (cluster.profile.placement !== 'ranked' || machine.group === '') return true;
@@ -52,8 +58,8 @@ function staysHere({ cluster }: Checked, machine: VirtualMachine): boolean {
 }
 
 /** Returns the virtual machines that do not fit if all start one after the other. */
-function leftOut(machines: readonly VirtualMachine[], availableMb: number): readonly VirtualMachine[] {
-  let free = availableMb;
+function leftOut(machines: readonly VirtualMachine[], roomMb: number): readonly VirtualMachine[] {
+  let free = roomMb;
   return machines.filter((machine) => {
     const needed = machineMb(machine);
     if (needed > free) return true;

@@ -1,0 +1,160 @@
+/**
+ * For a design that lacks memory after node failures: the virtual machine that is too large, and the changes that keep the cluster
+ * available. Each change is simulated before it is offered.
+ */
+import { checkDesign } from '../../../checks/check';
+import { setAttribute, attributeIn, type BlockAt } from '../../../checks/edits/text';
+import { edited } from '../../../checks/fix';
+import { writtenValueOf } from '../../../checks/queries/syntax';
+import { shownLater } from '../../../checks/suppressions';
+import type { Edit, Finding, Fix } from '../../../language/declaration';
+import { sizeUnits, writeSize } from '../../../language/schema/units';
+import { createDesignReader, type Design } from '../../../model/design';
+import type { ClusterNode, VirtualMachine } from '../../../model/elements';
+import {
+  bytesPerMb,
+  machineMb,
+  memoryAttribute,
+  recommendedReserve,
+  formatMemory,
+  serverMemoryGb,
+} from '../../../model/memory';
+import { findBoundary } from '../../capacity/search';
+import { runningMachines } from '../../failures/services';
+import { FailureSimulator } from '../../failures/simulator';
+import type { Progress } from '../../progress';
+import { addNode } from '../../remedies/capacity';
+import { checkTolerance } from '../tolerance';
+
+type Work<T> = Generator<Progress, T, undefined>;
+
+/** Finding the fixes takes about 15 verifications. With more virtual machines, the finding would come too late. */
+const maxMachines = 1000;
+
+/** Number of larger sizes that are tried for the nodes. */
+const maxLargerSizes = 4;
+
+/** Tries changes of one design. */
+class ChangeTester {
+  readonly #reader = createDesignReader();
+  #errors: ReadonlySet<string> | undefined;
+
+  constructor(readonly design: Design) {}
+
+  #read(edits: readonly Edit[]): Design {
+    return this.#reader.read(this.design.documents.map((document) => edited(document, edits)));
+  }
+
+  /** Checks whether every virtual machine finds memory, also after the failures that the cluster should tolerate. */
+  *hasMemory(edits: readonly Edit[]): Work<boolean> {
+    const found = yield* checkTolerance(new FailureSimulator(this.#read(edits).cluster));
+    const isLacking = found.others.some(({ lost }) => lost.some(({ why }) => why === 'memory'));
+    return !isLacking && !found.isOvercommitted && found.shortfalls.length + found.misses.length === 0;
+  }
+
+  /** Returns the fix if it provides the memory and causes no other kind of error. */
+  *verified(title: string, edits: readonly Edit[]): Work<readonly Fix[]> {
+    if (edits.length === 0 || !(yield* this.hasMemory(edits))) return [];
+    const before = (this.#errors ??= errorCodes(this.design));
+    return [...errorCodes(this.#read(edits))].every((code) => before.has(code))
+      ? [{ title, preferred: false, edits }]
+      : [];
+  }
+}
+
+function errorCodes(design: Design): ReadonlySet<string> {
+  return new Set(checkDesign(design).flatMap(({ code, severity }) => (severity === 'error' ? [code] : [])));
+}
+
+function largestOf(machines: readonly VirtualMachine[]): VirtualMachine | undefined {
+  return machines.toSorted((one, other) => machineMb(other) - machineMb(one))[0];
+}
+
+/** Reduces a virtual machine to the most whole GB with which the design survives. */
+function* smallerMachine(tester: ChangeTester, machine: VirtualMachine): Work<readonly Fix[]> {
+  const { memory = 0, minimum_memory: minimum = 0 } = machine.values;
+  const [least, most] = [Math.max(1, Math.ceil(minimum / sizeUnits.GB)), Math.ceil(memory / sizeUnits.GB) - 1];
+  const edits = (gb: number): readonly Edit[] => [setAttribute(machine, 'memory', `${gb}GB`)];
+  if (least > most || !(yield* tester.hasMemory(edits(least)))) return [];
+  const { value } = yield* findBoundary({ known: least, last: most }, function* (gb) {
+    return (yield* tester.hasMemory(edits(gb))) ? undefined : gb;
+  });
+  return yield* tester.verified(`Reduce ${machine.name} to ${value} GB`, edits(value));
+}
+
+/** Returns the block that sets an attribute of a node: its own, or the one in `defaults`. */
+function blockWith({ bound }: Design, node: ClusterNode, attribute: string): BlockAt {
+  const defaults = bound.find(({ declaration }) => declaration === node.declaration)?.defaults.blocks.get('node');
+  return !attributeIn(node.block, attribute) && defaults && attributeIn(defaults.block, attribute) ? defaults : node;
+}
+
+/** Returns the edits that give some nodes another memory. A reserve that follows the recommendation grows with it. */
+function withMemory(design: Design, nodes: readonly ClusterNode[], memory: number): readonly Edit[] {
+  const set = (some: readonly ClusterNode[], attribute: string, bytes: number): readonly Edit[] =>
+    [...new Set(some.map((node) => blockWith(design, node, attribute)))].map((at) =>
+      setAttribute(at, attribute, writeSize(bytes)),
+    );
+  const recommended = nodes.filter(({ values }) => values.memory_reserve === recommendedReserve(values.memory ?? 0));
+  return [...set(nodes, 'memory', memory), ...set(recommended, 'memory_reserve', recommendedReserve(memory))];
+}
+
+/** Raises the smaller nodes to the first usual size of a server with which the design survives. */
+function* largerNodes(tester: ChangeTester): Work<readonly Fix[]> {
+  const nodes = tester.design.cluster.nodes.all;
+  const sizes = nodes.map(({ values }) => values.memory ?? 0);
+  const largest = Math.max(...sizes);
+  const larger = serverMemoryGb.map((gb) => gb * sizeUnits.GB).filter((size) => size > largest);
+  for (const size of [largest, ...larger.slice(0, maxLargerSizes)]) {
+    const smaller = nodes.filter(({ values }) => (values.memory ?? 0) < size);
+    const title = `Give all nodes ${formatMemory(size / bytesPerMb)}`;
+    const fixes = yield* tester.verified(title, withMemory(tester.design, smaller, size));
+    if (fixes.length > 0) return fixes;
+  }
+  return [];
+}
+
+function* oneMoreNode(tester: ChangeTester): Work<readonly Fix[]> {
+  const { cluster } = tester.design;
+  const added = addNode(cluster, cluster.resources.all);
+  return added ? yield* tester.verified(`Add node ${added.name}`, added.edits) : [];
+}
+
+/** Returns a virtual machine that has more than twice the memory of at least half of the others. */
+function unusuallyLarge(
+  machine: VirtualMachine | undefined,
+  all: readonly VirtualMachine[],
+): VirtualMachine | undefined {
+  const smaller = all.filter((one) => machine && 2 * machineMb(one) < machineMb(machine));
+  return 2 * smaller.length >= all.length - 1 ? machine : undefined;
+}
+
+/**
+ * Completes a finding about missing memory, which is at the `tolerates` of the cluster. It moves to the memory of the virtual machine that
+ * is too large, if there is one, and gets the fixes that keep the cluster available before its own. `lost`: those that stay down.
+ */
+export function* withMemoryFixes(design: Design, finding: Finding, lost: readonly VirtualMachine[]): Work<Finding> {
+  // A comment at `tolerates` hides the finding, wherever it would move.
+  if (shownLater(design, [finding]).length === 0) return finding;
+  const running = runningMachines(design.cluster);
+  const tester = running.length <= maxMachines ? new ChangeTester(design) : undefined;
+  let [tooLarge, reduce]: [VirtualMachine | undefined, readonly Fix[]] = [unusuallyLarge(largestOf(lost), running), []];
+  // The largest of all can keep smaller ones from starting. Of equal ones, one that stays down is taken.
+  for (const machine of new Set([largestOf([...lost, ...running]), largestOf(lost)])) {
+    if (!tester || !machine || reduce.length > 0) break;
+    reduce = yield* smallerMachine(tester, machine);
+    if (reduce.length > 0) tooLarge = machine;
+  }
+  const hardware = tester ? [...(yield* largerNodes(tester)), ...(yield* oneMoreNode(tester))] : [];
+  const fixes = [...reduce, ...hardware, ...finding.fixes];
+  if (!tooLarge) return { ...finding, fixes };
+  const { name, tolerates } = design.cluster;
+  const claim = `Cluster ${name} should tolerate the failure of ${tolerates === 1 ? 'one node' : `${tolerates} nodes`}.`;
+  const takes = `${tooLarge.name} takes ${formatMemory(machineMb(tooLarge))}. `;
+  return {
+    ...finding,
+    message: `${lost.includes(tooLarge) ? '' : takes}${finding.message}`,
+    place: writtenValueOf(tooLarge, memoryAttribute(tooLarge)),
+    related: [...finding.related, ...(tolerates > 0 ? [{ place: finding.place, message: claim }] : [])],
+    fixes,
+  };
+}

@@ -1,0 +1,105 @@
+import { describe, expect, it } from 'vitest';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { simulationFindings } from '../../../src/analysis/rules/rules';
+import { findCounterexample } from '../../../src/analysis/tolerance/verify';
+import { checkDesign } from '../../../src/checks/check';
+import { applyEdits } from '../../../src/checks/fix';
+import type { Finding } from '../../../src/language/declaration';
+import type { Design } from '../../../src/model/design';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf, designOf } from '../../support/design';
+import { smallDesign } from '../small-design';
+
+function memoryFindings(design: Design): readonly Finding[] {
+  const found = checkDesign(design);
+  return [...found, ...runToEnd(simulationFindings(design, found))].filter(
+    ({ code, severity }) => code.startsWith('capacity/') && severity !== 'info',
+  );
+}
+
+function markedText({ place: { declaration, span } }: Finding): string {
+  return declaration.text.slice(span.start, span.end);
+}
+
+const withDefaults = smallDesign(
+  2,
+  ['50@H1', '4@H1', '8@H2'],
+  'defaults { node { memory = 64GB  memory_reserve = 6GB } }',
+).replaceAll(' { memory = 64GB }', '');
+
+describe('a design that lacks memory', () => {
+  it.each<readonly [string, string, marked: readonly string[], fixes: readonly string[]]>([
+    [
+      'one virtual machine is too large for the other node',
+      smallDesign(2, ['8@H2', '56@H1']),
+      ['56GB'],
+      ['Reduce V2 to 53 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set tolerates to 0'],
+    ],
+    [
+      'it is too large for its own node as well',
+      smallDesign(2, ['60@H1', '4@H1', '4@H2']),
+      ['60GB', '60GB'],
+      ['Reduce V1 to 53 GB', 'Give all nodes 96 GB', 'Set tolerates to 0'],
+    ],
+    [
+      'it is larger than any node',
+      smallDesign(2, ['100@H1', '4@H2']),
+      ['100GB', '100GB'],
+      ['Reduce V1 to 57 GB', 'Give all nodes 128 GB'],
+    ],
+    [
+      'it preempts smaller ones',
+      smallDesign(2, ['8@H2', '56@H1']).replace('owner = H1', 'owner = H1  priority = high'),
+      ['56GB'],
+      ['Reduce V2 to 53 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set tolerates to 0'],
+    ],
+    [
+      'its demand is too large',
+      smallDesign(2, ['8@H2', '2@H1']).replace(
+        'memory = 2GB',
+        'memory = 2GB  maximum_memory = 64GB  memory_demand = 48GB',
+      ),
+      ['48GB'],
+      ['Give all nodes 96 GB', 'Add node H3', 'Set tolerates to 0'],
+    ],
+    [
+      'the nodes get their memory from defaults',
+      withDefaults,
+      ['50GB'],
+      ['Reduce V1 to 45 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set tolerates to 0'],
+    ],
+    [
+      'no single virtual machine is the cause',
+      smallDesign(2, ['25@H1', '25@H1', '25@H2', '25@H2']),
+      ['cluster C'],
+      ['Give all nodes 128 GB', 'Add node H3', 'Set tolerates to 0'],
+    ],
+  ])('is marked at the cause and fixed without losing tolerance: %s', (_, text, marked, titles) => {
+    const design = designOf(text);
+    const findings = memoryFindings(design);
+    expect(findings.map(markedText)).toEqual(marked);
+    const fixes = findings.at(-1)?.fixes ?? [];
+    expect(fixes.map(({ title }) => title)).toEqual(titles);
+    for (const { title, edits } of fixes.filter((one) => !one.title.includes('tolerates'))) {
+      const fixed = design.documents.map((document) => applyEdits(document, edits)).join('');
+      expect(runToEnd(findCounterexample(new FailureSimulator(clusterOf(fixed)), 1)), title).toBeUndefined();
+      expect(memoryFindings(designOf(fixed)), title).toEqual([]);
+    }
+  });
+
+  it('gets larger nodes in its defaults, with the reserve for that size', () => {
+    const design = designOf(withDefaults);
+    const edits = memoryFindings(design)[0]?.fixes[1]?.edits ?? [];
+    expect(design.documents.map((document) => applyEdits(document, edits))).toEqual([
+      withDefaults.replace('memory = 64GB  memory_reserve = 6GB', 'memory = 96GB  memory_reserve = 8GB'),
+    ]);
+  });
+
+  it.each(['cluster C', 'group V2'])('has no finding with a comment that hides it above %s', (block) => {
+    const text = smallDesign(2, ['8@H2', '56@H1']).replace(
+      block,
+      `# hacluster-disable-next-line capacity/not-tolerant\n${block}`,
+    );
+    expect(memoryFindings(designOf(text))).toEqual([]);
+  });
+});
