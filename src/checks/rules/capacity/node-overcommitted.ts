@@ -7,7 +7,8 @@ import { namesOfSome } from '../../phrases';
 import { elementsIn } from '../../queries/elements';
 import { groupMb, isInService, loadMb, nodeOf, nodesWithFreeMemory, startOn } from '../../queries/load';
 import { isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
-import type { Checked, DeclarationRule, Found } from '../../rule';
+import type { Checked } from '../../facts/types';
+import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds nodes whose virtual machines need more memory at the start than is available. */
 export const nodeOvercommitted: DeclarationRule = {
