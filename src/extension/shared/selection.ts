@@ -1,0 +1,34 @@
+/** The selected element of a design, which the side bar, the text and the diagram share. */
+
+import * as vscode from 'vscode';
+
+/** Where the user has selected an element. The other places follow. */
+export type SelectionOrigin = 'tree' | 'diagram' | 'text' | 'command';
+
+export interface SelectedElement {
+  readonly uri: vscode.Uri;
+  /** An id such as `node:HV-01`; undefined if the selection was cleared. */
+  readonly element: string | undefined;
+  readonly origin: SelectionOrigin;
+}
+
+export class ElementSelection {
+  readonly #changed = new vscode.EventEmitter<SelectedElement>();
+  #current: SelectedElement | undefined;
+
+  readonly onDidChange = this.#changed.event;
+
+  get current(): SelectedElement | undefined {
+    return this.#current;
+  }
+
+  /** Selecting the same element again also notifies the listeners, because they may have scrolled away from it. */
+  select(uri: vscode.Uri, element: string | undefined, origin: SelectionOrigin): void {
+    this.#current = { uri, element, origin };
+    this.#changed.fire(this.#current);
+  }
+
+  dispose(): void {
+    this.#changed.dispose();
+  }
+}
