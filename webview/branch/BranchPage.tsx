@@ -1,8 +1,7 @@
 import type { VNode } from 'preact';
-import { useCallback, useEffect, useReducer } from 'preact/hooks';
 import type { ComparedRun, Difference, FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
 import { formatDuration } from '../../src/diagram/labels';
-import type { PageHost } from '../shared/host';
+import { usePageState, type PageHost } from '../shared/host';
 import { StateGlyph } from '../shared/StateGlyph';
 import { LinkButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
@@ -204,12 +203,8 @@ function Comparison({ shown, send }: { readonly shown: Shown; readonly send: Sen
 
 /** The page of *Branch Here*: two runs at the same time, and their differences. */
 export function BranchPage({ host }: { readonly host: PageHost<ToBranchPage, FromBranchPage> }): VNode {
-  const [shown, act] = useReducer(reduce, nothing);
-  const send = useCallback((message: FromBranchPage): void => host.send(message), [host]);
-  useEffect(() => {
-    host.listen(act);
-    host.send({ type: 'ready' });
-  }, [host]);
+  const [shown] = usePageState(host, reduce, nothing);
+  const { send } = host;
   const { difference, ended, failed } = shown;
   return (
     <div class="panel">

@@ -1,16 +1,9 @@
-import { h, render } from 'preact';
-import { connectPage } from '../shared/host';
-import '../styles/roles.css';
-import '../styles/page.css';
-import '../styles/tool-bar.css';
-import '../styles/bars.css';
-import './branch.css';
-import { registerControls } from '../shared/controls';
+/** The script of the page that shows two runs side by side. */
+import { mountPage } from '../shared/mount';
+import { h } from 'preact';
+import type { FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
+import { connectWebview } from '../shared/host';
 import { BranchPage } from './BranchPage';
-import { parseToBranch } from './messages';
+import './branch.css';
 
-registerControls();
-render(
-  h(BranchPage, { host: connectPage(parseToBranch, undefined) }),
-  document.getElementById('root') ?? document.body,
-);
+mountPage(h(BranchPage, { host: connectWebview<ToBranchPage, FromBranchPage>() }));

@@ -1,3 +1,8 @@
+/** The connection of a page to the extension. A page trusts its extension, and does not validate the messages. */
+import { useEffect, useReducer } from 'preact/hooks';
+import type { KeepMessage, PageMessage } from '../../src/protocol/pages';
+import { isRecord } from '../../src/protocol/parse';
+
 interface VsCodeApi {
   postMessage(message: unknown): void;
   getState(): unknown;
@@ -6,38 +11,65 @@ interface VsCodeApi {
 
 declare function acquireVsCodeApi(): VsCodeApi;
 
-/** The connection of a separate page to the extension. */
+/** Sends and receives the messages of one page. */
 export interface PageHost<To, From> {
-  send(message: From): void;
-  listen(receive: (message: To) => void): void;
+  /** `ready` asks the extension for the current state. */
+  readonly send: (message: From | { readonly type: 'ready' }) => void;
+  readonly listen: (receive: (message: To) => void) => void;
 }
 
-/** A page whose state changes: the newest one brings it back after a restart. */
-export interface KeepingHost<To, From> extends PageHost<To, From> {
-  /** The state that was kept before the page was loaded. */
+/** The host of a whole webview, which also has the state that VS Code stores for it. */
+export interface WebviewHost<To, From> extends PageHost<To, From> {
+  /** The state from before the page was loaded. It may have been written by another version. */
   readonly kept: unknown;
-  keep(state: object): void;
+  readonly keep: (state: object) => void;
 }
 
-/**
- * Connects to the extension. Can only be called once. Messages that `parse` does not accept are ignored. `kept` is
- * saved, so that VS Code can restore the page after a restart; undefined if it should not.
- */
-export function connectPage<To, From>(
-  parse: (data: unknown) => To | undefined,
-  kept: Readonly<Record<string, string>> | undefined,
-): KeepingHost<To, From> {
+/** VS Code sends messages of its own, which have no type. */
+function isPageMessage(data: unknown): data is PageMessage {
+  return isRecord(data) && typeof data['type'] === 'string';
+}
+
+function isKeep(data: unknown): data is KeepMessage {
+  return isPageMessage(data) && data.type === 'keep';
+}
+
+/** Connects to the extension. Can only be called once, because VS Code provides its interface only once. */
+export function connectWebview<To extends PageMessage, From>(): WebviewHost<To, From> {
   const api = acquireVsCodeApi();
-  if (kept) api.setState(kept);
+  const receivers: ((message: To) => void)[] = [];
+  window.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
+    if (isKeep(data)) api.setState(data.state);
+    else if (isPageMessage(data)) for (const receive of receivers) receive(data as To);
+  });
   return {
     send: (message) => api.postMessage(message),
+    listen: (receive) => receivers.push(receive),
     kept: api.getState(),
     keep: (state) => api.setState(state),
-    listen: (receive) => {
-      window.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-        const message = parse(data);
-        if (message !== undefined) receive(message);
-      });
-    },
   };
+}
+
+/** Returns the state of a page and its dispatch function. The reducer also gets every message from the extension. */
+export function usePageState<State, Action>(
+  host: PageHost<NoInfer<Action>, never>,
+  reduce: (state: State, action: Action) => State,
+  initial: State,
+): readonly [State, (action: Action) => void] {
+  const [state, dispatch] = useReducer(reduce, initial);
+  useEffect(() => {
+    host.listen(dispatch);
+    host.send({ type: 'ready' });
+  }, [host]);
+  return [state, dispatch];
+}
+
+/** Like {@link connectWebview}, for a page that filters its messages. */
+export function connectPage<To extends PageMessage, From>(
+  parse: (data: unknown) => To | undefined,
+  kept: object | undefined,
+): WebviewHost<To, From> {
+  const host = connectWebview<To, From>();
+  if (kept) host.keep(kept);
+  return { ...host, listen: (receive) => host.listen((message) => parse(message) && receive(message)) };
 }

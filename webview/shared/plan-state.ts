@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { FromPlanPage, PlanPart, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/plans';
-import type { KeepingHost } from './host';
+import type { WebviewHost } from './host';
 
-export type PlanHost = KeepingHost<ToPlanPage, FromPlanPage>;
+export type PlanHost = WebviewHost<ToPlanPage, FromPlanPage>;
 
 /** The newest answer to each part of a page. */
 export type Answers = { readonly [P in PlanPart]?: Extract<PlanResult, { readonly part: P }> };

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useMemo, useReducer } from 'preact/hooks';
 import type { FromTolerancePage, ToleranceTable, ToleranceTone, ToTolerancePage } from '../../src/protocol/tolerance';
 import { Grid, Outdated, Refused, type CellAt, type GridCell } from '../shared/Grid';
 import { LinkButton } from '../shared/controls';
-import type { KeepingHost } from '../shared/host';
+import type { WebviewHost } from '../shared/host';
 import { StateGlyph } from '../shared/StateGlyph';
 import { Side, ToolBar, verifyAgain } from './Side';
 import { cellAt, isFailure, linesOf, nothingShown, reduceTolerance } from './state';
@@ -93,7 +93,7 @@ const scrollBar = 16;
 const rowHeight = 32;
 
 /** The page of *Verify Failure Tolerance…*: what each failure does to each service. */
-export function TolerancePage({ host }: { readonly host: KeepingHost<ToTolerancePage, FromTolerancePage> }): VNode {
+export function TolerancePage({ host }: { readonly host: WebviewHost<ToTolerancePage, FromTolerancePage> }): VNode {
   const [state, act] = useReducer(reduceTolerance, nothingShown);
   const send = useCallback((message: FromTolerancePage): void => host.send(message), [host]);
   useEffect(() => {

@@ -1,0 +1,19 @@
+/** The messages and rows that all pages share. Pages import this file at run time, so it declares no requests. */
+
+/** Any message between a page and the extension. */
+export interface PageMessage {
+  readonly type: string;
+}
+
+/** Asks a page to store the state from which the extension restores it after a restart. */
+export interface KeepMessage {
+  readonly type: 'keep';
+  readonly state: object;
+}
+
+/** Asks the extension to show a line of a design, from 0. */
+export interface PlaceMessage {
+  readonly type: 'place';
+  readonly uri: string;
+  readonly line: number;
+}
