@@ -2,7 +2,7 @@ import type { Declaration } from '../../language/declaration';
 import { mayContain } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
 import type { BoundDeclaration } from '../../model/bind/declaration';
-import { nearest } from '../../util/text';
+import { suggestBlock } from '../../model/bind/suggestions';
 import { anyKey, nothing } from '../facts/fact';
 import type { BrokenText, Checked } from '../facts/types';
 import { isBroken } from './syntax';
@@ -65,6 +65,6 @@ export function unknownKeywordsIn({ declaration, findings }: BoundDeclaration): 
 
 /** Checks whether the design may contain more blocks of a kind, because of a syntax error or a misspelt keyword. */
 export function mayMissSome(design: Checked, keyword: string): boolean {
-  const isMisspelt = design.facts.unknownKeywords(anyKey).some((one) => nearest(one, [keyword]) !== undefined);
+  const isMisspelt = design.facts.unknownKeywords(anyKey).some((one) => suggestBlock(one, undefined) === keyword);
   return isMisspelt || brokenTextsWith(design, keyword).some(({ text }) => mentions(text, keyword));
 }

@@ -1,6 +1,9 @@
+/** Reads numbers, sizes, durations, speeds and percentages, and offers fixes for a missing or misspelled unit. */
 import type { AttributeSchema } from '../../language/schema/types';
 import {
   bytesOf,
+  durationUnits,
+  sizeUnits,
   meantUnit,
   megabitsOf,
   millisecondsOf,
@@ -54,15 +57,10 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
   const result = resultOf(schema, value.value, value.unit);
   if (result === undefined) {
     if (value.unit === undefined) {
-      const choices = value.value === 0 ? form.units.slice(0, 1) : form.units;
-      return wrong(
-        `${name} must be ${form.what}. Add a unit: ${form.units.join(', ')}.`,
-        choices
-          .filter((unit) => isWithin(schema, resultOf(schema, value.value, unit) ?? NaN))
-          .map((unit) =>
-            reporter.replacement(`Write ${value.text}${unit}`, value.span, `${value.text}${unit}`, value.value === 0),
-          ),
+      const fixes = withUnits(name, schema, value).map((text) =>
+        reporter.replacement(`Write ${text}`, value.span, text, value.value === 0),
       );
+      return wrong(`${name} must be ${form.what}. Add a unit: ${form.units.join(', ')}.`, fixes);
     }
     const meant = meantUnit(value.unit);
     const isMeant = meant !== undefined && isWithin(schema, resultOf(schema, value.value, meant) ?? NaN);
@@ -72,6 +70,23 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
     );
   }
   return inRange(name, schema, result, value, reporter);
+}
+
+/** Returns the valid ways to write a number that lacks its unit, the most likely first. */
+function withUnits(name: string, schema: NumberSchema, { text, value }: Extract<Value, { kind: 'number' }>): string[] {
+  // PowerShell prints sizes in bytes.
+  const isBytes = schema.type === 'size' && value >= 64 * sizeUnits.MB && value % sizeUnits.MB === 0;
+  if (isBytes && isWithin(schema, value)) return [writeSize(value)];
+  const units = new Set([...likelyUnit(name, schema, value), ...forms[schema.type].units]);
+  const valid = [...units].filter((unit) => isWithin(schema, resultOf(schema, value, unit) ?? NaN));
+  return valid.slice(0, value === 0 ? 1 : undefined).map((unit) => text + unit);
+}
+
+/** Hyper-V Manager shows memory in MB, and Windows counts a period with a step in units of that step. */
+function likelyUnit(name: string, schema: NumberSchema, value: number): readonly string[] {
+  if (schema.type === 'size') return name.includes('memory') && value >= 1024 ? ['MB'] : [];
+  if (schema.type !== 'duration') return [];
+  return Object.entries(durationUnits).flatMap(([unit, ms]) => (ms === schema.step ? [unit] : []));
 }
 
 function resultOf(schema: NumberSchema, value: number, unit: string | undefined): number | undefined {
@@ -111,20 +126,12 @@ function inRange(
     return undefined;
   }
   if (schema.type === 'duration' && schema.step !== undefined && result % schema.step !== 0) {
-    const hours = countOf(Math.max(1, Math.round(result / schema.step)), 'hour');
-    reporter.report(
-      'language/out-of-range',
-      `${name} must be in whole hours, for example ${writeDuration(schema.step)}.`,
-      value.span,
-      [
-        reporter.replacement(
-          `Round to ${hours}`,
-          value.span,
-          writeDuration(Math.max(1, Math.round(result / schema.step)) * schema.step),
-          false,
-        ),
-      ],
-    );
+    const unit = schema.step === durationUnits.h ? 'hour' : 'minute';
+    const steps = Math.max(1, Math.round(result / schema.step));
+    const rounded = writeDuration(steps * schema.step);
+    const fix = reporter.replacement(`Round to ${countOf(steps, unit)}`, value.span, rounded, false);
+    const message = `${name} must be in whole ${unit}s, for example ${writeDuration(schema.step)}.`;
+    reporter.report('language/out-of-range', message, value.span, [fix]);
     return undefined;
   }
   return result;

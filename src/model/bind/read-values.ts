@@ -1,11 +1,12 @@
+/** Reads the attributes of a block into values, with the defaults of the file and of the Windows release. */
 import type { Declaration } from '../../language/declaration';
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
 import { atVersion, type Version } from '../../language/schema/version';
 import type { Attribute, Block } from '../../language/tree';
-import { nearest } from '../../util/text';
 import { readValue } from './read-value';
 import { alone, silentReporter, type Reporter, type Use } from './report';
+import { suggestAttribute, suggestInnerBlock } from './suggestions';
 
 /** The values for missing attributes: the Windows version, and the `defaults` of the file by keyword. */
 export interface Defaults {
@@ -110,11 +111,10 @@ function readOne(
 function reportUnknown(item: Attribute, block: Block, schema: BlockSchema, reporter: Reporter): void {
   const name = item.name.text;
   const given = new Set(block.items.flatMap((other) => (other.kind === 'attribute' ? [other.name.text] : [])));
-  const meant = nearest(
-    name,
-    Object.keys(schema.attributes).filter((word) => !given.has(word)),
-  );
-  const hint = meant === undefined ? '' : ` Did you mean ${meant}?`;
+  const meant = suggestAttribute(name, schema, given);
+  const inner = suggestInnerBlock(name, schema);
+  const placeHint = inner === undefined ? '' : ` Put it in a ${inner} block.`;
+  const hint = meant === undefined ? placeHint : ` Did you mean ${meant}?`;
   const fixes = meant === undefined ? [] : [reporter.replacement(`Change to ${meant}`, item.name.span, meant)];
   const message = `A ${block.keyword.text} has no attribute '${name}'.${hint}`;
   reporter.report('language/unknown-attribute', message, item.name.span, fixes);
@@ -153,12 +153,11 @@ function reportMissing(
 ): void {
   if (reporter.declaration.problems.some((problem) => problem.severity === 'error')) return;
   const common = defaults.blocks.get(block.keyword.text)?.block.items ?? [];
-  const words = Object.keys(schema.attributes);
   // Misspelt attributes are reported separately, so they do not count as missing.
   const given = new Set(
     [...block.items, ...common].flatMap((item) => {
       if (item.kind !== 'attribute') return [];
-      return attributeSchema(schema, item.name.text) ? [item.name.text] : [nearest(item.name.text, words)];
+      return attributeSchema(schema, item.name.text) ? [item.name.text] : [suggestAttribute(item.name.text, schema)];
     }),
   );
   for (const [name, attribute] of Object.entries(schema.attributes)) {

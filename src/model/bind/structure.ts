@@ -1,7 +1,9 @@
-import { blockSchema, mayContain, topKeywords } from '../../language/schema/schema';
+/** Checks which blocks a declaration has: their keywords, places and labels. */
+import { blockSchema, mayContain } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
-import { formatList, nearest } from '../../util/text';
+import { formatList } from '../../util/text';
 import type { Reporter } from './report';
+import { suggestBlock } from './suggestions';
 
 /**
  * Checks that a block and its inner blocks are known, allowed in their place, and have the required label. Attributes
@@ -36,13 +38,11 @@ function reportSecond(block: Block, first: Block, reporter: Reporter): void {
 function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: Reporter): void {
   const keyword = block.keyword.text;
   const where = parent ? `inside a ${parent.keyword.text}` : 'at the top of a file';
-  const allowed = parent ? (blockSchema(parent.keyword.text)?.blocks ?? []) : [...topKeywords];
-  const meant = nearest(keyword, allowed);
+  const meant = suggestBlock(keyword, parent?.keyword.text);
   const known = blockSchema(keyword) !== undefined;
   const what = known ? `A ${keyword} block is not allowed ${where}.` : `'${keyword}' is not a valid block ${where}.`;
-  const hint = known ? placeOf(keyword) : meant === undefined ? '' : ` Did you mean ${meant}?`;
-  const fixes =
-    known || meant === undefined ? [] : [reporter.replacement(`Change to ${meant}`, block.keyword.span, meant)];
+  const hint = meant === undefined ? placeOf(keyword) : ` Did you mean ${meant}?`;
+  const fixes = meant === undefined ? [] : [reporter.replacement(`Change to ${meant}`, block.keyword.span, meant)];
   reporter.report('language/unknown-block', `${what}${hint}`, block.keyword.span, fixes);
 }
 

@@ -1,7 +1,8 @@
+/** Inlay hints: values that follow from the design but are not written in it, such as votes and default owners. */
 import { InlayHintKind, type InlayHint } from 'vscode-languageserver';
 import { stateViewOf } from '../../diagram/state-view';
 import type { Declaration } from '../../language/declaration';
-import type { Range, Span } from '../../language/span';
+import { endOfLine, type Range, type Span } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { formatMemory } from '../../model/memory';
@@ -11,13 +12,12 @@ import { countOf, formatList } from '../../util/text';
 import { afterFailures, describeFreeMemory, type AfterFailure } from './free-memory';
 import type { NamedSubject } from './lookup';
 
-/** A value that follows from the design, and the explanation. */
-interface Following {
+interface Hint {
   readonly label: string;
-  readonly because: string;
+  readonly tooltip: string;
 }
 
-function ofGroup(cluster: Cluster, group: Group, owner: string | undefined): readonly Following[] {
+function groupHints(cluster: Cluster, group: Group, owner: string | undefined): readonly Hint[] {
   const possible = possibleOwners(cluster, group);
   const narrowed = possible.length < cluster.nodes.all.length;
   return [
@@ -26,7 +26,7 @@ function ofGroup(cluster: Cluster, group: Group, owner: string | undefined): rea
       : [
           {
             label: `owned by ${owner}`,
-            because: group.values.preferred_owners
+            tooltip: group.values.preferred_owners
               ? 'No owner is set. Default: the first of preferred_owners.'
               : 'Neither owner nor preferred_owners is set. Default: the first node.',
           },
@@ -36,7 +36,7 @@ function ofGroup(cluster: Cluster, group: Group, owner: string | undefined): rea
           {
             label:
               possible.length === 0 ? 'no possible owner' : `only on ${formatList(possible.map(({ name }) => name))}`,
-            because: 'Nodes that are possible owners of every resource in the group.',
+            tooltip: 'Nodes that are possible owners of every resource in the group.',
           },
         ]
       : []),
@@ -49,38 +49,38 @@ function votesOf(cluster: Cluster): Votes {
   return countVotes(cluster, quorumSetup(cluster), members, true);
 }
 
-function ofNode(node: ClusterNode, votes: Votes): readonly Following[] {
+function nodeHints(node: ClusterNode, votes: Votes): readonly Hint[] {
   const total = [...votes.nodes.values()].reduce((sum, one) => sum + one, votes.witness);
   const own = votes.nodes.get(node.key) ?? 0;
   const witness = votes.witness > 0 ? `, ${countOf(votes.witness, 'vote')} of the witness included` : '';
   return [
     {
       label: `${own} of ${countOf(total, 'vote')}`,
-      because: `Votes at the start of a simulation, with all nodes that are up${witness}.`,
+      tooltip: `Votes at the start of a simulation, with all nodes that are up${witness}.`,
     },
   ];
 }
 
 /** Shows the free memory after the failure of a node. Only if it has virtual machines that would move. */
-function ofFailure(after: AfterFailure | undefined): readonly Following[] {
+function failureHints(after: AfterFailure | undefined): readonly Hint[] {
   if (!after || after.needed === 0) return [];
   const { needed, free } = after;
   return [
     {
       label: `if it fails: ${describeFreeMemory(free - needed)}`,
-      because: `The virtual machines of its groups need ${formatMemory(needed)}; the other nodes that are up have ${formatMemory(free)} of free memory in total.`,
+      tooltip: `The virtual machines of its groups need ${formatMemory(needed)}; the other nodes that are up have ${formatMemory(free)} of free memory in total.`,
     },
   ];
 }
 
-/** A block and the values that follow for it. */
-interface Noted {
+/** A block and its hints. */
+interface HintedBlock {
   readonly declaration: Declaration;
   readonly header: Span;
-  readonly facts: readonly Following[];
+  readonly hints: readonly Hint[];
 }
 
-function notesIn({ document, design }: NamedSubject, range: Range): readonly Noted[] {
+function hintedBlocksIn({ document, design }: NamedSubject, range: Range): readonly HintedBlock[] {
   const { cluster } = design;
   const shown = new Set(
     document.declarations.filter((declaration) => {
@@ -97,39 +97,43 @@ function notesIn({ document, design }: NamedSubject, range: Range): readonly Not
   const { settings } = cluster;
   const hasVersion = settings?.block.items.some((item) => item.kind === 'attribute' && item.name.text === 'version');
   return [
-    ...groups.map((group) => ({ ...noted(group), facts: ofGroup(cluster, group, standing.ownerOf(group)) })),
+    ...groups.map((group) => ({ ...headerOf(group), hints: groupHints(cluster, group, standing.ownerOf(group)) })),
     ...nodes.map((node) => ({
-      ...noted(node),
-      facts: [...(votes ? ofNode(node, votes) : []), ...ofFailure(failures?.get(node.key))],
+      ...headerOf(node),
+      hints: [...(votes ? nodeHints(node, votes) : []), ...failureHints(failures?.get(node.key))],
     })),
     ...(settings && hasVersion === false && isShown(settings)
-      ? [{ ...noted(settings), facts: [versionOf(cluster)] }]
+      ? [{ ...headerOf(settings), hints: [versionHint(cluster)] }]
       : []),
   ];
 }
 
-function noted({ declaration, block }: ClusterNode | Group | NonNullable<Cluster['settings']>): Omit<Noted, 'facts'> {
+function headerOf({
+  declaration,
+  block,
+}: ClusterNode | Group | NonNullable<Cluster['settings']>): Omit<HintedBlock, 'hints'> {
   return { declaration, header: block.header };
 }
 
-function versionOf({ version }: Cluster): Following {
-  return { label: `version ${version}`, because: 'No version is set. Default: the newest release.' };
+function versionHint({ version }: Cluster): Hint {
+  return { label: `version ${version}`, tooltip: 'No version is set. Default: the newest release.' };
 }
 
 /**
- * Returns the hints after block headers in a range: owners, possible owners, votes, free memory after a failure, and
- * the default version.
+ * Returns the hints in a range. They are at the end of the line on which their block begins, so that they never push
+ * the values of a one-line block out of view.
  */
 export function hintsIn(subject: NamedSubject, range: Range): InlayHint[] {
-  return notesIn(subject, range).flatMap(({ declaration, header, facts }) => {
-    const at = subject.document.rangeOf({ declaration, span: header })?.end;
+  return hintedBlocksIn(subject, range).flatMap(({ declaration, header, hints }) => {
+    const end = endOfLine(declaration.text, header.end);
+    const at = subject.document.rangeOf({ declaration, span: { start: end, end } })?.end;
     if (!at || at.line < range.start.line || at.line > range.end.line) return [];
-    return facts.map(({ label, because }, index) => ({
+    return hints.map(({ label, tooltip }, index) => ({
       position: at,
       // Separates several hints in one line.
       label: index === 0 ? label : `· ${label}`,
       kind: InlayHintKind.Type,
-      tooltip: because,
+      tooltip,
       paddingLeft: true,
     }));
   });

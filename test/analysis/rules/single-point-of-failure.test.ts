@@ -3,8 +3,9 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { listSingleFaults, singlePointsAmong } from '../../../src/analysis/tolerance/single-faults';
 import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
+import { edited } from '../../../src/checks/fix';
 import { namesOfSome } from '../../../src/checks/phrases';
-import type { Design } from '../../../src/model/design';
+import { readDesign, type Design } from '../../../src/model/design';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
 import { headOf, machineGroup } from '../../simulation/support';
@@ -159,4 +160,18 @@ describe('a report lists neither what has copies nor what is down before any fai
       points.map(({ fault, lost }) => `${fault.name}: ${namesOfSome(lost.map(({ service }) => service))}`),
     ).toEqual(expected);
   });
+});
+
+it.each([
+  ['a storage', placed('site', ['East', 'East']), 'storage "SAN"'],
+  ['a site', placed('site', ['East', 'East', 'East', 'West']), 'site East'],
+])('the fix accepts %s as a single point of failure, and only this one', (_, text, header) => {
+  const design = designOf(text);
+  const edits = runToEnd(simulationFindings(design, []))
+    .filter((finding) => finding.code === code && finding.place.declaration.text.includes(header))
+    .flatMap(({ fixes }) => fixes[0]?.edits ?? []);
+  const accepted = readDesign(design.documents.map((document) => edited(document, edits)));
+  const before = pointsOf(design);
+  expect(before.map(({ on }) => on)).toContain(header);
+  expect(pointsOf(accepted)).toEqual(before.filter(({ on }) => on !== header));
 });

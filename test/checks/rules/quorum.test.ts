@@ -27,7 +27,7 @@ const rows: readonly Row[] = [
     what: 'an even number and no witness',
     text: design('2008', 'quorum { model = «node_majority» }', 6),
     says: [
-      'survives 2 node failures at once, and a partition into two halves stops both; node_and_disk_majority survives 3',
+      'survives 2 node failures at once, and a partition into two halves stops both; with a witness it survives 3',
     ],
   },
   {

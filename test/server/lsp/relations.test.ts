@@ -104,8 +104,9 @@ describe('inlay hints', () => {
   function hints(source: string, range = everything): readonly string[] {
     const subject = subjectOf(source);
     return hintsIn(subject, range).map(({ position, label }) => {
-      const before = subject.text.split('\n')[position.line]?.slice(0, position.character) ?? '';
-      return `${before} ${typeof label === 'string' ? label : ''}`;
+      const line = subject.text.split('\n')[position.line] ?? '';
+      expect(position.character).toBe(line.length);
+      return `${line.replace(/ \{.*/, '')} ${typeof label === 'string' ? label : ''}`;
     });
   }
 

@@ -1,8 +1,9 @@
 /** Storages, sites and racks whose failure alone keeps a service down. Nodes, networks and witnesses have rules of their own. */
 import { analysisFinding } from '../../../checks/codes';
+import { indentationOf, insertion, lineBreakOf, startOfLine } from '../../../checks/edits/text';
 import { namesOfSome } from '../../../checks/phrases';
 import { headerOf } from '../../../checks/queries/syntax';
-import type { Finding } from '../../../language/declaration';
+import type { Finding, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import { capitalised, formatList } from '../../../util/text';
@@ -19,12 +20,23 @@ function describePoint({ fault, lost }: SingleFault): string {
   return `${capitalised(fault.kind)} ${fault.name} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} offline until it is repaired`;
 }
 
+const code = 'design/single-point-of-failure';
+
+/** Creates the finding, with a fix that accepts the risk in a comment. Only the user can decide that, so it is not preferred. */
+function singlePointFinding(message: string, place: Place): Finding {
+  const { declaration, span } = place;
+  const comment = `${indentationOf(declaration.text, span.start)}# hacluster-disable-next-line ${code}`;
+  const edit = insertion(declaration, startOfLine(declaration.text, span.start), comment + lineBreakOf(declaration));
+  const accept = { title: 'Accept this single point of failure', preferred: false, edits: [edit] };
+  return analysisFinding(code, { message, place, fixes: [accept] });
+}
+
 function storageFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
   const storage = cluster.storages.get(point.fault.key);
   if (!storage || point.lost.length === 0) return [];
   const direct = cluster.profile.maximumPoolServers === undefined ? '' : ', or use Storage Spaces Direct';
   const message = `${describePoint(point)}. Mirror its data to a second storage${direct}.`;
-  return [analysisFinding('design/single-point-of-failure', { message, place: headerOf(storage) })];
+  return [singlePointFinding(message, headerOf(storage))];
 }
 
 /** Sites and racks that fail for the same reason are one finding, at the worst of them. */
@@ -38,7 +50,7 @@ function locationFinding(cluster: Cluster, why: Why, points: readonly SingleFaul
       : `Provide what they need outside ${element.name}.`;
   const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
   const message = `${describePoint(worst)}, because ${reasons[why]}. ${remedy}${more}`;
-  return [analysisFinding('design/single-point-of-failure', { message, place: headerOf(element) })];
+  return [singlePointFinding(message, headerOf(element))];
 }
 
 /** Sites and racks are left out if the cluster does not even tolerate the failure of a node: that is reported, or intended. */

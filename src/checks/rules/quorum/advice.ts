@@ -64,12 +64,12 @@ export function modelFor(witness: 'disk' | 'share' | undefined): QuorumModel {
   return witness === undefined ? 'node_majority' : modelWith[witness];
 }
 
-function countedMessage({ model, voters, sites }: QuorumScope): string {
+function countedMessage({ voters, sites }: QuorumScope): string {
   const bySite =
     'the loss of one site may stop the cluster; with a witness in a third place it survives the loss of either site';
   const effect = withoutWitness.get(voters);
   const isSplit = sites > 1 && voters % 2 === 0;
-  return `${model} is not recommended for ${countOf(voters, 'node')}${sites > 1 ? ` in ${countOf(sites, 'site')}` : ''}: ${isSplit || effect === undefined ? bySite : effect}.`;
+  return `A cluster of ${countOf(voters, 'node')}${sites > 1 ? ` in ${countOf(sites, 'site')}` : ''} should have a witness: without one, ${isSplit || effect === undefined ? bySite : effect}.`;
 }
 
 function failures(count: number): string {
@@ -77,9 +77,8 @@ function failures(count: number): string {
   return count === 1 ? countOf(count, 'node failure') : `${countOf(count, 'node failure')} at once`;
 }
 
-function evenMessage({ model, voters, sites }: QuorumScope): string {
-  const better = modelFor(kindFor(sites));
-  return `${model} is not recommended for ${countOf(voters, 'node')}: it survives ${failures(survivedFailures(voters, false))}, and a partition into two halves stops both; ${better} survives ${failures(survivedFailures(voters, true))}.`;
+function evenMessage({ voters }: QuorumScope): string {
+  return `A cluster of ${countOf(voters, 'node')} should have a witness: without one, it survives ${failures(survivedFailures(voters, false))}, and a partition into two halves stops both; with a witness it survives ${failures(survivedFailures(voters, true))}.`;
 }
 
 function oddMessage({ model, voters }: QuorumScope): string {

@@ -1,0 +1,111 @@
+/** Finds the block or attribute that an unknown word stands for: an administrator's term, a Windows name, or a misspelling. */
+import { blockSchema, topKeywords } from '../../language/schema/schema';
+import type { BlockSchema } from '../../language/schema/types';
+import { nearest } from '../../util/text';
+
+/** Other names for the words of the language, without case or separators. A name can stand for different words in different blocks. */
+type Synonyms = Readonly<Record<string, readonly string[]>>;
+
+const blockSynonyms: Synonyms = {
+  node: ['host', 'clusternode', 'hypervhost', 'hypervisor', 'vmhost'],
+  group: ['role', 'clusterrole', 'clusteredrole', 'clustergroup', 'resourcegroup'],
+  virtual_machine: ['vm', 'machine', 'guest'],
+  storage: ['san', 'nas', 'array', 'pool', 'storagepool'],
+  disk: ['lun', 'csv', 'datastore', 'clusterdisk', 'clustersharedvolume'],
+  physical_disk: ['disk', 'lun', 'clusterdisk'],
+  vhd: ['disk', 'vhdx', 'vmdk', 'harddisk', 'harddrive', 'virtualdisk', 'virtualharddisk'],
+  volume: ['drive', 'partition'],
+  network: ['vlan', 'subnet', 'clusternetwork'],
+  adapter: ['nic', 'hba', 'netadapter', 'networkadapter'],
+  quorum: ['witness'],
+  ip_address: ['ip', 'address'],
+  network_name: ['listener', 'clientaccesspoint'],
+  file_share: ['share', 'smbshare'],
+  generic_service: ['service'],
+  generic_application: ['application', 'app'],
+  workload: ['application', 'app', 'service'],
+  availability_group: ['ag'],
+  site: ['datacenter', 'location'],
+  scenario: ['test'],
+};
+
+const attributeSynonyms: Synonyms = {
+  memory: ['ram', 'mem', 'startupmemory', 'startupram', 'totalmemory', 'memorycapacity'],
+  minimum_memory: ['minmemory', 'minram', 'minimumram'],
+  maximum_memory: ['maxmemory', 'maxram', 'maximumram'],
+  memory_reserve: ['reserve', 'reservedmemory', 'hostreserve'],
+  processors: [
+    'cpu',
+    'cpus',
+    'vcpu',
+    'vcpus',
+    'cores',
+    'cpucount',
+    'numcpu',
+    'processorcount',
+    'logicalprocessorcount',
+  ],
+  owner: ['host', 'node'],
+  host: ['node', 'computername'],
+  preferred_owners: ['preferredhosts', 'preferrednodes'],
+  possible_owners: ['possiblehosts', 'possiblenodes'],
+  nodes: ['hosts'],
+  members: ['nodes', 'hosts', 'vms'],
+  groups: ['roles', 'vms'],
+  depends_on: ['dependencies', 'dependency', 'requires'],
+  auto_failback: ['failback', 'allowfailback'],
+  anti_affinity_class_names: ['antiaffinity'],
+  node_weight: ['vote', 'votes', 'weight'],
+  version: ['os', 'release', 'windows'],
+  guest_os: ['os', 'operatingsystem'],
+  tolerates: ['tolerance', 'ftt', 'failurestotolerate'],
+  shared_volume: ['csv', 'shared', 'clustersharedvolume'],
+  storage: ['san', 'array', 'pool'],
+  size: ['capacity'],
+  address: ['ip', 'ipaddress'],
+  kind: ['type'],
+  type: ['kind'],
+};
+
+/** `FailoverThreshold`, `failover-threshold` and `failover_threshold` are the same word. */
+function normalize(word: string): string {
+  return word.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
+}
+
+/** Returns the word of the schema that has this name, Windows name or synonym. */
+function findByName(
+  name: string,
+  candidates: readonly (readonly [string, { readonly property?: string } | undefined])[],
+  synonyms: Synonyms,
+): string | undefined {
+  const found = candidates.find(([word, schema]) => {
+    // A property can list several names, or explain one in parentheses.
+    const windowsNames = schema?.property?.replace(/ \(.*/, '').split(', ') ?? [];
+    return [word, ...windowsNames, ...(synonyms[word] ?? [])].some((known) => normalize(known) === name);
+  });
+  return found?.[0];
+}
+
+/** Returns the keyword that was probably meant in a block of kind `parent` (undefined: at the top of a file). */
+export function suggestBlock(keyword: string, parent: string | undefined): string | undefined {
+  const allowed = parent === undefined ? [...topKeywords] : (blockSchema(parent)?.blocks ?? []);
+  const candidates = allowed.map((word) => [word, blockSchema(word)] as const);
+  const named = findByName(normalize(keyword), candidates, blockSynonyms);
+  // A keyword of the language in the wrong place is not a misspelling.
+  return named ?? (blockSchema(keyword) ? undefined : nearest(keyword, allowed));
+}
+
+/** Returns the attribute of a block that was probably meant. Attributes in `taken` are not suggested. */
+export function suggestAttribute(name: string, block: BlockSchema, taken?: ReadonlySet<string>): string | undefined {
+  const free = Object.entries(block.attributes).filter(([word]) => taken?.has(word) !== true);
+  // PowerShell puts the unit in the name: MemoryStartupBytes, MemoryGB.
+  const withoutUnit = normalize(name).replace(/(?<=.)(?:bytes|[mgt]b)$/, '');
+  const words = free.map(([word]) => word);
+  return findByName(withoutUnit, free, attributeSynonyms) ?? nearest(name, words);
+}
+
+/** Returns the keyword of the only block inside `block` that has this attribute. */
+export function suggestInnerBlock(name: string, block: BlockSchema): string | undefined {
+  const having = block.blocks?.filter((keyword) => Object.hasOwn(blockSchema(keyword)?.attributes ?? {}, name));
+  return having?.length === 1 ? having[0] : undefined;
+}

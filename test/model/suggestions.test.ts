@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../src/checks/check';
+import { fixAll } from '../../src/checks/fix';
+import { readDesign } from '../../src/model/design';
+import { documentOf } from '../support/design';
+
+const design = String.raw`cluster C { version = "2022"  same_subnet_threshold = 10  quorum { witness = "\\FS\W" } }
+node A { memory = 64GB  processors = 16 }
+node B { memory = 64GB  node_weight = 1 }
+storage SAN { kind = iscsi }
+disk D { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+group G {
+  owner = A
+  preferred_owners = [A, B]
+  failover_threshold = 2
+  failover_period = 6h
+  auto_failback = true
+  virtual_machine V {
+    memory = 4GB
+    maximum_memory = 8GB
+    processors = 2
+    possible_owners = [A, B]
+    vhd "C:\ClusterStorage\Volume1\v.vhdx"
+  }
+}
+`;
+
+const errorsIn = (text: string) =>
+  checkDesign(readDesign([documentOf(text)])).filter(({ severity }) => severity === 'error');
+
+describe("an administrator's word gets one error, whose fix writes the word of the language", () => {
+  it.each([
+    ['group G', 'role G'],
+    ['node A', 'host A'],
+    ['node B', 'Node B'],
+    ['virtual_machine V', 'vm V'],
+    ['virtual_machine V', 'VirtualMachine V'],
+    ['storage SAN {', 'san SAN {'],
+    ['disk D', 'lun D'],
+    ['vhd "', 'disk "'],
+    ['vhd "', 'vhdx "'],
+    ['processors = 16', 'cores = 16'],
+    ['processors = 2', 'cpus = 2'],
+    ['processors = 2', 'vCPU = 2'],
+    ['processors = 2', 'ProcessorCount = 2'],
+    ['memory = 64GB', 'ram = 64GB'],
+    ['memory = 4GB', 'RAM = 4GB'],
+    ['memory = 4GB', 'MemoryStartupBytes = 4GB'],
+    ['maximum_memory', 'MemoryMaximumBytes'],
+    ['owner = A', 'host = A'],
+    ['owner = A', 'OwnerNode = A'],
+    ['preferred_owners', 'PreferredOwners'],
+    ['possible_owners', 'PossibleOwners'],
+    ['failover_threshold', 'FailoverThreshold'],
+    ['auto_failback', 'AutoFailbackType'],
+    ['same_subnet_threshold', 'SameSubnetThreshold'],
+    ['node_weight', 'vote'],
+    ['kind = iscsi', 'type = iscsi'],
+  ])('%s, written as %s', (right, written) => {
+    const text = design.replace(right, written);
+    expect(errorsIn(text).map(({ message }) => message)).toEqual([expect.stringContaining('Did you mean')]);
+    expect(fixAll([documentOf(text)], (code) => code.startsWith('language/unknown')).documents[0]?.text()).toBe(design);
+  });
+
+  it.each([
+    ['owner = A', 'memory = 4GB', "A group has no attribute 'memory'. Put it in a virtual_machine block."],
+    ['version = "2022"', 'witness = D', "A cluster has no attribute 'witness'. Put it in a quorum block."],
+    ['processors = 2', 'colour = 2', "A virtual_machine has no attribute 'colour'."],
+  ])('%s, replaced by %s, has no fix', (right, written, message) => {
+    expect(errorsIn(design.replace(right, written))).toMatchObject([{ message, fixes: [] }]);
+  });
+});
+
+describe('a number without a unit gets the likely unit first', () => {
+  it.each([
+    ['memory = 4GB', 'memory = 4096', 'Write 4096MB'],
+    ['memory = 4GB', 'memory = 16', 'Write 16GB'],
+    ['memory = 64GB', 'memory = 512', 'Write 512GB'],
+    ['memory = 4GB', 'memory = 4294967296', 'Write 4GB'],
+    ['storage = SAN ', 'storage = SAN  size = 4096 ', 'Write 4096GB'],
+    ['failover_period = 6h', 'failover_period = 6', 'Write 6h'],
+  ])('%s, written as %s', (right, written, title) => {
+    expect(errorsIn(design.replace(right, written)).map(({ fixes }) => fixes[0]?.title)).toEqual([title]);
+  });
+});
