@@ -1,3 +1,5 @@
+/** Creates the services that the features share, and registers all features. */
+
 import * as vscode from 'vscode';
 import { registerBranch } from './features/branch/branch';
 import { registerCollector } from './features/collector';
@@ -18,6 +20,7 @@ import { createDesignServer, type CreateClient } from './shared/client';
 import { createDesigns, isDesign } from './shared/designs';
 import { guard } from './shared/errors';
 import { rulePagesOf } from './shared/manual';
+import { ElementSelection } from './shared/selection';
 import type { Feature } from './shared/services';
 
 const features: readonly Feature[] = [
@@ -52,8 +55,9 @@ export function compose(context: vscode.ExtensionContext, createClient: CreateCl
   const { extension, extensionUri } = context;
   const version = versionOf(extension);
   const designs = createDesigns();
-  const services = { extensionUri, version, log, server, designs, memory: context.workspaceState };
-  context.subscriptions.push(log, server, designs, ...features.map((register) => register(services)));
+  const selection = new ElementSelection();
+  const services = { extensionUri, version, log, server, designs, selection, memory: context.workspaceState };
+  context.subscriptions.push(log, server, designs, selection, ...features.map((register) => register(services)));
 
   const startFor = (document: vscode.TextDocument): void => {
     if (isDesign(document)) void guard(log, 'start the language server', () => server.start());

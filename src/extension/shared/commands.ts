@@ -1,14 +1,19 @@
+/** The ids of the extension's commands, and their registration. */
+
 import * as vscode from 'vscode';
+import type { MenuItem } from '../../protocol/element-menu';
 import { guard } from './errors';
 
-/** Ids of all commands. Their titles are in package.json. */
+/** Ids of the commands that features call. Their titles are in package.json; `performAction` is internal and has none. */
 export const commands = {
   newDesign: 'hacluster.newDesign',
   importCluster: 'hacluster.importCluster',
+  openExample: 'hacluster.openExample',
   compareWith: 'hacluster.compareWith',
   exportDesign: 'hacluster.exportDesign',
   showDependencies: 'hacluster.showDependencies',
   showStorage: 'hacluster.showStorage',
+  showNetwork: 'hacluster.showNetwork',
   showPlacement: 'hacluster.showPlacement',
   exportPicture: 'hacluster.exportPicture',
   simulateFailover: 'hacluster.simulateFailover',
@@ -21,6 +26,9 @@ export const commands = {
   branchHere: 'hacluster.branchHere',
   runAgain: 'hacluster.runAgain',
   moveGroup: 'hacluster.moveGroup',
+  moveTo: 'hacluster.moveTo',
+  changeOwner: 'hacluster.changeOwner',
+  performAction: 'hacluster.performAction',
   verifyMoves: 'hacluster.verifyMoves',
   verifyTolerance: 'hacluster.verifyTolerance',
   findSinglePoints: 'hacluster.findSinglePoints',
@@ -38,7 +46,7 @@ export const commands = {
   restartServer: 'hacluster.restartServer',
 } as const;
 
-export type CommandId = (typeof commands)[keyof typeof commands];
+export type CommandId = (typeof commands)[keyof typeof commands] | `hacluster.${MenuItem}`;
 
 /** Registers a command. Errors are logged and shown to the user. `what` completes the sentence "Could not …". */
 export function registerCommand(

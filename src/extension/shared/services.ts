@@ -1,7 +1,10 @@
+/** What the extension gives to each of its features. */
+
 import type * as vscode from 'vscode';
 import type { Designs } from './designs';
 import type { Disposable } from './async';
 import type { DesignServer } from './client';
+import type { ElementSelection } from './selection';
 
 /** Services for the features. */
 export interface Services {
@@ -11,6 +14,7 @@ export interface Services {
   readonly log: vscode.LogOutputChannel;
   readonly server: DesignServer;
   readonly designs: Designs;
+  readonly selection: ElementSelection;
   /** Data that is stored with the workspace when the window is closed. */
   readonly memory: vscode.Memento;
 }
