@@ -39,8 +39,6 @@ export function namesOfSome(elements: readonly { readonly name: string }[]): str
 
 /** Figures that several rules use, the same for every release. Shares are between 0 and 1. The pages of the rules name their sources. */
 export const figures = {
-  /** Recommended maximum of virtual processors for each logical processor: the limit of Windows Server 2008 and 2008 R2. */
-  processorRatio: 8,
   /** Memory usage above which the load balancer of Windows moves virtual machines away, in its most aggressive setting. */
   busyShare: 0.6,
   /** A node is far less loaded than another if it has less than this part of its load. Our own choice. */

@@ -1,24 +1,23 @@
-import { Command, CommanderError, Option } from 'commander';
+/** The arguments and options of every command, with their help texts. */
+import { Option, type Command } from 'commander';
 import { faultKinds } from '../analysis/failures/fault-kinds';
-import {
-  refusal,
-  type AvailabilityCall,
-  type Call,
-  type CapacityCall,
-  type CheckCall,
-  type CommandOutcome,
-  type CompareCall,
-  type CutSetsCall,
-  type ExportCall,
-  type FixCall,
-  type FormatCall,
-  type GraphCall,
-  type ImportCall,
-  type MaintenanceCall,
-  type SchemaCall,
-  type SimulateCall,
-  type TestCall,
-  type VerifyCall,
+import type {
+  AvailabilityCall,
+  Call,
+  CapacityCall,
+  CheckCall,
+  CompareCall,
+  CutSetsCall,
+  ExportCall,
+  FixCall,
+  FormatCall,
+  GraphCall,
+  ImportCall,
+  MaintenanceCall,
+  SchemaCall,
+  SimulateCall,
+  TestCall,
+  VerifyCall,
 } from './call';
 import { formatOfFile, graphFormatOption, viewOption, widthOption } from './graph-options';
 import {
@@ -32,14 +31,6 @@ import {
   parseSize,
   wholeNumber,
 } from './option-values';
-import { version } from './version';
-
-/** Result of reading arguments: a call to run, a finished answer (help, version or an error), or a request to start the language server. */
-export type ParsedArguments = { readonly call: Call } | { readonly outcome: CommandOutcome } | { readonly serve: true };
-
-function collect(text: string, before: readonly string[] | undefined): readonly string[] {
-  return [...(before ?? []), text];
-}
 
 function formatOption(choices: readonly string[]): Option {
   return new Option('--format <format>', 'output format').choices(choices).default(choices[0]);
@@ -109,7 +100,7 @@ function addSimulate(program: Command, take: Take): void {
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json']))
     .option('--scenario <name>', 'name of a scenario in the design')
-    .option('--at <action>', 'action with its time, for example "0s fail node HostA"; can be repeated', collect)
+    .option('--at <action>', 'action with its time, for example "0s fail node HostA"; can be repeated', parseList)
     .option('--until <time>', 'simulated time at which the run ends, for example 2h', duration)
     .option('--seed <number>', 'number that is repeated in the output; it does not change the result', wholeNumber)
     .action((file: string, { format, scenario, at = [], until, seed }: SimulateOptions) => {
@@ -246,7 +237,7 @@ function addGraph(program: Command, take: Take): void {
     .option(
       '--after <action>',
       'draw the state after an action, for example "0s fail node HostA"; can be repeated',
-      collect,
+      parseList,
     )
     .addOption(widthOption())
     .option('--cards', 'svg, png: draw every element as a card, instead of merging those that are alike')
@@ -335,22 +326,8 @@ function addSchema(program: Command, take: Take): void {
     });
 }
 
-function addServer(program: Command, serve: () => void): void {
-  program
-    .command('lsp')
-    .description('start the language server for an editor')
-    .option('--stdio', 'use standard input and output (always on; accepted because editors pass it)')
-    .option('--clientProcessId <id>', 'process ID of the editor; the server ends with that process', wholeNumber)
-    .action(serve);
-}
-
-function createProgram(take: Take, serve: () => void, write: (text: string) => void): Command {
-  const program = new Command('hacluster')
-    .description('Check, simulate and draw designs of Windows failover clusters with Hyper-V.')
-    .version(version, '--version', 'print the version')
-    .exitOverride()
-    .configureOutput({ writeOut: write, writeErr: () => undefined })
-    .addHelpText('after', '\nExit status: 0 success, 1 problems found, 2 invalid arguments or unreadable file.');
+/** Declares all commands. `take` receives the call of the one that the arguments select. */
+export function addCommands(program: Command, take: Take): void {
   for (const add of [
     addCheck,
     addFix,
@@ -369,36 +346,4 @@ function createProgram(take: Take, serve: () => void, write: (text: string) => v
     addSchema,
   ])
     add(program, take);
-  addServer(program, serve);
-  return program;
-}
-
-const shown: ReadonlySet<string> = new Set(['commander.helpDisplayed', 'commander.help', 'commander.version']);
-
-function reportUsageError({ message }: CommanderError, program: Command, args: readonly string[]): CommandOutcome {
-  const command = program.commands.find((one) => one.name() === args[0]);
-  const help = command ? `hacluster ${command.name()} --help` : 'hacluster --help';
-  const plain = message.replace(/^error: /, '').replace(/[.\s]+$/, '');
-  return refusal(`${plain}. Run '${help}' to see what is available.`);
-}
-
-/** Reads the arguments after the name of the program. */
-export function parseArguments(args: readonly string[]): ParsedArguments {
-  const asked: ParsedArguments[] = [];
-  let help = '';
-  const program = createProgram(
-    (call) => asked.push({ call }),
-    () => asked.push({ serve: true }),
-    (text) => {
-      help += text;
-    },
-  );
-  if (args.length === 0) return { outcome: refusal("no command given. Run 'hacluster --help' for a list.") };
-  try {
-    program.parse(args, { from: 'user' });
-  } catch (error) {
-    if (!(error instanceof CommanderError)) throw error;
-    if (!shown.has(error.code)) return { outcome: reportUsageError(error, program, args) };
-  }
-  return asked[0] ?? { outcome: { status: 0, stdout: help, stderr: '' } };
 }

@@ -3,7 +3,7 @@ import { constants } from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { fileLimits } from '../protocol/files';
-import { parseArguments } from './arguments';
+import { parseArguments } from './parse';
 import {
   calledFiles,
   defect,

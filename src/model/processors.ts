@@ -1,4 +1,5 @@
-/** Which processors a virtual machine needs on a node. */
+/** Which processors a virtual machine needs on a node, and how many virtual ones may share a logical one. */
+import type { Cluster } from './cluster';
 import type { ClusterNode, VirtualMachine } from './elements';
 
 /**
@@ -16,4 +17,9 @@ export function processorDifference(one: ClusterNode, other: ClusterNode): 'manu
 /** Checks whether a node has fewer logical processors than a virtual machine has virtual ones. What is not declared counts as enough. */
 export function lacksProcessors(node: ClusterNode, machine: VirtualMachine): boolean {
   return machine.values.processors > (node.values.processors ?? Infinity);
+}
+
+/** Returns the most virtual processors for each logical processor. The default is the limit of Windows Server 2008 and 2008 R2. */
+export function processorRatio({ settings }: Pick<Cluster, 'settings'>): number {
+  return settings?.values.processor_ratio ?? 8;
 }

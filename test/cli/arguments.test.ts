@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseArguments } from '../../src/cli/arguments';
+import { parseArguments } from '../../src/cli/parse';
 import { run } from './run';
 
 describe('an invalid call prints one line to standard error, nothing to standard output, and exits with status 2', () => {

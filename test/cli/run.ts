@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll } from 'vitest';
-import { parseArguments } from '../../src/cli/arguments';
+import { parseArguments } from '../../src/cli/parse';
 import type { CommandOutcome } from '../../src/cli/call';
 import { runCall } from '../../src/cli/commands';
 import { writeFiles } from '../../src/cli/io/write';

@@ -92,6 +92,11 @@ const reserve: readonly Row[] = [
     what: 'a virtual machine outside any group counts',
     text: sharedVolume() + group('MAIL', { owner: 'HostB' }) + loose('').replace('memory = 9GB', 'memory = 1GB'),
   },
+  {
+    code: 'capacity/idle-reserve',
+    what: 'a single role without virtual machines',
+    text: `${sharedVolume()}group APP { owner = HostA  generic_service APP { } }`,
+  },
   { code: 'capacity/idle-reserve', what: 'an empty design', text: sharedVolume() },
   {
     code: 'capacity/idle-reserve',

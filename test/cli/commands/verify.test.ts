@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseArguments } from '../../../src/cli/arguments';
+import { parseArguments } from '../../../src/cli/parse';
 import { runCall } from '../../../src/cli/commands';
 import { put, run, soundDesign, temporaryFolder } from '../run';
 

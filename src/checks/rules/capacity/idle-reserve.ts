@@ -1,13 +1,10 @@
+/** Finds nodes on which nothing starts. Such a reserve is easy to plan, but the other nodes carry a higher load every day. */
 import { anyKey } from '../../facts/fact';
-import { hostsAnything, isInService } from '../../queries/load';
+import { hostsAnything, isInService, loadMb } from '../../queries/load';
 import { namesOfSome } from '../../phrases';
 import type { DesignRule } from '../../rule';
 import { headerOf } from '../../queries/syntax';
 
-/**
- * Finds nodes on which nothing starts. Such a reserve is easy to plan, but the other nodes carry a higher load every
- * day.
- */
 export const idleReserve: DesignRule = {
   code: 'capacity/idle-reserve',
   severity: 'info',
@@ -16,6 +13,9 @@ export const idleReserve: DesignRule = {
     const busy = nodes.filter((node) => hostsAnything(design, node));
     const idle = nodes.filter((node) => !hostsAnything(design, node) && isInService(node));
     if (busy.length === 0 || idle.length === 0 || design.facts.roaming(anyKey).length > 0) return [];
+    // For a single SQL Server or file server, one active and one passive node are the norm.
+    const isSingle = busy.flatMap(({ key }) => design.facts.hosts(key)).length === 1;
+    if (isSingle && busy.every((node) => loadMb(design, node) === 0)) return [];
     const carry = busy.length === 1 ? 'carries' : 'carry';
     return idle.map((node) => ({
       message: `No group starts on ${node.name}. The reserve simplifies planning, but ${namesOfSome(busy)} ${carry} its share of the load every day.`,

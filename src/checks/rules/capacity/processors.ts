@@ -1,17 +1,16 @@
+/** Finds nodes with more virtual processors for each logical processor than the ratio allows, at the start or after failures. */
 import type { BoundDeclaration } from '../../../model/bind/declaration';
+import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
+import { processorRatio } from '../../../model/processors';
 import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
-import { figures } from '../../phrases';
 import { elementsIn } from '../../queries/elements';
 import { isInService, nodeOf } from '../../queries/load';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
-/**
- * Finds nodes with more virtual processors for each logical processor than recommended, at the start or after failures.
- */
 export const processors: DeclarationRule = {
   code: 'capacity/processors',
   severity: 'info',
@@ -22,10 +21,10 @@ export const processors: DeclarationRule = {
 function onNodes(declaration: BoundDeclaration, design: Checked): readonly Found[] {
   return elementsIn(declaration, 'node').flatMap((declared) => {
     const node = nodeOf(design.cluster, declared);
-    if (!node || !isOverAdvised(design, node)) return [];
+    if (!node || !exceedsRatio(design, node)) return [];
     return [
       {
-        message: `The virtual machines that start on ${node.name} have ${countOf(virtualOn(design, node), 'processor')} for its ${String(logicalOf(node) ?? 0)}, more than the recommended ${String(figures.processorRatio)} for each: busy virtual machines have to wait for each other.`,
+        message: `The virtual machines that start on ${node.name} have ${countOf(virtualOn(design, node), 'processor')} for its ${logicalOf(node) ?? 0}, more than ${formatRatio(design.cluster)} for each: busy virtual machines have to wait for each other.`,
         place: writtenValueOf(node, 'processors'),
       },
     ];
@@ -40,22 +39,27 @@ function afterFailures(declaration: BoundDeclaration, design: Checked): readonly
   const nodes = cluster.nodes.all.filter((node) => isInService(node));
   const sizes = nodes.map(logicalOf).filter((size) => size !== undefined);
   if (sizes.length < nodes.length || sizes.length <= cluster.tolerates) return [];
-  if (nodes.some((node) => isOverAdvised(design, node))) return [];
+  if (nodes.some((node) => exceedsRatio(design, node))) return [];
   const lost = sizes.toSorted((one, other) => other - one).slice(0, cluster.tolerates);
   const logical = sumOf(sizes) - sumOf(lost);
   const virtual = sumOf(nodes.map((node) => virtualOn(design, node))) + sumOf(design.facts.roaming(anyKey));
-  if (virtual <= logical * figures.processorRatio) return [];
+  if (virtual <= logical * processorRatio(cluster)) return [];
   return [
     {
-      message: `After ${countOf(cluster.tolerates, 'node failure')} the virtual machines have ${countOf(virtual, 'processor')} for the ${String(logical)} of the remaining nodes, more than the recommended ${String(figures.processorRatio)} for each: everything runs, but slowly.`,
+      message: `After ${countOf(cluster.tolerates, 'node failure')} the virtual machines have ${countOf(virtual, 'processor')} for the ${logical} of the remaining nodes, more than ${formatRatio(cluster)} for each: everything runs, but slowly.`,
       place: writtenValueOf(settings, 'tolerates'),
     },
   ];
 }
 
-function isOverAdvised(design: Checked, node: ClusterNode): boolean {
+function formatRatio(cluster: Cluster): string {
+  const isSet = cluster.settings?.values.processor_ratio !== undefined;
+  return `the ${isSet ? 'processor_ratio of' : 'recommended'} ${processorRatio(cluster)}`;
+}
+
+function exceedsRatio(design: Checked, node: ClusterNode): boolean {
   const logical = logicalOf(node);
-  return logical !== undefined && virtualOn(design, node) > logical * figures.processorRatio;
+  return logical !== undefined && virtualOn(design, node) > logical * processorRatio(design.cluster);
 }
 
 function virtualOn({ facts }: Checked, { key }: ClusterNode): number {

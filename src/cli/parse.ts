@@ -1,0 +1,60 @@
+/** Turns the arguments of `hacluster` into a call, or answers at once with help, the version or an error. */
+import { Command, CommanderError } from 'commander';
+import { addCommands } from './arguments';
+import { refusal, type Call, type CommandOutcome } from './call';
+import { wholeNumber } from './option-values';
+import { version } from './version';
+
+/** Result of reading arguments: a call to run, a finished answer (help, version or an error), or a request to start the language server. */
+export type ParsedArguments = { readonly call: Call } | { readonly outcome: CommandOutcome } | { readonly serve: true };
+
+function addServer(program: Command, serve: () => void): void {
+  program
+    .command('lsp')
+    .description('start the language server for an editor')
+    .option('--stdio', 'use standard input and output (always on; accepted because editors pass it)')
+    .option('--clientProcessId <id>', 'process ID of the editor; the server ends with that process', wholeNumber)
+    .action(serve);
+}
+
+function createProgram(take: (call: Call) => void, serve: () => void, write: (text: string) => void): Command {
+  const program = new Command('hacluster')
+    .description('Check, simulate and draw designs of Windows failover clusters with Hyper-V.')
+    .version(version, '--version', 'print the version')
+    .exitOverride()
+    .configureOutput({ writeOut: write, writeErr: () => undefined })
+    .addHelpText('after', '\nExit status: 0 success, 1 problems found, 2 invalid arguments or unreadable file.');
+  addCommands(program, take);
+  addServer(program, serve);
+  return program;
+}
+
+const shown: ReadonlySet<string> = new Set(['commander.helpDisplayed', 'commander.help', 'commander.version']);
+
+function reportUsageError({ message }: CommanderError, program: Command, args: readonly string[]): CommandOutcome {
+  const command = program.commands.find((one) => one.name() === args[0]);
+  const help = command ? `hacluster ${command.name()} --help` : 'hacluster --help';
+  const plain = message.replace(/^error: /, '').replace(/[.\s]+$/, '');
+  return refusal(`${plain}. Run '${help}' to see what is available.`);
+}
+
+/** Reads the arguments after the name of the program. */
+export function parseArguments(args: readonly string[]): ParsedArguments {
+  const asked: ParsedArguments[] = [];
+  let help = '';
+  const program = createProgram(
+    (call) => asked.push({ call }),
+    () => asked.push({ serve: true }),
+    (text) => {
+      help += text;
+    },
+  );
+  if (args.length === 0) return { outcome: refusal("no command given. Run 'hacluster --help' for a list.") };
+  try {
+    program.parse(args, { from: 'user' });
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    if (!shown.has(error.code)) return { outcome: reportUsageError(error, program, args) };
+  }
+  return asked[0] ?? { outcome: { status: 0, stdout: help, stderr: '' } };
+}
