@@ -9,7 +9,7 @@ import { filesFromRulePages } from './lib/rule-pages.mjs';
 import { runMain } from './lib/run.mjs';
 
 const sources = `
-export { generatedFiles } from './src/language/reference/generated';
+export { generatedFiles } from './src/language/reference/markdown';
 export { simulationPage } from './src/interchange/simulation-page';
 `;
 

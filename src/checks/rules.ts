@@ -88,6 +88,13 @@ import { witnessInside } from './rules/guest/witness-inside';
 import { guestWitnessMissing } from './rules/guest/witness-missing';
 import { unreachable } from './rules/scenario/unreachable';
 import { noExpectation } from './rules/scenario/no-expectation';
+import { notInherited } from './rules/language/not-inherited';
+import { adaptersDiffer } from './rules/network/adapters-differ';
+import { directLink } from './rules/network/direct-link';
+import { uplinkLoop } from './rules/network/uplink-loop';
+import { storageSinglePath } from './rules/storage/single-path';
+import { domainInsideCluster } from './rules/domain/inside-cluster';
+import { replicaUnsupported } from './rules/replica/unsupported';
 import { limit } from './rules/version/limit';
 import { notAvailable } from './rules/version/not-available';
 
@@ -98,6 +105,7 @@ export const rules: readonly Rule[] = [
   unresolvedReference,
   nameCase,
   unused,
+  notInherited,
   notAvailable,
   limit,
   featureMissing,
@@ -107,6 +115,9 @@ export const rules: readonly Rule[] = [
   singleNode,
   processorsDiffer,
   singlePath,
+  directLink,
+  uplinkLoop,
+  adaptersDiffer,
   sameSubnet,
   roleUnsupported,
   noClusterNetwork,
@@ -117,7 +128,10 @@ export const rules: readonly Rule[] = [
   witnessUnsuitable,
   diskOnly,
   evenVotes,
+  domainInsideCluster,
   notShared,
+  storageSinglePath,
+  replicaUnsupported,
   pathNotClustered,
   unknownVolume,
   driveLetterConflict,

@@ -1,7 +1,7 @@
 /** The cabling of a design: where each cable ends, and what is still connected while switches or adapters are down. */
 import type { Cluster } from './cluster';
 import type { Adapter, ClusterNode, Network, Server, Storage, Switch } from './elements';
-import { adaptersOn, carries, isConnected } from './networks';
+import { adaptersOn, carries, isConnected, pathNetworksOf } from './networks';
 import { reaches } from './owners';
 
 /** A part of the cabling that can fail. An adapter includes its cable and switch port. */
@@ -52,17 +52,18 @@ export function othersOnNetworksOf(
     nodes: cluster.nodes.all.filter(
       ({ key, adapters }) => key !== adapter.node && adapters.some((one) => haveCommonNetwork(one, adapter)),
     ),
-    storages: cluster.storages.all.filter(({ values }) => values.networks?.some((one) => carries(adapter, one))),
+    storages: cluster.storages.all.filter((storage) => pathNetworksOf(storage).some((one) => carries(adapter, one))),
   };
 }
 
-function haveCommonNetwork(one: Adapter, other: Adapter): boolean {
+/** Checks whether two adapters carry the same network. */
+export function haveCommonNetwork(one: Adapter, other: Adapter): boolean {
   return one.values.networks?.some((network) => carries(other, network)) ?? false;
 }
 
 /** Returns the adapters of a node that lead to a storage. Each is one path. */
 export function storagePaths(node: ClusterNode, storage: Storage): readonly Adapter[] {
-  const networks = reaches(node, storage) ? (storage.values.networks ?? []) : [];
+  const networks = reaches(node, storage) ? pathNetworksOf(storage) : [];
   return node.adapters.filter((adapter) => networks.some((network) => carries(adapter, network)));
 }
 
@@ -74,8 +75,8 @@ const sessionTimeoutMs = 60_000;
 
 /** Returns how long a node holds I/O after it has lost its last path to a storage. */
 export function pathTimeoutMs(node: ClusterNode, storage: Storage): number {
-  const { kind, networks = [], path_timeout } = storage.values;
-  const withoutAdapters = networks.filter((one) => !node.adapterNetworks.has(one.key) && isConnected(node, one));
+  const { kind, path_timeout } = storage.values;
+  const withoutAdapters = pathNetworksOf(storage).filter((one) => !node.adapterNetworks.has(one.key) && isConnected(node, one));
   const paths = storagePaths(node, storage).length + withoutAdapters.length;
   return path_timeout ?? (kind === 'smb' || (kind === 'iscsi' && paths < 2) ? sessionTimeoutMs : multipathTimeoutMs);
 }
@@ -151,6 +152,11 @@ export class Connectivity {
     return segment !== undefined && this.#throughAdapters(node, network, (one) => this.#segmentOf(one) === segment);
   }
 
+  /** Checks whether a switch works and has a way to the outside. */
+  leadsOutside({ key }: Switch): boolean {
+    return this.#segments.get(key) === outside;
+  }
+
   /** Checks whether a server is connected to the outside. */
   isServerConnected(server: Server): boolean {
     return !server.values.switch || this.#segmentOf(server) === outside;
@@ -163,7 +169,7 @@ export class Connectivity {
 
   /** Checks whether a node has a working path to a storage. */
   reachesStorage(node: ClusterNode, storage: Storage): boolean {
-    const { networks = [] } = storage.values;
+    const networks = pathNetworksOf(storage);
     return reaches(node, storage) && (networks.length === 0 || networks.some((one) => this.hasLink(node, one)));
   }
 

@@ -1,5 +1,6 @@
 import type { Cluster } from './cluster';
-import type { ClusterNode, Network, Resource, Adapter } from './elements';
+import type { Adapter, ClusterNode, Network, Resource, Storage } from './elements';
+import type { Ref } from './values';
 
 /** Checks whether a network carries heartbeats. Its role is 1 or 3 in Windows. */
 export function carriesHeartbeats({ values }: Network): boolean {
@@ -9,6 +10,11 @@ export function carriesHeartbeats({ values }: Network): boolean {
 /** Checks whether clients can use a network. Its role is 2 or 3 in Windows. */
 export function carriesClients({ values }: Network): boolean {
   return values.role === 'client' || values.role === 'cluster_and_client';
+}
+
+/** Returns the networks that lead to a storage. A pool has none: Storage Spaces Direct uses any cluster network. */
+export function pathNetworksOf({ values }: Storage): readonly Ref[] {
+  return (values.kind === 'storage_spaces_direct' ? undefined : values.networks) ?? [];
 }
 
 /** Checks whether an adapter carries a network. */

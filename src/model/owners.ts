@@ -11,7 +11,7 @@ import {
   type Storage,
   type VirtualMachine,
 } from './elements';
-import { isConnected } from './networks';
+import { isConnected, pathNetworksOf } from './networks';
 import { resolveInGroup } from './paths';
 import { lacksProcessors } from './processors';
 import type { PlacementPolicy } from './profile';
@@ -110,9 +110,9 @@ export function possibleOwners(cluster: Cluster, group: Group): readonly Cluster
 /** Whether a node has a path to a storage by design: it is among its `nodes`, and on one of its `networks`. */
 export function reaches(node: ClusterNode, storage: Storage | undefined): boolean {
   if (!storage) return true;
-  const { nodes, networks } = storage.values;
+  const [{ nodes }, networks] = [storage.values, pathNetworksOf(storage)];
   if (nodes && !nodes.some((ref) => ref.key === node.key)) return false;
-  return !networks?.length || networks.some((network) => isConnected(node, network));
+  return networks.length === 0 || networks.some((network) => isConnected(node, network));
 }
 
 /** Nodes that have a path to the disk or its replica by design, in node order. If all have, the list is that of the cluster. */

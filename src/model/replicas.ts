@@ -8,6 +8,7 @@ import {
   type Replica,
   type Storage,
 } from './elements';
+import type { Ref } from './values';
 
 /** Returns the availability group among the resources of a group. */
 export function availabilityGroupOf({ resources }: Group): AvailabilityGroup | undefined {
@@ -24,4 +25,11 @@ export function storagesOf(cluster: Cluster, disk: Disk): readonly Storage[] {
   return [disk.values.storage, usableReplicaOf(cluster, disk)]
     .map((one) => cluster.storages.get(one?.key))
     .filter((storage) => storage !== undefined);
+}
+
+/** Returns the storages or nodes to which the disk or availability group with this key can be forced to fail over. */
+export function failoverTargetsOf({ disks, resources }: Cluster, key: string): readonly Ref[] {
+  const [disk, resource] = [disks.get(key), resources.get(key)];
+  if (disk?.replica) return [...(disk.values.storage ? [disk.values.storage] : []), disk.replica.target];
+  return resource && isAvailabilityGroup(resource) ? resource.replicas.map(({ target }) => target) : [];
 }

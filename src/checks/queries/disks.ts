@@ -1,3 +1,4 @@
+import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import {
   isDiskResource,
@@ -9,10 +10,13 @@ import {
   type Storage,
   type Volume,
 } from '../../model/elements';
+import { pathNetworksOf } from '../../model/networks';
 import { possibleOwners, reaches } from '../../model/owners';
 import { driveKeysOf, hostVolumeOf, resolvePath, type Resolution } from '../../model/paths';
 import { witnessDisk } from '../../model/quorum';
+import { storagesOf } from '../../model/replicas';
 import { shareOfPath } from '../../model/shares';
+import { hasKnownNetworks } from '../../model/single-paths';
 import type { DisksOfGroup, Checked } from '../facts/types';
 import { figures } from '../phrases';
 import { filesOf } from './files';
@@ -99,8 +103,8 @@ export function groupOfDisk(design: Checked, disk: Disk): Group | undefined {
 export function nodesOfDisk(cluster: Cluster, disk: Disk): readonly ClusterNode[] {
   const home = diskHomeOf(cluster, disk);
   const owners = home.kind === 'group' ? possibleOwners(cluster, home.group) : cluster.nodes.all;
-  const storage = cluster.storages.get(disk.values.storage?.key);
-  return owners.filter((node) => reaches(node, storage));
+  const storages = storagesOf(cluster, disk);
+  return owners.filter((node) => storages.length === 0 || storages.some((storage) => reaches(node, storage)));
 }
 
 /** Returns the name of a volume for messages: its path or, if it has none, its GUID. */
@@ -179,8 +183,12 @@ export function withoutRoot(path: string): string {
  * fixed.
  */
 export function isPartial(cluster: Cluster, storage: Storage): boolean {
-  const listed = storage.values.nodes;
-  const isWhole = listed?.every((ref) => cluster.nodes.get(ref.key)) ?? false;
+  const [nodes, networks] = [storage.values.nodes, pathNetworksOf(storage)];
+  if (!nodes && networks.length === 0) return false;
+  const isWhole =
+    (nodes ?? []).every(({ key }) => cluster.nodes.get(key)) &&
+    networks.every(({ key }) => cluster.networks.get(key)) &&
+    (networks.length === 0 || adaptersOf(cluster).every((adapter) => hasKnownNetworks(cluster, adapter)));
   return isWhole && cluster.nodes.all.some((node) => !reaches(node, storage));
 }
 

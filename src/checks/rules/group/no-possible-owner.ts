@@ -18,7 +18,7 @@ import type { DeclarationRule, Found } from '../../rule';
 export const noPossibleOwner: DeclarationRule = {
   code: 'group/no-possible-owner',
   severity: 'error',
-  about: ['possible_owners=', 'ip_address'],
+  about: ['possible_owners=', 'availability_group', 'ip_address'],
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) => [...homeless(cluster, group), ...unconnected(cluster, group)]),
 };

@@ -19,7 +19,7 @@ import type { DeclarationRule, Found } from '../../rule';
 export const ownerNotPossible: DeclarationRule = {
   code: 'group/owner-not-possible',
   severity: 'error',
-  about: ['possible_owners=', 'ip_address', 'guest_cluster'],
+  about: ['possible_owners=', 'availability_group', 'ip_address', 'guest_cluster'],
   oncePerPlace: true,
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) => [
@@ -49,7 +49,7 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
 export const preferredNotPossible: DeclarationRule = {
   code: 'group/preferred-not-possible',
   severity: 'warning',
-  about: ['possible_owners=', 'ip_address', 'guest_cluster'],
+  about: ['possible_owners=', 'availability_group', 'ip_address', 'guest_cluster'],
   oncePerPlace: true,
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) =>

@@ -12,7 +12,7 @@ import { headerOf, writtenValueOf } from '../../queries/syntax';
 export const singlePossibleOwner: DeclarationRule = {
   code: 'group/single-possible-owner',
   severity: 'warning',
-  about: ['possible_owners=', 'ip_address'],
+  about: ['possible_owners=', 'availability_group', 'ip_address'],
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) => [...tied(cluster, group), ...tiedByNetwork(cluster, group)]),
 };

@@ -4,6 +4,8 @@ import { plainInSnippet, writeName } from '../../../language/tokens';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
 import type { Ref } from '../../../model/values';
+import { ofEach, together } from '../../../util/arrays';
+import { foreignParts } from './action-parts';
 import { nearest } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
 import { insertion, lineBreakOf } from '../../edits/text';
@@ -42,18 +44,21 @@ export const unresolvedReference: DeclarationRule = {
   code: 'language/unresolved-reference',
   severity: 'error',
   check: (bound, design) =>
-    danglingIn(bound, design)
-      .filter((reference) => !isLost(design, reference))
-      .map((reference) => unresolved(bound, design, reference)),
+    together(
+      danglingIn(bound, design)
+        .filter((reference) => !isLost(design, reference))
+        .map((reference) => unresolved(bound, design, reference)),
+      ofEach(bound.parts.scenarios, (scenario) => foreignParts(design.cluster, scenario)),
+    ),
 };
 
 /** Maximum number of names to compare when searching for the nearest. If thousands of names are undeclared at once, they are not misspelled. */
 const maxComparisons = 100_000;
 
 function unresolved(bound: BoundDeclaration, design: Checked, reference: Reference): Found {
-  const { ref, namespaces } = reference;
+  const { ref } = reference;
   const { meant, isSure } = suggestion(design, reference);
-  const what = namespaces.length === 1 && namespaces[0] ? `No ${kinds[namespaces[0]]}` : 'Nothing in the design';
+  const what = describeMissing(reference);
   const hint = meant === undefined ? '' : ` Did you mean ${meant}?`;
   return {
     message: `${what} is named ${ref.name}.${hint}`,
@@ -64,6 +69,12 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
       ...declare(design, reference, meant === undefined),
     ],
   };
+}
+
+/** A name in a scenario can mean many kinds of elements. */
+function describeMissing({ namespaces, attribute }: Reference): string {
+  const isSpecific = namespaces.length === 1 || attribute !== undefined;
+  return isSpecific ? `No ${namespaces.map((one) => kinds[one]).join(' or ')}` : 'Nothing in the design';
 }
 
 /** Maximum number of disks to suggest for an undeclared one. */

@@ -1,6 +1,7 @@
 import type { Place } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Disk } from '../../../model/elements';
+import { adaptersOf } from '../../../model/cabling';
 import { together } from '../../../util/arrays';
 import { classKeysOf } from '../../edits/anti-affinity';
 import { attributeIn } from '../../edits/text';
@@ -14,12 +15,13 @@ import type { DeclarationRule, Found } from '../../rule';
 export const unused: DeclarationRule = {
   code: 'language/unused',
   severity: 'hint',
-  about: ['disk', 'network', 'storage', 'anti_affinity_class_names='],
+  about: ['disk', 'network', 'storage', 'switch', 'anti_affinity_class_names='],
   check: (bound, design) =>
     together(
       unusedDisks(bound, design),
       unusedStorages(bound, design),
       unusedNetworks(bound, design),
+      unusedSwitches(bound, design),
       unusedClasses(bound, design),
     ),
 };
@@ -52,6 +54,20 @@ function unusedNetworks(bound: BoundDeclaration, { cluster, facts }: Checked): r
   return networks
     .filter(({ key }) => facts.networkUses(key).length === 0)
     .map((one) => faded(`No node is connected to network ${one.name}.`, headerOf(one)));
+}
+
+function unusedSwitches(bound: BoundDeclaration, { cluster }: Checked): readonly Found[] {
+  const { switches } = bound.parts;
+  if (switches.length === 0) return [];
+  const used = [
+    ...[...adaptersOf(cluster), ...cluster.servers.all].flatMap(({ values }) => values.switch ?? []),
+    ...cluster.switches.all.flatMap(({ values }) => values.uplinks ?? []),
+  ];
+  // An undeclared name may be a misspelling of the switch.
+  if (used.some(({ key }) => !cluster.switches.get(key))) return [];
+  return switches
+    .filter((one) => !used.some(({ key }) => key === one.key))
+    .map((one) => faded(`No adapter, server or uplink is connected to switch ${one.name}.`, headerOf(one)));
 }
 
 /** Finds anti-affinity classes with a single group: they have no effect. */

@@ -1,33 +1,88 @@
-import type { ClusterNode, Network } from '../../../model/elements';
-import { shortListOf } from '../../../util/text';
+import { adaptersOf, farEnd, hasAdapters } from '../../../model/cabling';
+import type { Cluster } from '../../../model/cluster';
+import type { Adapter, ClusterNode, Network } from '../../../model/elements';
+import { heartbeatPathsOf, isCablingValid, pairsSeparatedBy, wrongCable } from '../../../model/single-paths';
 import { networkLinksOf } from '../../queries/nodes';
-import type { DesignRule } from '../../rule';
+import type { DesignRule, Found } from '../../rule';
 import { mayMissSome } from '../../queries/unparsed';
 import { headerOf } from '../../queries/syntax';
+import { byAdapterBlock, formatNodes, wrongCableFindings } from '../../single-path-findings';
 
-/** Finds networks whose failure separates nodes, because no other network carries their heartbeats. */
+/** Finds networks, adapters and switches whose failure separates nodes, because nothing else carries their heartbeats. */
 export const singlePath: DesignRule = {
   code: 'network/single-path',
   severity: 'warning',
   checkAll: (design) => {
+    const { cluster } = design;
     if (mayMissSome(design, 'network')) return [];
-    const cut = new Map<Network, Set<ClusterNode>>();
-    for (const { nodes, carriers } of networkLinksOf(design.cluster)) {
-      const [only, ...others] = carriers;
-      if (!only || others.length > 0) continue;
-      cut.set(only, new Set([...(cut.get(only) ?? []), ...nodes]));
-    }
-    return [...cut].map(([network, nodes]) => ({
-      message: `${network.name} is the only network for heartbeats between ${shown([...nodes])}: if it fails, the cluster is partitioned, and nodes without quorum stop all their groups. Add a second cluster network.`,
-      place: headerOf(network),
-    }));
+    const isCabled = hasAdapters(cluster) && isCablingValid(cluster);
+    return [...singleNetworks(cluster), ...(isCabled ? singleParts(cluster) : [])];
   },
 };
 
-/** Maximum number of nodes to name in a message. */
-const maxShown = 4;
+const partitioned = 'the cluster is partitioned, and nodes without quorum stop all their groups';
 
-function shown(nodes: readonly ClusterNode[]): string {
-  const names = nodes.map(({ name }) => name);
-  return shortListOf(names, maxShown);
+/** For a network with adapters, these and their switches decide. */
+function singleNetworks(cluster: Cluster): readonly Found[] {
+  const cut = new Map<Network, Set<ClusterNode>>();
+  for (const { nodes, carriers } of networkLinksOf(cluster)) {
+    const [only, ...others] = carriers;
+    if (!only || others.length > 0 || nodes[0].adapterNetworks.has(only.key)) continue;
+    cut.set(only, new Set([...(cut.get(only) ?? []), ...nodes]));
+  }
+  return [...cut].map(([network, nodes]) => ({
+    message: `${network.name} is the only network for heartbeats between ${formatNodes([...nodes])}: if it fails, ${partitioned}. Add a second cluster network.`,
+    place: headerOf(network),
+  }));
+}
+
+/** Reports wrong cables, then single adapters, then single switches. Later steps leave out the nodes of earlier ones. */
+function singleParts(cluster: Cluster): readonly Found[] {
+  const cables = heartbeatPathsOf(cluster).flatMap((paths) => wrongCable(cluster, paths) ?? []);
+  const wellCabled = cluster.nodes.all.filter((node) => !cables.some((cable) => cable.node === node));
+  const adapters = singleAdapters(cluster, wellCabled);
+  const redundant = wellCabled.filter((node) => !adapters.some((one) => one.node === node));
+  return [
+    ...wrongCableFindings(cluster, cables, (nodes, isPlural) => `${nodes} ${isPlural ? 'are' : 'is'} isolated`),
+    ...byAdapterBlock(adapters).map((group) => {
+      const [{ adapter, others, isOnly }] = group;
+      const nodes = formatNodes(group.map(({ node }) => node));
+      const peers = isOnly || group.length > 1 ? '' : ` to ${formatNodes(others)}`;
+      return {
+        message: `${adapter.name} is the only adapter for heartbeats from ${nodes}${peers}: if it or its cable fails, ${partitioned}. Add a second adapter.`,
+        place: headerOf(adapter),
+      };
+    }),
+    ...cluster.switches.all.flatMap((one) => {
+      const nodes = pairsSeparatedBy(cluster, one, redundant).flat();
+      if (nodes.length === 0) return [];
+      return {
+        message: `All heartbeats between ${formatNodes(nodes)} pass switch ${one.name}: if it fails or restarts, ${partitioned}. Add a second switch, or a direct cable.`,
+        place: headerOf(one),
+      };
+    }),
+  ];
+}
+
+interface SingleAdapter {
+  readonly adapter: Adapter;
+  readonly node: ClusterNode;
+  /** The nodes that `node` reaches only through the adapter. */
+  readonly others: readonly ClusterNode[];
+  /** Whether these are all other nodes. */
+  readonly isOnly: boolean;
+}
+
+function singleAdapters(cluster: Cluster, nodes: readonly ClusterNode[]): readonly SingleAdapter[] {
+  const found: SingleAdapter[] = [];
+  for (const adapter of adaptersOf(cluster)) {
+    const pairs = pairsSeparatedBy(cluster, adapter, nodes);
+    const [node] = pairs[0] ?? [];
+    const end = farEnd(cluster, adapter);
+    // A direct cable is reported at one of its ends.
+    const isReported = end?.kind === 'adapter' && found.some((one) => one.adapter === end.adapter);
+    if (!node || isReported) continue;
+    found.push({ adapter, node, others: pairs.map(([, other]) => other), isOnly: pairs.length === nodes.length - 1 });
+  }
+  return found;
 }

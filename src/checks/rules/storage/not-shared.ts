@@ -3,6 +3,7 @@ import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type ClusterNode, type Storage } from '../../../model/elements';
 import { possibleOwners, reaches } from '../../../model/owners';
+import { storagesOf, usableReplicaOf } from '../../../model/replicas';
 import { formatList, shortListOf } from '../../../util/text';
 import { addToList, attributeIn, attributeText, insertStatements } from '../../edits/text';
 import type { DisksOfGroup } from '../../facts/types';
@@ -33,9 +34,13 @@ interface Stranded extends DisksOfGroup {
 
 function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfGroup[]): readonly Found[] {
   const stranded = groups.flatMap(({ group, disks }): readonly Stranded[] => {
+    // A replica on a wrong storage is reported there, and may be the missing path.
+    if (disks.some((disk) => disk.replica && !usableReplicaOf(cluster, disk))) return [];
     const possible = possibleOwners(cluster, group);
-    const owners = possible.filter((node) => reaches(node, storage));
-    const cutOff = possible.filter((node) => !reaches(node, storage));
+    const hasPath = (node: ClusterNode): boolean =>
+      disks.every((disk) => storagesOf(cluster, disk).some((one) => reaches(node, one)));
+    const owners = possible.filter(hasPath);
+    const cutOff = possible.filter((node) => !hasPath(node));
     return cutOff.length > 0 ? [{ group, disks, owners, cutOff }] : [];
   });
   if (stranded.length === 0) return [];
@@ -45,7 +50,7 @@ function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfG
   return [
     {
       message: `${names} ${nodes.length > 1 ? 'have' : 'has'} no path to storage ${storage.name}, but can own ${shortListOf(lost, maxShown)}: ${whatHappens(stranded)}.`,
-      place: writtenValueOf(storage, 'nodes'),
+      place: writtenValueOf(storage, storage.values.nodes ? 'nodes' : 'networks'),
       related: stranded.flatMap(({ disks, group }) =>
         disks.map((disk) => ({ place: labelOf(disk), message: `Disk ${disk.name} is used by group ${group.name}.` })),
       ),
@@ -74,7 +79,8 @@ const maxShown = 3;
 
 function connect(storage: Storage, nodes: readonly ClusterNode[]): Fix | undefined {
   const list = attributeIn(storage.block, 'nodes')?.value;
-  if (list?.kind !== 'list') return undefined;
+  // A node that is listed already lacks an adapter instead.
+  if (list?.kind !== 'list' || nodes.some((node) => storage.values.nodes?.some(({ key }) => key === node.key))) return undefined;
   const names = nodes.map((node) => node.name);
   const edits = [addToList(storage.declaration, list, names.map(writeName))];
   return { title: `Connect ${formatList(names)} to ${storage.name}`, preferred: false, edits };

@@ -1,4 +1,6 @@
 import type { Fix, Place } from '../../../language/declaration';
+import { isAtLeast } from '../../../language/schema/version';
+import { headerOf } from '../../queries/syntax';
 import type { Version } from '../../../language/schema/version';
 import type { Span } from '../../../language/span';
 import type { AtStatement, Attribute, Block } from '../../../language/tree';
@@ -29,8 +31,21 @@ export const notAvailable: DeclarationRule = {
   code: 'version/not-available',
   severity: 'error',
   oncePerPlace: true,
-  check: (bound, { cluster }) => together(unsupportedBlocks(bound, cluster), unsupportedFiles(bound, cluster)),
+  check: (bound, { cluster }) => together(unsupportedBlocks(bound, cluster), unsupportedFiles(bound, cluster), diskReplicas(bound, cluster)),
 };
+
+/** First release with Storage Replica. Availability groups depend on the version of SQL Server instead. */
+const storageReplicaSince: Version = '2016';
+
+function diskReplicas({ parts }: BoundDeclaration, cluster: Cluster): readonly Found[] {
+  const [since, { version }] = [storageReplicaSince, cluster];
+  if (isAtLeast(version, since)) return none;
+  return ofEach(parts.disks, ({ name, replica }) => {
+    if (!replica) return none;
+    const message = messageOf({ what: 'Storage Replica', since, effect: `disk ${name} cannot have a replica` }, version);
+    return [{ message, place: headerOf(replica), fixes: raiseRelease(cluster.settings, since) }];
+  });
+}
 
 function unsupportedBlocks(bound: BoundDeclaration, cluster: Cluster): readonly Found[] {
   const { version } = cluster;

@@ -1,0 +1,60 @@
+import type { Fix } from '../../../language/declaration';
+import { isAtLeast } from '../../../language/schema/version';
+import type { Cluster } from '../../../model/cluster';
+import type { ClusterSettings, VirtualMachine } from '../../../model/elements';
+import { filesOf } from '../../../model/owners';
+import { resolvePath } from '../../../model/paths';
+import { formatList } from '../../../util/text';
+import { addToList } from '../../edits/text';
+import { attributeIn } from '../../edits/text';
+import { insertion, lineBreakOf } from '../../edits/text';
+import { writtenValueOf } from '../../queries/syntax';
+import type { DesignRule } from '../../rule';
+import { releaseName } from '../../queries/releases';
+
+/** Finds clusters whose domain controllers are all virtual machines of the cluster itself. */
+export const domainInsideCluster: DesignRule = {
+  code: 'domain/inside-cluster',
+  severity: 'info',
+  checkAll: ({ cluster }) => {
+    const { settings } = cluster;
+    const listed = settings?.values.domain_controllers ?? [];
+    const machines = listed
+      .flatMap(({ key }) => (cluster.servers.get(key) ? [] : (cluster.virtualMachines.get(key) ?? [])))
+      .filter(({ group }) => group !== '');
+    if (!settings || machines.length === 0 || machines.length < listed.length) return [];
+    const names = formatList(machines.map(({ name }) => name));
+    const subject = machines.length > 1 ? `All domain controllers, ${names}, run` : `The only domain controller, ${names}, runs`;
+    const deadlock = deadlockOf(cluster, machines);
+    const effect =
+      deadlock === undefined
+        ? 'While the cluster is down there is no domain and no DNS, so it may have to start without a file share or cloud witness'
+        : `${deadlock}, so after a power failure neither starts`;
+    return [
+      {
+        severity: deadlock === undefined ? 'info' : 'error',
+        message: `${subject} in this cluster. ${effect}. Add a domain controller outside the cluster.`,
+        place: writtenValueOf(settings, 'domain_controllers'),
+        fixes: addServer(cluster, settings),
+      },
+    ];
+  },
+};
+
+/** Returns why the domain controllers need the domain to start; undefined if one does not. */
+function deadlockOf(cluster: Cluster, machines: readonly VirtualMachine[]): string | undefined {
+  if (!isAtLeast(cluster.version, '2012')) return `A cluster of ${releaseName(cluster.version)} needs the domain to form`;
+  const isOnShare = (machine: VirtualMachine): boolean =>
+    filesOf(machine).some(({ path }) => resolvePath(cluster, path).kind === 'share');
+  return machines.every(isOnShare) ? 'The file share with the virtual hard disks needs the domain' : undefined;
+}
+
+function addServer({ servers, virtualMachines }: Cluster, { block, declaration }: ClusterSettings): readonly Fix[] {
+  const list = attributeIn(block, 'domain_controllers')?.value;
+  if (list?.kind !== 'list') return [];
+  let number = 1;
+  while (servers.get(`dc${number}`) ?? virtualMachines.get(`dc${number}`)) number += 1;
+  const name = `DC${number}`;
+  const edits = [addToList(declaration, list, [name]), insertion(declaration, block.span.start, `server ${name}${lineBreakOf(declaration)}`)];
+  return [{ title: `Add server ${name} as a domain controller outside the cluster`, preferred: false, edits }];
+}

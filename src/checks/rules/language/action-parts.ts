@@ -1,0 +1,48 @@
+/** Finds actions that name an adapter which its node lacks, or a replica which its disk or availability group lacks. */
+import type { Place } from '../../../language/declaration';
+import { writeName } from '../../../language/tokens';
+import type { Word } from '../../../language/tree';
+import type { Cluster } from '../../../model/cluster';
+import type { Scenario } from '../../../model/elements';
+import { failoverTargetsOf } from '../../../model/replicas';
+import { formatList } from '../../../util/text';
+import type { Found } from '../../rule';
+
+/** Returns the findings for a scenario. Names that are not declared at all are reported as other references are. */
+export function foreignParts(cluster: Cluster, { statements, declaration }: Scenario): readonly Found[] {
+  const placeOf = ({ span }: Word): Place => ({ declaration, span });
+  return statements.flatMap((statement) => {
+    const action = statement.kind === 'at' ? statement.action : undefined;
+    const [first, second] = action?.arguments.flatMap(({ words }) => words) ?? [];
+    if (!action || !first || !second) return [];
+    const [firstKey, secondKey] = [first.text.toLowerCase(), second.text.toLowerCase()];
+    if (action.arguments[0]?.slot === 'ADAPTER') {
+      const node = cluster.adapters.get(firstKey) && cluster.nodes.get(secondKey);
+      return node ? notAmong(node.adapters, first, `${node.name} has no adapter ${first.text}`, placeOf(first)) : [];
+    }
+    if (action.form !== 'force failover' || !(cluster.disks.get(firstKey) ?? cluster.resources.get(firstKey))) return [];
+    const targets = failoverTargetsOf(cluster, firstKey);
+    if (targets.length === 0) {
+      return [{ message: `${first.text} is not a disk or availability group with a replica.`, place: placeOf(first) }];
+    }
+    const isDeclared = [cluster.storages, cluster.nodes, cluster.virtualMachines].some((all) => all.get(secondKey));
+    return isDeclared ? notAmong(targets, second, `${first.text} has no replica on ${second.text}`, placeOf(second)) : [];
+  });
+}
+
+function notAmong(
+  choices: readonly { readonly name: string; readonly key: string }[],
+  { text }: Word,
+  problem: string,
+  place: Place,
+): readonly Found[] {
+  if (choices.some(({ key }) => key === text.toLowerCase())) return [];
+  const names = choices.map(({ name }) => name);
+  return [
+    {
+      message: names.length > 0 ? `${problem}. Use ${formatList(names, 'or')}.` : `${problem}.`,
+      place,
+      fixes: names.map((name) => ({ title: `Change to ${name}`, preferred: false, edits: [{ place, newText: writeName(name) }] })),
+    },
+  ];
+}
