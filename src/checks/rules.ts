@@ -57,6 +57,8 @@ import { sharedVolumeDependency } from './rules/storage/shared-volume-dependency
 import { resiliencyUnsupported } from './rules/storage/resiliency-unsupported';
 import { thirdPartyUnsupported } from './rules/storage/third-party-unsupported';
 import { unknownVolume } from './rules/storage/unknown-volume';
+import { driveSize } from './rules/storage/drive-size';
+import { poolOverfull } from './rules/storage/pool-overfull';
 import { volumeOverfull } from './rules/storage/volume-overfull';
 import { timeouts } from './rules/resource/timeouts';
 import { configurationDependencyMissing } from './rules/vm/configuration-dependency-missing';
@@ -151,6 +153,8 @@ export const rules: readonly Rule[] = [
   passthroughShared,
   passthroughHasVolume,
   volumeOverfull,
+  poolOverfull,
+  driveSize,
   sharedVolumeDependency,
   resiliencyUnsupported,
   thirdPartyUnsupported,

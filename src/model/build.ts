@@ -6,6 +6,7 @@ import { collectionOf, withReplaced, type KeyOf } from './collection';
 import type { ClusterNode, Volume, DeclaredNode } from './elements';
 import { complete, isShort, type CompletedGroup } from './implied/complete';
 import { pathIndexOf, withNodes, withVolumes, type PathIndex } from './paths';
+import { cacheReserveOf } from './pool-space';
 import { profileFor } from './profile';
 
 type Name = Exclude<keyof Parts, 'looseMachines'>;
@@ -51,7 +52,7 @@ export function buildCluster(written: readonly BoundDeclaration[], version: Vers
     nlbClusters: collect('nlbClusters'),
     scenarios: collect('scenarios'),
   };
-  const nodes = numbered(ground.unnumberedNodes, before);
+  const nodes = withCacheReserves(numbered(ground.unnumberedNodes, before), ground.storages.all);
   const paths = pathsOf(ground.volumes.all, nodes, before);
   const implied = impliedIn(written, version, ground, paths, before);
   const bound = implied?.completion.bound ?? written;
@@ -188,7 +189,16 @@ function numbered(unnumbered: Collections['unnumberedNodes'], before: Built | un
 
 function numberedNode(node: DeclaredNode, id: number, adapterNetworks: ReadonlySet<string>): ClusterNode {
   const { kind, name, key, values, block, declaration, adapters } = node;
-  return { kind, name, key, values, block, declaration, adapters, id, adapterNetworks };
+  return { kind, name, key, values, block, declaration, adapters, id, adapterNetworks, cacheReserve: 0 };
+}
+
+/** Gives the servers of pools the memory reserve for their cache. Nodes whose reserve has not changed stay the same objects. */
+function withCacheReserves(nodes: Cluster['nodes'], storages: Cluster['storages']['all']): Cluster['nodes'] {
+  const all = nodes.all.map((node) => {
+    const cacheReserve = cacheReserveOf(node, storages);
+    return cacheReserve === node.cacheReserve ? node : { ...node, cacheReserve };
+  });
+  return all.every((node, index) => node === nodes.all[index]) ? nodes : collectionOf(all, nodes.names);
 }
 
 /** Returns the keys of the networks that adapters list: `known` if they are the same, so that nodes can be reused. */

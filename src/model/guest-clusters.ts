@@ -99,6 +99,7 @@ function nodeOf(guest: GuestCluster, version: Version, machine: VirtualMachine, 
     id,
     adapters: [],
     adapterNetworks: new Set(),
+    cacheReserve: 0,
     values: { ...element.values, memory, memory_reserve: 0, state },
   };
 }

@@ -331,6 +331,11 @@ class StandIn implements ClusterNode {
     return this.node.adapters;
   }
 
+  get cacheReserve(): number {
+    this.look(this.key);
+    return this.node.cacheReserve;
+  }
+
   get adapterNetworks(): ClusterNode['adapterNetworks'] {
     this.look(this.key);
     return this.node.adapterNetworks;

@@ -46,7 +46,7 @@ export const clusterBlocks = {
         type: 'integer',
         min: 1,
         max: 64,
-        defaultText: 'a warning above 8, and no limit for the capacity',
+        defaultText: '8',
         doc: 'Number of virtual processors to plan for each logical processor. It never blocks a failover.',
       },
       same_subnet_delay: {

@@ -1,0 +1,79 @@
+/** Finds Storage Spaces Direct pools whose volumes do not fit on their drives, or leave no reserve for repairs. */
+import type { Fix } from '../../../language/declaration';
+import { sizeUnits, writeSize } from '../../../language/schema/units';
+import type { Disk } from '../../../model/elements';
+import { formatSpace, missingSpace, poolSpace, type PoolSpace } from '../../../model/pool-space';
+import { isPool, poolsOf } from '../../../model/pools';
+import { setAttribute } from '../../edits/text';
+import { isBroken, writtenValueOf } from '../../queries/syntax';
+import type { DesignRule, Found } from '../../rule';
+
+export const poolOverfull: DesignRule = {
+  code: 'storage/pool-overfull',
+  severity: 'error',
+  checkAll: ({ cluster }) => {
+    // Without this test, the rule would read all disks, and run again whenever one changes.
+    if (!cluster.storages.all.some((one) => isPool(one) && one.values.drives !== undefined)) return [];
+    return poolsOf(cluster, cluster.nodes.all).flatMap((pool) => {
+      const space = poolSpace(pool);
+      return space && pool.servers.length > 0 && missingSpace(space) > 0 ? [overfull(space)] : [];
+    });
+  },
+};
+
+function sizeOf({ values }: Disk): number {
+  return values.size ?? 0;
+}
+
+/** The finding is at the largest volume if that alone can make up for the missing space, and otherwise at the drives. */
+function overfull(space: PoolSpace): Found {
+  const { pool, raw, reserve, footprint, usable } = space;
+  const { storage } = pool;
+  const smaller = smallerVolume(space);
+  const takes = `The volumes of pool ${storage.name} take ${formatSpace(footprint, Math.ceil)} with their copies`;
+  const has = formatSpace(raw, Math.floor);
+  const problem =
+    footprint > raw
+      ? `${takes}, but its drives have only ${has}.`
+      : `${takes}, and leave less than ${formatSpace(reserve)} of its ${has} free: after the failure of a drive, the data cannot be repaired until it is replaced.`;
+  const drives = writtenValueOf(storage, 'drives');
+  return {
+    message: `${problem} Volumes of ${formatSpace(usable, Math.floor)} in total fit beside the reserve.`,
+    severity: footprint > raw ? 'error' : 'warning',
+    place: smaller ? writtenValueOf(smaller.disk, 'size') : drives,
+    related: smaller
+      ? [
+          {
+            place: drives,
+            message: `${pool.servers.length} × ${space.drives} drives of ${formatSpace(space.driveSize)}.`,
+          },
+        ]
+      : [],
+    fixes: [...moreDrives(space), ...(smaller ? [smaller.fix] : [])],
+  };
+}
+
+function moreDrives(space: PoolSpace): readonly Fix[] {
+  const { storage, servers } = space.pool;
+  if (isBroken(storage.declaration) || space.driveSize === 0) return [];
+  const drives = space.drives + Math.ceil(missingSpace(space) / (servers.length * space.driveSize));
+  return [
+    {
+      title: `Use ${drives} drives in each node`,
+      preferred: false,
+      edits: [setAttribute(storage, 'drives', `${drives}`)],
+    },
+  ];
+}
+
+function smallerVolume(space: PoolSpace): { readonly disk: Disk; readonly fix: Fix } | undefined {
+  const [disk] = space.volumes.flatMap(({ disks }) => disks).sort((one, other) => sizeOf(other) - sizeOf(one));
+  const alike = disk && space.volumes.find(({ disks }) => disks.includes(disk));
+  if (!disk || !alike || isBroken(disk.declaration)) return undefined;
+  const fitting = sizeOf(disk) - (missingSpace(space) * alike.size) / alike.footprint;
+  const unit = fitting >= 10 * sizeUnits.TB ? sizeUnits.TB : sizeUnits.GB;
+  const size = Math.floor(fitting / unit) * unit;
+  if (!(size > 0)) return undefined;
+  const edits = [setAttribute(disk, 'size', writeSize(size))];
+  return { disk, fix: { title: `Reduce ${disk.name} to ${writeSize(size)}`, preferred: false, edits } };
+}

@@ -1,0 +1,117 @@
+/**
+ * The space of a Storage Spaces Direct pool: from its drives through reserve and resiliency to the size of its volumes. Sizes in bytes.
+ * Sources: "Plan volumes", "Fault tolerance and storage efficiency" and "Nested resiliency" (Microsoft).
+ */
+import type { ClusterNode, Disk, Storage } from './elements';
+import { reaches } from './owners';
+import { defaultResiliency, isPool, type Pool, type Resiliency } from './pools';
+
+/** The hardware on which the efficiency of a volume depends. */
+export interface PoolHardware {
+  readonly servers: number;
+  /** Capacity drives in each server. */
+  readonly drives: number;
+  readonly isAllFlash: boolean;
+}
+
+/** The share of a volume with mirror-accelerated parity that is mirrored. An assumption: the language has no attribute for it. */
+export const usualMirrorShare = 0.2;
+
+/** The efficiency of dual parity from a number of servers on, the largest first. Below these it is one half. */
+const parityEfficiencies = {
+  hybrid: [
+    [12, 8 / 11],
+    [7, 2 / 3],
+  ],
+  allFlash: [
+    [16, 4 / 5],
+    [9, 3 / 4],
+    [7, 2 / 3],
+  ],
+} as const;
+
+/** Nested parity spreads over at most this many drives of a server. */
+const maxNestedColumns = 7;
+
+/** The pool keeps one drive of each server free for repairs, but no more than this many. */
+const maxReserveDrives = 4;
+
+/** Returns how many bytes of the pool each byte of a volume takes: 3 for a three-way mirror. */
+export function footprintFactor(
+  resiliency: Resiliency,
+  hardware: PoolHardware,
+  mirrorShare = usualMirrorShare,
+): number {
+  const { servers, drives, isAllFlash } = hardware;
+  const efficiencies = parityEfficiencies[isAllFlash ? 'allFlash' : 'hybrid'];
+  const parity = 1 / (efficiencies.find(([least]) => servers >= least)?.[1] ?? 1 / 2);
+  const columns = Math.max(2, Math.min(drives, maxNestedColumns));
+  const mixed = (mirror: number, rest: number): number => mirrorShare * mirror + (1 - mirrorShare) * rest;
+  const factors: Readonly<Record<Resiliency, number>> = {
+    two_way_mirror: 2,
+    three_way_mirror: 3,
+    nested_two_way_mirror: 4,
+    four_copies: 4,
+    dual_parity: parity,
+    mirror_accelerated_parity: servers === 2 ? mixed(4, (2 * columns) / (columns - 1)) : mixed(3, parity),
+  };
+  return factors[resiliency];
+}
+
+/** The volumes of a pool that have one resiliency. */
+export interface VolumeSpace {
+  readonly resiliency: Resiliency;
+  readonly disks: readonly Disk[];
+  readonly size: number;
+  /** The space that they take in the pool, with copies and parity. */
+  readonly footprint: number;
+}
+
+/** The steps from the drives of a pool to its usable space. */
+export interface PoolSpace {
+  readonly pool: Pool;
+  readonly drives: number;
+  readonly driveSize: number;
+  /** All capacity drives; cache drives add nothing. */
+  readonly raw: number;
+  readonly reserve: number;
+  readonly volumes: readonly VolumeSpace[];
+  readonly footprint: number;
+  /** The total size of volumes that fit beside the reserve, with the same mix of resiliencies. */
+  readonly usable: number;
+}
+
+/** Calculates the space of a pool; undefined if its drives are not declared. `sizeOf` replaces the declared size of a volume. */
+export function poolSpace(pool: Pool, sizeOf = (disk: Disk): number => disk.values.size ?? 0): PoolSpace | undefined {
+  const { drives, drive_size: driveSize, drive_type: type } = pool.storage.values;
+  if (drives === undefined || driveSize === undefined) return undefined;
+  const hardware = { servers: pool.servers.length, drives, isAllFlash: type !== 'hdd' };
+  const volumes = [...new Set(pool.volumes.map(({ resiliency }) => resiliency))].map((resiliency) => {
+    const disks = pool.volumes.filter((one) => one.resiliency === resiliency).map(({ disk }) => disk);
+    const size = disks.reduce((sum, disk) => sum + sizeOf(disk), 0);
+    return { resiliency, disks, size, footprint: Math.round(size * footprintFactor(resiliency, hardware)) };
+  });
+  const size = volumes.reduce((sum, one) => sum + one.size, 0);
+  const footprint = volumes.reduce((sum, one) => sum + one.footprint, 0);
+  const raw = hardware.servers * drives * driveSize;
+  const reserve = Math.min(hardware.servers, maxReserveDrives) * driveSize;
+  const factor = size > 0 ? footprint / size : footprintFactor(defaultResiliency(pool), hardware);
+  return { pool, drives, driveSize, raw, reserve, volumes, footprint, usable: Math.round((raw - reserve) / factor) };
+}
+
+/** Returns how much space a pool lacks for its volumes and its reserve; 0 or less if they fit. */
+export function missingSpace({ raw, reserve, footprint }: PoolSpace): number {
+  return footprint + reserve - raw;
+}
+
+/** Returns the memory that a node needs for the metadata of its cache drives: 4 GB for each TB ("Storage Spaces Direct hardware requirements"). */
+export function cacheReserveOf(node: ClusterNode, storages: readonly Storage[]): number {
+  const pools = storages.filter((one) => one.values.cache_size !== undefined && isPool(one) && reaches(node, one));
+  return pools.reduce((sum, { values }) => sum + Math.ceil(((values.cache_size ?? 0) * 4) / 1024), 0);
+}
+
+/** Formats disk space: `40 GB`, `1.8 TB`. Pass `Math.ceil` for space that is needed, and `Math.floor` for space that is available. */
+export function formatSpace(bytes: number, round: (value: number) => number = Math.round): string {
+  const gb = bytes / 1024 ** 3;
+  return gb < 1024 ? `${round(gb)} GB` : `${round((gb * 10) / 1024) / 10} TB`;
+}

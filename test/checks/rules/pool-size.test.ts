@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../../src/checks/check';
+import { applyEdits } from '../../../src/checks/fix';
+import type { Finding } from '../../../src/language/declaration';
+import type { Design } from '../../../src/model/design';
+import { designOf } from '../../support/design';
+
+function poolDesign(drives: string, sizes: readonly string[]): string {
+  return [
+    'cluster C { version = "2025" }',
+    ...[1, 2, 3, 4].map((number) => `node N${number} { memory = 64GB }`),
+    `storage Pool { kind = storage_spaces_direct  ${drives} }`,
+    ...sizes.map((size, index) => `disk V${index + 1} { storage = Pool  size = ${size} }`),
+  ].join('\n');
+}
+
+function sizeFindings(design: Design): readonly Finding[] {
+  return checkDesign(design).filter(({ code }) => code === 'storage/pool-overfull' || code === 'storage/drive-size');
+}
+
+const drives = 'drives = 16  drive_size = 2TB';
+
+describe('the size of a pool', () => {
+  it.each<readonly [string, string, readonly string[], readonly (readonly string[])[]]>([
+    ['is exactly enough', drives, ['40TB'], []],
+    ['is unknown', '', ['400TB'], []],
+    ['leaves no reserve', drives, ['41TB'], [['warning', '41TB', 'Use 17 drives in each node', 'Reduce V1 to 40TB']]],
+    ['is too small', drives, ['4TB', '44TB'], [['error', '44TB', 'Use 19 drives in each node', 'Reduce V2 to 36TB']]],
+    [
+      'is too small without any one volume',
+      drives,
+      ['30TB', '30TB', '30TB'],
+      [['error', '16', 'Use 35 drives in each node']],
+    ],
+    ['comes from a label in TB', 'drives = 4  drive_size = 3.84TB', [], [['hint', '3.84TB', 'Use 3576GB']]],
+    ['comes from a label in GB', 'drives = 4  drive_size = 960GB', [], [['hint', '960GB', 'Use 894GB']]],
+  ])('%s', (_, attributes, sizes, expected) => {
+    const design = designOf(poolDesign(attributes, sizes));
+    const findings = sizeFindings(design);
+    expect(
+      findings.map(({ severity, place: { declaration, span }, fixes }) => [
+        severity,
+        declaration.text.slice(span.start, span.end),
+        ...fixes.map(({ title }) => title),
+      ]),
+    ).toEqual(expected);
+    for (const { edits } of findings.flatMap(({ fixes }) => fixes))
+      expect(sizeFindings(designOf(design.documents.map((document) => applyEdits(document, edits)).join('')))).toEqual(
+        [],
+      );
+  });
+});
