@@ -6,7 +6,7 @@ import {
   PublishDiagnosticsNotification,
   type ProtocolConnection,
 } from 'vscode-languageserver/node';
-import { methods } from '../src/protocol/server';
+import { debugMessageNotification } from '../src/protocol/simulation';
 import { figureOf, type Figure } from './measure';
 import { startServer, type ServerProcess } from './server-process';
 
@@ -30,10 +30,10 @@ function started(connection: ProtocolConnection, launch: object): Promise<void> 
   const ask = (command: string, given = {}): void => {
     seq += 1;
     const message = { seq, type: 'request', command, arguments: given };
-    void connection.sendNotification(methods.debugMessage, { session, message });
+    void connection.sendNotification(debugMessageNotification.method, { session, message });
   };
   return new Promise((resolve, reject) => {
-    connection.onNotification(methods.debugMessage, ({ message }: { message: Record<string, unknown> }) => {
+    connection.onNotification(debugMessageNotification.method, ({ message }: { message: Record<string, unknown> }) => {
       if (message['event'] === 'initialized') ask('configurationDone');
       if (message['event'] === 'stopped') resolve();
       if (message['success'] === false) reject(new Error(JSON.stringify(message)));

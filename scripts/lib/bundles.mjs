@@ -36,10 +36,7 @@ export const bundles = [
     ...node,
     plugins: [elkBesideBundle],
   },
-  { entryPoints: ['src/server/late/worker.ts'], outfile: 'dist/late-worker.js', ...node },
-  { entryPoints: ['src/server/scenarios/worker.ts'], outfile: 'dist/trial-worker.js', ...node },
-  { entryPoints: ['src/server/verification/worker.ts'], outfile: 'dist/verification-worker.js', ...node },
-  { entryPoints: ['src/server/interchange/worker.ts'], outfile: 'dist/interchange-worker.js', ...node },
+  { entryPoints: ['src/server/jobs/worker.ts'], outfile: 'dist/job-worker.js', ...node },
   // Small, so that it starts quickly and reports invalid arguments. The commands are in the bundle of its worker
   // thread.
   {

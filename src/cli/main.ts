@@ -2,20 +2,11 @@ import { statSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { fileLimits } from '../protocol/files';
-import { parseArguments } from './parse';
-import {
-  calledFiles,
-  defect,
-  describeCall,
-  readsStandardInput,
-  refusal,
-  type Call,
-  type CommandOutcome,
-  type OnProgress,
-} from './call';
+import { fileLimits } from '../util/limits';
+import { calledFiles, defect, describeCall, readsStandardInput, refusal, type Call, type CommandOutcome, type OnProgress } from './call';
 import { writeFiles } from './io/write';
 import { visible } from './output';
+import { parseArguments } from './parse';
 import { isOutcome, isReport, type CommandWork } from './worker-messages';
 
 /** The bundle that holds the commands. */

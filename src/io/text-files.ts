@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { legacyEncoding } from '../language/file-problems';
 import { lostBytes } from '../language/tokens';
-import { fileLimits } from '../protocol/files';
+import { fileLimits } from '../util/limits';
 
 /** The encoding of a file. `hasMark`: it begins with a byte order mark. */
 export interface Encoding {

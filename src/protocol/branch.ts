@@ -1,7 +1,8 @@
+import { RequestType } from 'vscode-jsonrpc';
 import type { Step } from './diagram';
 
 /**
- * `hacluster/difference`: compares two sessions at the same simulated time, which is the current time of the leading
+ * Compares two sessions at the same simulated time, which is the current time of the leading
  * session. Up to the point where the runs differ, this is the same event in both.
  */
 export interface DifferenceParams {
@@ -105,3 +106,6 @@ export type FromBranchPage =
 
 /** Type of the webview panels that compare two runs. */
 export const branchPanelType = 'hacluster.branch';
+
+/** Compares two runs. */
+export const differenceRequest = new RequestType<DifferenceParams, DifferenceResult, void>('hacluster/difference');

@@ -1,5 +1,6 @@
 /** Requests for the diagrams of a design, and the notification that they may have changed. */
 
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { Diagram, DiagramOptions, FindingCount, ViewName } from '../diagram/diagram';
 import type { WireRange } from './files';
 
@@ -35,7 +36,7 @@ export interface Step {
   readonly outdated?: true | undefined;
 }
 
-/** `hacluster/diagram`: the diagram of a view, in the colors of the panel. During a simulation it shows the current step. */
+/** The diagram of a view, in the colors of the panel. During a simulation it shows the current step. */
 export interface DiagramParams extends DiagramOptions {
   readonly uri: string;
   /** Draw the readable part of a file with syntax errors. For panels that have no earlier diagram to keep. */
@@ -52,7 +53,7 @@ export type DiagramResult =
   | { readonly kind: 'unreadable'; readonly version: number; readonly line: number; readonly message: string }
   | { readonly kind: 'unknown' };
 
-/** `hacluster/diagramText`: the content of an exported file. SVG has fixed light colors; Mermaid and DOT merge nothing. */
+/** The content of an exported file. SVG has fixed light colors; Mermaid and DOT merge nothing. */
 export interface DiagramTextParams extends DiagramOptions {
   readonly uri: string;
   readonly format: 'svg' | 'mermaid' | 'dot';
@@ -60,14 +61,14 @@ export interface DiagramTextParams extends DiagramOptions {
 /** null: the design is not open. */
 export type DiagramTextResult = string | null;
 
-/** `hacluster/locate`: the current position of an element's declaration. `id` is the `element` of a shape. */
+/** The current position of an element's declaration. `id` is the `element` of a shape. */
 export interface LocateParams {
   readonly uri: string;
   readonly id: string;
 }
 export type LocateResult = { readonly uri: string; readonly range: WireRange } | null;
 
-/** `hacluster/shapeAt`: the element of a view whose declaration contains the position, to be used as `selected`. */
+/** The element of a view whose declaration contains the position, to be used as `selected`. */
 export interface ShapeAtParams {
   readonly uri: string;
   readonly view: ViewName;
@@ -76,7 +77,7 @@ export interface ShapeAtParams {
 }
 export type ShapeAtResult = string | null;
 
-/** `hacluster/shapeDetails`: the content of a hover card. `id` is the `element` of a shape. */
+/** The content of a hover card. `id` is the `element` of a shape. */
 export interface ShapeDetailsParams {
   readonly uri: string;
   readonly view: ViewName;
@@ -97,3 +98,23 @@ export type ShapeDetailsResult = ShapeDetailsAnswer | null;
 export interface DesignChangedParams {
   readonly uris: readonly string[];
 }
+
+/** Draws a view of a design. */
+export const diagramRequest = new RequestType<DiagramParams, DiagramResult, void>('hacluster/diagram');
+
+/** Finds the text of a shape. */
+export const locateRequest = new RequestType<LocateParams, LocateResult, void>('hacluster/locate');
+
+/** Finds the shape for a position in the text. */
+export const shapeAtRequest = new RequestType<ShapeAtParams, ShapeAtResult, void>('hacluster/shapeAt');
+
+/** Describes a selected shape. */
+export const shapeDetailsRequest = new RequestType<ShapeDetailsParams, ShapeDetailsResult, void>(
+  'hacluster/shapeDetails',
+);
+
+/** Returns a view as the text of a file. */
+export const diagramTextRequest = new RequestType<DiagramTextParams, DiagramTextResult, void>('hacluster/diagramText');
+
+/** Tells the extension that designs have changed. */
+export const designChangedNotification = new NotificationType<DesignChangedParams>('hacluster/designChanged');

@@ -1,3 +1,5 @@
+import { RequestType } from 'vscode-jsonrpc';
+
 /**
  * `hacluster/readFile` (server to extension): the text of a file that no editor has open, or the reason why it cannot
  * be read.
@@ -15,13 +17,6 @@ export interface FindFilesParams {
 }
 export type FindFilesResult = readonly string[];
 
-/** Maximum size of files, and the reason for it. */
-export const fileLimits = {
-  bytes: 32 * 1024 ** 2,
-  shown: '32 MB',
-  why: 'a design of 8,000 virtual machines takes 5 MB',
-} as const;
-
 /** Pattern for designs in a folder and its subfolders. */
 export const designPattern = '**/*.hacluster';
 
@@ -37,3 +32,9 @@ export interface WireRange {
   readonly start: { readonly line: number; readonly character: number };
   readonly end: { readonly line: number; readonly character: number };
 }
+
+/** The server asks the extension for the text of a file. */
+export const readFileRequest = new RequestType<ReadFileParams, ReadFileResult, void>('hacluster/readFile');
+
+/** The server asks the extension for the designs in the workspace. */
+export const findFilesRequest = new RequestType<FindFilesParams, FindFilesResult, void>('hacluster/findFiles');

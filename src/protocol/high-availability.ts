@@ -1,8 +1,9 @@
+import { RequestType } from 'vscode-jsonrpc';
 import type { PlannedFile, WireRange } from './files';
 
 /** Requests for making a virtual machine highly available. */
 
-/** `hacluster/looseMachines`: the virtual machines of a design outside any group. The one at `position` comes first. */
+/** The virtual machines of a design outside any group. The one at `position` comes first. */
 export interface LooseMachinesParams {
   readonly uri: string;
   readonly position?: WireRange['start'];
@@ -15,7 +16,7 @@ export interface LooseMachine {
 export type LooseMachinesResult = readonly LooseMachine[];
 
 /**
- * `hacluster/highAvailabilityPlan`: the changes that would make a virtual machine highly available. Nothing is changed
+ * The changes that would make a virtual machine highly available. Nothing is changed
  * yet.
  */
 export interface HighAvailabilityPlanParams {
@@ -41,3 +42,15 @@ export interface HighAvailabilityPlan {
 }
 /** null: the design has no virtual machine of this name outside groups. */
 export type HighAvailabilityPlanResult = HighAvailabilityPlan | null;
+
+/** Lists the virtual machines outside the cluster. */
+export const looseMachinesRequest = new RequestType<LooseMachinesParams, LooseMachinesResult, void>(
+  'hacluster/looseMachines',
+);
+
+/** Checks whether a virtual machine can be made highly available, and returns the edit. */
+export const highAvailabilityPlanRequest = new RequestType<
+  HighAvailabilityPlanParams,
+  HighAvailabilityPlanResult,
+  void
+>('hacluster/highAvailabilityPlan');

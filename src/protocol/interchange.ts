@@ -1,3 +1,4 @@
+import { RequestType } from 'vscode-jsonrpc';
 import type { WireRange } from './files';
 
 /** A file that the user has chosen. `data` is its content in base64. */
@@ -198,3 +199,16 @@ export type FromInterchangePage =
 
 /** Types of the webview panels. */
 export const interchangePanelTypes = { import: 'hacluster.import', compare: 'hacluster.compare' } as const;
+
+/** Imports files and describes the design that results. */
+export const reviewImportRequest = new RequestType<ImportReviewParams, ImportReviewResult, void>(
+  'hacluster/reviewImport',
+);
+
+/** Compares a design with a cluster or another design. */
+export const compareRequest = new RequestType<CompareParams, CompareResult, void>('hacluster/compare');
+
+/** Exports a design. */
+export const exportDesignRequest = new RequestType<ExportDesignParams, ExportDesignResult, void>(
+  'hacluster/exportDesign',
+);

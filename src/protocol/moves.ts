@@ -3,7 +3,8 @@
  * each node. The table is returned at once; its cells follow row by row while the moves are simulated. Indexes count
  * from 0.
  */
-import type { Refusal } from './jobs';
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
+import type { OutdatedParams, StopParams, Refusal } from './jobs';
 
 /** Result of a move: the group starts on the node, is already there, is not allowed there, or fails to start. */
 export type MoveTone = 'starts' | 'here' | 'barred' | 'fails';
@@ -52,7 +53,7 @@ export function verdictPlace(letters: string, column: number): number | undefine
 }
 
 /**
- * `hacluster/verifyMoves`: starts to simulate the moves in the current design. Cancels earlier work on the same design.
+ * Starts to simulate the moves in the current design. Cancels earlier work on the same design.
  */
 export interface VerifyMovesParams {
   readonly uri: string;
@@ -87,7 +88,7 @@ export interface MovesTriedParams {
   readonly state: 'working' | 'done' | 'stopped' | { readonly problem: string };
 }
 
-/** `hacluster/moveDetails`: simulates the move of one cell again to explain its result. */
+/** Simulates the move of one cell again to explain its result. */
 export interface MoveDetailsParams {
   readonly id: number;
   readonly row: number;
@@ -128,3 +129,18 @@ export type FromMovesPage =
 
 /** Type of the webview panels with such a table. */
 export const movesPanelType = 'hacluster.moves';
+
+/** Starts to simulate the move of every group to every node. */
+export const verifyMovesRequest = new RequestType<VerifyMovesParams, VerifyMovesResult, void>('hacluster/verifyMoves');
+
+/** Sends further rows of the table of moves. */
+export const movesTriedNotification = new NotificationType<MovesTriedParams>('hacluster/movesTried');
+
+/** Tells the extension that the design of a table of moves has changed. */
+export const movesOutdatedNotification = new NotificationType<OutdatedParams>('hacluster/movesOutdated');
+
+/** Stops the work on a table of moves. */
+export const stopMovesNotification = new NotificationType<StopParams>('hacluster/stopMoves');
+
+/** Describes one cell of the table of moves. */
+export const moveDetailsRequest = new RequestType<MoveDetailsParams, MoveDetailsResult, void>('hacluster/moveDetails');

@@ -1,5 +1,6 @@
 /** Requests for what the panel lists below a diagram: the outcomes of single faults, and the findings. */
 
+import { RequestType } from 'vscode-jsonrpc';
 import type { ShapeFinding } from './diagram';
 
 /** `hacluster/findings` and `hacluster/singleFaults`. The answer is null if the design is not open, or has changed. */
@@ -41,3 +42,9 @@ export interface SingleFaultsView {
 
 /** `version` is that of the document. */
 export type SingleFaultsResult = { readonly version: number; readonly faults: SingleFaultsView } | null;
+
+/** Lists the findings that are shown below a diagram. */
+export const findingsRequest = new RequestType<DesignParams, FindingsView | null, void>('hacluster/findings');
+
+/** Lists each single fault with its outcome. */
+export const singleFaultsRequest = new RequestType<DesignParams, SingleFaultsResult, void>('hacluster/singleFaults');

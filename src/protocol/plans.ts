@@ -1,3 +1,4 @@
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { PlannedFile } from './files';
 import type { Refused, Verdict } from './interchange';
 
@@ -161,7 +162,7 @@ export interface MaintenanceView extends PlanAnswer {
 export type PlanPart = 'more' | 'replaced' | 'hosts' | 'maintenance';
 export type PlanResult = CapacityMore | CapacityReplaced | CapacityHosts | MaintenanceView;
 
-/** `hacluster/plan`: answers one part of a page. Null: a newer request has taken its place. */
+/** Answers one part of a page. Null: a newer request has taken its place. */
 export interface PlanParams {
   readonly uri: string;
   readonly part: PlanPart;
@@ -191,7 +192,7 @@ export type PlanAction =
   | 'addScenario'
   | 'saveChecklist';
 
-/** `hacluster/planAction`: what the extension has to do for an action. */
+/** What the extension has to do for an action. */
 export interface PlanActionParams {
   readonly uri: string;
   readonly action: PlanAction;
@@ -227,3 +228,15 @@ export type FromPlanPage =
 
 /** Types of the webview panels. */
 export const planPanelTypes = { capacity: 'hacluster.capacity', maintenance: 'hacluster.maintenance' } as const;
+
+/** Plans capacity or maintenance. */
+export const planRequest = new RequestType<PlanParams, PlanRequestResult, void>('hacluster/plan');
+
+/** Returns the edit or the file for a button of a plan. */
+export const planActionRequest = new RequestType<PlanActionParams, PlanActionResult, void>('hacluster/planAction');
+
+/** Reports the progress of a plan. */
+export const planProgressNotification = new NotificationType<PlanProgressParams>('hacluster/planProgress');
+
+/** Stops the work on a plan. */
+export const stopPlanNotification = new NotificationType<StopPlanParams>('hacluster/stopPlan');

@@ -1,5 +1,6 @@
+import { RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from '../simulation/rules';
-import type { CandidateRow, ExpectationRow, RunParams } from './common';
+import type { RunParams, CandidateRow, ExpectationRow } from './common';
 
 /**
  * The result of a run as shown on the result page of a panel. Times are simulated, in ms; texts are ready for display.
@@ -63,21 +64,21 @@ export interface RemedyRow {
 }
 
 /**
- * `hacluster/result`: the result of the run that the panels of a design show. null: the run has ended, or another one
+ * The result of the run that the panels of a design show. null: the run has ended, or another one
  * is shown.
  */
 export type ResultParams = RunParams;
 export type ResultResult = ResultView | null;
 
-/** `hacluster/savings`: changes that would have helped. The run is simulated again for each, which can take a while. */
+/** Changes that would have helped. The run is simulated again for each, which can take a while. */
 export type RemediesParams = RunParams;
 export type RemediesResult = readonly RemedyRow[] | null;
 
-/** `hacluster/resultReport`: the result as a report, including the suggested changes. */
+/** The result as a report, including the suggested changes. */
 export type ResultReportParams = RunParams & ReportOptions;
 export type ResultReportResult = string | null;
 
-/** `hacluster/savingChange`: the files of the design with one of the suggested changes. */
+/** The files of the design with one of the suggested changes. */
 export interface RemedyEditParams extends RunParams {
   /** Index in the list of suggestions. */
   readonly saving: number;
@@ -93,10 +94,29 @@ export interface ReportOptions {
   readonly origin: string;
 }
 
-/** `hacluster/designReport`: creates the report of a design. */
+/** Creates the report of a design. */
 export interface DesignReportParams extends ReportOptions {
   readonly uri: string;
 }
 
 /** `refused`: the reason why there is no report. */
 export type DesignReportResult = { readonly text: string } | { readonly refused: string };
+
+/** Returns the verdict and the outages of a run. */
+export const resultRequest = new RequestType<ResultParams, ResultResult, void>('hacluster/result');
+
+/** Returns the changes that would have shortened the outages of a run. */
+export const remediesRequest = new RequestType<RemediesParams, RemediesResult, void>('hacluster/savings');
+
+/** Returns the edit for one of these changes. */
+export const remedyEditRequest = new RequestType<RemedyEditParams, RemedyEditResult, void>('hacluster/savingChange');
+
+/** Writes the report of a run. */
+export const resultReportRequest = new RequestType<ResultReportParams, ResultReportResult, void>(
+  'hacluster/resultReport',
+);
+
+/** Writes the report of a design. */
+export const designReportRequest = new RequestType<DesignReportParams, DesignReportResult, void>(
+  'hacluster/designReport',
+);

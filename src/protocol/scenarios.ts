@@ -1,3 +1,4 @@
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { WireRange } from './files';
 
 /** Scenarios as tests: their list and their results. Ranges count from 0. */
@@ -24,7 +25,7 @@ export interface ListedFile {
 }
 
 /**
- * `hacluster/scenarios`: returns the scenarios of these files, or of all files in the workspace if `uris` is undefined.
+ * Returns the scenarios of these files, or of all files in the workspace if `uris` is undefined.
  * Unsaved changes are included.
  */
 export interface ScenariosParams {
@@ -39,7 +40,7 @@ export interface ScenariosChangedParams {
   readonly uris: readonly string[];
 }
 
-/** `hacluster/runScenario`: runs a scenario of an open file. The request can be canceled. */
+/** Runs a scenario of an open file. The request can be canceled. */
 export interface RunScenarioParams {
   readonly uri: string;
   readonly name: string;
@@ -93,7 +94,7 @@ export type RunScenarioResult =
   /** The file is not open, or does not contain the scenario. */
   | { readonly kind: 'unknown' };
 
-/** `hacluster/declared`: the declarations of a design that a run can exercise. */
+/** The declarations of a design that a run can exercise. */
 export interface DeclaredParams {
   readonly uri: string;
 }
@@ -105,3 +106,15 @@ export interface DeclaredElementName {
 }
 /** null: the file is not open. */
 export type DeclaredResult = { readonly design: number; readonly things: readonly DeclaredElementName[] } | null;
+
+/** Lists the scenarios of designs. */
+export const scenariosRequest = new RequestType<ScenariosParams, ScenariosResult, void>('hacluster/scenarios');
+
+/** Tells the extension whose scenarios have changed. */
+export const scenariosChangedNotification = new NotificationType<ScenariosChangedParams>('hacluster/scenariosChanged');
+
+/** Runs a scenario as a test. */
+export const runScenarioRequest = new RequestType<RunScenarioParams, RunScenarioResult, void>('hacluster/runScenario');
+
+/** Lists the elements of a design, for test coverage. */
+export const declaredRequest = new RequestType<DeclaredParams, DeclaredResult, void>('hacluster/declared');

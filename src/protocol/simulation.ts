@@ -1,8 +1,9 @@
 /** Requests for the lists of faults, groups and nodes from which the user selects an action. */
 
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { Step } from './diagram';
 
-/** `hacluster/faults`: what can fail, the most likely first, as actions of the design language. */
+/** What can fail, the most likely first, as actions of the design language. */
 export interface FaultsParams {
   readonly uri: string;
   /**
@@ -37,7 +38,7 @@ export interface FaultChoice {
 }
 export type FaultsResult = readonly FaultChoice[];
 
-/** `hacluster/moves`: the groups of a design and their owners; during a simulation, at the current step. */
+/** The groups of a design and their owners; during a simulation, at the current step. */
 export interface MovesParams {
   readonly uri: string;
 }
@@ -50,7 +51,7 @@ export interface MovableGroup {
 }
 export type MovesResult = readonly MovableGroup[];
 
-/** `hacluster/moveTargets`: the nodes to which a group can move, possible owners first. */
+/** The nodes to which a group can move, possible owners first. */
 export interface MoveTargetsParams extends MovesParams {
   readonly group: string;
 }
@@ -117,7 +118,7 @@ export interface LaunchSettings {
   readonly noDebug: boolean;
 }
 
-/** `hacluster/sameDesign`: returns those of the `others` that belong to the same design as `uri`. */
+/** Returns those of the `others` that belong to the same design as `uri`. */
 export interface SameDesignParams {
   readonly uri: string;
   readonly others: readonly string[];
@@ -130,7 +131,7 @@ export interface DebugMessageParams {
   readonly message: unknown;
 }
 
-/** `hacluster/debug/end`: the extension has closed the session. */
+/** The extension has closed the session. */
 export interface DebugEndParams {
   readonly session: string;
 }
@@ -143,7 +144,7 @@ export interface StepParams {
 }
 
 /**
- * `hacluster/lineStates`: the states of the elements declared in these lines, at the current step of a simulation.
+ * The states of the elements declared in these lines, at the current step of a simulation.
  * Lines count from 0.
  */
 export interface LineStatesParams {
@@ -170,7 +171,7 @@ export interface LineState {
 export type LineStatesResult = readonly LineState[] | null;
 
 /**
- * `hacluster/saveTrace`: the simulation of a design that was moved last, as the text of a `.hatrace` file. null: no
+ * The simulation of a design that was moved last, as the text of a `.hatrace` file. null: no
  * simulation is running.
  */
 export interface SaveTraceParams {
@@ -184,7 +185,7 @@ export type SaveTraceResult = {
   readonly name: string;
 } | null;
 
-/** `hacluster/openTrace`: reads a saved trace. Afterwards, a debug session can use it as `trace`. */
+/** Reads a saved trace. Afterwards, a debug session can use it as `trace`. */
 export interface OpenTraceParams {
   readonly uri: string;
   /** URI of the design, if known. Otherwise the server searches for it. */
@@ -221,3 +222,33 @@ export interface DamagedTrace {
 }
 
 export type OpenTraceResult = OpenedTrace | DamagedTrace;
+
+/** Lists the actions that can start or continue a simulation. */
+export const faultsRequest = new RequestType<FaultsParams, FaultsResult, void>('hacluster/faults');
+
+/** Carries a message of the Debug Adapter Protocol, in either direction. */
+export const debugMessageNotification = new NotificationType<DebugMessageParams>('hacluster/debug/message');
+
+/** Tells the server that a debug session has ended. */
+export const debugEndNotification = new NotificationType<DebugEndParams>('hacluster/debug/end');
+
+/** Checks which files belong to the same design. */
+export const sameDesignRequest = new RequestType<SameDesignParams, SameDesignResult, void>('hacluster/sameDesign');
+
+/** Lists the groups that can be moved. */
+export const movesRequest = new RequestType<MovesParams, MovesResult, void>('hacluster/moves');
+
+/** Lists the nodes to which a group can be moved. */
+export const moveTargetsRequest = new RequestType<MoveTargetsParams, MoveTargetsResult, void>('hacluster/moveTargets');
+
+/** Tells the extension at which step a session is paused. */
+export const stepNotification = new NotificationType<StepParams>('hacluster/moment');
+
+/** Returns the states to show at the ends of lines. */
+export const lineStatesRequest = new RequestType<LineStatesParams, LineStatesResult, void>('hacluster/lineStates');
+
+/** Returns the text of a saved simulation. */
+export const saveTraceRequest = new RequestType<SaveTraceParams, SaveTraceResult, void>('hacluster/saveTrace');
+
+/** Reads a saved simulation. */
+export const openTraceRequest = new RequestType<OpenTraceParams, OpenTraceResult, void>('hacluster/openTrace');

@@ -1,5 +1,6 @@
+import { RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from '../simulation/rules';
-import type { CandidateRow, ExpectationRow, RunParams } from './common';
+import type { RunParams, CandidateRow, ExpectationRow } from './common';
 import type { ResultView, RemedyRow } from './result';
 
 /**
@@ -141,7 +142,7 @@ export interface RunEventsParams extends RunParams {
 }
 export type RunEventsResult = EventPage | null;
 
-/** `hacluster/runEvent`: details of the position after `step` events. */
+/** Details of the position after `step` events. */
 export interface RunEventParams extends RunParams {
   readonly step: number;
 }
@@ -180,3 +181,12 @@ export type RunFromPanel =
   | { readonly type: 'report' }
   /** Open a section of the manual, such as `simulation.md#placement`. */
   | { readonly type: 'manual'; readonly page: string };
+
+/** Returns the phases and the time line of a run. */
+export const runRequest = new RequestType<RunParams, RunResult, void>('hacluster/run');
+
+/** Returns a page of the events of a run. */
+export const runEventsRequest = new RequestType<RunEventsParams, RunEventsResult, void>('hacluster/runEvents');
+
+/** Describes one event. */
+export const runEventRequest = new RequestType<RunEventParams, RunEventResult, void>('hacluster/runEvent');

@@ -2,7 +2,8 @@
  * The page of *Verify Failure Tolerance…*: a row for each failure, a column for each service. While failures are simulated, the
  * server sends the whole table again; in large designs it combines rows and columns that are alike, so that it stays short.
  */
-import type { Refusal } from './jobs';
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
+import type { OutdatedParams, StopParams, Refusal } from './jobs';
 
 /** Elements that can fail, as `hacluster verify --kinds` names them. */
 export type FailingKind = 'node' | 'disk' | 'storage' | 'network' | 'witness' | 'site' | 'rack';
@@ -80,7 +81,7 @@ export interface ToleranceTable {
   readonly notes: readonly string[];
 }
 
-/** `hacluster/verifyTolerance`: begins to simulate the failures of a design as it is now. What was begun for it before is canceled. */
+/** Begins to simulate the failures of a design as it is now. What was begun for it before is canceled. */
 export interface VerifyToleranceParams extends ToleranceChoice {
   readonly uri: string;
 }
@@ -95,7 +96,7 @@ export interface FindToleranceParams {
   readonly words: string;
 }
 
-/** `hacluster/toleranceDetails`: one cell, simulated again to explain it. */
+/** One cell, simulated again to explain it. */
 export interface ToleranceDetailsParams {
   readonly id: number;
   readonly row: string;
@@ -146,3 +147,27 @@ export type FromTolerancePage =
 
 /** Type of the webview panels with this page. */
 export const tolerancePanelType = 'hacluster.tolerance';
+
+/** Starts to simulate combinations of faults. */
+export const verifyToleranceRequest = new RequestType<VerifyToleranceParams, VerifyToleranceResult, void>(
+  'hacluster/verifyTolerance',
+);
+
+/** Sends the table of failures as it grows. */
+export const toleranceChangedNotification = new NotificationType<{ readonly table: ToleranceTable }>(
+  'hacluster/toleranceChanged',
+);
+
+/** Tells the extension that the design of a table of failures has changed. */
+export const toleranceOutdatedNotification = new NotificationType<OutdatedParams>('hacluster/toleranceOutdated');
+
+/** Filters the table of failures. */
+export const findToleranceNotification = new NotificationType<FindToleranceParams>('hacluster/findTolerance');
+
+/** Stops the work on a table of failures. */
+export const stopToleranceNotification = new NotificationType<StopParams>('hacluster/stopTolerance');
+
+/** Describes one cell of the table of failures. */
+export const toleranceDetailsRequest = new RequestType<ToleranceDetailsParams, ToleranceDetailsResult, void>(
+  'hacluster/toleranceDetails',
+);

@@ -1,20 +1,15 @@
+/** Starts the language server in Node.js. */
+
 import { join } from 'node:path';
 import { ProposedFeatures, createConnection } from 'vscode-languageserver/node';
-import { nodeFiles } from './workspace/node-files';
-import { threadInterchange } from './interchange/thread';
-import { threadLate } from './late/thread';
 import { threadLayout } from './jobs/layout-thread';
+import { ThreadRunner } from './jobs/thread-runner';
 import { lifeCycle } from './lifecycle';
-import { threadTrials } from './scenarios/thread';
 import { serve } from './server';
-import { threadVerification } from './verification/thread';
+import { nodeFiles } from './workspace/node-files';
 
-serve(
-  createConnection(ProposedFeatures.all, lifeCycle()),
-  threadLayout(join(__dirname, 'layout-worker.js')),
-  nodeFiles,
-  threadLate(join(__dirname, 'late-worker.js')),
-  threadTrials(join(__dirname, 'trial-worker.js')),
-  threadVerification(join(__dirname, 'verification-worker.js')),
-  threadInterchange(join(__dirname, 'interchange-worker.js')),
-);
+serve(createConnection(ProposedFeatures.all, lifeCycle()), {
+  layout: threadLayout(join(__dirname, 'layout-worker.js')),
+  createRunner: () => new ThreadRunner(join(__dirname, 'job-worker.js')),
+  files: nodeFiles,
+});

@@ -1,29 +1,29 @@
+/** The language server: creates the workspace, and registers the standard requests and each feature. */
+
 import {
   TextDocumentSyncKind,
   type ClientCapabilities,
   type Connection,
   type InitializeResult,
 } from 'vscode-languageserver';
-import { isRecord } from '../protocol/parse';
-import { methods, type ServerOptions } from '../protocol/server';
-import type { DebugEndParams, DebugMessageParams } from '../protocol/simulation';
-import { createBoundary, traceOf } from './errors';
-import { createDiagrams } from './features/diagram/diagram';
-import { registerMoveVerification } from './features/moves';
-import { createSingleFaults } from './features/overview';
-import { createScenarios, registerScenarios } from './features/scenarios';
-import { createSimulations } from './features/simulation/sessions';
-import { createTraces } from './features/simulation/traces';
-import { createWarming } from './features/simulation/warm-up';
-import { registerToleranceVerification } from './features/tolerance';
-import { inlineInterchange, type InterchangeWork } from './interchange/work';
 import type { LayoutEngine } from '../diagram/layout/engine';
-import { inTurn } from './jobs/scheduling';
-import { inlineLate } from './late/inline';
-import type { LateService } from './late/late';
-import { withLateFindings } from './late/workspace';
+import { isRecord } from '../protocol/parse';
+import type { ServerOptions } from '../protocol/server';
+import { createBoundary } from './errors';
+import { registerBranch } from './features/branch';
+import { registerDiagram } from './features/diagram/diagram';
+import { registerHighAvailability } from './features/high-availability';
+import { registerInlineState } from './features/inline-state';
+import { registerInterchange } from './features/interchange/interchange';
+import { registerMoves } from './features/moves';
+import { registerOverview } from './features/overview';
+import { registerReport } from './features/report';
+import { registerResult } from './features/result';
+import { registerScenarios } from './features/scenarios/scenarios';
+import { registerSimulation } from './features/simulation/simulation';
+import { registerTolerance } from './features/tolerance';
+import type { JobRunner } from './jobs/runner';
 import { answerRefused, foldersOf, watchFiles } from './lifecycle';
-import type { VerdictOf } from './lsp/code-lens';
 import {
   answerDiagnostics,
   diagnosticSupport,
@@ -33,13 +33,10 @@ import {
   refreshShown,
 } from './lsp/diagnostics';
 import { editingCapabilities, featureCapabilities, registerEditing, registerFeatures } from './lsp/register';
-import { registerOwnRequests, type RequestTask } from './own-requests';
-import { withPersonalRules } from './personal/workspace';
-import { inlineTrials } from './scenarios/inline';
-import type { TrialService } from './scenarios/trials';
-import { inlineVerification } from './verification/inline';
-import type { VerificationService } from './verification/service';
+import { registerPlans } from './plans/service';
+import { Requests, type ServerContext } from './requests';
 import { clientFiles, type FileReader } from './workspace/files';
+import { withAllFindings } from './workspace/findings';
 import { clientSettings } from './workspace/settings';
 import { createWorkspace } from './workspace/workspace';
 
@@ -61,9 +58,11 @@ function resultFor(client: ClientCapabilities): InitializeResult {
   };
 }
 
-function uriOf(about: RequestTask): string {
-  if ('session' in about) return about.session;
-  return 'uri' in about ? about.uri : about.textDocument.uri;
+/** Returns the document or session that a request is about. */
+function subjectOf(params: unknown): string | undefined {
+  if (!isRecord(params)) return undefined;
+  const subject = params['session'] ?? params['uri'];
+  return typeof subject === 'string' ? subject : subjectOf(params['textDocument']);
 }
 
 function optionsOf(given: unknown): ServerOptions {
@@ -72,59 +71,57 @@ function optionsOf(given: unknown): ServerOptions {
   return { knowsMethods: knowsMethods === true, ...(typeof rulePages === 'string' && { rulePages }) };
 }
 
-/**
- * Serves an editor until the connection ends. The connection can use pipes, a process channel or a web worker. `files`
- * creates the file reader from the one that reads through the editor.
- */
-export function serve(
-  connection: Connection,
-  layout: LayoutEngine,
-  files: (ofClient: FileReader) => FileReader = (ofClient) => ofClient,
-  late: LateService = inlineLate(),
-  trials: TrialService = inlineTrials(),
-  verification: VerificationService = inlineVerification(),
-  interchangeWork: InterchangeWork = inlineInterchange,
-): void {
+/** What differs between Node.js and the browser. */
+export interface ServerPlatform {
+  readonly layout: LayoutEngine;
+  readonly createRunner: () => JobRunner;
+  /** Creates the file reader from the one that reads through the editor, which is the default. */
+  readonly files?: (ofClient: FileReader) => FileReader;
+}
+
+/** Serves an editor until the connection ends. The connection can use pipes, a process channel or a web worker. */
+export function serve(connection: Connection, { layout, createRunner, files }: ServerPlatform): void {
   const log = connection.console;
   let client: ClientCapabilities = {};
   let options: ServerOptions = {};
   const settings = clientSettings(connection, () => client);
-  const reader = files(clientFiles(connection, () => options.knowsMethods === true));
-  const judged = withLateFindings(createWorkspace(reader), late, (error) => {
-    log.error(`Findings that take runs of the simulation: ${traceOf(error)}`);
-  });
-  const workspace = withPersonalRules(judged.workspace, settings);
-  const traces = createTraces(workspace, reader);
-  const simulations = createSimulations(
-    workspace,
-    {
-      message: (params) => void connection.sendNotification(methods.debugMessage, params),
-      moment: (params) => void connection.sendNotification(methods.moment, params),
-    },
-    log,
-    (uri, design) => traces.runOf(uri, design),
-  );
-  const diagrams = createDiagrams(
-    workspace,
-    simulations,
-    layout,
-    (uri) => {
-      void connection.sendNotification(methods.designChanged, { uris: [uri] });
-    },
-    log,
-  );
-  const warming = createWarming(
-    workspace,
-    () => options.knowsMethods === true,
-    (error) => {
-      log.error(`Warming a design: ${traceOf(error)}`);
-    },
-  );
+  const ofClient = clientFiles(connection, () => options.knowsMethods === true);
+  const reader = files?.(ofClient) ?? ofClient;
+  const workspace = withAllFindings(createWorkspace(reader), settings, createRunner(), log);
+  const disposers = [() => workspace.dispose()];
 
-  const boundary = createBoundary<RequestTask>(log, (about) => {
-    const uri = uriOf(about);
-    return `${uri}, version ${workspace.get(uri)?.version ?? 'not open'}`;
-  });
+  const describeParams = (params: unknown): string => {
+    const uri = subjectOf(params);
+    return uri === undefined ? 'the workspace' : `${uri}, version ${workspace.get(uri)?.version ?? 'not open'}`;
+  };
+  const boundary = createBoundary(log, describeParams);
+  const context: ServerContext = {
+    connection,
+    requests: new Requests(connection, describeParams),
+    workspace,
+    layout,
+    log,
+    createRunner,
+    client: () => client,
+    options: () => options,
+    onShutdown: (dispose) => void disposers.push(dispose),
+  };
+
+  const simulations = registerSimulation(context, reader);
+  registerDiagram(context, simulations);
+  registerResult(context, simulations);
+  registerBranch(context, simulations);
+  registerInlineState(context, simulations);
+  registerOverview(context);
+  registerMoves(context);
+  registerTolerance(context);
+  registerPlans(context);
+  registerReport(context);
+  registerInterchange(context);
+  registerHighAvailability(context);
+  const verdictOf = registerScenarios(context, reader);
+  registerEditing({ ...context, boundary });
+  registerFeatures({ ...context, boundary, verdictOf });
 
   connection.onInitialize((params) => {
     client = params.capabilities;
@@ -153,52 +150,8 @@ export function serve(
     () => diagnosticSupport(client, options),
   );
 
-  registerEditing({ connection, boundary, workspace, client: () => client, options: () => options });
-  const scenarios = createScenarios(workspace, reader, trials);
-  const verdictOf: VerdictOf = (document, name) => scenarios.verdictOf(document, name);
-  registerFeatures({ connection, workspace, boundary, client: () => client, options: () => options, verdictOf });
-  registerScenarios({ connection, workspace, scenarios, boundary, client: () => client, options: () => options });
-
-  const verifying = { connection, workspace, service: verification, boundary };
-  const moves = registerMoveVerification(verifying);
-  const tolerance = registerToleranceVerification(verifying);
-  const singleFaults = createSingleFaults(workspace, verification);
-  registerOwnRequests({
-    connection,
-    boundary,
-    workspace,
-    simulations,
-    diagrams,
-    singleFaults,
-    traces,
-    warming,
-    layout,
-    interchangeWork,
-  });
-  const simulate = inTurn(
-    () => workspace.allReady(),
-    (error) => {
-      log.error(`A message of a simulation: ${traceOf(error)}`);
-    },
-  );
-  connection.onNotification(methods.debugMessage, (params: DebugMessageParams) => {
-    simulate(() => {
-      simulations.handle(params);
-    });
-  });
-  connection.onNotification(methods.debugEnd, (params: DebugEndParams) => {
-    simulate(() => {
-      simulations.end(params);
-    });
-  });
   connection.onShutdown(() => {
-    judged.dispose();
-    scenarios.dispose();
-    warming.dispose();
-    moves.dispose();
-    tolerance.dispose();
-    singleFaults.dispose();
-    simulations.dispose();
+    for (const dispose of disposers) dispose();
   });
 
   answerRefused(connection);

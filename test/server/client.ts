@@ -28,15 +28,22 @@ import {
   type ProtocolConnection,
   type PublishDiagnosticsParams,
   type Range,
+  type RequestType,
   type SymbolInformation,
   type TextDocumentContentChangeEvent,
   type TextEdit,
 } from 'vscode-languageserver/node';
 import { inlineLayout, type LayoutEngine } from '../../src/diagram/layout/engine';
-import { languageId, methods, type ServerOptions, type ServerRequests } from '../../src/protocol/server';
-import type { DebugMessageParams, StepParams } from '../../src/protocol/simulation';
+import { languageId, type ServerOptions } from '../../src/protocol/server';
+import {
+  debugEndNotification,
+  debugMessageNotification,
+  stepNotification,
+  type DebugMessageParams,
+  type StepParams,
+} from '../../src/protocol/simulation';
+import { InlineRunner, type JobRunner } from '../../src/server/jobs/runner';
 import { serve } from '../../src/server/server';
-import type { VerificationService } from '../../src/server/verification/service';
 import type { FileReader } from '../../src/server/workspace/files';
 
 /** The capabilities of VS Code that the server uses. */
@@ -67,10 +74,7 @@ export interface TestClient {
   symbols(uri: string): Promise<readonly (DocumentSymbol | SymbolInformation)[]>;
   /** Formats the whole document or a range. */
   formatting(uri: string, range?: Range): Promise<readonly TextEdit[]>;
-  request<M extends keyof ServerRequests>(
-    method: M,
-    params: ServerRequests[M]['params'],
-  ): Promise<ServerRequests[M]['result']>;
+  request<P, R>(type: RequestType<P, R, void>, params: P): Promise<R>;
   debug(session: string, message: object): void;
   endDebug(session: string): void;
   stop(): void;
@@ -79,8 +83,8 @@ export interface TestClient {
 /** Options for starting a client. */
 export interface StartOptions {
   readonly layout?: LayoutEngine;
-  /** Verifies moves and failures; by default in this thread. */
-  readonly verification?: VerificationService;
+  /** Runs background jobs; by default in this thread. */
+  readonly createRunner?: () => JobRunner;
   /** Reads files; by default there are none. */
   readonly files?: FileReader;
   /** Folder of the workspace. */
@@ -97,7 +101,7 @@ export async function startClient(
   capabilities: ClientCapabilities = vscodeCapabilities,
   {
     layout = inlineLayout(),
-    verification,
+    createRunner = () => new InlineRunner(),
     files,
     folder,
     initialize,
@@ -108,15 +112,15 @@ export async function startClient(
   const toServer = new PassThrough();
   const toClient = new PassThrough();
   const server = createConnection(new StreamMessageReader(toServer), new StreamMessageWriter(toClient));
-  serve(server, layout, (ofClient) => files ?? ofClient, undefined, undefined, verification);
+  serve(server, { layout, createRunner, files: (ofClient) => files ?? ofClient });
   const connection = createProtocolConnection(new StreamMessageReader(toClient), new StreamMessageWriter(toServer));
   const pushed: PublishDiagnosticsParams[] = [];
   const moments: StepParams[] = [];
   const debugMessages: DebugMessageParams[] = [];
   const logged: string[] = [];
   connection.onNotification(PublishDiagnosticsNotification.type, (params) => void pushed.push(params));
-  connection.onNotification(methods.moment, (params: StepParams) => void moments.push(params));
-  connection.onNotification(methods.debugMessage, (params: DebugMessageParams) => void debugMessages.push(params));
+  connection.onNotification(stepNotification, (params: StepParams) => void moments.push(params));
+  connection.onNotification(debugMessageNotification, (params: DebugMessageParams) => void debugMessages.push(params));
   connection.onNotification(LogMessageNotification.type, ({ message }) => void logged.push(message));
   connection.onRequest(DiagnosticRefreshRequest.type, () => undefined);
   prepare?.(connection);
@@ -171,12 +175,12 @@ export async function startClient(
         : await connection.sendRequest(DocumentFormattingRequest.type, given);
       return edits ?? [];
     },
-    request: (method, params) => connection.sendRequest(method, params),
+    request: (type, params) => connection.sendRequest(type.method, params),
     debug: (session, message) => {
-      void connection.sendNotification(methods.debugMessage, { session, message });
+      void connection.sendNotification(debugMessageNotification, { session, message });
     },
     endDebug: (session) => {
-      void connection.sendNotification(methods.debugEnd, { session });
+      void connection.sendNotification(debugEndNotification, { session });
     },
     stop: () => {
       connection.dispose();

@@ -2,10 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
-import type { DiagramOptions } from '../../src/protocol/diagram';
+import { diagramRequest, shapeDetailsRequest, type DiagramOptions } from '../../src/protocol/diagram';
 import type { FromPanel, ToPanel, ViewName } from '../../src/protocol/diagram-panel';
+import { singleFaultsRequest, findingsRequest } from '../../src/protocol/overview';
 import { parsePosted } from '../../src/protocol/parse';
-import { methods } from '../../src/protocol/server';
+import { resultRequest, remediesRequest } from '../../src/protocol/result';
+import { runRequest, runEventRequest, runEventsRequest } from '../../src/protocol/timeline';
 import { startClient, type TestClient } from '../server/client';
 import { launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
@@ -50,18 +52,18 @@ function answering(
     client.debug(run, { seq: (seq += 1), type: 'request', command, arguments: given });
   };
   async function* draw(): AsyncGenerator<ToPanel> {
-    const result = await client.request(methods.diagram, { ...options, uri });
+    const result = await client.request(diagramRequest, { ...options, uri });
     if (result.kind === 'diagram') yield { type: 'diagram', ...result };
     const id = options.selected;
     if (id === undefined) return;
-    yield { type: 'details', id, details: await client.request(methods.shapeDetails, { uri, view: options.view, id }) };
+    yield { type: 'details', id, details: await client.request(shapeDetailsRequest, { uri, view: options.view, id }) };
   }
   async function* lists(): AsyncGenerator<ToPanel> {
-    const shown = faults && (await client.request(methods.run, { uri, run }));
+    const shown = faults && (await client.request(runRequest, { uri, run }));
     if (shown) yield { type: 'run', run: shown };
-    const findings = await client.request(methods.findings, { uri });
+    const findings = await client.request(findingsRequest, { uri });
     if (findings) yield { type: 'findings', findings };
-    const answer = faults ? null : await client.request(methods.singleFaults, { uri });
+    const answer = faults ? null : await client.request(singleFaultsRequest, { uri });
     if (answer) yield { type: 'singleFaults', ...answer };
   }
   let isFirst = true;
@@ -83,16 +85,16 @@ function answering(
       ask(message.type === 'session' ? message.action : message.type, message);
       yield* draw();
     } else if (message.type === 'events') {
-      const page = await client.request(methods.runEvents, { ...message, uri, run });
+      const page = await client.request(runEventsRequest, { ...message, uri, run });
       if (page) yield { type: 'events', page };
     } else if (message.type === 'event') {
-      const details = await client.request(methods.runEvent, { ...message, uri, run });
+      const details = await client.request(runEventRequest, { ...message, uri, run });
       if (details) yield { type: 'event', details };
     } else if (message.type === 'result') {
-      const result = await client.request(methods.result, { uri, run });
+      const result = await client.request(resultRequest, { uri, run });
       if (result) yield { type: 'result', result };
     } else if (message.type === 'savings') {
-      const savings = await client.request(methods.savings, { uri, run });
+      const savings = await client.request(remediesRequest, { uri, run });
       if (savings) yield { type: 'savings', run, savings };
     }
   };

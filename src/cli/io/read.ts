@@ -10,7 +10,7 @@ import { createDocument, type Document } from '../../language/document';
 import { isBinary, legacyEncoding } from '../../language/file-problems';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
 import { gather, type Gathered } from '../../model/includes';
-import { fileLimits } from '../../protocol/files';
+import { fileLimits } from '../../util/limits';
 import { Unusable, type NewContent } from '../call';
 import { addNote } from './notes';
 

@@ -1,6 +1,10 @@
 import * as vscode from 'vscode';
-import type { HighAvailabilityCheck, HighAvailabilityPlan } from '../../protocol/high-availability';
-import { methods } from '../../protocol/server';
+import {
+  looseMachinesRequest,
+  highAvailabilityPlanRequest,
+  type HighAvailabilityCheck,
+  type HighAvailabilityPlan,
+} from '../../protocol/high-availability';
 import type { DesignServer } from '../shared/client';
 import { commands, registerCommand } from '../shared/commands';
 import { applyFiles, editorOf, openDocument, revealRange } from '../shared/designs';
@@ -29,7 +33,7 @@ function summarizePlan({ machine, summary }: HighAvailabilityPlan): string {
  */
 async function planFor(uri: vscode.Uri, machine: string, server: DesignServer): Promise<HighAvailabilityPlan> {
   const ask = async (): Promise<HighAvailabilityPlan> => {
-    const plan = await server.request(methods.highAvailabilityPlan, { uri: uri.toString(), machine });
+    const plan = await server.request(highAvailabilityPlanRequest, { uri: uri.toString(), machine });
     if (!plan) throw new UserError(`The design has no unclustered virtual machine ${machine}.`);
     return plan;
   };
@@ -146,7 +150,7 @@ export async function askForConfirmation(
 /** Asks the user for a virtual machine. The one at the cursor comes first. undefined if the user cancels. */
 export async function pickMachine(uri: vscode.Uri, server: DesignServer): Promise<string | undefined> {
   const cursor = editorOf(uri)?.selection.active;
-  const machines = await server.request(methods.looseMachines, {
+  const machines = await server.request(looseMachinesRequest, {
     uri: uri.toString(),
     ...(cursor && { position: { line: cursor.line, character: cursor.character } }),
   });

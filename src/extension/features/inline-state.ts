@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import { languageId, methods } from '../../protocol/server';
-import type { LineState, StateTone } from '../../protocol/simulation';
+import { languageId } from '../../protocol/server';
+import { lineStatesRequest, stepNotification, type LineState, type StateTone } from '../../protocol/simulation';
 import { createDisposables, latestOnly } from '../shared/async';
 import { commands } from '../shared/commands';
 import { isDesign } from '../shared/designs';
@@ -92,7 +92,7 @@ export const registerInlineState: Feature = ({ log, server }) => {
     }
     const ranges = visibleRanges.map(({ start, end }) => ({ start: start.line - margin, end: end.line + margin }));
     const { version } = document;
-    const states = await server.request(methods.lineStates, { uri: document.uri.toString(), ranges });
+    const states = await server.request(lineStatesRequest, { uri: document.uri.toString(), ranges });
     // The lines may have changed since the request. The edit has already started another one.
     if (document.version === version) show(editor, sessions.size > 0 ? (states ?? []) : []);
   };
@@ -107,7 +107,7 @@ export const registerInlineState: Feature = ({ log, server }) => {
   };
 
   disposables.add(
-    server.on(methods.moment, ({ session, moment }) => {
+    server.on(stepNotification, ({ session, moment }) => {
       if (moment) sessions.add(session);
       else sessions.delete(session);
       refresh();
@@ -139,7 +139,7 @@ export const registerInlineState: Feature = ({ log, server }) => {
         if (sessions.size === 0) return undefined;
         const params = { uri: document.uri.toString(), ranges: [{ start: line, end: line }] };
         const states = await guard(log, 'show the states in the editor', () =>
-          server.request(methods.lineStates, params),
+          server.request(lineStatesRequest, params),
         );
         const state = states?.find((one) => one.line === line);
         return state && new vscode.Hover(hoverFor(document.uri, state), document.lineAt(line).range);

@@ -1,5 +1,10 @@
 import * as vscode from 'vscode';
 import {
+  moveDetailsRequest,
+  stopMovesNotification,
+  verifyMovesRequest,
+  movesOutdatedNotification,
+  movesTriedNotification,
   movesPanelType,
   type FromMovesPage,
   type MovesTriedParams,
@@ -7,7 +12,6 @@ import {
   type ToMovesPage,
 } from '../../protocol/moves';
 import { isPosition, isRecord } from '../../protocol/parse';
-import { methods } from '../../protocol/server';
 import { commands } from '../shared/commands';
 import { revealLine } from '../shared/designs';
 import { guard, messageOf, UserError } from '../shared/errors';
@@ -92,14 +96,14 @@ export function createMovesPanel(
     post(message);
   };
   const stop = async (forget: boolean): Promise<void> => {
-    if (table) await server.notify(methods.stopMoves, { id: table.id, forget });
+    if (table) await server.notify(stopMovesNotification, { id: table.id, forget });
   };
   const verify = async (): Promise<void> => {
     void guard(log, 'stop the verification of moves', () => stop(true));
     table = undefined;
     try {
       await vscode.workspace.openTextDocument(uri);
-      const result = await server.request(methods.verifyMoves, { uri: address });
+      const result = await server.request(verifyMovesRequest, { uri: address });
       if (result.kind === 'unknown') throw new Error('The design cannot be opened.');
       if (result.kind === 'table') table = result.table;
       // Closed meanwhile: nobody looks at what would be tried.
@@ -111,11 +115,11 @@ export function createMovesPanel(
     }
   };
   const tell = async (row: number, column: number): Promise<void> => {
-    const details = table && (await server.request(methods.moveDetails, { id: table.id, row, column }));
+    const details = table && (await server.request(moveDetailsRequest, { id: table.id, row, column }));
     if (details) post({ type: 'details', row, column, details });
   };
   const simulate = async (row: number, column: number): Promise<void> => {
-    const details = table && (await server.request(methods.moveDetails, { id: table.id, row, column }));
+    const details = table && (await server.request(moveDetailsRequest, { id: table.id, row, column }));
     if (!details) throw new UserError('This table is outdated. Verify the moves again first.');
     if (details.action === null) return;
     await vscode.commands.executeCommand(commands.simulateFailover, uri, [details.action]);
@@ -149,7 +153,7 @@ export function createMovesPanel(
   };
 
   page.add(
-    server.on(methods.movesTried, (params) => {
+    server.on(movesTriedNotification, (params) => {
       if (params.id !== table?.id) return;
       kept.rows.push(...params.rows);
       kept.last = params;
@@ -157,7 +161,7 @@ export function createMovesPanel(
     }),
   );
   page.add(
-    server.on(methods.movesOutdated, ({ id }) => {
+    server.on(movesOutdatedNotification, ({ id }) => {
       if (id !== table?.id) return;
       kept.outdated = true;
       post({ type: 'outdated' });

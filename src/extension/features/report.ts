@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import { methods } from '../../protocol/server';
-import { UserError } from '../shared/errors';
+import { designReportRequest } from '../../protocol/result';
 import { commands, registerCommand } from '../shared/commands';
+import { UserError } from '../shared/errors';
 import { askForReportFile, reportOptions, saveReportFile } from '../shared/save';
 import type { Feature, Services } from '../shared/services';
 
@@ -10,7 +10,7 @@ async function saveReport({ server, version }: Services, uri: vscode.Uri, given:
   if (!target) return;
   const title = 'Simulating failures for the report…';
   const report = await vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title }, () =>
-    server.request(methods.designReport, { uri: uri.toString(), ...reportOptions(target, version) }),
+    server.request(designReportRequest, { uri: uri.toString(), ...reportOptions(target, version) }),
   );
   if ('refused' in report) throw new UserError(report.refused);
   await saveReportFile(target, report.text);

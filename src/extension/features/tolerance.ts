@@ -1,7 +1,12 @@
 import * as vscode from 'vscode';
 import { isPosition, isRecord, isTexts } from '../../protocol/parse';
-import { methods } from '../../protocol/server';
 import {
+  toleranceDetailsRequest,
+  toleranceChangedNotification,
+  verifyToleranceRequest,
+  stopToleranceNotification,
+  findToleranceNotification,
+  toleranceOutdatedNotification,
   tolerancePanelType,
   type FailingKind,
   type FromTolerancePage,
@@ -130,7 +135,7 @@ export function createTolerancePanel(
     page.post(message);
   };
   const stop = async (forget: boolean): Promise<void> => {
-    if (id !== undefined) await server.notify(methods.stopTolerance, { id, forget });
+    if (id !== undefined) await server.notify(stopToleranceNotification, { id, forget });
   };
   const verify = async (): Promise<void> => {
     void guard(log, 'stop the verification', () => stop(true));
@@ -138,7 +143,7 @@ export function createTolerancePanel(
     isOutdated = false;
     try {
       await vscode.workspace.openTextDocument(uri);
-      const result = await server.request(methods.verifyTolerance, { uri: address, ...choice });
+      const result = await server.request(verifyToleranceRequest, { uri: address, ...choice });
       if (result.kind === 'unknown') throw new Error('The design cannot be opened.');
       if (result.kind === 'table') ({ id } = result.table);
       // Closed meanwhile: nobody looks at the result.
@@ -150,7 +155,7 @@ export function createTolerancePanel(
     }
   };
   const look = async ({ row, column }: ToleranceCellAt): Promise<ToleranceDetails | null> =>
-    id === undefined ? null : server.request(methods.toleranceDetails, { id, row, column });
+    id === undefined ? null : server.request(toleranceDetailsRequest, { id, row, column });
   const detailsOf = async (cell: ToleranceCellAt): Promise<ToleranceDetails> => {
     const details = await look(cell);
     if (!details) throw new UserError('This table is outdated. Verify again first.');
@@ -173,7 +178,7 @@ export function createTolerancePanel(
       case 'find': {
         const { words } = message;
         void guard(log, 'find a name', async () => {
-          if (id !== undefined) await server.notify(methods.findTolerance, { id, words });
+          if (id !== undefined) await server.notify(findToleranceNotification, { id, words });
         });
         return;
       }
@@ -205,12 +210,12 @@ export function createTolerancePanel(
   };
 
   page.add(
-    server.on(methods.toleranceChanged, ({ table }) => {
+    server.on(toleranceChangedNotification, ({ table }) => {
       if (table.id === id) show({ type: 'table', table });
     }),
   );
   page.add(
-    server.on(methods.toleranceOutdated, (params) => {
+    server.on(toleranceOutdatedNotification, (params) => {
       if (params.id !== id) return;
       isOutdated = true;
       page.post({ type: 'outdated' });

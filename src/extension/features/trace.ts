@@ -1,6 +1,12 @@
 import * as vscode from 'vscode';
-import { languageId, methods } from '../../protocol/server';
-import type { DamagedTrace, OpenedTrace, OpenTraceResult } from '../../protocol/simulation';
+import { languageId } from '../../protocol/server';
+import {
+  openTraceRequest,
+  saveTraceRequest,
+  type DamagedTrace,
+  type OpenedTrace,
+  type OpenTraceResult,
+} from '../../protocol/simulation';
 import { createDisposables } from '../shared/async';
 import type { DesignServer } from '../shared/client';
 import { commands, registerCommand } from '../shared/commands';
@@ -37,7 +43,7 @@ function defaultTarget(uri: vscode.Uri, name: string): vscode.Uri | undefined {
 }
 
 async function saveTrace({ server, version }: Services, uri: vscode.Uri, given: unknown): Promise<void> {
-  const saved = await server.request(methods.saveTrace, {
+  const saved = await server.request(saveTraceRequest, {
     uri: uri.toString(),
     madeBy: `HA Cluster Designer ${version}`,
   });
@@ -217,10 +223,10 @@ async function askForDesign(file: string): Promise<vscode.Uri | undefined> {
 /** Reads a trace. If its design is found, it is opened, so that the server can check whether it has changed. */
 export async function readTrace(server: DesignServer, uri: vscode.Uri): Promise<OpenTraceResult> {
   const address = uri.toString();
-  const first = await server.request(methods.openTrace, { uri: address });
+  const first = await server.request(openTraceRequest, { uri: address });
   if (first.kind === 'damaged' || first.program === null) return first;
   await vscode.workspace.openTextDocument(vscode.Uri.parse(first.program));
-  return server.request(methods.openTrace, { uri: address, program: first.program });
+  return server.request(openTraceRequest, { uri: address, program: first.program });
 }
 
 /** Reads a trace and finds its design. If necessary, the user is asked for the file; undefined if the user cancels. */
@@ -234,7 +240,7 @@ export async function locateTrace(
   const program = await askForDesign(found.file);
   if (!program) return undefined;
   await vscode.workspace.openTextDocument(program);
-  const compared = await server.request(methods.openTrace, { uri: uri.toString(), program: program.toString() });
+  const compared = await server.request(openTraceRequest, { uri: uri.toString(), program: program.toString() });
   return compared.kind === 'damaged' ? compared : { uri, program, trace: compared };
 }
 

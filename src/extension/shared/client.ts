@@ -1,12 +1,12 @@
-import type * as vscode from 'vscode';
-import { State, type BaseLanguageClient, type LanguageClientOptions } from 'vscode-languageclient';
+import * as vscode from 'vscode';
 import {
-  languageId,
-  methods,
-  type ServerNotifications,
-  type ServerOptions,
-  type ServerRequests,
-} from '../../protocol/server';
+  State,
+  type BaseLanguageClient,
+  type LanguageClientOptions,
+  type NotificationType,
+  type RequestType,
+} from 'vscode-languageclient';
+import { languageId, type ServerOptions } from '../../protocol/server';
 import { createDisposables, type Disposable } from './async';
 import { UserError } from './errors';
 import { answerForFiles } from './files';
@@ -17,19 +17,12 @@ export interface DesignServer extends Disposable {
   start(): Promise<void>;
   /** Stops the server if it is running, and starts a new one. */
   restart(): Promise<void>;
-  request<M extends keyof ServerRequests>(
-    method: M,
-    params: ServerRequests[M]['params'],
-    token?: vscode.CancellationToken,
-  ): Promise<ServerRequests[M]['result']>;
-  notify<M extends keyof ServerNotifications>(method: M, params: ServerNotifications[M]): Promise<void>;
-  on<M extends keyof ServerNotifications>(method: M, handler: (params: ServerNotifications[M]) => void): Disposable;
+  request<P, R>(type: RequestType<P, R, void>, params: P, token?: vscode.CancellationToken): Promise<R>;
+  notify<P>(type: NotificationType<P>, params: P): Promise<void>;
+  on<P>(type: NotificationType<P>, handler: (params: P) => void): Disposable;
   /** Calls the handler when the server has stopped for any reason. All its simulations are then lost. */
   onStopped(handler: () => void): Disposable;
 }
-
-type Listener<M extends keyof ServerNotifications> = (params: ServerNotifications[M]) => void;
-type Channels = { readonly [M in keyof ServerNotifications]: Set<Listener<M>> };
 
 export type CreateClient = (name: string, options: LanguageClientOptions) => BaseLanguageClient;
 
@@ -79,32 +72,16 @@ export function createDesignServer(
     return start();
   };
 
-  /**
-   * Returns the listeners for a method. The client only supports one handler for each method, which calls all of them.
-   */
-  const channel = <M extends keyof ServerNotifications>(method: M): Set<Listener<M>> => {
-    const listeners = new Set<Listener<M>>();
-    const passOn: Listener<M> = (params) => {
-      for (const listener of [...listeners]) listener(params);
-    };
-    disposables.add(client.onNotification(method, passOn));
-    return listeners;
-  };
-  const channels: Channels = {
-    [methods.debugMessage]: channel(methods.debugMessage),
-    [methods.debugEnd]: channel(methods.debugEnd),
-    [methods.moment]: channel(methods.moment),
-    [methods.designChanged]: channel(methods.designChanged),
-    [methods.scenariosChanged]: channel(methods.scenariosChanged),
-    [methods.movesTried]: channel(methods.movesTried),
-    [methods.movesOutdated]: channel(methods.movesOutdated),
-    [methods.stopMoves]: channel(methods.stopMoves),
-    [methods.toleranceChanged]: channel(methods.toleranceChanged),
-    [methods.toleranceOutdated]: channel(methods.toleranceOutdated),
-    [methods.findTolerance]: channel(methods.findTolerance),
-    [methods.stopTolerance]: channel(methods.stopTolerance),
-    [methods.planProgress]: channel(methods.planProgress),
-    [methods.stopPlan]: channel(methods.stopPlan),
+  /** The client supports only one handler for each notification, so that handler feeds an event. */
+  const emitters = new Map<string, vscode.EventEmitter<unknown>>();
+  const emitterOf = <P>(type: NotificationType<P>): vscode.EventEmitter<P> => {
+    let emitter = emitters.get(type.method);
+    if (!emitter) {
+      const created = disposables.add(new vscode.EventEmitter<unknown>());
+      disposables.add(client.onNotification(type.method, (params: unknown) => created.fire(params)));
+      emitters.set(type.method, (emitter = created));
+    }
+    return emitter as vscode.EventEmitter<P>;
   };
 
   return {
@@ -116,12 +93,9 @@ export function createDesignServer(
       started = undefined;
       await start();
     },
-    request: async (method, params, token) => (await running()).sendRequest(method, params, token),
-    notify: async (method, params) => (await running()).sendNotification(method, params),
-    on: (method, handler) => {
-      channels[method].add(handler);
-      return { dispose: () => channels[method].delete(handler) };
-    },
+    request: async (type, params, token) => (await running()).sendRequest(type.method, params, token),
+    notify: async (type, params) => (await running()).sendNotification(type.method, params),
+    on: (type, handler) => emitterOf(type).event(handler),
     onStopped: (handler) =>
       client.onDidChangeState(({ newState }) => {
         if (newState === State.Stopped) handler();

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { PlannedFile } from '../../protocol/files';
-import { languageId, methods } from '../../protocol/server';
+import { languageId } from '../../protocol/server';
+import { sameDesignRequest } from '../../protocol/simulation';
 import type { Disposable } from './async';
 import type { DesignServer } from './client';
 import { UserError } from './errors';
@@ -47,7 +48,7 @@ export async function ofDesign<T>(
   const own = items.filter((item) => programOf(item) === uri.toString());
   if (own.length > 0) return own;
   const others = items.map((item) => String(programOf(item)));
-  const same = await server.request(methods.sameDesign, { uri: uri.toString(), others });
+  const same = await server.request(sameDesignRequest, { uri: uri.toString(), others });
   return items.filter((item) => same.includes(String(programOf(item))));
 }
 

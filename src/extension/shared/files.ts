@@ -1,14 +1,15 @@
 import * as vscode from 'vscode';
 import type { BaseLanguageClient } from 'vscode-languageclient';
 import {
+  findFilesRequest,
+  readFileRequest,
   designPattern,
-  fileLimits,
   type FindFilesParams,
   type FindFilesResult,
   type ReadFileParams,
   type ReadFileResult,
 } from '../../protocol/files';
-import { methods } from '../../protocol/server';
+import { fileLimits } from '../../util/limits';
 import type { Disposable } from './async';
 import { messageOf } from './errors';
 
@@ -53,5 +54,5 @@ async function findFiles({ folders, most }: FindFilesParams): Promise<FindFilesR
  * file system.
  */
 export function answerForFiles(client: BaseLanguageClient): readonly Disposable[] {
-  return [client.onRequest(methods.readFile, readFile), client.onRequest(methods.findFiles, findFiles)];
+  return [client.onRequest(readFileRequest, readFile), client.onRequest(findFilesRequest, findFiles)];
 }

@@ -1,21 +1,25 @@
+/** Compares two runs of a design, for the page that shows them side by side. */
+
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { allGroups } from '../../model/guest-clusters';
 import { lastingOf } from '../../presentation/result/outages';
-import type {
-  ComparedFigure,
-  ComparedOutage,
-  ComparedRun,
-  ComparedState,
-  DifferenceParams,
-  DifferenceResult,
-  DifferenceRow,
+import {
+  differenceRequest,
+  type ComparedFigure,
+  type ComparedOutage,
+  type ComparedRun,
+  type ComparedState,
+  type DifferenceParams,
+  type DifferenceResult,
+  type DifferenceRow,
 } from '../../protocol/branch';
 import { countWhile } from '../../run/columns';
 import { sharedSteps } from '../../run/history';
 import type { ClusterState } from '../../run/state';
 import type { Outage, Run } from '../../run/trace';
 import { countOf, formatState } from '../../util/text';
+import type { ServerContext } from '../requests';
 import { stepOf, type RunningSimulation, type Simulations } from './simulation/sessions';
 
 type Events = Run['events'];
@@ -213,4 +217,10 @@ export function outagesThatDiffer(own: Run, other: Run): readonly ComparedOutage
   return rows
     .toSorted((one, two) => (one.apart === two.apart ? 0 : two.apart > one.apart ? 1 : -1))
     .map(({ row }) => row);
+}
+
+export function registerBranch({ requests }: ServerContext, simulations: Simulations): void {
+  requests.handle(differenceRequest, 'The comparison of two simulations', (params) =>
+    differenceOf(simulations, params),
+  );
 }

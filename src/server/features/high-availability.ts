@@ -1,16 +1,21 @@
+/** Answers *Make Highly Available…*, and offers it as a code action. */
+
 import { CodeActionKind, type CodeAction } from 'vscode-languageserver';
 import { planHighAvailability, reportOf, summarizePlan } from '../../checks/high-availability/plan';
 import { checkedOf } from '../../checks/run-rules';
 import type { Position, Range } from '../../language/span';
 import type { VirtualMachine } from '../../model/elements';
-import type {
-  HighAvailabilityPlan,
-  HighAvailabilityPlanParams,
-  HighAvailabilityPlanResult,
-  LooseMachine,
-  LooseMachinesParams,
+import {
+  looseMachinesRequest,
+  highAvailabilityPlanRequest,
+  type HighAvailabilityPlan,
+  type HighAvailabilityPlanParams,
+  type HighAvailabilityPlanResult,
+  type LooseMachine,
+  type LooseMachinesParams,
 } from '../../protocol/high-availability';
 import { placed, plannedFiles, rangeIn } from '../lsp/edits';
+import type { ServerContext } from '../requests';
 import type { Analysis, OpenDesign, Workspace } from '../workspace/workspace';
 
 /** Answers the requests for making a virtual machine highly available. */
@@ -87,4 +92,10 @@ export function createHighAvailability(workspace: Workspace): HighAvailability {
       return machine ? planOf(workspace, found[1], machine) : null;
     },
   };
+}
+
+export function registerHighAvailability({ requests, workspace }: ServerContext): void {
+  const wizard = createHighAvailability(workspace);
+  requests.handle(looseMachinesRequest, 'Virtual machines outside groups', (params) => wizard.machines(params));
+  requests.handle(highAvailabilityPlanRequest, 'The plan for high availability', (params) => wizard.plan(params));
 }

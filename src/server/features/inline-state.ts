@@ -1,9 +1,17 @@
+/** The state of each element at the end of its line, during a simulation. */
+
 import { declaredKeys, declaredOf, type Declared } from '../../analysis/scenarios';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import { formatTime } from '../../model/duration';
-import type { LineState, LineStatesParams, LineStatesResult, StateTone } from '../../protocol/simulation';
+import {
+  lineStatesRequest,
+  type LineState,
+  type LineStatesParams,
+  type LineStatesResult,
+  type StateTone,
+} from '../../protocol/simulation';
 import { countUpTo, type History } from '../../run/history';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
@@ -11,6 +19,7 @@ import { freeMemory } from '../../run/subjects';
 import { causesOf, type Run, type StateProperty, type Subject, type TraceEvent } from '../../run/trace';
 import { formatState } from '../../util/text';
 import { describeFreeMemory } from '../lsp/free-memory';
+import type { ServerContext } from '../requests';
 import type { Workspace } from '../workspace/workspace';
 import type { Simulations } from './simulation/sessions';
 
@@ -177,4 +186,10 @@ export function stateWords(cluster: Cluster, state: ClusterState): (one: Declare
     ];
     return { text: parts.flatMap((part) => (part ? [formatState(part)] : [])).join(' · '), tone: tones[now] ?? 'out' };
   };
+}
+
+export function registerInlineState({ requests, workspace }: ServerContext, simulations: Simulations): void {
+  requests.handleOrNull(lineStatesRequest, 'States at the ends of lines', (params) =>
+    lineStates(workspace, simulations, params),
+  );
 }

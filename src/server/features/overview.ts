@@ -1,23 +1,18 @@
 /** Answers the panel's requests for the lists below a diagram. */
 
-import { faultKinds } from '../../analysis/failures/fault-kinds';
-import { FailureSimulator } from '../../analysis/failures/simulator';
-import { listSingleFaults, type SingleFaults } from '../../analysis/tolerance/single-faults';
 import { shapesOfFindings } from '../../diagram/anchors';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import { presentSingleFaults } from '../../presentation/tolerance/single-faults';
-import { describeMissingSites } from '../../presentation/verdict';
-import type {
-  DesignParams,
-  FindingRow,
-  FindingsView,
-  SingleFaultsResult,
-  SingleFaultsView,
+import {
+  findingsRequest,
+  singleFaultsRequest,
+  type DesignParams,
+  type FindingRow,
+  type FindingsView,
+  type SingleFaultsView,
 } from '../../protocol/overview';
-import { formatList, someOf } from '../../util/text';
-import type { VerificationService } from '../verification/service';
+import type { ServerContext } from '../requests';
 import { problemOf, type Workspace } from '../workspace/workspace';
 
 /** The Problems view lists all findings. */
@@ -26,7 +21,7 @@ const maxFindings = 10;
 const severities: readonly Finding['severity'][] = ['error', 'warning', 'info'];
 
 /** Returns the most severe findings of a design, without hints. */
-export async function summarizeFindings(workspace: Workspace, { uri }: DesignParams): Promise<FindingsView | null> {
+async function summarizeFindings(workspace: Workspace, { uri }: DesignParams): Promise<FindingsView | null> {
   await workspace.ready(uri);
   await workspace.checked(uri);
   const open = workspace.get(uri);
@@ -46,74 +41,45 @@ export async function summarizeFindings(workspace: Workspace, { uri }: DesignPar
   return { listed, count: all.length };
 }
 
-/** Simulates the single faults of the design that the panel shows. */
-export interface SingleFaultsService {
-  list(params: DesignParams): Promise<SingleFaultsResult>;
-  dispose(): void;
-}
-
-interface Work {
+/** The single faults of one design, while they are simulated and afterwards. */
+interface SingleFaultsJob {
   readonly cluster: Cluster;
   readonly uri: string;
-  readonly faults: Promise<SingleFaultsView | null>;
-  readonly stop: () => void;
+  readonly faults: Promise<SingleFaultsView | 'canceled'>;
+  readonly controller: AbortController;
 }
 
-/** The work runs in the background, for one design at a time. An edit cancels it; its answer is null then. */
-export function createSingleFaults(workspace: Workspace, verification: VerificationService): SingleFaultsService {
-  let work: Work | undefined;
+/** Single faults are simulated for one design at a time. An edit cancels the job; its answer is null then. */
+export function registerOverview({ requests, workspace, createRunner, onShutdown }: ServerContext): void {
+  let job: SingleFaultsJob | undefined;
   const cancel = (): void => {
-    work?.stop();
-    work = undefined;
+    job?.controller.abort();
+    job = undefined;
   };
-  const begin = (uri: string, design: Design): Work => {
+  const start = (uri: string, design: Design): SingleFaultsJob => {
     cancel();
-    let last: SingleFaultsView | null = null;
-    const running = verification.begin(design, { name: 'singleFaults', request: null }, (parts) => {
-      last = parts.at(-1) ?? null;
-    });
-    return { cluster: design.cluster, uri, faults: running.end.then(() => last), stop: () => running.stop() };
+    const controller = new AbortController();
+    const faults = createRunner().runOnce('singleFaults', { design }, { signal: controller.signal });
+    return { cluster: design.cluster, uri, faults, controller };
   };
   workspace.onDidChange(({ uri, cause, others }) => {
     const isText = cause === 'edit' || cause === 'disk' || cause === 'close';
-    if (isText && work && (work.uri === uri || others.includes(work.uri))) cancel();
+    if (isText && job && (job.uri === uri || others.includes(job.uri))) cancel();
   });
-  return {
-    list: async ({ uri }) => {
-      await workspace.ready(uri);
-      await workspace.checked(uri);
-      const open = workspace.get(uri);
-      if (!open) return null;
-      const { version } = open;
-      const analysis = workspace.analyse(open);
-      const problem = problemOf(analysis);
-      if (problem !== undefined) return { version, faults: { verdict: '', rows: [], notes: [problem] } };
-      if (work?.cluster !== analysis.design.cluster) work = begin(uri, analysis.design);
-      const faults = await work.faults;
-      return faults && { version, faults };
-    },
-    dispose: cancel,
-  };
-}
+  onShutdown(cancel);
 
-/** The background job behind *If it fails*. */
-
-function notesOf(cluster: Cluster, { results, redundant, skipped }: SingleFaults): readonly string[] {
-  const names = someOf(redundant.map(({ name }) => name));
-  const kinds = formatList(skipped.map((kind) => `${kind}s`));
-  return [
-    ...(results.some(({ fault }) => fault.kind === 'site') ? describeMissingSites(cluster) : []),
-    ...(redundant.length > 0 ? [`Not listed, because the data is in several places: ${names}.`] : []),
-    ...(skipped.length > 0 ? [`Not simulated, because the design has too many: ${kinds}.`] : []),
-  ];
-}
-
-/** Yields null after each simulation, and the list at the end. */
-export function* singleFaultSteps(cluster: Cluster): Generator<SingleFaultsView | null, void, undefined> {
-  const steps = listSingleFaults(new FailureSimulator(cluster), faultKinds);
-  let step = steps.next();
-  for (; step.done !== true; step = steps.next()) yield null;
-  const { verdict, rows } = presentSingleFaults(cluster, step.value);
-  const labeled = rows.map((row) => (row.faults.length > 1 ? { ...row, label: `Any of ${row.label}` } : row));
-  yield { verdict: `The cluster ${verdict.text}.`, rows: labeled, notes: notesOf(cluster, step.value) };
+  requests.handle(findingsRequest, 'The findings', (params) => summarizeFindings(workspace, params));
+  requests.handle(singleFaultsRequest, 'The outcomes of single faults', async ({ uri }) => {
+    await workspace.ready(uri);
+    await workspace.checked(uri);
+    const open = workspace.get(uri);
+    if (!open) return null;
+    const { version } = open;
+    const analysis = workspace.analyse(open);
+    const problem = problemOf(analysis);
+    if (problem !== undefined) return { version, faults: { verdict: '', rows: [], notes: [problem] } };
+    if (job?.cluster !== analysis.design.cluster) job = start(uri, analysis.design);
+    const faults = await job.faults;
+    return faults === 'canceled' ? null : { version, faults };
+  });
 }

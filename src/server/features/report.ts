@@ -1,11 +1,14 @@
-import { simulateForReport, writeReport } from '../../presentation/report/report';
-import type { DesignReportParams, DesignReportResult } from '../../protocol/result';
+/** Answers *Save Report…*. */
+
 import type { LayoutEngine } from '../../diagram/layout/engine';
+import { simulateForReport, writeReport } from '../../presentation/report/report';
+import { designReportRequest, type DesignReportParams, type DesignReportResult } from '../../protocol/result';
 import { inSlices } from '../jobs/scheduling';
+import type { ServerContext } from '../requests';
 import { problemOf, type Workspace } from '../workspace/workspace';
 
 /** Creates the report of an open design. The failures are simulated in slices, so that other requests can run. */
-export async function designReport(
+async function designReport(
   workspace: Workspace,
   layout: LayoutEngine,
   { uri, format, origin }: DesignReportParams,
@@ -22,4 +25,8 @@ export async function designReport(
   );
   if (!simulated) return { refused: 'The design has changed while the report was written. Save the report again.' };
   return { text: await writeReport({ ...simulated, origin }, format, layout) };
+}
+
+export function registerReport({ requests, workspace, layout }: ServerContext): void {
+  requests.handle(designReportRequest, 'The report of the design', (params) => designReport(workspace, layout, params));
 }

@@ -1,21 +1,28 @@
+/** Answers the requests about the result of a run: outages, remedies and report. */
+
 import { findRemedies, shorterOutages, type CheckedDesign, type TestedRemedy } from '../../analysis/remedies/remedies';
 import type { Place } from '../../language/declaration';
 import { remedyRow, resultOf, resultReport } from '../../presentation/result/result';
 import type { ExpectationRow, RunParams } from '../../protocol/common';
-import type {
-  RemediesParams,
-  RemediesResult,
-  RemedyEditParams,
-  RemedyEditResult,
-  ResultParams,
-  ResultReportParams,
-  ResultReportResult,
-  ResultResult,
-  ResultView,
+import {
+  resultRequest,
+  remediesRequest,
+  remedyEditRequest,
+  resultReportRequest,
+  type RemediesParams,
+  type RemediesResult,
+  type RemedyEditParams,
+  type RemedyEditResult,
+  type ResultParams,
+  type ResultReportParams,
+  type ResultReportResult,
+  type ResultResult,
+  type ResultView,
 } from '../../protocol/result';
 import type { Run } from '../../run/trace';
 import { inSlices } from '../jobs/scheduling';
 import { changedFiles } from '../lsp/edits';
+import type { ServerContext } from '../requests';
 import type { RunningSimulation, Simulations } from './simulation/sessions';
 
 /** Answers the requests of the result page. The answer is null if the run is no longer shown. */
@@ -83,4 +90,12 @@ export function createResults(simulations: Simulations): Results {
       return changedFiles(running.presentation.design.documents, saving.remedy.edits);
     },
   };
+}
+
+export function registerResult({ requests }: ServerContext, simulations: Simulations): void {
+  const results = createResults(simulations);
+  requests.handle(resultRequest, 'The result of the run', (params) => results.result(params));
+  requests.handle(remediesRequest, 'The remedies', (params) => results.savings(params));
+  requests.handle(remedyEditRequest, 'A change of the design', (params) => results.change(params));
+  requests.handle(resultReportRequest, 'The report of the run', (params) => results.report(params));
 }

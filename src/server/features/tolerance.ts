@@ -1,4 +1,5 @@
-import type { Connection } from 'vscode-languageserver';
+/** Answers the page *Verify Failure Tolerance…*, and sends it the table while it is filled. */
+
 import { faultKinds } from '../../analysis/failures/fault-kinds';
 import type { ToleranceStep } from '../../analysis/tolerance/downtimes';
 import { planEffects, type EffectsRequest } from '../../analysis/tolerance/effects';
@@ -8,38 +9,21 @@ import { toleranceDetails } from '../../presentation/tolerance/details';
 import type { Grouping } from '../../presentation/tolerance/grouping';
 import { toleranceTable } from '../../presentation/tolerance/table';
 import type { ToleranceResults } from '../../presentation/tolerance/verdict';
-import type { StopParams } from '../../protocol/jobs';
-import { methods } from '../../protocol/server';
-import type {
-  FindToleranceParams,
-  ToleranceChoice,
-  ToleranceDetailsParams,
-  ToleranceDetailsResult,
-  ToleranceTable,
-  VerifyToleranceParams,
-  VerifyToleranceResult,
+import {
+  toleranceDetailsRequest,
+  toleranceChangedNotification,
+  verifyToleranceRequest,
+  stopToleranceNotification,
+  findToleranceNotification,
+  toleranceOutdatedNotification,
+  type VerifyToleranceResult,
+  type ToleranceChoice,
+  type ToleranceTable,
 } from '../../protocol/tolerance';
-import type { ErrorBoundary, Log } from '../errors';
 import { createTableJobs } from '../jobs/table-jobs';
-import type { VerificationService } from '../verification/service';
-import type { Workspace } from '../workspace/workspace';
+import type { ServerContext } from '../requests';
 
-/** What the page of *Verify Failure Tolerance…* asks. */
-export interface ToleranceVerification {
-  begin(params: VerifyToleranceParams): Promise<VerifyToleranceResult>;
-  stop(params: StopParams): void;
-  find(params: FindToleranceParams): void;
-  details(params: ToleranceDetailsParams): ToleranceDetailsResult;
-  dispose(): void;
-}
-
-/** Who hears of tables that have changed, and of those whose text has. */
-export interface ToleranceListener {
-  readonly changed: (table: ToleranceTable) => void;
-  readonly outdated: (id: number) => void;
-}
-
-interface Watched {
+interface TableState {
   results: ToleranceResults;
   /** The rows and columns that the page shows. */
   grouping: Grouping | undefined;
@@ -70,7 +54,7 @@ function requestOf(failures: number, kinds: ToleranceTable['kinds']): EffectsReq
   };
 }
 
-function nothingYet(cluster: Cluster, choice: ToleranceChoice): Watched {
+function emptyTable(cluster: Cluster, choice: ToleranceChoice): TableState {
   const { failures } = choice;
   const kinds = kindsOf(cluster, choice);
   const results: ToleranceResults = {
@@ -94,112 +78,59 @@ function withParts(results: ToleranceResults, parts: readonly ToleranceStep[]): 
   return { ...results, found: found.length > 0 ? [...results.found, ...found] : results.found, done, downtimes };
 }
 
-/** Verifies designs as they are when it begins. `listener` receives the tables while they are filled. */
-export function createToleranceVerification(
-  workspace: Workspace,
-  service: VerificationService,
-  listener: ToleranceListener,
-  log: Log,
-): ToleranceVerification {
-  const all = createTableJobs<Watched>(workspace, service, listener.outdated, log);
-  const tableNow = (id: number, watched: Watched): ToleranceTable => {
+export function registerTolerance(context: ServerContext): void {
+  const { requests } = context;
+  const tables = createTableJobs<TableState>(context, (id) => requests.notify(toleranceOutdatedNotification, { id }));
+  const tableNow = (id: number, current: TableState): ToleranceTable => {
     const start_ms = performance.now();
-    const { table, grouping } = toleranceTable(id, watched.results);
-    watched.grouping = grouping;
-    watched.took_ms = performance.now() - start_ms;
+    const { table, grouping } = toleranceTable(id, current.results);
+    current.grouping = grouping;
+    current.took_ms = performance.now() - start_ms;
     return table;
   };
   const send = (id: number): void => {
-    const watched = all.get(id)?.results;
-    if (!watched) return;
-    clearTimeout(watched.timer);
-    watched.timer = undefined;
-    listener.changed(tableNow(id, watched));
+    const current = tables.get(id)?.results;
+    if (!current) return;
+    clearTimeout(current.timer);
+    current.timer = undefined;
+    requests.notify(toleranceChangedNotification, { table: tableNow(id, current) });
   };
 
-  return {
-    begin: async ({ uri, ...choice }) => {
-      const begun = await all.begin(uri, ({ design }) => nothingYet(design.cluster, choice));
-      if ('kind' in begun) return begun;
-      const { id, results: watched } = begun;
-      const { failures, kinds } = watched.results;
-      all.run(
-        begun,
-        { name: 'tolerance', request: requestOf(failures, kinds) },
-        (parts) => {
-          watched.results = withParts(watched.results, parts);
-          watched.timer ??= setTimeout(
-            () => {
-              send(id);
-            },
-            Math.max(pause.ms, pause.times * watched.took_ms),
-          );
-        },
-        (state) => {
-          watched.results = { ...watched.results, state };
-          send(id);
-        },
-      );
-      return { kind: 'table', table: tableNow(id, watched) };
+  requests.handle(
+    verifyToleranceRequest,
+    'The failure tolerance of a design',
+    async ({ uri, ...choice }): Promise<VerifyToleranceResult> => {
+      const job = await tables.create(uri, ({ design }) => emptyTable(design.cluster, choice));
+      if ('kind' in job) return job;
+      const { id, analysis, results: current } = job;
+      const params = { design: analysis.design, ...requestOf(current.results.failures, current.results.kinds) };
+      const onProgress = (parts: readonly ToleranceStep[]): void => {
+        current.results = withParts(current.results, parts);
+        current.timer ??= setTimeout(() => send(id), Math.max(pause.ms, pause.times * current.took_ms));
+      };
+      tables.run(job, 'tolerance', params, onProgress, (state) => {
+        current.results = { ...current.results, state };
+        send(id);
+      });
+      return { kind: 'table', table: tableNow(id, current) };
     },
-    stop: all.stop,
-    find: ({ id, words }) => {
-      const watched = all.get(id)?.results;
-      if (!watched) return;
-      watched.results = { ...watched.results, words };
-      send(id);
-    },
-    details: ({ id, row, column }) => {
-      const begun = all.get(id);
-      if (!begun) return null;
-      const { results, grouping } = begun.results;
-      const failure = results.found.find(({ faults }) => faults.join('+') === row);
-      const services = grouping?.columns.find(([first]) => String(first) === column);
-      return failure && services ? toleranceDetails(results, failure, services, begun.lineOf) : null;
-    },
-    dispose: all.dispose,
-  };
-}
+  );
 
-interface ToleranceServices {
-  readonly connection: Connection;
-  readonly workspace: Workspace;
-  readonly service: VerificationService;
-  readonly boundary: ErrorBoundary<{ readonly uri: string }>;
-}
+  requests.handle(toleranceDetailsRequest, 'A failure', ({ id, row, column }) => {
+    const job = tables.get(id);
+    if (!job) return null;
+    const { results, grouping } = job.results;
+    const failure = results.found.find(({ faults }) => faults.join('+') === row);
+    const services = grouping?.columns.find(([first]) => String(first) === column);
+    return failure && services ? toleranceDetails(results, failure, services, job.lineOf) : null;
+  });
 
-/** Answers the page of *Verify Failure Tolerance…*, and sends it the table while it is filled. */
-export function registerToleranceVerification({
-  connection,
-  workspace,
-  service,
-  boundary,
-}: ToleranceServices): ToleranceVerification {
-  const verification = createToleranceVerification(
-    workspace,
-    service,
-    {
-      changed: (table) => void connection.sendNotification(methods.toleranceChanged, { table }),
-      outdated: (id) => void connection.sendNotification(methods.toleranceOutdated, { id }),
-    },
-    connection.console,
-  );
-  connection.onRequest(
-    methods.verifyTolerance,
-    boundary.orFail('The failure tolerance of a design', (params: VerifyToleranceParams) => verification.begin(params)),
-  );
-  const details = boundary.orFail(
-    'A failure',
-    ({ params }: { readonly uri: string; readonly params: ToleranceDetailsParams }) => verification.details(params),
-  );
-  connection.onRequest(methods.toleranceDetails, (params: ToleranceDetailsParams) =>
-    details({ uri: 'a table of failures', params }),
-  );
-  connection.onNotification(methods.findTolerance, (params: FindToleranceParams) => {
-    verification.find(params);
+  requests.on(findToleranceNotification, ({ id, words }) => {
+    const current = tables.get(id)?.results;
+    if (!current) return;
+    current.results = { ...current.results, words };
+    send(id);
   });
-  connection.onNotification(methods.stopTolerance, (params: StopParams) => {
-    verification.stop(params);
-  });
-  return verification;
+
+  requests.on(stopToleranceNotification, tables.stop);
 }

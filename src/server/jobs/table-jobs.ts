@@ -1,14 +1,16 @@
+/** Fills the tables of *Verify Moves* and *Verify Failure Tolerance…* in the background, and notices when they are outdated. */
+
 import { blocksSimulation } from '../../checks/codes';
 import type { Declaration, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { LineOf } from '../../presentation/links';
 import type { Refusal, StopParams, WorkState } from '../../protocol/jobs';
-import { traceOf, type Log } from '../errors';
-import type { Job, JobTypes } from '../verification/jobs';
-import type { Running, VerificationService } from '../verification/service';
-import type { Analysis, OpenDesign, Workspace, WorkspaceChange } from '../workspace/workspace';
+import { traceOf } from '../errors';
+import type { ServerContext } from '../requests';
+import type { Analysis, OpenDesign, WorkspaceChange } from '../workspace/workspace';
+import type { JobName, JobParams, ProgressListener } from './jobs';
 
-/** Work on a design as it was when the work began, and what has come of it. */
+/** A table for one version of a design, and its results so far. */
 export interface TableJob<T> {
   readonly id: number;
   readonly uri: string;
@@ -17,55 +19,52 @@ export interface TableJob<T> {
   readonly lineOf: LineOf;
 }
 
-interface Kept<T> extends TableJob<T> {
-  running: Running | undefined;
-  isStopped: boolean;
+interface TrackedJob<T> extends TableJob<T> {
+  readonly controller: AbortController;
   isOutdated: boolean;
 }
 
-/** The work for pages that show its results, by number. */
+/** The tables of one feature, by id. */
 export interface TableJobs<T> {
-  /** Takes a design as it is now, and gives up what was begun for it before. */
-  begin(
+  /** Creates an empty table for the current text of a design. It replaces the previous table of that design. */
+  create(
     uri: string,
     resultsOf: (analysis: Analysis) => T,
   ): Promise<
     TableJob<T> | { readonly kind: 'refused'; readonly problems: readonly Refusal[] } | { readonly kind: 'unknown' }
   >;
-  /** Does work on it when the caller has answered. */
-  run<K extends keyof JobTypes>(
-    begun: TableJob<T>,
-    job: Job<K>,
-    onResult: (parts: readonly JobTypes[K]['part'][]) => void,
-    ended: (state: WorkState) => void,
+  /** Fills a table. The job starts after the current request has been answered, so the page has the table first. */
+  run<N extends JobName>(
+    table: TableJob<T>,
+    name: N,
+    params: JobParams<N>,
+    onProgress: ProgressListener<N>,
+    onEnd: (state: WorkState) => void,
   ): void;
   get(id: number): TableJob<T> | undefined;
   readonly stop: (params: StopParams) => void;
-  readonly dispose: () => void;
 }
 
-/** Changes after which a design may say something else. */
+/** The changes that alter the text of a design. */
 const changesText: ReadonlySet<WorkspaceChange['cause']> = new Set<WorkspaceChange['cause']>(['edit', 'disk']);
 
 /** Whether a file still declares the same elements: scenarios and what is written between declarations change no result. */
 function isEquivalent(before: Document, after: Document | undefined): boolean {
   if (before === after) return true;
-  const telling = ({ blocks }: Declaration): boolean => blocks.some(({ keyword }) => keyword.text !== 'scenario');
-  const [old, current] = [before.declarations.filter(telling), (after?.declarations ?? []).filter(telling)];
+  const isElement = ({ blocks }: Declaration): boolean => blocks.some(({ keyword }) => keyword.text !== 'scenario');
+  const [old, current] = [before.declarations.filter(isElement), (after?.declarations ?? []).filter(isElement)];
   return (
     old.length === current.length &&
     old.every((one, index) => one === current[index] || one.text.trim() === current[index]?.text.trim())
   );
 }
 
-/** No work yet. `outdated` is called once for work whose text has changed. */
+/** `outdated` is called once for a table whose design has changed. */
 export function createTableJobs<T>(
-  workspace: Workspace,
-  service: VerificationService,
+  { workspace, createRunner, log, onShutdown }: ServerContext,
   outdated: (id: number) => void,
-  log: Log,
 ): TableJobs<T> {
-  const all = new Map<number, Kept<T>>();
+  const all = new Map<number, TrackedJob<T>>();
   let lastId = 0;
 
   /** Places are looked up in the newest text first: what was not edited since has a place there. */
@@ -84,11 +83,11 @@ export function createTableJobs<T>(
       .filter(({ code }) => blocksSimulation(code))
       .map(({ place, message }) => ({ message, place: linesOf(open.uri, analysis)(place) ?? null }));
   const forget = (id: number): void => {
-    all.get(id)?.running?.stop();
+    all.get(id)?.controller.abort();
     all.delete(id);
   };
 
-  const hasChanged = ({ uri, analysis }: Kept<T>): boolean => {
+  const hasChanged = ({ uri, analysis }: TrackedJob<T>): boolean => {
     const open = workspace.get(uri);
     const newest = new Map(open && workspace.files(open).map((document) => [document.file, document]));
     return analysis.design.documents.some((document) => !isEquivalent(document, newest.get(document.file)));
@@ -96,61 +95,54 @@ export function createTableJobs<T>(
 
   workspace.onDidChange(({ uri, cause, others }) => {
     if (!changesText.has(cause)) return;
-    for (const [id, begun] of all) {
-      if (begun.isOutdated || !(begun.uri === uri || others.includes(begun.uri)) || !hasChanged(begun)) continue;
-      begun.isOutdated = true;
+    for (const [id, job] of all) {
+      if (job.isOutdated || !(job.uri === uri || others.includes(job.uri)) || !hasChanged(job)) continue;
+      job.isOutdated = true;
       outdated(id);
     }
   });
 
+  onShutdown(() => {
+    for (const id of [...all.keys()]) forget(id);
+  });
+
   return {
-    begin: async (uri, resultsOf) => {
+    create: async (uri, resultsOf) => {
       await workspace.ready(uri);
       const open = workspace.get(uri);
       if (!open) return { kind: 'unknown' };
-      for (const [id, begun] of all) if (begun.uri === uri) forget(id);
+      for (const [id, job] of all) if (job.uri === uri) forget(id);
       const analysis = workspace.analyse(open);
       const problems = problemsOf(open, analysis);
       if (problems.length > 0) return { kind: 'refused', problems };
       const id = (lastId += 1);
       const [results, lineOf] = [resultsOf(analysis), linesOf(uri, analysis)];
-      const begun = { id, uri, analysis, results, lineOf, running: undefined, isStopped: false, isOutdated: false };
-      all.set(id, begun);
-      return begun;
+      const job = { id, uri, analysis, results, lineOf, controller: new AbortController(), isOutdated: false };
+      all.set(id, job);
+      return job;
     },
-    run: ({ id }, job, onResult, ended) => {
-      // The page is there before its first results are.
+    run: ({ id }, name, params, onProgress, onEnd) => {
       setTimeout(() => {
-        const begun = all.get(id);
-        if (!begun) return;
+        const job = all.get(id);
+        if (!job) return;
         const end = (state: WorkState): void => {
-          if (all.has(id)) ended(state);
+          if (all.has(id)) onEnd(state);
         };
-        if (begun.isStopped) {
-          end('stopped');
-          return;
-        }
-        const running = service.begin(begun.analysis.design, job, (parts) => {
-          if (all.has(id)) onResult(parts);
-        });
-        begun.running = running;
-        running.end.then(end, (error: unknown) => {
-          log.error(`Verification of ${begun.uri}: ${traceOf(error)}`);
-          end({ problem: error instanceof Error ? error.message : String(error) });
-        });
+        createRunner()
+          .runOnce(name, params, { signal: job.controller.signal, onProgress })
+          .then(
+            (result) => end(result === 'canceled' ? 'stopped' : 'done'),
+            (error: unknown) => {
+              log.error(`Verification of ${job.uri}: ${traceOf(error)}`);
+              end({ problem: error instanceof Error ? error.message : String(error) });
+            },
+          );
       });
     },
     get: (id) => all.get(id),
     stop: ({ id, forget: isForgotten }) => {
-      const begun = all.get(id);
       if (isForgotten) forget(id);
-      else if (begun) {
-        begun.isStopped = true;
-        begun.running?.stop();
-      }
-    },
-    dispose: () => {
-      for (const id of [...all.keys()]) forget(id);
+      else all.get(id)?.controller.abort();
     },
   };
 }

@@ -12,7 +12,8 @@ import {
 import { pageFile } from '../../checks/codes';
 import type { Finding, Related, Severity } from '../../language/declaration';
 import type { Document } from '../../language/document';
-import { methods, type ServerOptions } from '../../protocol/server';
+import { designChangedNotification } from '../../protocol/diagram';
+import type { ServerOptions } from '../../protocol/server';
 import { traceOf, type ErrorBoundary } from '../errors';
 import type { Analysis, OpenDesign, Workspace } from '../workspace/workspace';
 
@@ -301,7 +302,7 @@ function afterChanges(connection: Connection, workspace: Workspace, tell: (uris:
 
 /** Names the files whose pictures may be others now although they were not edited: a part of their design was. */
 export function notifyChangedFiles(connection: Connection, workspace: Workspace): void {
-  afterChanges(connection, workspace, (uris) => connection.sendNotification(methods.designChanged, { uris }));
+  afterChanges(connection, workspace, (uris) => connection.sendNotification(designChangedNotification, { uris }));
 }
 
 /** Has the client ask again for what it shows of files that were not edited themselves. */

@@ -34,7 +34,6 @@ import type { Position, Range } from '../../language/span';
 import type { ServerOptions } from '../../protocol/server';
 import { unique } from '../../util/arrays';
 import type { ErrorBoundary } from '../errors';
-import type { RequestTask } from '../own-requests';
 import type { Workspace } from '../workspace/workspace';
 import { codeActionKinds, createCodeActions, isFixAllData } from './code-actions';
 import { lensesOf, resolveLens } from './code-lens';
@@ -318,7 +317,7 @@ export const editingCapabilities: ServerCapabilities = {
 
 interface EditingServices {
   readonly connection: Connection;
-  readonly boundary: ErrorBoundary<RequestTask>;
+  readonly boundary: ErrorBoundary<OfDocument | OfUri>;
   readonly workspace: Workspace;
   readonly client: () => ClientCapabilities;
   readonly options: () => ServerOptions;

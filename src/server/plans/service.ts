@@ -1,16 +1,21 @@
 /** Answers the requests of the planning pages, in slices, and cancels work that a newer request replaces. */
 import type { Progress } from '../../analysis/progress';
-import type {
-  PlanActionParams,
-  PlanActionResult,
-  PlanParams,
-  PlanProgressParams,
-  PlanRequestResult,
-  PlanResult,
-  StopPlanParams,
+import {
+  planProgressNotification,
+  planRequest,
+  planActionRequest,
+  stopPlanNotification,
+  type PlanActionParams,
+  type PlanActionResult,
+  type PlanParams,
+  type PlanProgressParams,
+  type PlanRequestResult,
+  type PlanResult,
+  type StopPlanParams,
 } from '../../protocol/plans';
 import { inSlices } from '../jobs/scheduling';
 import { plannedFiles } from '../lsp/edits';
+import type { ServerContext } from '../requests';
 import { problemOf, type Analysis, type Workspace } from '../workspace/workspace';
 import { planAction } from './actions';
 import { CapacityPlanner } from './capacity';
@@ -109,4 +114,11 @@ export function createPlans(workspace: Workspace, report: (progress: PlanProgres
       return result ?? { refused: 'The design has changed. Try again.' };
     },
   };
+}
+
+export function registerPlans({ requests, workspace }: ServerContext): void {
+  const plans = createPlans(workspace, (progress) => requests.notify(planProgressNotification, progress));
+  requests.handle(planRequest, 'The plan', (params) => plans.plan(params));
+  requests.handle(planActionRequest, 'The plan', (params) => plans.act(params));
+  requests.on(stopPlanNotification, (params) => plans.stop(params));
 }

@@ -9,7 +9,7 @@ import { keyOf } from './includes';
 /** A design and its findings. */
 export interface Analysis {
   /** Unique for each version of each design. */
-  readonly id: number;
+  readonly id: string;
   readonly design: Design;
   /** Computed when first read, which can take long. Use `Workspace.checked` to wait for them without blocking. */
   readonly findings: readonly Finding[];
@@ -46,7 +46,7 @@ function isSame(one: Gathered, other: Gathered): boolean {
 
 /** Creates an analysis whose findings are computed when they are first read. */
 export function lazyAnalysis(
-  id: number,
+  id: string,
   design: Design,
   find: () => readonly Finding[],
   hidden?: ReadonlySet<string>,
@@ -79,7 +79,7 @@ export function createAnalyses(): Analyses {
     if (last && isSame(last.gathered, gathered)) return last;
     const design = reader.read(gathered.documents);
     const check = createCheck(checker.checkInSlices(design), last?.check, () => checker.prepare());
-    const analysis = lazyAnalysis((lastId += 1), design, () => {
+    const analysis = lazyAnalysis(String((lastId += 1)), design, () => {
       const found = check.findings();
       return gathered.findings.length === 0 ? found : [...gathered.findings, ...found];
     });

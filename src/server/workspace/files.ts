@@ -1,6 +1,5 @@
 import type { Connection } from 'vscode-languageserver';
-import type { FindFilesParams, FindFilesResult, ReadFileResult } from '../../protocol/files';
-import { methods } from '../../protocol/server';
+import { findFilesRequest, readFileRequest, type FindFilesParams } from '../../protocol/files';
 import { traceOf } from '../errors';
 
 /** `isLegacy`: the file is not Unicode and was read as Windows-1252. */
@@ -42,7 +41,7 @@ export function clientFiles(connection: Connection, isOffered: () => boolean): F
     read: async (uri) => {
       if (!isOffered()) return noFiles.read(uri);
       try {
-        return await connection.sendRequest<ReadFileResult>(methods.readFile, { uri });
+        return await connection.sendRequest(readFileRequest, { uri });
       } catch (error) {
         connection.console.error(`Reading ${uri}: ${traceOf(error)}`);
         return { missing: 'the editor could not read it.' };
@@ -52,7 +51,7 @@ export function clientFiles(connection: Connection, isOffered: () => boolean): F
       if (!isOffered()) return [];
       const params: FindFilesParams = { folders, most: searchLimits.files };
       try {
-        return await connection.sendRequest<FindFilesResult>(methods.findFiles, params);
+        return await connection.sendRequest(findFilesRequest, params);
       } catch (error) {
         connection.console.error(`Looking for designs in ${folders.join(', ')}: ${traceOf(error)}`);
         return [];

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { decode, notAFile, reasonOf, tooLarge } from '../../io/text-files';
 import { legacyEncoding } from '../../language/file-problems';
-import { fileLimits } from '../../protocol/files';
+import { fileLimits } from '../../util/limits';
 import { designExtension, searchLimits, type FileReader, type FileText } from './files';
 
 /** Folders without designs but often with many files. */

@@ -25,7 +25,7 @@ export interface OpenDesign {
  */
 export interface WorkspaceChange {
   readonly uri: string;
-  readonly cause: 'edit' | 'open' | 'close' | 'disk' | 'settings' | 'late findings';
+  readonly cause: 'edit' | 'open' | 'close' | 'disk' | 'settings' | 'simulation findings';
   /** Other open files that belong to the same design, before or after the change. */
   readonly others: readonly string[];
 }
@@ -242,8 +242,8 @@ export function firstFilesOf(
 
 /** Why a design cannot be simulated as a whole; undefined if it can. */
 export function problemOf({ design, findings }: Analysis): string | undefined {
-  const unclear = findings.find(({ code }) => blocksSimulation(code));
-  if (unclear) return `The design has errors. Fix them first: ${unclear.message}`;
+  const error = findings.find(({ code }) => blocksSimulation(code));
+  if (error) return `The design has errors. Fix them first: ${error.message}`;
   return design.cluster.settings
     ? undefined
     : 'This file is only a part of a design. Open the file with the cluster block.';

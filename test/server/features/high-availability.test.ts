@@ -1,8 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { CodeAction } from 'vscode-languageserver/node';
-import type { HighAvailabilityPlan } from '../../../src/protocol/high-availability';
-import { methods } from '../../../src/protocol/server';
+import {
+  looseMachinesRequest,
+  highAvailabilityPlanRequest,
+  type HighAvailabilityPlan,
+} from '../../../src/protocol/high-availability';
 import { positionIn } from '../../support/markers';
 import { startClient, type TestClient } from '../client';
 import { diskOf } from '../disk';
@@ -29,7 +32,7 @@ afterEach(() => {
 });
 
 async function planOf(file: string, machine: string): Promise<HighAvailabilityPlan> {
-  const plan = await client.request(methods.highAvailabilityPlan, { uri: file, machine });
+  const plan = await client.request(highAvailabilityPlanRequest, { uri: file, machine });
   if (!plan) throw new Error('no plan');
   return plan;
 }
@@ -55,7 +58,7 @@ describe('making a virtual machine highly available', () => {
   it('begins with those outside any group, the one at the cursor first', async () => {
     client.open(uri, loose);
     const listed = async (words?: string): Promise<unknown> =>
-      client.request(methods.looseMachines, {
+      client.request(looseMachinesRequest, {
         uri,
         ...(words !== undefined && { position: positionIn(loose, loose.indexOf(words)) }),
       });
@@ -64,7 +67,7 @@ describe('making a virtual machine highly available', () => {
     expect(await listed()).toEqual([two, one]);
     expect(await listed('memory = 2GB  host')).toEqual([one, two]);
     expect(await listed('node "HostA"')).toEqual([two, one]);
-    expect(await client.request(methods.looseMachines, { uri: whole })).toEqual([]);
+    expect(await client.request(looseMachinesRequest, { uri: whole })).toEqual([]);
   });
 
   it('says what will be built, with warnings, and the edits for this version of a text without a file', async () => {
@@ -95,12 +98,12 @@ describe('making a virtual machine highly available', () => {
     const plan = await planOf(whole, 'VM3');
     expect(plan.files).toMatchObject([{ uri: part, version: null }]);
     expect(await findingsAfter(plan, { [part]: disk3 + vm3 })).toEqual([]);
-    expect(await client.request(methods.highAvailabilityPlan, { uri: whole, machine: 'VM3' })).toBeNull();
+    expect(await client.request(highAvailabilityPlanRequest, { uri: whole, machine: 'VM3' })).toBeNull();
   });
 
   it.each(['VM1', 'nobody', ''])('has no plan for “%s”', async (machine) => {
     client.open(uri, loose);
-    expect(await client.request(methods.highAvailabilityPlan, { uri, machine })).toBeNull();
+    expect(await client.request(highAvailabilityPlanRequest, { uri, machine })).toBeNull();
   });
 });
 

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { methods } from '../../../src/protocol/server';
-import type { LineState } from '../../../src/protocol/simulation';
+import { lineStatesRequest, type LineState } from '../../../src/protocol/simulation';
 import { startClient, type TestClient } from '../client';
 import { twoNodes, lineOf } from '../two-nodes-2008';
 
@@ -36,7 +35,7 @@ async function simulate(toEnd: boolean): Promise<void> {
 }
 
 async function statesIn(ranges = everything): Promise<readonly LineState[] | null> {
-  return client.request(methods.lineStates, { uri, ranges });
+  return client.request(lineStatesRequest, { uri, ranges });
 }
 
 async function stateAt(text: string, design = twoNodes): Promise<LineState | undefined> {
@@ -53,7 +52,7 @@ describe('states at the ends of lines', () => {
   });
 
   it('are none of a file that is not open', async () => {
-    expect(await client.request(methods.lineStates, { uri: 'file:///designs/b.hacluster', ranges: everything })).toBe(
+    expect(await client.request(lineStatesRequest, { uri: 'file:///designs/b.hacluster', ranges: everything })).toBe(
       null,
     );
   });

@@ -1,17 +1,18 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { build } from 'esbuild';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { bundles } from '../../../scripts/lib/bundles.mjs';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createDocument } from '../../../src/language/document';
 import { readDesign } from '../../../src/model/design';
-import { moveDetails, rowsInTurn, type TriedRows } from '../../../src/presentation/moves';
-import { verdictPlace, type MovesTriedParams, type MoveTable } from '../../../src/protocol/moves';
-import { methods } from '../../../src/protocol/server';
-import { inlineVerification } from '../../../src/server/verification/inline';
-import type { VerificationService } from '../../../src/server/verification/service';
-import { threadVerification } from '../../../src/server/verification/thread';
+import { moveDetails } from '../../../src/presentation/moves';
+import {
+  moveDetailsRequest,
+  stopMovesNotification,
+  verifyMovesRequest,
+  movesOutdatedNotification,
+  movesTriedNotification,
+  verdictPlace,
+  type MovesTriedParams,
+  type MoveTable,
+} from '../../../src/protocol/moves';
+import { JobRunner } from '../../../src/server/jobs/runner';
 import { headOf, machineGroup } from '../../simulation/support';
 import { startClient, type TestClient } from '../client';
 
@@ -41,23 +42,12 @@ function formatRow({ rows, verdicts }: MoveTable, row: number, letters: string):
   return `${rows[row]?.group ?? '?'}: ${words.join(', ')}`;
 }
 
-/** Work that never ends until it is stopped. */
-const endless: VerificationService = {
-  begin: () => {
-    let stop: () => void = () => undefined;
-    const end = new Promise<'stopped'>((resolve) => {
-      stop = () => {
-        resolve('stopped');
-      };
-    });
-    return {
-      end,
-      stop: () => {
-        stop();
-      },
-    };
-  },
-};
+/** Its jobs only end when they are canceled. */
+class EndlessRunner extends JobRunner {
+  protected execute(_name: unknown, _params: unknown, signal: AbortSignal): Promise<'canceled'> {
+    return new Promise((resolve) => signal.addEventListener('abort', () => resolve('canceled')));
+  }
+}
 
 let client: TestClient;
 let tried: MovesTriedParams[] = [];
@@ -65,7 +55,7 @@ let tried: MovesTriedParams[] = [];
 beforeEach(async () => {
   tried = [];
   client = await startClient();
-  client.connection.onNotification(methods.movesTried, (params: MovesTriedParams) => void tried.push(params));
+  client.connection.onNotification(movesTriedNotification, (params: MovesTriedParams) => void tried.push(params));
 });
 
 afterEach(() => {
@@ -75,7 +65,7 @@ afterEach(() => {
 
 async function begin(text = design): Promise<MoveTable> {
   client.open(uri, text);
-  const result = await client.request(methods.verifyMoves, { uri });
+  const result = await client.request(verifyMovesRequest, { uri });
   if (result.kind !== 'table') throw new Error(`No table: ${JSON.stringify(result)}`);
   return result.table;
 }
@@ -132,7 +122,7 @@ describe('the table of moves', () => {
   ])('tells of a cell %s', async (_, row, column, details, links) => {
     const { id } = await begin();
     await expect.poll(() => tried.at(-1)?.state).toBe('done');
-    const found = await client.request(methods.moveDetails, { id, row, column });
+    const found = await client.request(moveDetailsRequest, { id, row, column });
     expect(found).toMatchObject(details);
     expect(found?.links.map(({ label }) => label)).toEqual(links);
     for (const { label, line } of found?.links ?? []) {
@@ -161,7 +151,7 @@ describe('the table of moves', () => {
 
   it('reports the first failure on the node with its resource', async () => {
     const { id } = await begin(lost);
-    const found = await client.request(methods.moveDetails, { id, row: 0, column: 1 });
+    const found = await client.request(moveDetailsRequest, { id, row: 0, column: 1 });
     expect(found?.title).toBe('Lost does not start on HV-02');
     expect(found?.sentence).toMatch(/^Conf fails on HV-02: HV-02 does not have volume/);
     expect(found?.links.map(({ label }) => label)).toEqual(['Conf', 'group Lost', 'node HV-02']);
@@ -169,18 +159,18 @@ describe('the table of moves', () => {
 
   it('stops when it is told to, before or after the work has begun, and is forgotten', async () => {
     client.stop();
-    client = await startClient(undefined, { verification: endless });
-    client.connection.onNotification(methods.movesTried, (params: MovesTriedParams) => void tried.push(params));
+    client = await startClient(undefined, { createRunner: () => new EndlessRunner() });
+    client.connection.onNotification(movesTriedNotification, (params: MovesTriedParams) => void tried.push(params));
     const { id } = await begin();
-    await client.connection.sendNotification(methods.stopMoves, { id, forget: false });
+    await client.connection.sendNotification(stopMovesNotification, { id, forget: false });
     await expect.poll(() => tried.at(-1)?.state).toBe('stopped');
-    await client.connection.sendNotification(methods.stopMoves, { id, forget: true });
-    expect(await client.request(methods.moveDetails, { id, row: 0, column: 0 })).toBeNull();
+    await client.connection.sendNotification(stopMovesNotification, { id, forget: true });
+    expect(await client.request(moveDetailsRequest, { id, row: 0, column: 0 })).toBeNull();
   });
 
   it('gives up what was begun before for the design', async () => {
     const first = await begin();
-    const again = await client.request(methods.verifyMoves, { uri });
+    const again = await client.request(verifyMovesRequest, { uri });
     const second = again.kind === 'table' ? again.table.id : 0;
     await expect.poll(() => tried.at(-1)?.state).toBe('done');
     expect(tried.filter(({ state }) => state !== 'working').map(({ id }) => id)).toEqual([second]);
@@ -189,7 +179,7 @@ describe('the table of moves', () => {
 
   it('says once that an element has changed since; comments and scenarios are none', async () => {
     const outdated: unknown[] = [];
-    client.connection.onNotification(methods.movesOutdated, (params: unknown) => void outdated.push(params));
+    client.connection.onNotification(movesOutdatedNotification, (params: unknown) => void outdated.push(params));
     const { id } = await begin();
     const start = { line: 0, character: 0 };
     const insert = (version: number, text: string): void => {
@@ -197,11 +187,11 @@ describe('the table of moves', () => {
     };
     insert(2, '# \n');
     insert(3, 'scenario "Nothing" { at 0s fail node HV-01 }\n');
-    await client.request(methods.moveDetails, { id, row: 0, column: 1 });
+    await client.request(moveDetailsRequest, { id, row: 0, column: 1 });
     expect(outdated).toEqual([]);
     insert(4, 'network "A" { }\n');
     insert(5, 'network "B" { }\n');
-    const found = await client.request(methods.moveDetails, { id, row: 0, column: 1 });
+    const found = await client.request(moveDetailsRequest, { id, row: 0, column: 1 });
     expect(outdated).toEqual([{ id }]);
     const line = design.split('\n').findIndex((one) => one.includes('group "Big"')) + 4;
     expect(found?.links[0]).toMatchObject({ label: 'group Big', line });
@@ -209,51 +199,9 @@ describe('the table of moves', () => {
 
   it('is refused for a design with errors, each with its line', async () => {
     client.open(uri, `${design}\ngroup "X" { owner = Nobody }`);
-    const result = await client.request(methods.verifyMoves, { uri });
+    const result = await client.request(verifyMovesRequest, { uri });
     expect(result).toMatchObject({ kind: 'refused', problems: [{ place: { uri } }] });
     expect(JSON.stringify(result)).toContain('Nobody');
-    expect(await client.request(methods.verifyMoves, { uri: 'file:///other.hacluster' })).toEqual({ kind: 'unknown' });
-  });
-});
-
-describe('where the work is done', () => {
-  const scratch = mkdtempSync(path.join(tmpdir(), 'moves-'));
-  const script = path.join(scratch, 'verification-worker.js');
-  beforeAll(async () => {
-    const bundle = bundles.find(({ outfile }) => outfile === 'dist/verification-worker.js');
-    await build({
-      absWorkingDir: path.resolve(import.meta.dirname, '../../..'),
-      bundle: true,
-      ...bundle,
-      outfile: script,
-    });
-  });
-  afterAll(() => {
-    rmSync(scratch, { recursive: true });
-  });
-  const read = readDesign([createDocument(uri, design)]);
-  const job = { name: 'moves', request: null } as const;
-  const services: readonly (readonly [string, () => VerificationService])[] = [
-    ['this thread', inlineVerification],
-    ['a thread of its own', () => threadVerification(script)],
-  ];
-
-  it.each(services)('%s reports all rows in order', async (_, make) => {
-    const heard: TriedRows[] = [];
-    const work = make().begin(read, job, (parts) => heard.push(...parts));
-    expect(await work.end).toBe('done');
-    let next = 0;
-    for (const { first, rows } of heard) {
-      expect(first).toBe(next);
-      next += rows.length;
-    }
-    const all = [...rowsInTurn(read.cluster)].flatMap(({ rows }) => rows);
-    expect(heard.flatMap(({ rows }) => rows)).toEqual(all);
-  });
-
-  it.each(services)('%s stops when it is told to', async (_, make) => {
-    const work = make().begin(read, job, () => undefined);
-    work.stop();
-    expect(await work.end).toBe('stopped');
+    expect(await client.request(verifyMovesRequest, { uri: 'file:///other.hacluster' })).toEqual({ kind: 'unknown' });
   });
 });

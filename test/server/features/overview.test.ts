@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { methods } from '../../../src/protocol/server';
+import { singleFaultsRequest, findingsRequest } from '../../../src/protocol/overview';
 import { startClient, type TestClient } from '../client';
 import { twoNodes, lineOf } from '../two-nodes-2008';
 
@@ -17,7 +17,7 @@ afterEach(() => {
 
 describe('the single faults of a design', () => {
   it('have a verdict, and an action that shows each outcome', async () => {
-    const answer = await client.request(methods.singleFaults, { uri });
+    const answer = await client.request(singleFaultsRequest, { uri });
     expect(answer).toMatchObject({ version: 1, faults: { verdict: 'The cluster survives the loss of any one node.' } });
     expect(answer?.faults.rows.map(({ action, outcome }) => `${action}: ${outcome}`)).toEqual(
       expect.arrayContaining(['0s fail node HostA: interrupted', '0s fail storage SAN1: staysDown']),
@@ -25,9 +25,9 @@ describe('the single faults of a design', () => {
   });
 
   it('follow an edit', async () => {
-    await client.request(methods.singleFaults, { uri });
+    await client.request(singleFaultsRequest, { uri });
     client.change(uri, 2, [{ text: twoNodes.replace(/(node "HostB" \{ memory = )\w+/, '$13GB') }]);
-    const answer = await client.request(methods.singleFaults, { uri });
+    const answer = await client.request(singleFaultsRequest, { uri });
     expect(answer).toMatchObject({
       version: 2,
       faults: { verdict: 'The cluster does not survive the loss of HostA.' },
@@ -36,7 +36,7 @@ describe('the single faults of a design', () => {
 
   it('have no verdict while the design has errors', async () => {
     client.change(uri, 2, [{ text: twoNodes.replace('[HostB, HostA]', '[HostB, Nobody]') }]);
-    const answer = await client.request(methods.singleFaults, { uri });
+    const answer = await client.request(singleFaultsRequest, { uri });
     expect(answer?.faults).toEqual({ verdict: '', rows: [], notes: [expect.stringContaining('Nobody')] });
   });
 });
@@ -44,7 +44,7 @@ describe('the single faults of a design', () => {
 describe('the findings below a diagram', () => {
   it('begin with the most severe, with its place and its fix', async () => {
     client.change(uri, 2, [{ text: twoNodes.replace('[HostB, HostA]', '[HostB, HostAA]') }]);
-    const answer = await client.request(methods.findings, { uri });
+    const answer = await client.request(findingsRequest, { uri });
     expect(answer?.listed[0]).toMatchObject({
       severity: 'error',
       fix: 'Change to HostA',

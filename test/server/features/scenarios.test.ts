@@ -1,18 +1,16 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { build } from 'esbuild';
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { CancellationTokenSource } from 'vscode-languageserver/node';
-import { bundles } from '../../../scripts/lib/bundles.mjs';
 import { createDocument } from '../../../src/language/document';
-import { readDesign } from '../../../src/model/design';
-import type { JudgedScenario, RunScenarioResult, ScenariosResult } from '../../../src/protocol/scenarios';
-import { methods } from '../../../src/protocol/server';
-import { listScenarios } from '../../../src/server/features/scenarios';
-import { inlineTrials } from '../../../src/server/scenarios/inline';
-import { threadTrials } from '../../../src/server/scenarios/thread';
-import type { TrialService } from '../../../src/server/scenarios/trials';
+import {
+  scenariosChangedNotification,
+  declaredRequest,
+  runScenarioRequest,
+  scenariosRequest,
+  type JudgedScenario,
+  type RunScenarioResult,
+  type ScenariosResult,
+} from '../../../src/protocol/scenarios';
+import { listScenarios } from '../../../src/server/features/scenarios/list';
 import { run as runCommand } from '../../cli/run';
 import { headOf, machineGroup } from '../../simulation/support';
 import { startClient, vscodeCapabilities, type StartOptions, type TestClient } from '../client';
@@ -80,21 +78,21 @@ describe('the list of scenarios', () => {
       'file:///elsewhere/b.hacluster': 'scenario "Elsewhere" { }',
     });
     const one = await started({ files, folder });
-    expect(namesIn(await one.request(methods.scenarios, {}))).toEqual({ [uri]: ['On the disk'], [closed]: ['Closed'] });
+    expect(namesIn(await one.request(scenariosRequest, {}))).toEqual({ [uri]: ['On the disk'], [closed]: ['Closed'] });
     one.open(uri, design);
-    expect(namesIn(await one.request(methods.scenarios, {}))).toEqual({
+    expect(namesIn(await one.request(scenariosRequest, {}))).toEqual({
       [uri]: ['Holds', 'Falls short', 'Too much'],
       [closed]: ['Closed'],
     });
     one.close(uri);
     files.files.set(uri, 'scenario "Saved" { }');
-    expect(namesIn(await one.request(methods.scenarios, { uris: [uri] }))).toEqual({ [uri]: ['Saved'] });
+    expect(namesIn(await one.request(scenariosRequest, { uris: [uri] }))).toEqual({ [uri]: ['Saved'] });
   });
 
   it('lists their places, expectations and actions', async () => {
     const one = await started();
     one.open(uri, design);
-    const [file] = await one.request(methods.scenarios, {});
+    const [file] = await one.request(scenariosRequest, {});
     const found = file?.scenarios[1];
     const line = lineOf(design, 'scenario "Falls short"');
     expect(found).toMatchObject({
@@ -130,7 +128,7 @@ describe('the list of scenarios', () => {
     const told: unknown[] = [];
     const one = await started({
       prepare: (connection) => {
-        connection.onNotification(methods.scenariosChanged, (params) => void told.push(params));
+        connection.onNotification(scenariosChangedNotification, (params) => void told.push(params));
       },
     });
     one.open(uri, design);
@@ -149,15 +147,15 @@ describe('the list of scenarios', () => {
       files,
       folder,
       prepare: (connection) => {
-        connection.onNotification(methods.scenariosChanged, (params) => void told.push(params));
+        connection.onNotification(scenariosChangedNotification, (params) => void told.push(params));
       },
     });
-    expect(namesIn(await one.request(methods.scenarios, {}))).toEqual({ [closed]: ['Closed'] });
+    expect(namesIn(await one.request(scenariosRequest, {}))).toEqual({ [closed]: ['Closed'] });
     files.files.set(closed, 'scenario "Other" { }');
     await one.connection.sendNotification('workspace/didChangeWatchedFiles', { changes: [{ uri: closed, type: 2 }] });
     await vi.waitUntil(() => told.length > 0, { timeout: 10_000 });
     expect(told).toEqual([{ uris: [closed] }]);
-    expect(namesIn(await one.request(methods.scenarios, { uris: [closed] }))).toEqual({ [closed]: ['Other'] });
+    expect(namesIn(await one.request(scenariosRequest, { uris: [closed] }))).toEqual({ [closed]: ['Other'] });
   });
 });
 
@@ -172,7 +170,7 @@ describe('a scenario that is run', () => {
     expect(report.files[0].scenarios.length).toBeGreaterThan(1);
     for (const { name, ...expected } of report.files[0].scenarios) {
       const { kind, passed, duration_ms, expectations } = judged(
-        await one.request(methods.runScenario, { uri, name: name.toUpperCase() }),
+        await one.request(runScenarioRequest, { uri, name: name.toUpperCase() }),
       );
       const plain = expectations.map(({ text, range, passed: held, detail }) => {
         return { text, file: '<stdin>', range, passed: held, detail };
@@ -184,7 +182,7 @@ describe('a scenario that is run', () => {
   it('reports the causes of a failure with their places, down to the action', async () => {
     const one = await started();
     one.open(uri, design);
-    const { expectations } = judged(await one.request(methods.runScenario, { uri, name: 'Falls short' }));
+    const { expectations } = judged(await one.request(runScenarioRequest, { uri, name: 'Falls short' }));
     const [held, failed] = expectations;
     expect(held).toMatchObject({ passed: true, causes: [] });
     expect(failed).toMatchObject({ uri, passed: false, range: { start: { line: lineOf(design, 'expect W') } } });
@@ -222,13 +220,13 @@ describe('a scenario that is run', () => {
   ])('is refused with the reason where it %s', async (_, text, name, expected) => {
     const one = await started();
     one.open(uri, text);
-    expect(await one.request(methods.runScenario, { uri, name })).toMatchObject(expected);
+    expect(await one.request(runScenarioRequest, { uri, name })).toMatchObject(expected);
   });
 
   it('is unknown in a file that is not open', async () => {
     const one = await started();
-    expect(await one.request(methods.runScenario, { uri, name: 'Holds' })).toEqual({ kind: 'unknown' });
-    expect(await one.request(methods.declared, { uri })).toBe(null);
+    expect(await one.request(runScenarioRequest, { uri, name: 'Holds' })).toEqual({ kind: 'unknown' });
+    expect(await one.request(declaredRequest, { uri })).toBe(null);
   });
 
   it('may be in a different file than the cluster', async () => {
@@ -236,7 +234,7 @@ describe('a scenario that is run', () => {
     const one = await started({ files, folder });
     one.open(uri, `${body}\ninclude "part.hacluster"\n`);
     one.open(part, scenarios);
-    const { expectations } = judged(await one.request(methods.runScenario, { uri: part, name: 'Falls short' }));
+    const { expectations } = judged(await one.request(runScenarioRequest, { uri: part, name: 'Falls short' }));
     expect(expectations.map((expectation) => [expectation.uri, expectation.passed])).toEqual([
       [part, true],
       [part, false],
@@ -247,8 +245,8 @@ describe('a scenario that is run', () => {
   it('reports the declared elements that it covers', async () => {
     const one = await started();
     one.open(uri, design);
-    const result = await one.request(methods.runScenario, { uri, name: 'Holds', coverage: true });
-    const declared = await one.request(methods.declared, { uri });
+    const result = await one.request(runScenarioRequest, { uri, name: 'Holds', coverage: true });
+    const declared = await one.request(declaredRequest, { uri });
     if (result.kind !== 'judged' || !declared) throw new Error('It was not run.');
     expect(result.design).toBe(declared.design);
     const names = result.exercised.map((position) => declared.things[position]?.name);
@@ -259,15 +257,15 @@ describe('a scenario that is run', () => {
       range: { start: { line: lineOf(design, 'group "V"') } },
     });
     one.change(uri, 2, [{ text: `${design}\nnode "HV-03" { }` }]);
-    expect((await one.request(methods.declared, { uri }))?.design).not.toBe(declared.design);
+    expect((await one.request(declaredRequest, { uri }))?.design).not.toBe(declared.design);
   });
 
   it('has its verdict above it, which says so when the text has changed since', async () => {
     const one = await started();
     one.open(uri, design);
-    await one.request(methods.runScenario, { uri, name: 'Holds' });
-    await one.request(methods.runScenario, { uri, name: 'Falls short' });
-    await one.request(methods.runScenario, { uri, name: 'Too much' });
+    await one.request(runScenarioRequest, { uri, name: 'Holds' });
+    await one.request(runScenarioRequest, { uri, name: 'Falls short' });
+    await one.request(runScenarioRequest, { uri, name: 'Too much' });
     const titles = async (): Promise<readonly string[]> => {
       const lenses = await one.connection.sendRequest<readonly { readonly command?: { readonly title: string } }[]>(
         'textDocument/codeLens',
@@ -285,57 +283,8 @@ describe('a scenario that is run', () => {
     const one = await started();
     one.open(uri, design);
     const source = new CancellationTokenSource();
-    const asked = one.connection.sendRequest<RunScenarioResult>(
-      methods.runScenario,
-      { uri, name: 'Holds' },
-      source.token,
-    );
+    const asked = one.connection.sendRequest(runScenarioRequest, { uri, name: 'Holds' }, source.token);
     source.cancel();
     expect(await asked.catch(() => ({ kind: 'cancelled' }))).toEqual({ kind: 'cancelled' });
   });
-});
-
-describe('running them', () => {
-  const read = readDesign([createDocument(uri, design)]);
-  const scratch = mkdtempSync(path.join(tmpdir(), 'hacluster-'));
-  const script = path.join(scratch, 'trial-worker.js');
-  const services: TrialService[] = [];
-
-  beforeAll(async () => {
-    const bundle = bundles.find(({ outfile }) => outfile === 'dist/trial-worker.js');
-    const absWorkingDir = path.resolve(import.meta.dirname, '../../..');
-    await build({ absWorkingDir, bundle: true, ...bundle, outfile: script });
-  }, 60_000);
-  afterAll(() => {
-    for (const service of services) service.dispose();
-    rmSync(scratch, { recursive: true });
-  });
-  const serviceOf = (kind: string): TrialService => {
-    const service = kind === 'a thread' ? threadTrials(script) : inlineTrials();
-    services.push(service);
-    return service;
-  };
-  const trial = (name: string): { design: typeof read; name: string; coverage: boolean } => {
-    return { design: read, name, coverage: true };
-  };
-
-  it('gives the same in a thread of its own', async () => {
-    const [thread, inline] = [serviceOf('a thread'), serviceOf('this thread')];
-    for (const name of ['Holds', 'Falls short', 'Too much', 'Nothing']) {
-      expect(await thread.begin(trial(name)).result).toEqual(await inline.begin(trial(name)).result);
-    }
-  }, 30_000);
-
-  it.each(['a thread', 'this thread'])(
-    'in %s goes on after one that is given up, while it runs or while it waits',
-    async (kind) => {
-      const service = serviceOf(kind);
-      const [first, second, third] = ['Holds', 'Falls short', 'Holds'].map((name) => service.begin(trial(name)));
-      first?.cancel();
-      second?.cancel();
-      expect(await Promise.all([first?.result, second?.result])).toEqual(['cancelled', 'cancelled']);
-      expect(await third?.result).toMatchObject({ kind: 'judged', passed: true });
-    },
-    30_000,
-  );
 });

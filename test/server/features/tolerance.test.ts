@@ -1,6 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { methods } from '../../../src/protocol/server';
-import type { ToleranceDetails, ToleranceTable, VerifyToleranceParams } from '../../../src/protocol/tolerance';
+import {
+  toleranceDetailsRequest,
+  findToleranceNotification,
+  toleranceChangedNotification,
+  verifyToleranceRequest,
+  type ToleranceDetails,
+  type ToleranceTable,
+  type VerifyToleranceParams,
+} from '../../../src/protocol/tolerance';
 import { inputOfScenario } from '../../../src/run/input';
 import { simulate } from '../../../src/simulation/simulate';
 import { atOnce, headOf, machineGroup, runOf } from '../../simulation/support';
@@ -25,7 +32,7 @@ beforeEach(async () => {
   tables = [];
   client = await startClient();
   client.connection.onNotification(
-    methods.toleranceChanged,
+    toleranceChangedNotification,
     ({ table }: { readonly table: ToleranceTable }) => void tables.push(table),
   );
 });
@@ -38,7 +45,7 @@ afterEach(() => {
 /** The table at the end of the work. */
 async function verified(choice: Partial<VerifyToleranceParams> = {}, text = design): Promise<ToleranceTable> {
   client.open(uri, text);
-  const result = await client.request(methods.verifyTolerance, { uri, failures: 1, kinds: undefined, ...choice });
+  const result = await client.request(verifyToleranceRequest, { uri, failures: 1, kinds: undefined, ...choice });
   if (result.kind !== 'table') throw new Error(`No table: ${JSON.stringify(result)}`);
   await expect.poll(() => tables.at(-1)?.isWorking, { timeout: 20_000 }).toBe(false);
   const last = tables.at(-1);
@@ -63,7 +70,7 @@ async function detailsOf(
     rows.find(({ name }) => name === row)?.id,
     columns.find(({ name }) => name === column)?.id,
   ];
-  const details = await client.request(methods.toleranceDetails, { id, row: rowId, column: columnId });
+  const details = await client.request(toleranceDetailsRequest, { id, row: rowId, column: columnId });
   if (!details) throw new Error(`No details of ${row} and ${column}.`);
   return details;
 }
@@ -130,9 +137,9 @@ describe('the table of failures', () => {
 
   it('finds a virtual machine or a failure by its name', async () => {
     const { id } = await verified();
-    await client.connection.sendNotification(methods.findTolerance, { id, words: 'second' });
+    await client.connection.sendNotification(findToleranceNotification, { id, words: 'second' });
     await expect.poll(() => tables.at(-1)?.columns.map(({ name }) => name)).toEqual(['Second']);
-    await client.connection.sendNotification(methods.findTolerance, { id, words: 'hv-01' });
+    await client.connection.sendNotification(findToleranceNotification, { id, words: 'hv-01' });
     await expect
       .poll(() => linesOf(tables.at(-1) ?? ({ rows: [], columns: [] } as never)))
       .toEqual(['HV-01: Big waits']);
@@ -146,7 +153,7 @@ describe('the table of failures', () => {
 
   it('is refused for a design with errors', async () => {
     client.open(uri, `${design}\ngroup "X" { owner = Nobody }`);
-    const result = await client.request(methods.verifyTolerance, { uri, failures: 1, kinds: undefined });
+    const result = await client.request(verifyToleranceRequest, { uri, failures: 1, kinds: undefined });
     expect(result).toMatchObject({ kind: 'refused', problems: [{ place: { uri } }] });
   });
 });

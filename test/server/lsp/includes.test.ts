@@ -8,7 +8,8 @@ import {
   RenameRequest,
   WorkspaceSymbolRequest,
 } from 'vscode-languageserver/node';
-import { methods } from '../../../src/protocol/server';
+import { locateRequest } from '../../../src/protocol/diagram';
+import { faultsRequest } from '../../../src/protocol/simulation';
 import { startClient, vscodeCapabilities, type TestClient } from '../client';
 import { diskOf } from '../disk';
 import { disks, head, openMarked, other, whole } from '../several-files';
@@ -108,9 +109,9 @@ describe('over all files of the design', () => {
   it('faults and pictures asked for from a part are those of the design', async () => {
     client = await startClient();
     openMarked(client, files);
-    const faults = await client.request(methods.faults, { uri: disks });
+    const faults = await client.request(faultsRequest, { uri: disks });
     expect(faults.map(({ action }) => action)).toContain('fail node A');
-    expect(await client.request(methods.locate, { uri: disks, id: 'node:A' })).toMatchObject({ uri: whole });
+    expect(await client.request(locateRequest, { uri: disks, id: 'node:A' })).toMatchObject({ uri: whole });
   });
 });
 

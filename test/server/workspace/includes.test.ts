@@ -2,12 +2,10 @@ import { afterEach, describe, expect, it } from 'vitest';
 import {
   DiagnosticRefreshRequest,
   DidChangeWatchedFilesNotification,
-  RequestType,
   type ClientCapabilities,
   type Diagnostic,
 } from 'vscode-languageserver/node';
-import type { FindFilesResult, ReadFileParams, ReadFileResult } from '../../../src/protocol/files';
-import { methods } from '../../../src/protocol/server';
+import { findFilesRequest, readFileRequest, type FindFilesResult } from '../../../src/protocol/files';
 import { startClient, vscodeCapabilities, type TestClient } from '../client';
 import { diskOf } from '../disk';
 import { disks, folder, head, other, storage, whole } from '../several-files';
@@ -274,11 +272,11 @@ describe('files that only the editor can read', () => {
       folder: 'vfs://x',
       initializationOptions: { knowsMethods: true },
       prepare: (connection) => {
-        connection.onRequest(new RequestType<ReadFileParams, ReadFileResult, void>(methods.readFile), ({ uri }) => {
+        connection.onRequest(readFileRequest, ({ uri }) => {
           const text = kept.get(uri);
           return text === undefined ? { missing: 'gone.' } : { text };
         });
-        connection.onRequest(methods.findFiles, (): FindFilesResult => [...kept.keys()]);
+        connection.onRequest(findFilesRequest, (): FindFilesResult => [...kept.keys()]);
       },
     });
     client.open('vfs://x/parts/disks.hacluster', 'disk LUN1 { storage = NONE }\n');

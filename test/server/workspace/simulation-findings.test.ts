@@ -1,15 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { build } from 'esbuild';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { DiagnosticRefreshRequest, type ClientCapabilities } from 'vscode-languageserver/node';
-import { bundles } from '../../../scripts/lib/bundles.mjs';
-import { createDocument } from '../../../src/language/document';
-import { readDesign } from '../../../src/model/design';
-import { inlineLate } from '../../../src/server/late/inline';
-import type { LateService } from '../../../src/server/late/late';
-import { threadLate } from '../../../src/server/late/thread';
 import { headOf, machineGroup } from '../../simulation/support';
 import { startClient, vscodeCapabilities, type TestClient } from '../client';
 
@@ -72,36 +62,5 @@ describe('findings that take runs of the simulation', () => {
       one.pushed.some(({ diagnostics }) => diagnostics.some((found) => found.code === code));
     await vi.waitUntil(withCode, { timeout: 10_000 });
     expect(one.pushed.find(({ diagnostics }) => diagnostics.some((found) => found.code === code))?.version).toBe(1);
-  });
-});
-
-describe('looking for them', () => {
-  const read = readDesign([createDocument(uri, design)]);
-  const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-'));
-
-  async function thread(): Promise<LateService> {
-    const bundle = bundles.find(({ outfile }) => outfile === 'dist/late-worker.js');
-    const outfile = path.join(folder, 'late-worker.js');
-    await build({ absWorkingDir: path.resolve(import.meta.dirname, '../../..'), bundle: true, ...bundle, outfile });
-    return threadLate(outfile);
-  }
-
-  it('gives the same in a thread of its own, with places in the design that was asked about', async () => {
-    const service = await thread();
-    const inThread = await service.begin(read).findings;
-    const inline = await inlineLate().begin(read).findings;
-    expect(inline?.map((finding) => finding.code)).toEqual([code, single]);
-    expect(inThread).toEqual(inline);
-    expect(inThread?.[0]?.place.declaration).toBe(read.bound[0]?.declaration);
-    service.dispose();
-    rmSync(folder, { recursive: true });
-  }, 60_000);
-
-  it('reports nothing when canceled, and works again afterwards', async () => {
-    const service = inlineLate();
-    const work = service.begin(read);
-    work.cancel();
-    expect(await work.findings).toBe(undefined);
-    expect((await service.begin(read).findings)?.length).toBe(2);
   });
 });

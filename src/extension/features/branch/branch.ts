@@ -1,7 +1,8 @@
 import * as vscode from 'vscode';
-import { branchPanelType, type FromBranchPage, type ToBranchPage } from '../../../protocol/branch';
+import { differenceRequest, branchPanelType, type FromBranchPage, type ToBranchPage } from '../../../protocol/branch';
 import { isPosition, isRecord } from '../../../protocol/parse';
-import { languageId, methods } from '../../../protocol/server';
+import { languageId } from '../../../protocol/server';
+import { stepNotification } from '../../../protocol/simulation';
 import { createDisposables, latestOnly, type Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { guard, messageOf } from '../../shared/errors';
@@ -72,7 +73,7 @@ export const registerBranch: Feature = (services) => {
     }),
   );
   disposables.add(
-    server.on(methods.moment, ({ session, moment }) => {
+    server.on(stepNotification, ({ session, moment }) => {
       if (!moment) return;
       for (const panel of panels) {
         const side = sideOf(panel, session);
@@ -159,7 +160,7 @@ export function createBranchPanel(
     if (hasEnded) return;
     try {
       const params = { session: pair.own.id, other: pair.other.id, lead };
-      const difference = await server.request(methods.difference, params);
+      const difference = await server.request(differenceRequest, params);
       // If one of the runs has not started yet, another comparison follows.
       if (!difference) return;
       tell({ type: 'difference', names, difference });

@@ -1,9 +1,11 @@
 /** What the panel asks of the editor: going to the text, applying a fix, opening a page of the manual. */
 
 import * as vscode from 'vscode';
+import { locateRequest } from '../../../protocol/diagram';
 import type { FromPanel } from '../../../protocol/diagram-panel';
 import type { WireRange } from '../../../protocol/files';
-import { languageId, methods } from '../../../protocol/server';
+import { remedyEditRequest, resultReportRequest } from '../../../protocol/result';
+import { languageId } from '../../../protocol/server';
 import { clusterThread } from '../../../protocol/simulation';
 import type { SessionAction } from '../../../protocol/timeline';
 import type { Disposable } from '../../shared/async';
@@ -41,13 +43,13 @@ export async function actOn(
 ): Promise<void> {
   switch (message.type) {
     case 'why': {
-      const found = await server.request(methods.locate, { uri: uri.toString(), id: message.id });
+      const found = await server.request(locateRequest, { uri: uri.toString(), id: message.id });
       if (!found) throw new UserError('This element is no longer declared in the design.');
       await vscode.commands.executeCommand(commands.why, uri, { source: found.uri, line: found.range.start.line });
       return;
     }
     case 'reveal': {
-      const found = await server.request(methods.locate, { uri: uri.toString(), id: message.id });
+      const found = await server.request(locateRequest, { uri: uri.toString(), id: message.id });
       if (!found) return;
       const file = vscode.Uri.parse(found.uri);
       // Selecting a shape scrolls an editor that is visible, but opens none.
@@ -112,7 +114,7 @@ export function createResultDocuments({ server, version }: Pick<Services, 'serve
   };
   return {
     showSaving: async (uri, run, saving, title) => {
-      const files = await server.request(methods.savingChange, { uri: uri.toString(), run, saving });
+      const files = await server.request(remedyEditRequest, { uri: uri.toString(), run, saving });
       if (!files) throw new UserError(over);
       await compare(uri, title, files);
     },
@@ -120,7 +122,7 @@ export function createResultDocuments({ server, version }: Pick<Services, 'serve
       const target = await askForReportFile(uri, 'result');
       if (!target) return;
       const params = { uri: uri.toString(), run, ...reportOptions(target, version) };
-      const text = await server.request(methods.resultReport, params);
+      const text = await server.request(resultReportRequest, params);
       if (text === null) throw new UserError(over);
       await saveReportFile(target, text);
     },

@@ -1,9 +1,10 @@
 /** Registers the diagram panel. There is one, and it follows the design in front, its cursor and its simulation. */
 
 import * as vscode from 'vscode';
+import { designChangedNotification, diagramTextRequest } from '../../../protocol/diagram';
 import { panelType, type PanelState, type ViewName } from '../../../protocol/diagram-panel';
 import { parsePanelState } from '../../../protocol/parse';
-import { methods } from '../../../protocol/server';
+import { stepNotification } from '../../../protocol/simulation';
 import { createDisposables } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
 import { commands, registerCommand, type CommandId } from '../../shared/commands';
@@ -101,10 +102,10 @@ export const registerDiagram: Feature = (services) => {
     vscode.window.onDidChangeTextEditorSelection(({ textEditor }) => {
       feedOf(textEditor.document.uri)?.followCursor();
     }),
-    server.on(methods.designChanged, ({ uris }) => {
+    server.on(designChangedNotification, ({ uris }) => {
       for (const uri of uris) refresh(vscode.Uri.parse(uri));
     }),
-    server.on(methods.moment, ({ uri, session, moment }) => {
+    server.on(stepNotification, ({ uri, session, moment }) => {
       const design = vscode.Uri.parse(uri);
       // A simulation starts on the Overview. A branch of it stays on the view that the user has chosen.
       if (moment && !sessions.has(session))
@@ -132,7 +133,7 @@ export async function exportDiagram(panel: DiagramPanel, server: DesignServer): 
   const { format, label, extension } = choice;
   const options = { ...(await panel.options()), selected: undefined, height: undefined };
   const params = { ...options, uri: uri.toString(), format: format === 'png' ? 'svg' : format } as const;
-  const text = await server.request(methods.diagramText, params);
+  const text = await server.request(diagramTextRequest, params);
   if (text === null) throw new UserError('The design is no longer open.');
   const bytes = format === 'png' ? await panel.rasterize(text) : new TextEncoder().encode(text);
   const name = uri.path.slice(uri.path.lastIndexOf('/') + 1).replace(/\.hacluster$/, '');

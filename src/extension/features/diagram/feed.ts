@@ -1,10 +1,24 @@
 /** Sends the page what it shows of one design. Of each kind of request, only one is running at a time. */
 
 import * as vscode from 'vscode';
-import type { DiagramOptions, DiagramResult, Step } from '../../../protocol/diagram';
+import {
+  diagramRequest,
+  shapeDetailsRequest,
+  shapeAtRequest,
+  type DiagramOptions,
+  type DiagramResult,
+  type Step,
+} from '../../../protocol/diagram';
 import type { ToPanel } from '../../../protocol/diagram-panel';
-import { methods } from '../../../protocol/server';
-import type { RunFromPanel, RunView } from '../../../protocol/timeline';
+import { singleFaultsRequest, findingsRequest } from '../../../protocol/overview';
+import { resultRequest, remediesRequest } from '../../../protocol/result';
+import {
+  runRequest,
+  runEventRequest,
+  runEventsRequest,
+  type RunFromPanel,
+  type RunView,
+} from '../../../protocol/timeline';
 import { latestOnly, type Disposable } from '../../shared/async';
 import { editorOf } from '../../shared/designs';
 import { messageOf } from '../../shared/errors';
@@ -65,19 +79,19 @@ export function createPanelFeed(
   const fetchDiagram = async (
     params: DiagramOptions & { readonly anyway?: true },
   ): Promise<Exclude<DiagramResult, { readonly kind: 'unknown' }>> => {
-    const first = await server.request(methods.diagram, { ...params, uri: address });
+    const first = await server.request(diagramRequest, { ...params, uri: address });
     if (first.kind !== 'unknown') return first;
     // VS Code would open an empty text in the place of one that was never saved.
     if (uri.scheme === 'untitled') throw new Error('The design was closed without being saved.');
     await vscode.workspace.openTextDocument(uri);
-    const second = await server.request(methods.diagram, { ...params, uri: address });
+    const second = await server.request(diagramRequest, { ...params, uri: address });
     if (second.kind === 'unknown') throw new Error('The design cannot be opened.');
     return second;
   };
 
   const sendDetails = request('The details of an element', async ({ view, selected: id }) => {
     if (id === undefined) return;
-    post({ type: 'details', id, details: await server.request(methods.shapeDetails, { uri: address, view, id }) });
+    post({ type: 'details', id, details: await server.request(shapeDetailsRequest, { uri: address, view, id }) });
   });
 
   const sendDiagram = async (chosen: DiagramOptions): Promise<void> => {
@@ -101,7 +115,7 @@ export function createPanelFeed(
   });
 
   const sendFindings = request('The findings', async () => {
-    const findings = await server.request(methods.findings, { uri: address });
+    const findings = await server.request(findingsRequest, { uri: address });
     if (findings) post({ type: 'findings', findings });
     // The last diagram may lack findings that have been computed since.
     draw();
@@ -109,7 +123,7 @@ export function createPanelFeed(
 
   const sendSingleFaults = request('The outcomes of single faults', async ({ view }) => {
     if (view !== 'overview' || run.run !== undefined) return;
-    const answer = await server.request(methods.singleFaults, { uri: address });
+    const answer = await server.request(singleFaultsRequest, { uri: address });
     if (answer) post({ type: 'singleFaults', version: answer.version, faults: answer.faults });
   });
 
@@ -132,7 +146,7 @@ export function createPanelFeed(
       // During a simulation, the debugger moves the cursor.
       if (!position || run.run !== undefined) return;
       const { line, character } = position;
-      post({ type: 'cursor', id: await server.request(methods.shapeAt, { uri: address, view, line, character }) });
+      post({ type: 'cursor', id: await server.request(shapeAtRequest, { uri: address, view, line, character }) });
     }),
     repeat: () => {
       if (last) post(last);
@@ -175,7 +189,7 @@ export function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: 
   const fetchView = async (run: string): Promise<void> => {
     asked = run;
     try {
-      const found = await server.request(methods.run, { uri: address, run });
+      const found = await server.request(runRequest, { uri: address, run });
       if (asked !== run || !found) return;
       view = found;
       postView();
@@ -207,16 +221,16 @@ export function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: 
       if (run === undefined) return;
       if (question.type === 'events') {
         const { words, first, count } = question;
-        const page = await server.request(methods.runEvents, { uri: address, run, words, first, count });
+        const page = await server.request(runEventsRequest, { uri: address, run, words, first, count });
         if (page) post({ type: 'events', page });
       } else if (question.type === 'result') {
-        const result = await server.request(methods.result, { uri: address, run });
+        const result = await server.request(resultRequest, { uri: address, run });
         if (result) post({ type: 'result', result });
       } else if (question.type === 'savings') {
-        const savings = await server.request(methods.savings, { uri: address, run });
+        const savings = await server.request(remediesRequest, { uri: address, run });
         if (savings) post({ type: 'savings', run, savings });
       } else {
-        const details = await server.request(methods.runEvent, { uri: address, run, step: question.step });
+        const details = await server.request(runEventRequest, { uri: address, run, step: question.step });
         if (details) post({ type: 'event', details });
       }
     },

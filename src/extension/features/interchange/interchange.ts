@@ -1,5 +1,8 @@
 import * as vscode from 'vscode';
 import {
+  compareRequest,
+  reviewImportRequest,
+  exportDesignRequest,
   interchangePanelTypes,
   noChoices,
   type ChosenFile,
@@ -8,7 +11,7 @@ import {
   type ImportReview,
   type InterchangeState,
 } from '../../../protocol/interchange';
-import { languageId, methods } from '../../../protocol/server';
+import { languageId } from '../../../protocol/server';
 import { createDisposables } from '../../shared/async';
 import { commands, registerCommand } from '../../shared/commands';
 import { isDesign, revealLine, sameUri } from '../../shared/designs';
@@ -28,7 +31,7 @@ async function exportDesign({ server }: Services, uri: vscode.Uri): Promise<void
   const format = await vscode.window.showQuickPick(formats, { placeHolder: 'Format' });
   if (!format) return;
   await vscode.workspace.openTextDocument(uri);
-  const result = await server.request(methods.exportDesign, { uri: uri.toString(), to: format.to });
+  const result = await server.request(exportDesignRequest, { uri: uri.toString(), to: format.to });
   if ('refused' in result) throw new UserError(result.refused);
   if (!(await saveBeside(uri, format, result.text))) return;
   if (result.missing.length > 0)
@@ -106,7 +109,7 @@ export async function showComparison(
       const chosen = await readAll(files);
       const before = textChanges;
       const params = { uri: uri.toString(), files: chosen, other: choices.cluster };
-      const result = await server.request(methods.compare, params);
+      const result = await server.request(compareRequest, params);
       if ('refused' in result) return { type: 'refused', message: result.refused };
       ({ script } = result);
       if (textChanges === before) ({ edits } = result);
@@ -211,7 +214,7 @@ export async function showImport(
     shown = undefined;
     return page.show(state, async () => {
       files ??= await readAll(state.files);
-      const result = await server.request(methods.reviewImport, { uri: page.id, files, choices });
+      const result = await server.request(reviewImportRequest, { uri: page.id, files, choices });
       if ('refused' in result) return { type: 'refused', message: result.refused };
       shown = result;
       return { type: 'review', files: fileNamesOf(state.files), review: result, choices };

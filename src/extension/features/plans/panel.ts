@@ -1,6 +1,17 @@
 import * as vscode from 'vscode';
-import type { FromPlanPage, PlanAction, PlanPart, PlanValues, ToPlanPage } from '../../../protocol/plans';
-import { languageId, methods } from '../../../protocol/server';
+import { designChangedNotification } from '../../../protocol/diagram';
+import {
+  planRequest,
+  stopPlanNotification,
+  planProgressNotification,
+  planActionRequest,
+  type FromPlanPage,
+  type PlanAction,
+  type PlanPart,
+  type PlanValues,
+  type ToPlanPage,
+} from '../../../protocol/plans';
+import { languageId } from '../../../protocol/server';
 import { commands } from '../../shared/commands';
 import { applyFiles, revealLine, sameUri } from '../../shared/designs';
 import { guard, messageOf, UserError } from '../../shared/errors';
@@ -50,7 +61,7 @@ export function createPlanPanel(
     try {
       await vscode.workspace.openTextDocument(uri);
       for (const part of parts) {
-        const result = await server.request(methods.plan, { uri: address, part, values });
+        const result = await server.request(planRequest, { uri: address, part, values });
         if (own !== newest) return;
         if (result === null) continue;
         if ('refused' in result) {
@@ -72,11 +83,11 @@ export function createPlanPanel(
   };
   const stop = async (): Promise<void> => {
     newest += 1;
-    await server.notify(methods.stopPlan, { uri: address });
+    await server.notify(stopPlanNotification, { uri: address });
   };
   const act = async (action: PlanAction, host: string | undefined): Promise<void> => {
     const asked = host === undefined ? values : { ...values, order: [host] };
-    const result = await server.request(methods.planAction, { uri: address, action, values: asked });
+    const result = await server.request(planActionRequest, { uri: address, action, values: asked });
     if ('refused' in result) throw new UserError(result.refused);
     if (result.kind === 'edit') {
       for (const file of result.files) await vscode.workspace.openTextDocument(vscode.Uri.parse(file.uri));
@@ -137,12 +148,12 @@ export function createPlanPanel(
     }),
   );
   page.add(
-    server.on(methods.planProgress, ({ uri: design, done, total }) => {
+    server.on(planProgressNotification, ({ uri: design, done, total }) => {
       if (design === address) page.post({ type: 'progress', done, total });
     }),
   );
   page.add(
-    server.on(methods.designChanged, ({ uris }) => {
+    server.on(designChangedNotification, ({ uris }) => {
       if (uris.some((one) => sameUri(vscode.Uri.parse(one), uri))) answerLater();
     }),
   );

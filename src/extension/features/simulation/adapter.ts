@@ -1,8 +1,12 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import * as vscode from 'vscode';
 import { isRecord } from '../../../protocol/parse';
-import { methods } from '../../../protocol/server';
-import { clusterThread } from '../../../protocol/simulation';
+import {
+  debugEndNotification,
+  debugMessageNotification,
+  stepNotification,
+  clusterThread,
+} from '../../../protocol/simulation';
 import type { Disposable } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
 import { ofDesign } from '../../shared/designs';
@@ -51,7 +55,7 @@ export class ServerAdapter extends vscode.Disposable implements vscode.DebugAdap
     const { server } = services;
     this.keyboard = createConsoleKeyboard(session);
     this.listening = [
-      server.on(methods.debugMessage, (params) => {
+      server.on(debugMessageNotification, (params) => {
         if (params.session === session && isMessage(params.message)) this.pass(params.message);
       }),
       server.onStopped(() => {
@@ -66,7 +70,7 @@ export class ServerAdapter extends vscode.Disposable implements vscode.DebugAdap
     const { log, server } = this.services;
     this.keyboard.asked(message);
     void guard(log, 'send a request to the simulation', () =>
-      server.notify(methods.debugMessage, { session: this.session, message }),
+      server.notify(debugMessageNotification, { session: this.session, message }),
     );
   }
 
@@ -112,7 +116,7 @@ export class ServerAdapter extends vscode.Disposable implements vscode.DebugAdap
     for (const one of this.listening) one.dispose();
     this.sent.dispose();
     if (this.isGone) return;
-    void guard(log, 'end the simulation', () => server.notify(methods.debugEnd, { session: this.session }));
+    void guard(log, 'end the simulation', () => server.notify(debugEndNotification, { session: this.session }));
   }
 }
 
@@ -131,7 +135,7 @@ export function createAdapters(services: Services): Adapters {
   /** Id of the session that the panels show. */
   let shown: string | undefined;
   const listening = [
-    server.on(methods.moment, ({ session, moment }) => {
+    server.on(stepNotification, ({ session, moment }) => {
       if (moment) shown = session;
     }),
     vscode.debug.onDidChangeActiveDebugSession((session) => {

@@ -1,6 +1,13 @@
 import * as vscode from 'vscode';
-import { languageId, methods } from '../../../protocol/server';
-import { stopGranularities, type FaultChoice, type LaunchSettings, type StopAt } from '../../../protocol/simulation';
+import { languageId } from '../../../protocol/server';
+import {
+  openTraceRequest,
+  faultsRequest,
+  stopGranularities,
+  type FaultChoice,
+  type LaunchSettings,
+  type StopAt,
+} from '../../../protocol/simulation';
 import type { DesignServer } from '../../shared/client';
 import { guard, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
@@ -42,7 +49,7 @@ export function configurationFor(uri: vscode.Uri, name: string, what: What): vsc
 async function openedTrace(server: DesignServer, given: unknown): Promise<{ readonly trace: string } | undefined> {
   if (typeof given !== 'string' || given === '') return undefined;
   const trace = uriOf(given).toString();
-  const opened = await server.request(methods.openTrace, { uri: trace });
+  const opened = await server.request(openTraceRequest, { uri: trace });
   if (opened.kind === 'damaged') throw new UserError(opened.message);
   return { trace };
 }
@@ -98,7 +105,7 @@ export function createConfigurations({ designs, log, server }: Services): vscode
 }
 
 async function scenariosOf(server: DesignServer, uri: vscode.Uri): Promise<readonly string[]> {
-  const choices = await server.request(methods.faults, { uri: uri.toString() });
+  const choices = await server.request(faultsRequest, { uri: uri.toString() });
   return choices.filter(({ group }) => group === 'scenario').map(({ action }) => action);
 }
 
@@ -137,7 +144,7 @@ function textFor({ group, action }: FaultChoice, setting: LaunchValue['setting']
 export function createLaunchCompletion({ log, server }: Services): vscode.CompletionItemProvider {
   const textsOf = async (uri: vscode.Uri, setting: LaunchValue['setting']): Promise<readonly string[]> => {
     await vscode.workspace.openTextDocument(uri);
-    const choices = await server.request(methods.faults, { uri: uri.toString() });
+    const choices = await server.request(faultsRequest, { uri: uri.toString() });
     return choices.map((choice) => textFor(choice, setting)).filter((text) => text !== undefined);
   };
   return {

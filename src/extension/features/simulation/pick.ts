@@ -1,6 +1,12 @@
 import * as vscode from 'vscode';
-import { methods } from '../../../protocol/server';
-import type { FaultChoice, MovableGroup, MoveTarget } from '../../../protocol/simulation';
+import {
+  movesRequest,
+  moveTargetsRequest,
+  faultsRequest,
+  type FaultChoice,
+  type MovableGroup,
+  type MoveTarget,
+} from '../../../protocol/simulation';
 import type { DesignServer } from '../../shared/client';
 import { UserError } from '../../shared/errors';
 
@@ -51,7 +57,7 @@ function itemsOf(choices: readonly FaultChoice[], { group }: Asked): ChoiceItem[
 
 async function choicesOf(uri: vscode.Uri, server: DesignServer, asked: Asked = {}): Promise<readonly FaultChoice[]> {
   await vscode.workspace.openTextDocument(uri);
-  return server.request(methods.faults, { uri: uri.toString(), ...asked });
+  return server.request(faultsRequest, { uri: uri.toString(), ...asked });
 }
 
 const written: ChoiceItem = { label: '$(edit) Enter an action…', alwaysShow: true, isTyped: true };
@@ -186,12 +192,12 @@ function describe({ state, possible }: MoveTarget): string {
 export async function pickMove(uri: vscode.Uri, server: DesignServer, name: unknown): Promise<string | undefined> {
   await vscode.workspace.openTextDocument(uri);
   const address = uri.toString();
-  const groups = await server.request(methods.moves, { uri: address });
+  const groups = await server.request(movesRequest, { uri: address });
   if (groups.length === 0) throw new UserError('The design has no group that can be moved.');
   const named = groups.find(({ group }) => group === name);
   const group = named ?? (await pickGroup(groups));
   if (!group) return undefined;
-  const targets = await server.request(methods.moveTargets, { uri: address, group: group.group });
+  const targets = await server.request(moveTargetsRequest, { uri: address, group: group.group });
   const best = { label: 'Best possible node', description: 'selected by the cluster', to: '' };
   const nodes = targets.map((target) => {
     return { label: target.node, description: describe(target), to: ` to ${target.written}` };

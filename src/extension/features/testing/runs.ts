@@ -1,12 +1,14 @@
 import * as vscode from 'vscode';
-import type {
-  DeclaredElementName,
-  RefusedScenario,
-  RunScenarioResult,
-  ScenarioVerdict,
-  VerdictCause,
+import {
+  declaredRequest,
+  runScenarioRequest,
+  type DeclaredElementName,
+  type RefusedScenario,
+  type RunScenarioResult,
+  type ScenarioVerdict,
+  type VerdictCause,
 } from '../../../protocol/scenarios';
-import { languageId, methods } from '../../../protocol/server';
+import { languageId } from '../../../protocol/server';
 import type { DesignServer } from '../../shared/client';
 import { guard, messageOf } from '../../shared/errors';
 import type { Services } from '../../shared/services';
@@ -43,7 +45,7 @@ export function createTestRuns(
     await vscode.workspace.openTextDocument(uri);
     if (token.isCancellationRequested) return { kind: 'cancelled' };
     const params = { uri: uri.toString(), name, ...(mode === 'coverage' && { coverage: true as const }) };
-    return server.request(methods.runScenario, params, token);
+    return server.request(runScenarioRequest, params, token);
   };
   /** Runs one scenario. If an internal error occurs, the scenario is marked and the others still run. */
   const runOne = async (
@@ -264,7 +266,7 @@ export function createCoverage(server: DesignServer): CoverageOfRun {
     },
     finish: async (run) => {
       for (const [design, { uri, counts }] of noted) {
-        const declared = await server.request(methods.declared, { uri: uri.toString() });
+        const declared = await server.request(declaredRequest, { uri: uri.toString() });
         if (declared?.design !== design) {
           run.appendOutput(`No coverage of ${vscode.workspace.asRelativePath(uri)}: it was edited during the run.\r\n`);
           continue;

@@ -1,6 +1,5 @@
 import * as vscode from 'vscode';
-import type { RunScenarioResult } from '../../../protocol/scenarios';
-import { methods } from '../../../protocol/server';
+import { scenariosChangedNotification, scenariosRequest, type RunScenarioResult } from '../../../protocol/scenarios';
 import { createDisposables, latestOnly, type Disposable } from '../../shared/async';
 import { commands, registerCommand } from '../../shared/commands';
 import { revealRange } from '../../shared/designs';
@@ -29,7 +28,7 @@ export const registerTesting: Feature = (services) => {
   const items = createScenarioItems(controller);
 
   const list = async (uris?: readonly string[]): Promise<void> => {
-    items.update(await server.request(methods.scenarios, uris ? { uris } : {}), uris === undefined);
+    items.update(await server.request(scenariosRequest, uris ? { uris } : {}), uris === undefined);
   };
   let found: Promise<void> | undefined;
   const discovered = (): Promise<void> => {
@@ -64,7 +63,7 @@ export const registerTesting: Feature = (services) => {
     continuous.changed(uris);
   });
   disposables.add(
-    server.on(methods.scenariosChanged, ({ uris }) => {
+    server.on(scenariosChangedNotification, ({ uris }) => {
       for (const uri of uris) changed.add(uri);
       listChanged();
     }),

@@ -2,28 +2,35 @@
 
 import { placeOfShape, shapeAt } from '../../../diagram/anchors';
 import { drawDiagram } from '../../../diagram/draw';
-import { toDot, toMermaid } from '../../../diagram/formats/text';
+import { mermaidWarning, toDot, toMermaid } from '../../../diagram/formats/text';
+import type { LayoutEngine } from '../../../diagram/layout/engine';
 import { imageOf } from '../../../diagram/paint/paint';
 import { toSvgText } from '../../../diagram/paint/tree';
 import type { DiagramSource } from '../../../diagram/views/input';
 import type { Finding } from '../../../language/declaration';
 import { includesOf } from '../../../model/includes';
 import { sceneOf, sourceAtStart, sourceInRun } from '../../../presentation/diagram-source';
-import type {
-  DiagramParams,
-  DiagramResult,
-  DiagramTextParams,
-  DiagramTextResult,
-  LocateParams,
-  LocateResult,
-  ShapeAtParams,
-  ShapeAtResult,
-  ShapeDetailsParams,
-  ShapeDetailsResult,
+import {
+  designChangedNotification,
+  diagramRequest,
+  diagramTextRequest,
+  locateRequest,
+  shapeAtRequest,
+  shapeDetailsRequest,
+  type DiagramParams,
+  type DiagramResult,
+  type DiagramTextParams,
+  type DiagramTextResult,
+  type LocateParams,
+  type LocateResult,
+  type ShapeAtParams,
+  type ShapeAtResult,
+  type ShapeDetailsParams,
+  type ShapeDetailsResult,
 } from '../../../protocol/diagram';
 import { traceOf, type Log } from '../../errors';
-import type { LayoutEngine } from '../../../diagram/layout/engine';
 import { newestFor } from '../../jobs/scheduling';
+import type { ServerContext } from '../../requests';
 import { fileNameOf } from '../../workspace/includes';
 import type { Analysis, OpenDesign, Workspace } from '../../workspace/workspace';
 import { stepOf, type Simulations } from '../simulation/sessions';
@@ -128,4 +135,20 @@ export function createDiagrams(
       return shapeDetailsOf(analysis, sourceOf(uri, analysis, analysis.findings), view, id);
     },
   };
+}
+
+export function registerDiagram(context: ServerContext, simulations: Simulations): void {
+  const { connection, requests, workspace, layout, log } = context;
+  const onChanged = (uri: string): void => requests.notify(designChangedNotification, { uris: [uri] });
+  const diagrams = createDiagrams(workspace, simulations, layout, onChanged, log);
+  requests.handle(diagramRequest, 'The diagram', (params) => diagrams.draw(params));
+  requests.handle(diagramTextRequest, 'The diagram as text', async (params) => {
+    const text = await diagrams.text(params);
+    const warning = text !== null && params.format === 'mermaid' ? mermaidWarning(text) : undefined;
+    if (warning !== undefined) connection.window.showWarningMessage(warning);
+    return text;
+  });
+  requests.handle(locateRequest, 'The declaration of a shape', (params) => diagrams.locate(params));
+  requests.handleOrNull(shapeAtRequest, 'The shape at the cursor', (params) => diagrams.shapeAt(params));
+  requests.handleOrNull(shapeDetailsRequest, 'The details of a shape', (params) => diagrams.details(params));
 }

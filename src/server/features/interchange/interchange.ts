@@ -1,23 +1,12 @@
+/** Answers the requests to import, compare and export a design. */
+
 import { blocksSimulation } from '../../../checks/codes';
 import { designToJson } from '../../../interchange/export/design';
 import { buildScript } from '../../../interchange/export/powershell/script';
-import type {
-  CompareParams,
-  CompareResult,
-  ExportDesignParams,
-  ExportDesignResult,
-  ImportReviewParams,
-  ImportReviewResult,
-} from '../../../protocol/interchange';
-import type { Analysis, Workspace } from '../../workspace/workspace';
-import type { InterchangeWork } from '../../interchange/work';
-
-/** Import, comparison and export of designs for the editor. */
-export interface Interchange {
-  review(params: ImportReviewParams): Promise<ImportReviewResult>;
-  compare(params: CompareParams): Promise<CompareResult>;
-  export(params: ExportDesignParams): Promise<ExportDesignResult>;
-}
+import { reviewImportRequest, compareRequest, exportDesignRequest } from '../../../protocol/interchange';
+import type { JobParams } from '../../jobs/jobs';
+import type { ServerContext } from '../../requests';
+import type { Analysis } from '../../workspace/workspace';
 
 /** Errors that leave the meaning of a design unclear. A missing value does not. */
 function problemOf({ design, findings }: Analysis): string | undefined {
@@ -26,7 +15,18 @@ function problemOf({ design, findings }: Analysis): string | undefined {
   return error && `Fix the errors in the design first: ${error.message}`;
 }
 
-export function createInterchange(workspace: Workspace, work: InterchangeWork): Interchange {
+export function registerInterchange({ requests, workspace, createRunner }: ServerContext): void {
+  const running = new Map<string, AbortController>();
+  /** Runs a job for a page. It cancels the job that still runs for the same page. */
+  const runNewest = async <N extends 'import' | 'compare'>(name: N, params: JobParams<N>) => {
+    const key = `${name} ${params.uri}`;
+    const controller = new AbortController();
+    running.get(key)?.abort();
+    running.set(key, controller);
+    const result = await createRunner().runOnce(name, params, { signal: controller.signal });
+    if (running.get(key) === controller) running.delete(key);
+    return result === 'canceled' ? { refused: 'A newer request has replaced this one.' } : result;
+  };
   const read = async (uri: string): Promise<Analysis | { readonly refused: string }> => {
     await workspace.ready(uri);
     const open = workspace.get(uri);
@@ -34,20 +34,16 @@ export function createInterchange(workspace: Workspace, work: InterchangeWork): 
     const refused = analysis ? problemOf(analysis) : 'The design is not open.';
     return refused === undefined && analysis ? analysis : { refused: refused ?? '' };
   };
-  return {
-    review: (params) => work('review', params),
-    compare: async (params) => {
-      const analysis = await read(params.uri);
-      if ('refused' in analysis) return analysis;
-      const documents = analysis.design.documents.map((one) => ({ file: one.file, text: one.text() }));
-      return work('compare', { ...params, documents });
-    },
-    export: async ({ uri, to }) => {
-      const analysis = await read(uri);
-      if ('refused' in analysis) return analysis;
-      if (to === 'json')
-        return { text: `${JSON.stringify(designToJson(analysis.design.cluster), undefined, 2)}\n`, missing: [] };
-      return buildScript(analysis.design);
-    },
-  };
+
+  requests.handle(reviewImportRequest, 'The import', (params) => runNewest('import', params));
+  requests.handle(compareRequest, 'The comparison', async (params) => {
+    const analysis = await read(params.uri);
+    return 'refused' in analysis ? analysis : runNewest('compare', { ...params, design: analysis.design });
+  });
+  requests.handle(exportDesignRequest, 'The export', async ({ uri, to }) => {
+    const analysis = await read(uri);
+    if ('refused' in analysis) return analysis;
+    if (to !== 'json') return buildScript(analysis.design);
+    return { text: `${JSON.stringify(designToJson(analysis.design.cluster), undefined, 2)}\n`, missing: [] };
+  });
 }

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { inlineLayout, type LayoutEngine } from '../../../../src/diagram/layout/engine';
-import type { DiagramResult } from '../../../../src/protocol/diagram';
-import { methods } from '../../../../src/protocol/server';
+import { diagramRequest, locateRequest, shapeAtRequest, type DiagramResult } from '../../../../src/protocol/diagram';
+import { faultsRequest } from '../../../../src/protocol/simulation';
 import { startClient, vscodeCapabilities, type TestClient } from '../../client';
 import { twoNodes, lineOf } from '../../two-nodes-2008';
 
@@ -25,7 +25,7 @@ describe('diagrams', () => {
   ] as const)('show the %s of a design', async (view, ids) => {
     client = await startClient();
     client.open(uri, twoNodes);
-    const result = await client.request(methods.diagram, { uri, width, view });
+    const result = await client.request(diagramRequest, { uri, width, view });
     expect(result).toMatchObject({ kind: 'diagram', version: 1, diagram: { view, width } });
     expect(idsOf(result)).toEqual(expect.arrayContaining([...ids]));
   });
@@ -36,7 +36,7 @@ describe('diagrams', () => {
     const line = lineOf(twoNodes, 'storage "SAN1"');
     const start = { line, character: 0 };
     client.change(uri, 2, [{ range: { start, end: start }, text: 'node "HostC" { memory = 8GB }\n' }]);
-    const result = await client.request(methods.diagram, { uri, width, view: 'storage' });
+    const result = await client.request(diagramRequest, { uri, width, view: 'storage' });
     expect(result).toMatchObject({ version: 2 });
     expect(idsOf(result)).toContain('node:HostC');
   });
@@ -44,15 +44,15 @@ describe('diagrams', () => {
   it('are withheld with the line while the text cannot be read, unless the panel has none', async () => {
     client = await startClient();
     client.open(uri, twoNodes.replace('lun     = 2', 'lun     = '));
-    const result = await client.request(methods.diagram, { uri, width, view: 'storage' });
+    const result = await client.request(diagramRequest, { uri, width, view: 'storage' });
     expect(result).toMatchObject({ kind: 'unreadable', version: 1, line: lineOf(twoNodes, 'lun     = 2') });
-    const partial = await client.request(methods.diagram, { uri, width, view: 'storage', anyway: true });
+    const partial = await client.request(diagramRequest, { uri, width, view: 'storage', anyway: true });
     expect(idsOf(partial)).toContain('node:HostA');
   });
 
   it('are unknown for a document that is not open', async () => {
     client = await startClient();
-    expect(await client.request(methods.diagram, { uri, width, view: 'storage' })).toEqual({ kind: 'unknown' });
+    expect(await client.request(diagramRequest, { uri, width, view: 'storage' })).toEqual({ kind: 'unknown' });
   });
 
   it('lay out once more at most for requests that arrive together', async () => {
@@ -73,13 +73,13 @@ describe('diagrams', () => {
     client = await startClient(vscodeCapabilities, { layout });
     client.open(uri, twoNodes);
     const params = { uri, width, view: 'dependencies' } as const;
-    const asked = Array.from({ length: 10 }, () => client.request(methods.diagram, params));
-    await client.request(methods.locate, { uri, id: 'node:HostA' });
+    const asked = Array.from({ length: 10 }, () => client.request(diagramRequest, params));
+    await client.request(locateRequest, { uri, id: 'node:HostA' });
     openGate();
     const results = await Promise.all(asked);
     expect(results.map(({ kind }) => kind)).toEqual(asked.map(() => 'diagram'));
     const together = runs;
-    await client.request(methods.diagram, params);
+    await client.request(diagramRequest, params);
     expect(together).toBe(2 * (runs - together));
   });
 
@@ -92,10 +92,10 @@ describe('diagrams', () => {
     };
     client = await startClient(vscodeCapabilities, { layout });
     client.open(uri, twoNodes);
-    await expect(client.request(methods.diagram, { uri, width, view: 'dependencies' })).rejects.toThrow('out of paper');
+    await expect(client.request(diagramRequest, { uri, width, view: 'dependencies' })).rejects.toThrow('out of paper');
     await expect.poll(() => client.logged.join('\n')).toContain(`${uri}, version 1: Error: out of paper`);
     broken = false;
-    expect(await client.request(methods.diagram, { uri, width, view: 'dependencies' })).toMatchObject({
+    expect(await client.request(diagramRequest, { uri, width, view: 'dependencies' })).toMatchObject({
       kind: 'diagram',
     });
   });
@@ -110,14 +110,14 @@ describe('shapes and the text', () => {
   ])('%s is declared at %s', async (id, text) => {
     client = await startClient();
     client.open(uri, twoNodes);
-    const found = await client.request(methods.locate, { uri, id });
+    const found = await client.request(locateRequest, { uri, id });
     expect(found).toMatchObject({ uri, range: { start: { line: lineOf(twoNodes, text) } } });
   });
 
   it('a shape that is not there is declared nowhere', async () => {
     client = await startClient();
     client.open(uri, twoNodes);
-    expect(await client.request(methods.locate, { uri, id: 'node:HostZ' })).toBeNull();
+    expect(await client.request(locateRequest, { uri, id: 'node:HostZ' })).toBeNull();
   });
 
   it.each([
@@ -129,7 +129,7 @@ describe('shapes and the text', () => {
     client = await startClient();
     client.open(uri, twoNodes);
     const line = lineOf(twoNodes, text);
-    expect(await client.request(methods.shapeAt, { uri, view, line, character: 4 })).toBe(id);
+    expect(await client.request(shapeAtRequest, { uri, view, line, character: 4 })).toBe(id);
   });
 });
 
@@ -137,7 +137,7 @@ describe('faults', () => {
   it('begin with the nodes that own groups, and each is an action of the language', async () => {
     client = await startClient();
     client.open(uri, twoNodes);
-    const faults = await client.request(methods.faults, { uri });
+    const faults = await client.request(faultsRequest, { uri });
     expect(faults.slice(0, 3).map(({ action, description }) => [action, description])).toEqual([
       ['fail node HostA', 'owns VM2'],
       ['fail node HostB', 'owns VM1'],
@@ -154,7 +154,7 @@ describe('faults', () => {
       uri,
       'cluster "C" { version = "2022" }\nnode "HV 01" { memory = 8GB }\nnode B { memory = 8GB }\ngroup G { owner = B }\n',
     );
-    const faults = await client.request(methods.faults, { uri });
+    const faults = await client.request(faultsRequest, { uri });
     expect(faults.slice(0, 2).map(({ action }) => action)).toEqual(['fail node B', 'fail node "HV 01"']);
   });
 });

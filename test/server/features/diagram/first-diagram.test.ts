@@ -2,9 +2,9 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it, vi } from 'vitest';
 import { checkDesign } from '../../../../src/checks/check';
+import { inlineLayout } from '../../../../src/diagram/layout/engine';
 import type { DiagramResult } from '../../../../src/protocol/diagram';
 import { createDiagrams } from '../../../../src/server/features/diagram/diagram';
-import { inlineLayout } from '../../../../src/diagram/layout/engine';
 import { designOf, documentOf } from '../../../support/design';
 
 const uri = 'file:///large.hacluster';
@@ -33,7 +33,7 @@ it('the first diagram of a large design does not wait for its findings: they com
     ready: () => undefined,
     get: () => ({ uri, version: 1, document: documentOf(text) }),
     analyse: () => ({
-      id: 1,
+      id: '1',
       design,
       get findings() {
         if (!isChecked) throw new Error('The check has been hurried.');
@@ -75,7 +75,7 @@ it.each([
     {
       ready: () => undefined,
       get: () => open && { uri, version: 1, document: documentOf('') },
-      analyse: () => ({ id: 1, design: open?.design ?? designOf(''), findings: [] }),
+      analyse: () => ({ id: '1', design: open?.design ?? designOf(''), findings: [] }),
       checked: () => undefined,
     },
     { presentationOf: () => undefined },

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { methods } from '../../../../src/protocol/server';
+import { shapeDetailsRequest, diagramTextRequest } from '../../../../src/protocol/diagram';
 import { startClient, type TestClient } from '../../client';
 import { twoNodes, lineOf } from '../../two-nodes-2008';
 
@@ -44,7 +44,7 @@ describe('the details of a shape', () => {
   ] as const)('in the view of %s, of %s', async (view, id, facts, note) => {
     client = await startClient();
     client.open(uri, twoNodes);
-    const details = await client.request(methods.shapeDetails, { uri, view, id });
+    const details = await client.request(shapeDetailsRequest, { uri, view, id });
     expect(details?.facts.map(({ label, value }) => [label, value])).toEqual(facts);
     expect(details?.notes).toContain(note);
     expect(details?.findings).toEqual([]);
@@ -53,7 +53,7 @@ describe('the details of a shape', () => {
   it('has its findings with their place and the fix that comes first', async () => {
     client = await startClient();
     client.open(uri, broken);
-    const details = await client.request(methods.shapeDetails, { uri, view: 'dependencies', id: 'resource:VM1' });
+    const details = await client.request(shapeDetailsRequest, { uri, view: 'dependencies', id: 'resource:VM1' });
     const [finding] = details?.findings ?? [];
     expect(finding).toMatchObject({ severity: 'error', code: 'vm/storage-dependency-missing', uri });
     expect(finding?.fix).toMatch(/LUN1/);
@@ -63,10 +63,10 @@ describe('the details of a shape', () => {
   it('are empty for an unknown element', async () => {
     client = await startClient();
     client.open(uri, twoNodes);
-    const ask = (id: string) => client.request(methods.shapeDetails, { uri, view: 'storage', id });
+    const ask = (id: string) => client.request(shapeDetailsRequest, { uri, view: 'storage', id });
     expect(await ask('node:HostZ')).toBeNull();
     expect(await ask('toString:x')).toBeNull();
-    expect(await client.request(methods.shapeDetails, { uri: 'untitled:other', view: 'storage', id: 'x' })).toBeNull();
+    expect(await client.request(shapeDetailsRequest, { uri: 'untitled:other', view: 'storage', id: 'x' })).toBeNull();
   });
 });
 
@@ -78,7 +78,7 @@ describe('a diagram as text', () => {
   ] as const)('in %s', async (format, pattern) => {
     client = await startClient();
     client.open(uri, twoNodes);
-    const text = await client.request(methods.diagramText, { uri, view: 'dependencies', width: 700, format });
+    const text = await client.request(diagramTextRequest, { uri, view: 'dependencies', width: 700, format });
     expect(text).toMatch(pattern);
     expect(text).toContain('VM2 Configuration');
   });

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { methods } from '../../../../src/protocol/server';
+import { diagramRequest } from '../../../../src/protocol/diagram';
+import { lineStatesRequest } from '../../../../src/protocol/simulation';
+import { runRequest } from '../../../../src/protocol/timeline';
 import { formatState } from '../../../../src/util/text';
 import { startClient, type TestClient } from '../../client';
 import { lineOf } from '../../two-nodes-2008';
@@ -32,17 +34,16 @@ describe('diagram, editor and time line', () => {
     ask('launch', { program: uri, faults: [`0s ${action}`] });
     ask('configurationDone');
     await expect.poll(() => client.moments.length).toBe(1);
-    const view = await client.request(methods.run, { uri, run: 'one' });
+    const view = await client.request(runRequest, { uri, run: 'one' });
     const bars = view?.rows.find(({ name }) => name === role)?.bars ?? [];
     const line = lineOf(text, `group "${role}"`);
     expect(bars.length).toBeGreaterThan(1);
     for (let step = 0; step <= (view?.times.length ?? 0); step += 1) {
       ask('goToStep', { step });
       const state = bars.findLast((bar) => bar.step <= step)?.state ?? '';
-      const drawn = await client.request(methods.diagram, { uri, view: 'overview', width: 540 });
+      const drawn = await client.request(diagramRequest, { uri, view: 'overview', width: 540 });
       const shape = drawn.kind === 'diagram' ? drawn.diagram.shapes.find((one) => one.id === id) : undefined;
-      const [inEditor] =
-        (await client.request(methods.lineStates, { uri, ranges: [{ start: line, end: line }] })) ?? [];
+      const [inEditor] = (await client.request(lineStatesRequest, { uri, ranges: [{ start: line, end: line }] })) ?? [];
       expect([step, shape?.state, inEditor?.text.split(/ on | · /)[0]]).toEqual([step, state, formatState(state)]);
     }
   });

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Shape } from '../../../../src/diagram/diagram';
+import { diagramRequest } from '../../../../src/protocol/diagram';
 import { isRecord } from '../../../../src/protocol/parse';
-import { methods } from '../../../../src/protocol/server';
 import { startClient, type TestClient } from '../../client';
 import { twoNodes, lineOf } from '../../two-nodes-2008';
 
@@ -31,7 +31,7 @@ function begin(session: string, faults: readonly string[]): void {
 }
 
 async function shape(id: string): Promise<Shape | undefined> {
-  const result = await client.request(methods.diagram, { uri, view: 'storage', width: 540 });
+  const result = await client.request(diagramRequest, { uri, view: 'storage', width: 540 });
   return result.kind === 'diagram' ? result.diagram.shapes.find((one) => one.id === id) : undefined;
 }
 
@@ -59,7 +59,7 @@ describe('a simulation in the server', () => {
   it('is what the diagram shows while it runs, and no longer than that', async () => {
     expect((await shape('node:HostA'))?.state).toBe('up');
     begin('one', ['0s fail node HostA']);
-    const result = await client.request(methods.diagram, { uri, view: 'storage', width: 540 });
+    const result = await client.request(diagramRequest, { uri, view: 'storage', width: 540 });
     expect(result).toMatchObject({ kind: 'diagram', version: 1, moment: { run: 'one', step: 2 } });
     expect((await shape('node:HostA'))?.state).toBe('down');
     client.endDebug('one');
@@ -83,7 +83,7 @@ describe('a simulation in the server', () => {
     await expect.poll(() => sent('one').includes('stackTrace')).toBe(true);
     const answer = client.debugMessages.at(-1)?.message;
     expect(answer).toMatchObject({ body: { stackFrames: [{ line: lineOf(twoNodes, 'node "HostA"') + 3 }, {}] } });
-    expect(await client.request(methods.diagram, { uri, view: 'storage', width: 540 })).toMatchObject({ version: 1 });
+    expect(await client.request(diagramRequest, { uri, view: 'storage', width: 540 })).toMatchObject({ version: 1 });
   });
 
   it('binds a breakpoint named by path to the design named by URI', async () => {
@@ -150,7 +150,7 @@ describe('a simulation in the server', () => {
 
   it('drops a message that is none', async () => {
     client.debug('one', { hello: true });
-    expect(await client.request(methods.diagram, { uri, view: 'storage', width: 540 })).toMatchObject({
+    expect(await client.request(diagramRequest, { uri, view: 'storage', width: 540 })).toMatchObject({
       kind: 'diagram',
     });
     expect(client.debugMessages).toEqual([]);

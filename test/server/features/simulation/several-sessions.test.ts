@@ -3,10 +3,10 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createDocument } from '../../../../src/language/document';
 import { readDesign } from '../../../../src/model/design';
-import type { DifferenceResult } from '../../../../src/protocol/branch';
+import { differenceRequest, type DifferenceResult } from '../../../../src/protocol/branch';
+import { diagramRequest } from '../../../../src/protocol/diagram';
 import { isRecord } from '../../../../src/protocol/parse';
-import { methods } from '../../../../src/protocol/server';
-import { textChangedEvent } from '../../../../src/protocol/simulation';
+import { faultsRequest, moveTargetsRequest, movesRequest, textChangedEvent } from '../../../../src/protocol/simulation';
 import { faultChoices } from '../../../../src/server/features/simulation/faults';
 import { startClient, type TestClient } from '../../client';
 import { twoNodes } from '../../two-nodes-2008';
@@ -57,7 +57,7 @@ function sent(session: string): unknown[] {
 
 describe('two sessions of one design', () => {
   const compare = (lead: 'own' | 'other'): Promise<DifferenceResult> =>
-    client.request(methods.difference, { session: 'one', other: 'two', lead });
+    client.request(differenceRequest, { session: 'one', other: 'two', lead });
 
   it('are independent, and are compared at the time of the leading one', async () => {
     await begin('one', { faults: ['0s fail node HostA'], stopOnEntry: true });
@@ -123,7 +123,7 @@ describe('the text', () => {
 describe('the diagram of a design', () => {
   it('is the same after a simulation as before', async () => {
     const shown = async (): Promise<unknown> => {
-      const result = await client.request(methods.diagram, { uri, view: 'storage', width: 540 });
+      const result = await client.request(diagramRequest, { uri, view: 'storage', width: 540 });
       return result.kind === 'diagram' ? result.diagram : result.kind;
     };
     const before = await shown();
@@ -151,24 +151,24 @@ describe('a design with errors', () => {
 
 describe('moves', () => {
   it('start from the current owners of the groups', async () => {
-    expect(await client.request(methods.moves, { uri })).toEqual([
+    expect(await client.request(movesRequest, { uri })).toEqual([
       { group: 'VM1', written: 'VM1', owner: 'HostB' },
       { group: 'VM2', written: 'VM2', owner: 'HostA' },
     ]);
     await begin('one', { faults: ['0s fail node HostA'] });
     await move('one', 'continue');
-    const [, second] = await client.request(methods.moves, { uri });
+    const [, second] = await client.request(movesRequest, { uri });
     expect(second?.owner).toBe('HostB');
-    expect(await client.request(methods.moveTargets, { uri, group: 'VM2' })).toEqual([
+    expect(await client.request(moveTargetsRequest, { uri, group: 'VM2' })).toEqual([
       { node: 'HostA', written: 'HostA', state: 'down', possible: true },
     ]);
-    expect(await client.request(methods.moveTargets, { uri, group: 'VM9' })).toEqual([]);
+    expect(await client.request(moveTargetsRequest, { uri, group: 'VM9' })).toEqual([]);
   });
 });
 
 describe('what may fail', () => {
   const choices = async (asked: object): Promise<readonly string[]> => {
-    const all = await client.request(methods.faults, { uri, ...asked });
+    const all = await client.request(faultsRequest, { uri, ...asked });
     const strikes = all.filter(({ group }) => group !== 'scenario');
     return strikes.map(({ label, near }) => (near ? `${label}, near` : label));
   };

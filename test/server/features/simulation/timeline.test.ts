@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { methods } from '../../../../src/protocol/server';
+import { diagramRequest } from '../../../../src/protocol/diagram';
+import { runRequest, runEventsRequest, runEventRequest } from '../../../../src/protocol/timeline';
 import { startClient, type TestClient } from '../../client';
 import { twoNodes } from '../../two-nodes-2008';
 
@@ -31,12 +32,12 @@ async function begin(session: string): Promise<void> {
 describe('a run in the server', () => {
   it('is available as a whole, as pages of events and as details of one event', async () => {
     await begin('one');
-    const view = await client.request(methods.run, { uri, run: 'one' });
+    const view = await client.request(runRequest, { uri, run: 'one' });
     expect(view).toMatchObject({ run: 'one', session: 'one', title: 'HostA fails' });
-    const page = await client.request(methods.runEvents, { uri, run: 'one', words: 'placement', first: 0, count: 10 });
+    const page = await client.request(runEventsRequest, { uri, run: 'one', words: 'placement', first: 0, count: 10 });
     expect(page?.rows.length).toBe(page?.total);
     const decision = page?.rows[0]?.id ?? 0;
-    const details = await client.request(methods.runEvent, { uri, run: 'one', step: decision });
+    const details = await client.request(runEventRequest, { uri, run: 'one', step: decision });
     expect(details).toMatchObject({ run: 'one', step: decision, question: { event: decision } });
     expect(details?.candidates.map(({ chosen }) => chosen)).toEqual([true, false]);
     const line = twoNodes.split('\n').findIndex((text) => text.startsWith('node "HostA"'));
@@ -45,31 +46,31 @@ describe('a run in the server', () => {
 
   it('is not there under the name of another run, and not when it is over', async () => {
     await begin('one');
-    expect(await client.request(methods.run, { uri, run: 'other' })).toBeNull();
-    expect(await client.request(methods.runEvents, { uri, run: 'other', words: '', first: 0, count: 1 })).toBeNull();
+    expect(await client.request(runRequest, { uri, run: 'other' })).toBeNull();
+    expect(await client.request(runEventsRequest, { uri, run: 'other', words: '', first: 0, count: 1 })).toBeNull();
     client.endDebug('one');
     await expect.poll(() => client.moments.at(-1)?.moment).toBeNull();
-    expect(await client.request(methods.run, { uri, run: 'one' })).toBeNull();
-    expect(await client.request(methods.runEvent, { uri, run: 'one', step: 1 })).toBeNull();
+    expect(await client.request(runRequest, { uri, run: 'one' })).toBeNull();
+    expect(await client.request(runEventRequest, { uri, run: 'one', step: 1 })).toBeNull();
   });
 
   it('is another one when its session is started again', async () => {
     await begin('one');
     ask('one', 'restart');
     await expect.poll(() => client.moments.at(-1)?.moment?.run).toBe('one#2');
-    expect(await client.request(methods.run, { uri, run: 'one' })).toBeNull();
-    expect(await client.request(methods.run, { uri, run: 'one#2' })).toMatchObject({ session: 'one' });
+    expect(await client.request(runRequest, { uri, run: 'one' })).toBeNull();
+    expect(await client.request(runRequest, { uri, run: 'one#2' })).toMatchObject({ session: 'one' });
     ask('one', 'restart');
     await expect.poll(() => client.moments.at(-1)?.moment?.run).toBe('one#3');
   });
 
   it('says when the text has changed since it began', async () => {
     await begin('one');
-    const before = await client.request(methods.diagram, { uri, view: 'storage', width: 540 });
+    const before = await client.request(diagramRequest, { uri, view: 'storage', width: 540 });
     expect(before).toMatchObject({ moment: { run: 'one' } });
     expect(before).not.toMatchObject({ moment: { outdated: true } });
     client.change(uri, 2, [{ text: twoNodes.replace('size = 200GB', 'size = 300GB') }]);
-    expect(await client.request(methods.diagram, { uri, view: 'storage', width: 540 })).toMatchObject({
+    expect(await client.request(diagramRequest, { uri, view: 'storage', width: 540 })).toMatchObject({
       moment: { outdated: true },
     });
   });

@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { isRecord } from '../../../../src/protocol/parse';
-import { methods } from '../../../../src/protocol/server';
-import type { OpenTraceResult } from '../../../../src/protocol/simulation';
+import { openTraceRequest, saveTraceRequest, type OpenTraceResult } from '../../../../src/protocol/simulation';
 import { startClient, type TestClient } from '../../client';
 import { diskOf, type Disk } from '../../disk';
 import { twoNodes } from '../../two-nodes-2008';
@@ -46,7 +45,7 @@ async function savedText(launch: object = { scenario: 'HostA loses power' }): Pr
   const one = await started();
   one.open(uri, twoNodes);
   await begin(one, 'first', launch);
-  const saved = await one.request(methods.saveTrace, { uri, madeBy: 'Test 1' });
+  const saved = await one.request(saveTraceRequest, { uri, madeBy: 'Test 1' });
   one.stop();
   if (!saved) throw new Error('Nothing was saved.');
   return saved.text;
@@ -82,24 +81,24 @@ describe('a run that is saved', () => {
     const before = one.moments.length;
     ask(one, 'first', 'inject', { action: 'fail disk LUN2' });
     await stopped(one, before + 1);
-    expect(await one.request(methods.saveTrace, { uri, madeBy: 'Test 1' })).toMatchObject({ name });
+    expect(await one.request(saveTraceRequest, { uri, madeBy: 'Test 1' })).toMatchObject({ name });
     one.stop();
   });
 
   it('is nothing while none runs', async () => {
     const one = await started();
     one.open(uri, twoNodes);
-    expect(await one.request(methods.saveTrace, { uri, madeBy: 'Test 1' })).toBe(null);
+    expect(await one.request(saveTraceRequest, { uri, madeBy: 'Test 1' })).toBe(null);
   });
 
   it('is opened again beside its design or elsewhere in the workspace, and is not stale', async () => {
     const text = await savedText();
     const one = await started(diskOf({ [uri]: twoNodes, [traceUri]: text, [beside]: text }));
     for (const address of [traceUri, beside]) {
-      expect(opened(await one.request(methods.openTrace, { uri: address }))).toMatchObject({ program: uri });
+      expect(opened(await one.request(openTraceRequest, { uri: address }))).toMatchObject({ program: uri });
     }
     one.open(uri, twoNodes);
-    expect(await one.request(methods.openTrace, { uri: beside, program: uri })).toMatchObject({
+    expect(await one.request(openTraceRequest, { uri: beside, program: uri })).toMatchObject({
       kind: 'trace',
       cluster: 'HV-CLUSTER',
       file: 'two-nodes-2008.hacluster',
@@ -114,14 +113,14 @@ describe('a run that is saved', () => {
 
   it('has no design where none of its name is to be found', async () => {
     const one = await started(diskOf({ [beside]: await savedText() }));
-    expect(opened(await one.request(methods.openTrace, { uri: beside })).program).toBe(null);
+    expect(opened(await one.request(openTraceRequest, { uri: beside })).program).toBe(null);
   });
 
   it('is shown again, event for event', async () => {
     const text = await savedText();
     const one = await started(diskOf({ [uri]: twoNodes, [beside]: text }));
     one.open(uri, twoNodes);
-    await one.request(methods.openTrace, { uri: beside });
+    await one.request(openTraceRequest, { uri: beside });
     await begin(one, 'anew', { scenario: 'HostA loses power' });
     const anew = await story(one, 'anew');
     await begin(one, 'saved', { trace: beside });
@@ -133,7 +132,7 @@ describe('a run that is saved', () => {
     const text = await savedText({ faults: ['0s fail node HostA'], until: '2h' });
     const one = await started(diskOf({ [beside]: text }));
     one.open(uri, twoNodes.replace('node "HostA" { memory = 32GB', 'node "HostA" { memory = 1GB'));
-    expect(opened(await one.request(methods.openTrace, { uri: beside, program: uri }))).toMatchObject({
+    expect(opened(await one.request(openTraceRequest, { uri: beside, program: uri }))).toMatchObject({
       stale: true,
       written: false,
       faults: ['0s fail node HostA'],
@@ -149,7 +148,7 @@ describe('a run that is saved', () => {
     const text = await savedText();
     const one = await started(diskOf({ [beside]: text }));
     one.open(uri, twoNodes.replace('witness = Witness', 'witness = '));
-    await one.request(methods.openTrace, { uri: beside, program: uri });
+    await one.request(openTraceRequest, { uri: beside, program: uri });
     await begin(one, 'saved', { trace: beside });
     expect(one.moments.at(-1)).toMatchObject({ moment: { scenario: 'HostA loses power', step: 0 } });
   });
@@ -172,7 +171,7 @@ describe('a run that is saved', () => {
     ['half a trace', '{ "format": "hatrace", ', /line 1, column/],
   ])('is damaged: %s', async (_, text, message) => {
     const one = await started(diskOf(text === undefined ? {} : { [beside]: text }));
-    expect(await one.request(methods.openTrace, { uri: beside })).toMatchObject({
+    expect(await one.request(openTraceRequest, { uri: beside })).toMatchObject({
       kind: 'damaged',
       message: expect.stringMatching(message) as unknown,
     });

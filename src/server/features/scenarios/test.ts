@@ -1,20 +1,22 @@
-import { behindVerdict, declaredKeys, declaredOf, exercisedBy, tryInSlices } from '../../analysis/scenarios';
-import { actionPlaces } from '../../debug/playback';
-import type { Place } from '../../language/declaration';
-import type { Cluster } from '../../model/cluster';
-import type { Design } from '../../model/design';
-import { formatDuration, formatTime } from '../../model/duration';
-import { formatState } from '../../util/text';
+/** The background job that runs one scenario and checks its expectations. */
+
+import { behindVerdict, declaredKeys, declaredOf, exercisedBy, tryInSlices } from '../../../analysis/scenarios';
+import { actionPlaces } from '../../../debug/playback';
+import type { Place } from '../../../language/declaration';
+import type { Cluster } from '../../../model/cluster';
+import type { Design } from '../../../model/design';
+import { formatDuration, formatTime } from '../../../model/duration';
 import type {
   DeclaredElementName,
   JudgedScenario,
   RefusedScenario,
   ScenarioVerdict,
   VerdictCause,
-} from '../../protocol/scenarios';
-import type { Verdict } from '../../run/outcome';
-import type { TraceEvent, Run } from '../../run/trace';
-import { rangeIn } from '../lsp/edits';
+} from '../../../protocol/scenarios';
+import type { Verdict } from '../../../run/outcome';
+import type { TraceEvent, Run } from '../../../run/trace';
+import { formatState } from '../../../util/text';
+import { rangeIn } from '../../lsp/edits';
 
 /** A request to run one scenario of a design. */
 export interface ScenarioRun {
@@ -43,7 +45,7 @@ function placesOf(cluster: Cluster, run: Run): (event: TraceEvent) => Place | un
   };
 }
 
-function judged({ design, coverage }: ScenarioRun, run: Run): JudgedScenario {
+function describeRun({ design, coverage }: ScenarioRun, run: Run): JudgedScenario {
   const { cluster, documents } = design;
   const placeOf = placesOf(cluster, run);
   const causeOf = (event: TraceEvent): VerdictCause => {
@@ -68,12 +70,12 @@ function judged({ design, coverage }: ScenarioRun, run: Run): JudgedScenario {
 }
 
 /** Runs a scenario in slices. The result contains no references to the design, so it can be sent to another thread. */
-export function* testScenario(trial: ScenarioRun): Generator<unknown, ScenarioRunResult, undefined> {
-  const { cluster, documents } = trial.design;
-  const scenario = cluster.scenarios.get(trial.name.toLowerCase());
+export function* testScenario(request: ScenarioRun): Generator<unknown, ScenarioRunResult, undefined> {
+  const { cluster, documents } = request.design;
+  const scenario = cluster.scenarios.get(request.name.toLowerCase());
   if (!scenario) return undefined;
   const tried = yield* tryInSlices(cluster, scenario);
-  if ('run' in tried) return judged(trial, tried.run);
+  if ('run' in tried) return describeRun(request, tried.run);
   const at = rangeIn(documents, tried.place);
   const uri = at?.uri ?? scenario.declaration.file;
   return { kind: 'refused', message: tried.refused, uri, range: at?.range ?? null };

@@ -1,0 +1,28 @@
+/** The list *If it fails* below the Overview: each single fault with its outcome. */
+
+import { faultKinds } from '../analysis/failures/fault-kinds';
+import { FailureSimulator } from '../analysis/failures/simulator';
+import { listSingleFaults, type SingleFaults } from '../analysis/tolerance/single-faults';
+import type { Cluster } from '../model/cluster';
+import type { SingleFaultsView } from '../protocol/overview';
+import { formatList, someOf } from '../util/text';
+import { presentSingleFaults } from './tolerance/single-faults';
+import { describeMissingSites } from './verdict';
+
+function notesOf(cluster: Cluster, { results, redundant, skipped }: SingleFaults): readonly string[] {
+  const names = someOf(redundant.map(({ name }) => name));
+  const kinds = formatList(skipped.map((kind) => `${kind}s`));
+  return [
+    ...(results.some(({ fault }) => fault.kind === 'site') ? describeMissingSites(cluster) : []),
+    ...(redundant.length > 0 ? [`Not listed, because the data is in several places: ${names}.`] : []),
+    ...(skipped.length > 0 ? [`Not simulated, because the design has too many: ${kinds}.`] : []),
+  ];
+}
+
+/** The background job: simulates each single fault. */
+export function* simulateSingleFaults(cluster: Cluster): Generator<unknown, SingleFaultsView, undefined> {
+  const found = yield* listSingleFaults(new FailureSimulator(cluster), faultKinds);
+  const { verdict, rows } = presentSingleFaults(cluster, found);
+  const labeled = rows.map((row) => (row.faults.length > 1 ? { ...row, label: `Any of ${row.label}` } : row));
+  return { verdict: `The cluster ${verdict.text}.`, rows: labeled, notes: notesOf(cluster, found) };
+}

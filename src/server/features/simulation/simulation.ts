@@ -1,0 +1,89 @@
+/** Answers the requests that start, control, show and save simulations. */
+
+import {
+  debugMessageNotification,
+  debugEndNotification,
+  stepNotification,
+  faultsRequest,
+  sameDesignRequest,
+  movesRequest,
+  moveTargetsRequest,
+  openTraceRequest,
+  saveTraceRequest,
+} from '../../../protocol/simulation';
+import { runRequest, runEventsRequest, runEventRequest } from '../../../protocol/timeline';
+import { traceOf } from '../../errors';
+import { inTurn } from '../../jobs/scheduling';
+import type { ServerContext } from '../../requests';
+import type { FileReader } from '../../workspace/files';
+import { faultChoices } from './faults';
+import { createMoves } from './moves';
+import { createSimulations, isSameDesign, type Simulations } from './sessions';
+import { createRuns } from './timeline';
+import { createTraces, saveTrace } from './traces';
+import { createWarming } from './warm-up';
+
+/** Returns the running simulations, which other features show. */
+export function registerSimulation(context: ServerContext, files: FileReader): Simulations {
+  const { requests, workspace, log, options, onShutdown } = context;
+  const traces = createTraces(workspace, files);
+  const simulations = createSimulations(
+    workspace,
+    {
+      message: (params) => requests.notify(debugMessageNotification, params),
+      moment: (params) => requests.notify(stepNotification, params),
+    },
+    log,
+    (uri, design) => traces.runOf(uri, design),
+  );
+  const warming = createWarming(
+    workspace,
+    () => options().knowsMethods === true,
+    (error) => log.error(`Warming a design: ${traceOf(error)}`),
+  );
+  onShutdown(() => {
+    warming.dispose();
+    simulations.dispose();
+  });
+
+  // Messages of the debugger keep their order, also while included files are read.
+  const inOrder = inTurn(
+    () => workspace.allReady(),
+    (error) => log.error(`A message of a simulation: ${traceOf(error)}`),
+  );
+  requests.on(debugMessageNotification, (params) => inOrder(() => simulations.handle(params)));
+  requests.on(debugEndNotification, (params) => inOrder(() => simulations.end(params)));
+
+  requests.handle(faultsRequest, 'The list of faults', async ({ uri, session, group }) => {
+    const running = session === undefined ? undefined : simulations.presentationIn(session)?.presentation;
+    if (running) {
+      const { design, run, event, state } = running;
+      const now = event?.time_ms ?? 0;
+      const performed = run.input.actions.filter(({ time_ms }) => time_ms <= now).map(({ phrase }) => phrase);
+      return faultChoices(design.cluster, { state, performed }, group);
+    }
+    await workspace.ready(uri);
+    const open = workspace.get(uri);
+    if (!open) return [];
+    const analysis = workspace.analyse(open);
+    warming.begin(analysis);
+    return faultChoices(analysis.design.cluster, undefined, group);
+  });
+  requests.handle(sameDesignRequest, 'The files of the design', async ({ uri, others }) => {
+    await workspace.ready(uri);
+    return others.filter((other) => isSameDesign(workspace, other, uri));
+  });
+
+  const moves = createMoves(workspace, simulations);
+  requests.handle(movesRequest, 'The groups that can be moved', (params) => moves.groups(params));
+  requests.handle(moveTargetsRequest, 'The target nodes of a group', (params) => moves.targets(params));
+
+  const runs = createRuns(simulations);
+  requests.handle(runRequest, 'The run', (params) => runs.run(params));
+  requests.handle(runEventsRequest, 'The events of the run', (params) => runs.events(params));
+  requests.handle(runEventRequest, 'The details of an event', (params) => runs.event(params));
+
+  requests.handle(openTraceRequest, 'The saved trace', (params) => traces.open(params));
+  requests.handle(saveTraceRequest, 'Saving the trace', (params) => saveTrace(simulations, params));
+  return simulations;
+}

@@ -1,0 +1,88 @@
+/** Runs background jobs on a worker thread, whose code is `worker.ts`. */
+
+import { Worker } from 'node:worker_threads';
+import type { Design } from '../../model/design';
+import type { JobName, JobParams, JobProgress, JobResult, ProgressListener } from './jobs';
+import { JobRunner } from './runner';
+
+/** Message to the thread. A design cannot be sent, so the thread reads it again from the text of its files. */
+export interface JobMessage {
+  readonly name: JobName;
+  /** Without `design`. */
+  readonly params: object;
+  /** Left out if the job has no design, or the same as the job before. */
+  readonly files?: readonly { readonly file: string; readonly text: string }[];
+  readonly reportsProgress: boolean;
+}
+
+/** Message from the thread. */
+export type JobReply<N extends JobName> =
+  { readonly progress: readonly JobProgress<N>[] } | { readonly result: JobResult<N> } | { readonly error: string };
+
+/** The thread starts with the first job. Canceling a running job ends the thread; the next job starts a new one. */
+export class ThreadRunner extends JobRunner {
+  private worker: Worker | undefined;
+  /** The design that the thread already has. */
+  private design: Design | undefined;
+
+  constructor(private readonly script: string) {
+    super();
+  }
+
+  override dispose(): void {
+    super.dispose();
+    this.endThread();
+  }
+
+  protected execute<N extends JobName>(
+    name: N,
+    params: JobParams<N>,
+    signal: AbortSignal,
+    onProgress: ProgressListener<N> | undefined,
+  ): Promise<JobResult<N> | 'canceled'> {
+    const worker = (this.worker ??= new Worker(this.script));
+    return new Promise((resolve, reject) => {
+      const stopListening = (): void => {
+        signal.removeEventListener('abort', cancel);
+        worker.off('message', receive).off('error', fail).off('exit', exit);
+      };
+      const cancel = (): void => {
+        stopListening();
+        this.endThread();
+        resolve('canceled');
+      };
+      const fail = (error: Error): void => {
+        stopListening();
+        this.endThread();
+        reject(error);
+      };
+      const exit = (code: number): void => fail(new Error(`The thread of a background job ended with code ${code}.`));
+      const receive = (reply: JobReply<N>): void => {
+        if ('progress' in reply) return onProgress?.(reply.progress);
+        if ('error' in reply) return fail(new Error(reply.error));
+        stopListening();
+        resolve(reply.result);
+      };
+      signal.addEventListener('abort', cancel);
+      worker.on('message', receive).on('error', fail).on('exit', exit);
+      // A job must not keep the server alive. This follows the listeners, because adding one undoes it.
+      worker.unref();
+      worker.postMessage(this.messageFor(name, params, onProgress !== undefined));
+    });
+  }
+
+  private messageFor(name: JobName, all: object, reportsProgress: boolean): JobMessage {
+    const { design, ...params }: { readonly design?: Design } = all;
+    if (!design || design === this.design) return { name, params, reportsProgress };
+    this.design = design;
+    const files = design.documents.map((document) => ({ file: document.file, text: document.text() }));
+    return { name, params, files, reportsProgress };
+  }
+
+  private endThread(): void {
+    // An error that is on its way belongs to a job that has ended. Without a listener it would end the server.
+    void this.worker?.on('error', () => undefined).terminate();
+    this.worker = undefined;
+    this.design = undefined;
+  }
+}

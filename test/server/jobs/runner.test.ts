@@ -1,0 +1,102 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { build } from 'esbuild';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { bundles } from '../../../scripts/lib/bundles.mjs';
+import { simulationFindings } from '../../../src/analysis/rules/rules';
+import { createDocument } from '../../../src/language/document';
+import { readDesign, type Design } from '../../../src/model/design';
+import { rowsInTurn, type TriedRows } from '../../../src/presentation/moves';
+import { noChoices } from '../../../src/protocol/interchange';
+import { testScenario } from '../../../src/server/features/scenarios/test';
+import { restoreFinding } from '../../../src/server/jobs/finding-transfer';
+import { InlineRunner, type JobRunner } from '../../../src/server/jobs/runner';
+import { ThreadRunner } from '../../../src/server/jobs/thread-runner';
+import { runToEnd } from '../../../src/util/slices';
+import { headOf, machineGroup } from '../../simulation/support';
+
+const scratch = mkdtempSync(path.join(tmpdir(), 'jobs-'));
+const script = path.join(scratch, 'job-worker.js');
+
+beforeAll(async () => {
+  const bundle = bundles.find(({ outfile }) => outfile === 'dist/job-worker.js');
+  const absWorkingDir = path.resolve(import.meta.dirname, '../../..');
+  await build({ absWorkingDir, bundle: true, ...bundle, outfile: script });
+});
+afterAll(() => {
+  rmSync(scratch, { recursive: true });
+});
+
+const uri = 'file:///c.hacluster';
+
+function designWith(memory: string): Design {
+  const text = [
+    headOf({ nodes: 2, version: '2022' }),
+    machineGroup({ name: 'VM1', group: 'owner = HV-01', memory }),
+    machineGroup({ name: 'VM2', group: 'owner = HV-02', memory }),
+    'scenario "Node" {\n  at 0s fail node HV-01\n  expect VM1 online within 10m\n}',
+  ].join('\n');
+  return readDesign([createDocument(uri, text)]);
+}
+
+const [fitting, overfull] = [designWith('4GB'), designWith('20GB')];
+const scenarioOf = (design: Design) => ({ design, name: 'Node', coverage: true });
+
+describe.each<readonly [string, () => JobRunner]>([
+  ['in this thread', () => new InlineRunner()],
+  ['on a worker thread', () => new ThreadRunner(script)],
+])('a job runner %s', (_, createRunner) => {
+  it('gives each job the result for its own design', async () => {
+    const runner = createRunner();
+    const designs = [fitting, fitting, overfull, fitting];
+    const results = await Promise.all(designs.map((design) => runner.run('scenario', scenarioOf(design))));
+    runner.dispose();
+    expect(results).toEqual(designs.map((design) => runToEnd(testScenario(scenarioOf(design)))));
+    expect(results).toMatchObject([{ passed: true }, { passed: true }, { passed: false }, { passed: true }]);
+  });
+
+  it('reports all progress in order', async () => {
+    const progress: TriedRows[] = [];
+    await createRunner().runOnce('moves', { design: fitting }, { onProgress: (parts) => progress.push(...parts) });
+    expect(progress).toEqual([...rowsInTurn(fitting.cluster)]);
+  });
+
+  it('returns findings that can be placed in the design of the caller', async () => {
+    const found = await createRunner().runOnce('findings', { design: overfull });
+    const restored = found === 'canceled' ? [] : found.map((one) => restoreFinding(overfull, one));
+    expect(restored.map((one) => one?.code)).toContain('capacity/not-tolerant');
+    expect(restored).toEqual(runToEnd(simulationFindings(overfull)));
+  });
+
+  it('runs jobs that have no design', async () => {
+    const data = Buffer.from('VM,Powerstate,Memory\nSQL,poweredOn,4096\n').toString('base64');
+    const params = { uri: 'import 1', files: [{ name: 'RVTools_tabvInfo.csv', data }], choices: noChoices };
+    expect(await createRunner().runOnce('import', params)).toMatchObject({ name: 'Cluster' });
+  });
+
+  it('goes on after a running and a waiting job are canceled', async () => {
+    const runner = createRunner();
+    const controller = new AbortController();
+    const { signal } = controller;
+    const results = await Promise.all([
+      runner.run('moves', { design: fitting }, { signal, onProgress: () => controller.abort() }),
+      runner.run('scenario', scenarioOf(fitting), { signal }),
+      runner.runOnce('scenario', scenarioOf(fitting)),
+    ]);
+    expect(results).toMatchObject(['canceled', 'canceled', { passed: true }]);
+  });
+
+  it('passes on the error of a job, and runs the next one', async () => {
+    const runner = createRunner();
+    const broken = { ...scenarioOf(fitting), name: null as unknown as string };
+    await expect(runner.run('scenario', broken)).rejects.toThrow('toLowerCase');
+    expect(await runner.runOnce('scenario', scenarioOf(fitting))).toMatchObject({ passed: true });
+  });
+
+  it('runs nothing after it is disposed of', async () => {
+    const runner = createRunner();
+    runner.dispose();
+    expect(await runner.run('scenario', scenarioOf(fitting))).toBe('canceled');
+  });
+});
