@@ -1,4 +1,5 @@
 /** Queries about replicas: those of availability groups, and those of disks (Storage Replica). */
+import { resourceBlocks } from '../language/schema/resource';
 import type { Cluster } from './cluster';
 import {
   isAvailabilityGroup,
@@ -13,6 +14,17 @@ import type { Ref } from './values';
 /** Returns the availability group among the resources of a group. */
 export function availabilityGroupOf({ resources }: Group): AvailabilityGroup | undefined {
   return resources.find(isAvailabilityGroup);
+}
+
+/** The type of the resource in Windows. */
+export const availabilityGroupType = resourceBlocks.availability_group.property;
+
+/** Checks whether a group contains an availability group, also as a `resource` of that type, as an import writes it. */
+export function hasAvailabilityGroup({ resources }: Group): boolean {
+  const type = availabilityGroupType.toLowerCase();
+  return resources.some(
+    (one) => isAvailabilityGroup(one) || (one.kind === 'resource' && one.values.type?.toLowerCase() === type),
+  );
 }
 
 /** Returns the replica of a disk, unless it names the disk's own storage or an undeclared one. */

@@ -5,6 +5,7 @@ const planned = 'Only designs have this setting, for planning. Change it there.'
 const hardware = 'This is the hardware of the host. Change it, or correct the design.';
 const adapters = 'The cluster takes this from the network adapters of the nodes. Change them, or correct the design.';
 const storage = 'This is a setting of the storage system. Change it there, or correct the design.';
+const drives = 'These are the drives of the nodes. Change them, or correct the design.';
 const witness = 'The design has no valid witness. Add it there, or write model = node_majority to have none.';
 const moved = 'A disk cannot change this. Create another one as designed, and move the files there.';
 
@@ -22,6 +23,10 @@ const settings: Readonly<Record<string, string>> = {
   mttr: planned,
   witness_site: planned,
   repair_time: planned,
+  processor_ratio: planned,
+  memory_demand: planned,
+  used_size: planned,
+  domain_controllers: 'The nodes find their domain controllers themselves. Add or move one, or correct the design.',
   'cluster name': 'Rename the cluster in Failover Cluster Manager, which takes its name offline for that.',
   'quorum model': witness,
   'quorum witness': witness,
@@ -42,6 +47,12 @@ const settings: Readonly<Record<string, string>> = {
   'storage kind': storage,
   'storage nodes': storage,
   'storage site': storage,
+  'storage networks': storage,
+  'storage path_timeout': 'Set this on each node with Set-MPIOSetting, as the vendor of the storage advises.',
+  'storage drives': drives,
+  'storage drive_size': drives,
+  'storage drive_type': drives,
+  'storage cache_size': drives,
   'disk storage': moved,
   'disk resiliency': moved,
   'disk lun': storage,
@@ -82,9 +93,14 @@ const elements: Readonly<Record<string, string>> = {
   resource: 'The design does not say what to add. Complete it there.',
 };
 
+/** Checks whether only designs have a setting. */
+export function isForPlanning(setting: string | undefined): boolean {
+  return settings[setting ?? ''] === planned;
+}
+
 /** Says what to do about a setting that the cluster has and the design leaves out. */
 export function clearByHand(setting: string): string {
-  return settings[setting] === planned ? `# ${planned}` : '# The design leaves this open. Add the value there.';
+  return isForPlanning(setting) ? `# ${planned}` : '# The design leaves this open. Add the value there.';
 }
 
 /** Says what to do about an element that the cluster lacks. */

@@ -6,6 +6,7 @@ import { adoptElement, adoptionOf, adoptSetting, type Adoption } from './adopt';
 import type { Fix } from './command';
 import { elementsOf, isCheckpoint, type ComparedElement } from './elements';
 import { fixOf } from './fix';
+import { followsFromReplicas } from './infrastructure';
 import { nameIn, otherNames, withOtherKeys, type OtherNames } from './other-names';
 import { pairsOf, regrouped, type Pair } from './pairs';
 import { attributesOf, namesOf, settingOf, type Names, type Setting, type ShownValue } from './setting';
@@ -53,14 +54,16 @@ export interface Comparison {
 /** Attributes that describe a moment. */
 const momentary: ReadonlySet<string> = new Set(['owner', 'state', 'host']);
 
-/** Attributes for planning, which no real cluster has. */
+/** Attributes that are not compared with an import: they are for planning, or measurements, or no import has them. */
 const planned: ReadonlySet<string> = new Set([
   'tolerates', 'regroup_time', 'memory_reserve', 'boot_time', 'online_time', 'offline_time', 'mtbf', 'mttr',
-  'witness_site',
+  'witness_site', 'domain_controllers', 'processor_ratio', 'local_account', 'scale_out', 'memory_demand', 'used_size',
 ]); // prettier-ignore
 
 /** Kinds of elements that no import has, or that it has under names of its own. */
-const notImported: ReadonlySet<string> = new Set(['guest_cluster', 'nlb_cluster', 'workload', 'storage']);
+const notImported: ReadonlySet<string> = new Set([
+  'guest_cluster', 'nlb_cluster', 'workload', 'storage', 'switch', 'server', 'adapter', 'replica',
+]); // prettier-ignore
 
 /** Attributes without which a design leaves the value open. For all others, no value has a meaning of its own. */
 const open: ReadonlySet<string> = new Set([
@@ -138,6 +141,7 @@ function compareAttribute(
   setting: string,
 ): Found | undefined {
   const { a, b, namesOfA, namesOfB, hasImport } = context;
+  if (followsFromReplicas(left, setting) || followsFromReplicas(right, setting)) return undefined;
   const [one, other] = [settingOf(namesOfA, left, setting), settingOf(namesOfB, right, setting)];
   const hasFailed = [a.snapshot?.hasFailed(left), b.snapshot?.hasFailed(right)].map((one) => one === true);
   if (setting === 'state' && hasFailed[0] !== hasFailed[1]) {
@@ -230,6 +234,9 @@ function adoptionFor(
 ): Edit | undefined {
   const { setting, verdict, isDefault = false } = found;
   if (!other || verdict === 'unknown') return undefined;
+  // The text of an adapter can be in `defaults`, where it applies to every node.
+  const isNewNode = !own && [other, ...siblings].some(({ inner }) => inner.some(({ kind }) => kind === 'adapter'));
+  if (other.kind === 'adapter' || isNewNode) return undefined;
   if (own)
     return setting === undefined
       ? undefined

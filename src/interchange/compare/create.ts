@@ -12,7 +12,7 @@ import {
 } from '../../model/elements';
 import { possibleOwners, shouldRun } from '../../model/owners';
 import { isStated } from '../../model/stated';
-import { clusterName, dependenciesOf, machineOfResource } from '../export/powershell/groups';
+import { clusterName, dependenciesOf, machineOfResource, setsOwners } from '../export/powershell/groups';
 import { initialParameters, resourceTypeOf } from '../export/powershell/parameters';
 import {
   defaultOf,
@@ -130,7 +130,7 @@ function resourceSettings(resource: Resource, group: Group, target: Target, orig
     retry >= Number(defaultOf(resource.kind, 'restart_period', design.version))
       ? 'RestartPeriod'
       : 'RetryPeriodOnFailure';
-  const nodes = isStated(design, resource, 'possible_owners') ? owners?.map(({ name }) => name) : undefined;
+  const nodes = setsOwners(design, group, resource, 'possible_owners') ? owners?.map(({ name }) => name) : undefined;
   const note = literal(`Set the ${lacking.join(' and ')} of ${resource.name} yourself, which the design lacks.`);
   return [
     {
@@ -191,7 +191,7 @@ function groupSettings(group: Group, object: string, { design, realNames }: Orig
   const { preferred_site: site, anti_affinity_class_names: classes = [] } = group.values;
   const namesIn = (list: 'preferred_owners' | 'starts_after'): readonly string[] =>
     isStated(design, group, list) ? (group.values[list] ?? []).map(({ name }) => name) : [];
-  const owners = namesIn('preferred_owners');
+  const owners = setsOwners(design, group, group, 'preferred_owners') ? namesIn('preferred_owners') : [];
   const others = namesIn('starts_after').map((name) => nameIn(realNames, 'group', name));
   return [
     ...(owners.length > 0

@@ -3,12 +3,14 @@ import type { BlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import {
+  isAvailabilityGroup,
   isConfiguration,
   isVirtualMachine,
   type Disk,
   type Group,
   type Quorum,
   type Rack,
+  type Replica,
   type Resource,
   type Site,
   type VirtualMachine,
@@ -63,7 +65,11 @@ function elementOf(
 
 /** The quorum settings; a cluster without a `quorum` block has the default ones. */
 function quorumOf(cluster: Cluster, quorum: Quorum | undefined): ComparedElement {
-  const values = { witness: quorum?.values.witness, model: modelOf(cluster, quorum) };
+  const values = {
+    witness: quorum?.values.witness,
+    model: modelOf(cluster, quorum),
+    local_account: quorum?.values.local_account,
+  };
   const implied = quorum?.values.model === undefined ? new Set(['model']) : none;
   const source = quorum && { declaration: quorum.declaration, block: quorum.block };
   return { kind: 'quorum', name: '', key: '', values, implied, isImplied: quorum === undefined, source, inner: [] };
@@ -83,11 +89,19 @@ function machineOf(machine: VirtualMachine): ComparedElement {
   return elementOf(machine, inner, { implied: shortForm ? new Set(['configuration', 'depends_on']) : none });
 }
 
+function replicaOf(replica: Replica): ComparedElement {
+  return elementOf(replica, [], {
+    values: { ...replica.values, failover_mode: replica.isAutomatic ? 'automatic' : 'manual' },
+    implied: replica.values.failover_mode === undefined ? new Set(['failover_mode']) : none,
+  });
+}
+
 function groupOf(group: Group): ComparedElement {
   const machines = group.resources.filter(isVirtualMachine);
   const machineOfConfiguration = new Map(machines.map(({ key, values }) => [values.configuration?.key, key]));
   const resourceOf = (resource: Resource): ComparedElement => {
     if (isVirtualMachine(resource)) return machineOf(resource);
+    if (isAvailabilityGroup(resource)) return elementOf(resource, resource.replicas.map(replicaOf));
     const machine = isConfiguration(resource) ? machineOfConfiguration.get(resource.key) : undefined;
     const key = machine === undefined ? resource.key : configurationKey(machine);
     return elementOf(resource, [], { key, isImplied: resource.isImplied === true });
@@ -104,7 +118,7 @@ function diskOf(disk: Disk, { quorum, diskResources }: Cluster): ComparedElement
   const user = quorum?.values.witness?.key === disk.key ? 'quorum' : group && `group ${group}`;
   return elementOf(
     disk,
-    disk.volumes.map((volume) => elementOf(volume)),
+    [...disk.volumes.map((volume) => elementOf(volume)), ...(disk.replica ? [replicaOf(disk.replica)] : [])],
     { user },
   );
 }
@@ -129,7 +143,14 @@ export function elementsOf(cluster: Cluster): readonly ComparedElement[] {
         ]
       : []),
     ...[...cluster.sites.all, ...cluster.racks.all].map((one) => elementOf(one, [], { user: nodesIn(one, cluster) })),
-    ...[cluster.networks, cluster.nodes, cluster.storages].flatMap(({ all }) => all.map((one) => elementOf(one))),
+    ...[cluster.switches, cluster.servers, cluster.networks].flatMap(({ all }) => all.map((one) => elementOf(one))),
+    ...cluster.nodes.all.map((node) =>
+      elementOf(
+        node,
+        node.adapters.map((adapter) => elementOf(adapter)),
+      ),
+    ),
+    ...cluster.storages.all.map((one) => elementOf(one)),
     ...cluster.disks.all.map((disk) => diskOf(disk, cluster)),
     ...cluster.groups.all.map(groupOf),
     ...cluster.affinityRules.all.map((one) => elementOf(one)),

@@ -25,6 +25,7 @@ import { additions, clearing, cmdlets, commands, exchangeDisks, moveGroup, newRu
 import { changesIn, find, findMachineResource, namesIn, refName, setOwners, type Fix } from './command';
 import { missingVolume, newDisk, newGroup, newResource, pathAttributes, realDependencies } from './create';
 import { configurationKey, isCheckpoint, type ComparedElement } from './elements';
+import { infrastructureAdvice } from './infrastructure';
 import {
   addDisk,
   addPassthroughDisk,
@@ -282,6 +283,9 @@ function anyFix(deviation: Deviation): Fix | undefined {
   const designed = deviation.designed && withRealNames(deviation.designed, realNames);
   const top = around?.designed ?? designed ?? real;
   if (guests.has(top?.kind ?? '') && (around ?? setting) !== undefined) return { text: changeInside };
+  const element = designed ?? real;
+  const advice = top && element && infrastructureAdvice({ element, top, setting });
+  if (advice !== undefined) return { text: `# ${advice}` };
   const machine = machineOf(deviation);
   const name = `${(real ?? designed)?.kind ?? ''} ${setting ?? ''}`;
   if (real && (!designed || (name === 'disk clustered' && value === false)))

@@ -1,4 +1,5 @@
 import type { ComparedElement } from './elements';
+import { isAvailabilityElement, isScaleOutElement } from './infrastructure';
 
 /** An element of two clusters; undefined on the side that lacks it. */
 export type Pair =
@@ -6,8 +7,14 @@ export type Pair =
   | readonly [a: ComparedElement, b: undefined]
   | readonly [a: undefined, b: ComparedElement];
 
-function idOf({ kind, key }: ComparedElement): string {
-  return `${kind} ${key}`;
+/** An import has availability groups and scale-out file servers as resources with a type. They are paired with the blocks. */
+function idOf(element: ComparedElement): string {
+  const kind = isAvailabilityElement(element)
+    ? 'availability_group'
+    : isScaleOutElement(element)
+      ? 'file_server'
+      : element.kind;
+  return `${kind} ${element.key}`;
 }
 
 /** Elements by kind and name. The first of a name counts. */

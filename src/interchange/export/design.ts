@@ -1,9 +1,11 @@
 import type { Cluster, Collection } from '../../model/cluster';
 import {
+  isAvailabilityGroup,
   isDiskResource,
   isVirtualMachine,
   type Disk,
   type Group,
+  type Replica,
   type Resource,
   type VirtualMachine,
 } from '../../model/elements';
@@ -23,6 +25,8 @@ export interface DesignData {
   readonly racks: Table<string | null>;
   /** Subnet and role. */
   readonly networks: Table<readonly [subnet: string | null, role: string]>;
+  readonly switches: Table;
+  readonly servers: Table;
   readonly nodes: Table;
   readonly storages: Table;
   readonly disks: Table;
@@ -45,6 +49,15 @@ function tableOf<T extends Named, D>(elements: Collection<T>, dataOf: (one: T) =
   );
 }
 
+/** Returns the data of inner elements by name; undefined if there are none, so that the field is left out. */
+function unlessEmpty<T extends Named>(elements: readonly T[], dataOf: (one: T) => Fields): Table | undefined {
+  return elements.length === 0 ? undefined : Object.fromEntries(elements.map((one) => [one.name, dataOf(one)]));
+}
+
+function replicaData(replica: Replica): Fields {
+  return { ...fieldsOf(replica), failover_mode: replica.isAutomatic ? 'automatic' : 'manual' };
+}
+
 function diskData(disk: Disk): Fields {
   const [first] = disk.volumes;
   const path = first?.path?.text;
@@ -54,6 +67,7 @@ function diskData(disk: Disk): Fields {
     shared_volume: isShared && (path ?? true),
     volume: isShared ? undefined : path,
     volumes: disk.volumes.map((volume) => ({ path: volume.path?.text, ...fieldsOf(volume) })),
+    replicas: unlessEmpty(disk.replica ? [disk.replica] : [], replicaData),
   };
 }
 
@@ -80,6 +94,7 @@ function groupData(group: Group): Fields {
     // The attributes of a virtual machine are in `vms`.
     settings: resourceTable(resources, (one) => {
       if (isVirtualMachine(one)) return undefined;
+      if (isAvailabilityGroup(one)) return { ...fieldsOf(one), replicas: unlessEmpty(one.replicas, replicaData) };
       return isDiskResource(one) ? { ...fieldsOf(one), disk: one.disk.name } : fieldsOf(one);
     }),
   };
@@ -113,14 +128,18 @@ export function designToJson(cluster: Cluster): DesignData {
       tolerates: cluster.tolerates,
       quorum: modelOf(cluster, quorum),
       witness: quorum?.values.witness?.text,
+      local_account: quorum?.values.local_account === true || undefined,
     },
     sites: Object.keys(tableOf(cluster.sites, () => null)),
     racks: tableOf(cluster.racks, ({ values }) => values.site?.name ?? null),
     networks: tableOf(cluster.networks, ({ values }) => [values.subnet ?? null, values.role]),
+    switches: tableOf(cluster.switches, fieldsOf),
+    servers: tableOf(cluster.servers, fieldsOf),
     nodes: tableOf(cluster.nodes, (node) => ({
       id: node.id,
       ...fieldsOf(node),
       networks: cluster.networks.all.filter((network) => isConnected(node, network)).map(({ name }) => name),
+      adapters: unlessEmpty(node.adapters, fieldsOf),
     })),
     storages: tableOf(cluster.storages, fieldsOf),
     disks: tableOf(cluster.disks, diskData),

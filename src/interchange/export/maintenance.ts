@@ -6,6 +6,7 @@ import type { Version } from '../../language/schema/version';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isPool } from '../../model/pools';
+import { primaryChecks } from './powershell/infrastructure';
 import { firstCommands } from './powershell/preamble';
 import { commentText, literal } from './powershell/text';
 
@@ -100,6 +101,7 @@ function commandsFor(
   return [
     '',
     ...(hasPool ? storageLines.before : []),
+    ...primaryChecks(cluster, host),
     ...(staying ? [`# A drain cannot move these, and they stop when the node shuts down: ${staying}`] : []),
     ...(stoppedFirst.length > 0 ? ['# This frees memory for the drain:'] : []),
     ...stoppedFirst.map((group) => `Stop-ClusterGroup -Name ${literal(group.name)}`),

@@ -13,6 +13,8 @@ const named: Readonly<Record<string, readonly [string, string]>> = {
   resource: ['Settings', 'Settings 2'],
   site: ['S1', 'S2'],
   rack: ['R1', 'R2'],
+  switch: ['ToR2', 'ToR3'],
+  server: ['DC1', 'DC2'],
   virtual_machine: ['VM', 'VM2'],
 };
 
@@ -29,6 +31,7 @@ const special: Readonly<Record<string, readonly [string, string]>> = {
   failover_period: ['1h', '2h'],
   automatic_critical_error_action_timeout: ['1m', '2m'],
   'disk resiliency': ['dual_parity', 'nested_two_way_mirror'],
+  failover_mode: ['manual', 'automatic'],
   'storage_class depends_on': ['IP', 'Name'],
   'vhd parent': ['"C:\\ClusterStorage\\D\\a.vhdx"', '"C:\\ClusterStorage\\D\\b.vhdx"'],
 };
@@ -74,7 +77,13 @@ rack "R1" { <rack> }
 rack "R2" { }
 network "LAN" { <network> }
 network "DMZ" { }
-node "A" { <node> }
+switch "ToR1" { <switch> }
+switch "ToR2"
+switch "ToR3"
+server "DC1" { <server> }
+server "DC2"
+network "Link"
+node "A" { <node>  adapter "NIC" { <adapter> } }
 node "B" { memory = 64GB }
 storage "SAN" { <storage> }
 storage "SAN2" { }
@@ -84,6 +93,7 @@ disk "W2" { storage = SAN }
 disk "P" { storage = SAN }
 disk "P2" { storage = SAN }
 disk "T" { storage = Third }
+disk "Copied" { storage = SAN  replica SAN2 { <replica> } }
 disk "D" { <disk>  volume "C:\ClusterStorage\D" { <volume> } }
 group "G1" {
   <group>
@@ -109,6 +119,7 @@ group "Roles" {
   generic_script "Script" { <generic_script> }
   resource "Other" { <resource> }
 }
+group "Sales" { availability_group "AG" { <availability_group>  replica A } }
 affinity_rule "Rule" { <affinity_rule> }
 guest_cluster "Guest" { <guest_cluster> }
 nlb_cluster "Web" { <nlb_cluster> }
@@ -119,6 +130,7 @@ const usual: Readonly<Record<string, Attributes>> = {
   cluster: { version: '"2025"' },
   quorum: { witness: 'W' },
   node: { memory: '64GB' },
+  adapter: { networks: '[Link]' },
   disk: { storage: 'SAN' },
   ip_address: { address: '"10.0.0.6"' },
   virtual_machine: { memory: '1GB' },

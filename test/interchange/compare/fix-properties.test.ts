@@ -44,6 +44,12 @@ function fixesFor(values: (own: readonly [string, string]) => readonly [string |
 const momentary = ['node state', 'group owner', 'group state', 'virtual_machine state', 'virtual_machine host'];
 const shareSettings =
   'possible_owners restart_action restart_threshold restart_period restart_delay retry_period_on_failure pending_timeout deadlock_timeout looks_alive_poll_interval is_alive_poll_interval';
+const infrastructure = [
+  'switch uplinks site rack',
+  'adapter networks switch',
+  'server switch site rack',
+  'replica mode failover_mode',
+];
 const guestSettings = 'same_subnet_delay same_subnet_threshold cross_subnet_delay cross_subnet_threshold';
 
 describe('every difference has a fix', () => {
@@ -51,16 +57,19 @@ describe('every difference has a fix', () => {
     expect(fixesFor((own) => own)).toMatchObject({
       // No script changes what is only so at the moment.
       unchecked: momentary,
-      same: ['virtual_machine configuration'],
+      same: ['availability_group possible_owners', 'virtual_machine configuration'],
       open: [],
       byHand: [
-        'cluster version',
+        'cluster version domain_controllers',
+        'quorum local_account',
         'network subnet speed virtual_switches',
         'node memory processors processor_vendor processor_generation networks updates local_volumes',
-        'storage kind nodes site',
+        'storage kind nodes networks path_timeout site drives drive_size drive_type cache_size',
         'disk storage lun size resiliency',
         'volume guid guid_on',
+        ...infrastructure,
         'storage_class supports',
+        'file_server scale_out',
         `file_share depends_on ${shareSettings} path`,
         'resource type',
         'virtual_machine generation guest_os',
@@ -77,17 +86,19 @@ describe('every difference has a fix', () => {
     expect(run.filter((name) => !momentary.includes(name))).toEqual([]);
     expect(open).toEqual(['group owner', 'virtual_machine host']);
     expect(byHand).toEqual([
-      'cluster version',
-      'quorum witness',
+      'cluster version domain_controllers',
+      'quorum witness local_account',
       'network subnet speed virtual_switches',
       'node memory processors processor_vendor processor_generation networks features updates local_volumes',
-      'storage kind nodes site',
+      'storage kind nodes networks path_timeout site drives drive_size drive_type cache_size',
       'disk storage lun size resiliency',
       'volume guid guid_on',
+      ...infrastructure,
       'affinity_rule kind groups',
       'storage_class supports',
       'ip_address address prefix_length network',
       'network_name computer_name',
+      'file_server scale_out',
       `file_share depends_on ${shareSettings.replace(' restart_threshold', '')} path`,
       'generic_service service_name',
       'generic_application command_line',

@@ -1,5 +1,6 @@
 /** The steps of a build script for a group and its resources. */
 import { isAtLeast } from '../../../language/schema/version';
+import type { Cluster } from '../../../model/cluster';
 import {
   isConfiguration,
   isDiskResource,
@@ -8,6 +9,7 @@ import {
   type Resource,
   type VirtualMachine,
 } from '../../../model/elements';
+import { hasAvailabilityGroup } from '../../../model/replicas';
 import { isAssumed, isStated } from '../../../model/stated';
 import type { Dependency, Ref } from '../../../model/values';
 import { formatList } from '../../../util/text';
@@ -126,6 +128,16 @@ function dependencyLines(resource: Resource, group: Group, { cluster, missing }:
   return [isWritten ? line : `${line} ${keepUnlessNew('newMachines', name)}`];
 }
 
+/** Checks whether a script sets a list of owners. In the group of an availability group, only SQL Server does. */
+export function setsOwners(
+  cluster: Cluster,
+  group: Group,
+  element: Group | Resource,
+  list: 'possible_owners' | 'preferred_owners',
+): boolean {
+  return isStated(cluster, element, list) && !hasAvailabilityGroup(group);
+}
+
 function settingLines(resource: Resource, group: Group, script: Script): readonly string[] {
   const { cluster } = script;
   const name = literal(clusterName(resource, group));
@@ -135,7 +147,7 @@ function settingLines(resource: Resource, group: Group, script: Script): readonl
       : [...statedParameters(resource, cluster).values()],
   );
   const settings = hashtable(statedProperties(resource, 'resource', cluster));
-  const owners = isStated(cluster, resource, 'possible_owners') ? resource.values.possible_owners : undefined;
+  const owners = setsOwners(cluster, group, resource, 'possible_owners') ? resource.values.possible_owners : undefined;
   return [
     ...(parameters === undefined ? [] : [`Set-Parameter ${name} ${parameters}`]),
     ...(settings === undefined ? [] : [`Set-Property Resource ${name} ${settings}`]),
@@ -157,7 +169,7 @@ export function groupPart(group: Group, script: Script): Part {
     ...resources.flatMap((resource) => creationLines(resource, group, script)),
     ...resources.flatMap((resource) => settingLines(resource, group, script)),
     // Before failback is switched on: it would move the group to its old preferred owner.
-    ...(owners?.length && isStated(cluster, group, 'preferred_owners')
+    ...(owners?.length && setsOwners(cluster, group, group, 'preferred_owners')
       ? [`Set-Owner Group ${name} ${literals(owners.map((owner) => owner.name))}`]
       : []),
     ...(settings === undefined ? [] : [`Set-Property Group ${name} ${settings}`]),

@@ -11,6 +11,7 @@ import { diskFunctions } from './disk-functions';
 import { diskPart, disksOf, noteVolumes } from './disks';
 import { functions } from './functions';
 import { groupPart, hasAssumedName } from './groups';
+import { infrastructureNotes, isCreatedElsewhere } from './infrastructure';
 import { creationOf, hostsOf, machineFunctions, ownFiles, switchesOf } from './machines';
 import { withKnownNames, type Part, type Script } from './parts';
 import { firstCommands, hasHyperVCmdlets, noCmdlets, readBackFunctions, requirements } from './preamble';
@@ -146,7 +147,9 @@ function startParts(groups: readonly Group[]): readonly Part[] {
 /** Groups that the script builds. */
 function groupsOf(script: Script): readonly Group[] {
   const { groups, version } = script.cluster;
-  const possible = groups.all.filter(({ resources }) => hasHyperVCmdlets(version) || !resources.some(isVirtualMachine));
+  const possible = groups.all
+    .filter((group) => !isCreatedElsewhere(group))
+    .filter(({ resources }) => hasHyperVCmdlets(version) || !resources.some(isVirtualMachine));
   return withKnownNames(possible, hasAssumedName, 'Groups or their virtual machines', script);
 }
 
@@ -163,6 +166,12 @@ function noteAssumed({ cluster, missing }: Script): void {
 function quorumLines({ cluster, missing }: Script): readonly string[] {
   const key =
     "$(if ($WitnessKey) { $WitnessKey } else { Read-Host 'Access key of the storage account' -AsSecureString })";
+  if (cluster.quorum?.values.local_account === true) {
+    missing.push(
+      'Quorum: set the witness with Set-ClusterQuorum -FileShareWitness and -Credential for its local account.',
+    );
+    return [];
+  }
   const change = quorumChange(cluster, key);
   const model = modelOf(cluster, cluster.quorum);
   if (!change) {
@@ -248,6 +257,7 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
     ...orderParts(groups, script),
     ...startParts(groups),
   ];
+  script.missing.push(...infrastructureNotes(cluster));
   noteAssumed(script);
   noteOthers(script);
   noteVolumes(disks, script);

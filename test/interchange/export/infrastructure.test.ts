@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest';
+import { designToJson } from '../../../src/interchange/export/design';
+import { primaryChecks } from '../../../src/interchange/export/powershell/infrastructure';
+import { buildScript } from '../../../src/interchange/export/powershell/script';
+import { clusterOf, designOf } from '../../support/design';
+import { cabledDesign, edited, replicatedDesign } from '../../support/infrastructure';
+
+const imported = `cluster C { version = "2022" }
+node A { memory = 8GB }
+node B { memory = 8GB }
+group Sales {
+  preferred_owners = [A, B]
+  resource AG { type = "SQL Server Availability Group"  possible_owners = [A] }
+}
+`;
+
+describe('the JSON export', () => {
+  it('has switches, servers and the adapters of each node, with inherited values', () => {
+    expect(designToJson(clusterOf(cabledDesign('adapter NIC2 { switch = LAN1 }')))).toMatchObject({
+      cluster: { domain_controllers: ['DC1'] },
+      switches: { LAN1: { boot_time: '3m' } },
+      servers: { DC1: { switch: 'LAN1' } },
+      nodes: {
+        H1: { adapters: { NIC2: { switch: 'LAN2' } } },
+        H3: { adapters: { NIC2: { switch: 'LAN1', networks: ['LAN', 'Heartbeat'] } } },
+      },
+    });
+  });
+
+  it('has replicas with their failover mode', () => {
+    const text = edited(replicatedDesign, ['mode = synchronous', 'mode = asynchronous']);
+    expect(designToJson(clusterOf(text))).toMatchObject({
+      disks: { CSV1: { replicas: { SouthSAN: { mode: 'synchronous', failover_mode: 'automatic' } } } },
+      groups: { Sales: { settings: { 'Sales-AG': { replicas: { S1: { failover_mode: 'manual' } } } } } },
+    });
+  });
+});
+
+describe('a build script', () => {
+  it.each([
+    [cabledDesign(), 'Switches: LAN1, LAN2, SAN1 and SAN2.'],
+    [cabledDesign(), 'Adapters: NIC1, NIC2, NIC3 and NIC4.'],
+    [cabledDesign(), 'Servers outside the cluster: DC1.'],
+    [cabledDesign(), 'Paths to storage: Array.'],
+    [
+      `${cabledDesign()}group Files { file_server Files { scale_out = true } }`,
+      'Scale-out file servers with their shares: Files.',
+    ],
+    [replicatedDesign, 'Storage Replica for disks: CSV1.'],
+    [replicatedDesign, 'Availability groups with their roles and listeners: Sales-AG.'],
+    ['cluster C { quorum { witness = "\\\\NAS\\W"  local_account = true } }', 'Quorum: set the witness with'],
+  ])('lists what it leaves to the administrator (%#)', (text, note) => {
+    expect(buildScript(designOf(text)).text).toContain(`# - ${note}`);
+  });
+
+  it('has no step for the role of an availability group', () => {
+    expect(buildScript(designOf(replicatedDesign)).text).not.toContain("'Sales");
+  });
+
+  it('does not set the owners that an import has found for an availability group', () => {
+    const ownerSteps = (text: string): number => buildScript(designOf(text)).text.match(/^Set-Owner /gm)?.length ?? 0;
+    expect([ownerSteps(imported), ownerSteps(edited(imported, ['SQL Server Availability Group', 'Other']))]).toEqual([
+      0, 2,
+    ]);
+  });
+});
+
+describe('a maintenance checklist', () => {
+  it.each([replicatedDesign, imported])('stops before it drains the primary of an availability group (%#)', (text) => {
+    expect(primaryChecks(clusterOf(text), 'A').at(-1)).toMatch(/Name -eq 'Sales'\)\.OwnerNode -eq 'A'\) \{ throw /);
+  });
+});
