@@ -122,8 +122,15 @@ export interface ImportCall {
   readonly cluster: readonly string[];
   /** New hosts in place of those in the input; undefined: the hosts stay. Memory in bytes. */
   readonly hosts:
-    | { readonly count: number; readonly memory: number | undefined; readonly processors: number | undefined }
+    | {
+        readonly count: number;
+        readonly memory: number | undefined;
+        readonly processors: number | undefined;
+        readonly reserve?: number | undefined;
+      }
     | undefined;
+  /** Patterns for the names of virtual machines to leave out. */
+  readonly exclude?: readonly string[] | undefined;
   readonly output: string | undefined;
 }
 

@@ -1,4 +1,5 @@
-import { importFiles, type Imported, type Remark } from '../../interchange/import';
+/** `hacluster import`: writes the design, and on standard error its report, its totals and the next step. */
+import { describeTotals, importFiles, type Imported, type Remark } from '../../interchange/import';
 import { writeSize } from '../../language/schema/units';
 import { countOf } from '../../util/text';
 import { answer, json, type CommandOutcome, type ImportCall } from '../call';
@@ -20,7 +21,14 @@ function reportText({ report }: Imported): string {
     .join('');
 }
 
-/** What most people want to know next, as commands that answer it for the hosts they asked about. Without hosts, there is nothing to test. */
+function totalsText({ totals }: Imported): string {
+  const rows = describeTotals(totals).map(
+    ({ amount, what, detail }) => `  ${amount} ${what}${detail && ` (${detail})`}\n`,
+  );
+  return `Totals:\n${rows.join('')}`;
+}
+
+/** Suggests the commands that test and size the new design. Without hosts, there is nothing to test. */
 function nextStep(output: string, { report }: Imported, hosts: ImportCall['hosts']): string {
   if (report.some(({ kind, subject }) => kind === 'missing' && subject === 'hosts'))
     return "Next: add the hosts with 'hacluster import … --hosts 6 --host-memory 768GB', with your own numbers.\n";
@@ -49,10 +57,10 @@ export function importCommand(call: ImportCall, stdin: Uint8Array): CommandOutco
     call.files.filter((name) => name !== standardInput).flatMap((name) => designFilesIn(name)),
   );
   const importWith = (hosts: ImportCall['hosts']): Imported =>
-    importing(importFiles, files, { cluster: call.cluster, hosts });
+    importing(importFiles, files, { cluster: call.cluster, hosts, exclude: call.exclude ?? [] });
   const imported = importWith(call.hosts);
   const stdout = call.format === 'json' ? json({ version: 1, ...imported }) : imported.text;
-  const stderr = call.format === 'json' ? '' : reportText(imported);
+  const stderr = call.format === 'json' ? '' : reportText(imported) + totalsText(imported);
   if (call.output === undefined)
     return { ...answer(stdout, true), stderr, ...(call.format === 'text' && { isFileText: true }) };
   const { copies = [], note = '' } = keepReplaced(call.output, imported.text, () => importWith(undefined).text) ?? {};

@@ -10,7 +10,7 @@ import { createDocument, type Document } from '../../language/document';
 import { isBinary, legacyEncoding } from '../../language/file-problems';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
 import { gather, type Gathered } from '../../model/includes';
-import { fileLimits } from '../../util/limits';
+import { fileLimits, importLimits } from '../../util/limits';
 import { Unusable, type NewContent } from '../call';
 import { addNote } from './notes';
 
@@ -201,13 +201,13 @@ export function refuseStandardInput(files: readonly string[], what: string): voi
 
 const megabyte = 1024 ** 2;
 
-/** Most that is read: an export of 8,000 virtual machines takes about 40 MB. */
-const limits = { fileBytes: 64 * megabyte, totalBytes: 256 * megabyte, files: 10_000, folders: 8 } as const;
+/** Levels of subfolders that an import looks into. */
+const maxFolderDepth = 8;
 
 /** The files that a path stands for: itself, or those in a folder and its subfolders. */
 export function designFilesIn(name: string, depth = 0): readonly string[] {
   if (!statSync(name).isDirectory()) return [name];
-  if (depth > limits.folders) return [];
+  if (depth > maxFolderDepth) return [];
   return readdirSync(name, { withFileTypes: true })
     .filter(
       (entry) =>
@@ -223,22 +223,22 @@ export function readInputs(names: readonly string[], stdin: Uint8Array): readonl
   let total = 0;
   const read = (name: string): InputFile => {
     const isInput = name === standardInput;
-    const tooLarge = `cannot import ${name}: it is larger than ${limits.fileBytes / megabyte} MB. Export fewer virtual machines at a time.`;
-    if (!isInput && statSync(name).size > limits.fileBytes) throw new Unusable(tooLarge);
-    const bytes = isInput ? stdin : readBytes(name, true, limits.fileBytes);
+    const tooLarge = `cannot import ${name}: it is larger than ${importLimits.fileBytes / megabyte} MB. Export fewer virtual machines at a time.`;
+    if (!isInput && statSync(name).size > importLimits.fileBytes) throw new Unusable(tooLarge);
+    const bytes = isInput ? stdin : readBytes(name, true, importLimits.fileBytes);
     total += bytes.length;
-    if (bytes.length > limits.fileBytes) throw new Unusable(tooLarge);
-    if (total > limits.totalBytes)
+    if (bytes.length > importLimits.fileBytes) throw new Unusable(tooLarge);
+    if (total > importLimits.totalBytes)
       throw new Unusable(
-        `cannot import: the files have more than ${limits.totalBytes / megabyte} MB. Name only those of one cluster.`,
+        `cannot import: the files have more than ${importLimits.totalBytes / megabyte} MB. Name only those of one cluster.`,
       );
     return { name: isInput ? 'standard input' : path.basename(name), bytes };
   };
   return names.flatMap((name) => {
     try {
       const files = name === standardInput ? [name] : designFilesIn(name);
-      if (files.length > limits.files)
-        throw new Unusable(`cannot import ${name}: it has more than ${limits.files} files.`);
+      if (files.length > importLimits.filesInFolder)
+        throw new Unusable(`cannot import ${name}: it has more than ${importLimits.filesInFolder} files.`);
       if (files.length === 0)
         throw new Unusable(`cannot import ${name}: the folder has no .json, .xml, .csv, .xlsx or .zip file.`);
       return files.map(read);
@@ -255,7 +255,7 @@ export function isInput(name: string): boolean {
 }
 
 function textOf(bytes: Uint8Array): string {
-  const decoded = decode(bytes, limits.totalBytes);
+  const decoded = decode(bytes, importLimits.totalBytes);
   if ('refused' in decoded) throw new ImportError(decoded.refused);
   return decoded.text;
 }

@@ -225,3 +225,25 @@ export function writeDesign(heading: readonly string[], all: readonly Draft[], v
   });
   return writeLines([...heading.map((line) => lineOf(`# ${plainText(line)}`.trimEnd(), 0)), ...lines]);
 }
+
+/** Hands out names that are unique without regard to case. */
+export class Names {
+  readonly #taken: Set<string>;
+
+  constructor(taken: readonly string[]) {
+    this.#taken = new Set(taken.map((name) => name.toLowerCase()));
+  }
+
+  /** Takes the first name that is free, or the last one with a number. */
+  take(...wanted: readonly string[]): string {
+    const names = wanted.map(plainText);
+    const last = names.at(-1) ?? '';
+    let name = names.find((one) => !this.#taken.has(one.toLowerCase()));
+    for (let number = 2; name === undefined; number += 1) {
+      const next = `${last} ${number}`;
+      if (!this.#taken.has(next.toLowerCase())) name = next;
+    }
+    this.#taken.add(name.toLowerCase());
+    return name;
+  }
+}

@@ -1,3 +1,5 @@
+/** Applies the choices of the user to an import: new hosts, and the name and release of the new cluster. */
+import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory';
 import { countOf } from '../../util/text';
 import type { Version } from '../../language/schema/version';
 import type { Draft } from './draft';
@@ -10,7 +12,7 @@ export interface NewHosts {
   /** Memory of each in bytes; undefined if the user did not state it. */
   readonly memory: number | undefined;
   readonly processors: number | undefined;
-  /** Memory that each keeps for itself, in bytes; undefined for the default. */
+  /** Memory that each keeps for itself, in bytes; undefined for the recommended amount. */
   readonly reserve?: number | undefined;
   /** Name of the first one. The others count on from its number. */
   readonly first?: string | undefined;
@@ -34,10 +36,17 @@ function asPlanned(draft: Draft): Draft {
 export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: Report): readonly Draft[] {
   const { first = 'HV01', count } = hosts;
   const [, beginning = first, digits = ''] = /^(.*?)(\d{1,9})$/.exec(first) ?? [];
+  const reserve = hosts.reserve ?? (hosts.memory && recommendedReserve(hosts.memory));
+  if (hosts.reserve === undefined && reserve !== undefined)
+    report.add(
+      'assumed',
+      'memory_reserve',
+      `Each new node keeps ${formatMemory(reserve / bytesPerMb)} of memory for itself (memory_reserve). For another amount, add --host-reserve.`,
+    );
   const nodes = Array.from({ length: count }, (_, index): Draft => ({
     keyword: 'node',
     label: `${beginning}${String((digits === '' ? 1 : Number(digits)) + index).padStart(digits.length, '0')}`,
-    values: { memory: hosts.memory, memory_reserve: hosts.reserve, processors: hosts.processors },
+    values: { memory: hosts.memory, memory_reserve: reserve, processors: hosts.processors },
     notes: hosts.memory === undefined ? ['memory: not stated (--host-memory)'] : [],
   }));
   const kept = drafts.filter(({ keyword }) => !old.has(keyword)).map(asPlanned);

@@ -1,18 +1,25 @@
+/** The import: reads the files of a real cluster or an inventory, and writes them as a design with a report. */
 import { defaultVersion, isVersion, type Version } from '../../language/schema/version';
-import { chooseCluster, newestSnapshots } from './cluster/choice';
+import { fileLimits, importLimits } from '../../util/limits';
+import { formatNumber } from '../../util/text';
+import { chooseCluster, newestSnapshots, type FileTables } from './cluster/choice';
 import { clusterDrafts, withoutDanglingReferences } from './cluster/cluster';
 import { withoutCommonValues } from './cluster/nodes';
 import { withDefaults, writeDesign, type Draft } from './draft';
+import { withoutExcluded, withoutExcludedBlocks } from './exclude';
 import { withNewCluster, withNewHosts, type NewCluster, type NewHosts } from './hosts';
+import { chooseClusters } from './inventory/choice';
 import { inventoryDrafts } from './inventory/drafts';
+import type { Inventory, InventoryMachine } from './inventory/elements';
 import { readInventory } from './inventory/inventory';
 import { InputReader, type InputFile } from './read/inputs';
 import { ImportError, Report, type Remark } from './remark';
+import { totalsOfImport, type ImportTotals } from './totals';
 
 export type { NewHosts } from './hosts';
 export type { InputFile } from './read/inputs';
-export { ImportError } from './remark';
-export type { Remark } from './remark';
+export { ImportError, type Remark } from './remark';
+export { describeTotals } from './totals';
 
 export interface ImportOptions {
   /** Converts the bytes of a text file, whatever its encoding is. */
@@ -24,31 +31,84 @@ export interface ImportOptions {
   readonly cluster: string | readonly string[] | undefined | ((clusters: readonly string[]) => string | undefined);
   /** Hosts that replace those of the input. */
   readonly hosts: NewHosts | undefined;
+  /** Names of virtual machines to leave out, with the wildcards `*` and `?`. */
+  readonly exclude?: readonly string[];
   readonly planned?: NewCluster;
 }
 
-/** An imported design and what the reader should know about it. */
+/** An imported design, with the report on what is missing, left out or assumed. */
 export interface Imported {
   readonly text: string;
   readonly report: readonly Remark[];
-}
-
-function versionIn([cluster]: readonly Draft[]): Version {
-  const version = cluster?.values?.['version'];
-  return typeof version === 'string' && isVersion(version) ? version : defaultVersion;
+  readonly totals: ImportTotals;
 }
 
 /** The blocks that an import finds, before they are written as a design. */
-export interface ImportedBlocks {
+export interface ImportedBlocks extends Omit<Imported, 'text'> {
   readonly heading: string;
   readonly drafts: readonly Draft[];
-  readonly report: readonly Remark[];
   /** Number of hosts in the input. */
   readonly hosts: number;
 }
 
+/** The blocks of one cluster. `listed`: its virtual machines, if it is from an inventory. */
+interface Converted {
+  readonly drafts: readonly Draft[];
+  readonly listed: readonly InventoryMachine[];
+}
+
+/** Converts what PowerShell or an inventory tool has saved to a design. Throws `ImportError`. */
+export function importFiles(files: readonly InputFile[], options: ImportOptions): Imported {
+  const blocks = importBlocks(files, options);
+  return { text: writeImport(blocks), report: blocks.report, totals: blocks.totals };
+}
+
+/** Reads what PowerShell or an inventory tool has saved. Throws `ImportError`. */
+export function importBlocks(files: readonly InputFile[], options: ImportOptions): ImportedBlocks {
+  const { decode, cluster, hosts, planned = {} } = options;
+  const report = new Report();
+  const { files: read, sheets } = new InputReader(decode, report).read(files);
+  const tables = newestSnapshots(read, report);
+  const inventory = tables.length > 0 ? undefined : readInventory(sheets, report);
+  for (const file of inventory ? [] : new Set(sheets.map(({ sheet }) => sheet.file)))
+    report.collect(
+      'left_out',
+      file,
+      (names) => `Other inventories than that of a Hyper-V cluster: ${names}. Import them by themselves.`,
+    );
+  const { drafts: found, listed } = convertChosen(
+    (wanted) =>
+      inventory
+        ? convertInventory(inventory, wanted, options, report)
+        : convertCluster(tables, wanted, options, report),
+    cluster,
+  );
+  const oldHosts = found.filter(({ keyword }) => keyword === 'node').length;
+  if (!hosts && oldHosts > 0)
+    report.add(
+      'assumed',
+      'memory_reserve',
+      'Each node keeps 2 GB of memory for itself. If your hosts need more, set memory_reserve in their node blocks.',
+    );
+  const drafts = hosts
+    ? withNewHosts(found, hosts, report)
+    : withoutDanglingReferences(found, (kind, name) => {
+        report.collect('missing', name, (names) => `Used, but not in the input: ${kind} ${names}.`);
+      });
+  const names = files.length > 3 ? `${files.length} files` : files.map(({ name }) => name).join(', ');
+  return {
+    heading: `Imported from ${names}.`,
+    hosts: oldHosts,
+    totals: totalsOfImport(drafts, listed),
+    ...withNewCluster(drafts, report.remarks(), planned),
+  };
+}
+
 /** Converts one of the clusters that the files describe. Throws `ImportError` if there are several and none is named. */
-function convertOne<T>(convert: (wanted: readonly string[]) => T, cluster: ImportOptions['cluster']): T {
+function convertChosen(
+  convert: (wanted: readonly string[]) => Converted,
+  cluster: ImportOptions['cluster'],
+): Converted {
   if (typeof cluster !== 'function') return convert(typeof cluster === 'string' ? [cluster] : (cluster ?? []));
   try {
     return convert([]);
@@ -58,40 +118,44 @@ function convertOne<T>(convert: (wanted: readonly string[]) => T, cluster: Impor
   }
 }
 
-/** Reads what PowerShell or an inventory tool has saved. Throws `ImportError`. */
-export function importBlocks(
-  files: readonly InputFile[],
-  { decode, cluster, hosts, planned = {} }: ImportOptions,
-): ImportedBlocks {
-  const report = new Report();
-  const { files: read, sheets } = new InputReader(decode, report).read(files);
-  const tables = newestSnapshots(read, report);
-  const inventory = tables.length > 0 ? undefined : readInventory(sheets, report);
-  for (const file of inventory ? [] : new Set(sheets.map((sheet) => sheet.file)))
-    report.collect(
-      'left_out',
-      file,
-      (names) => `Other inventories than that of a Hyper-V cluster: ${names}. Import them by themselves.`,
+const importFewer = 'Import one cluster at a time, or leave out virtual machines.';
+
+function refuseTooMany(machines: number): void {
+  const max = importLimits.machinesInDesign;
+  if (machines > max)
+    throw new ImportError(
+      `The design would have ${formatNumber(machines)} virtual machines, and the limit is ${formatNumber(max)}. ${importFewer}`,
     );
-  const found = convertOne((wanted) => {
-    if (inventory) return inventoryDrafts(inventory, wanted, hosts, report);
-    if (wanted.length > 1)
-      throw new ImportError(
-        'Only inventories such as an RVTools export can be combined. Import one cluster at a time.',
-      );
-    return clusterDrafts(chooseCluster(tables, wanted[0]), report);
-  }, cluster);
-  const drafts = hosts
-    ? withNewHosts(found, hosts, report)
-    : withoutDanglingReferences(found, (kind, name) => {
-        report.collect('missing', name, (names) => `Used, but not in the input: ${kind} ${names}.`);
-      });
-  const names = files.length > 3 ? `${files.length} files` : files.map(({ name }) => name).join(', ');
-  return {
-    heading: `Imported from ${names}.`,
-    hosts: found.filter(({ keyword }) => keyword === 'node').length,
-    ...withNewCluster(drafts, report.remarks(), planned),
-  };
+}
+
+function convertInventory(
+  inventory: Inventory,
+  wanted: readonly string[],
+  { hosts, exclude = [] }: ImportOptions,
+  report: Report,
+): Converted {
+  const chosen = chooseClusters(inventory, wanted, hosts !== undefined, report);
+  const listed = withoutExcluded(chosen.machines, ({ name }) => name, exclude, report);
+  refuseTooMany(listed.length);
+  return { drafts: inventoryDrafts({ ...chosen, machines: listed }, hosts, report), listed };
+}
+
+function convertCluster(
+  files: readonly FileTables[],
+  wanted: readonly string[],
+  { exclude = [] }: ImportOptions,
+  report: Report,
+): Converted {
+  if (wanted.length > 1)
+    throw new ImportError('Only inventories such as an RVTools export can be combined. Import one cluster at a time.');
+  const chosen = chooseCluster(files, wanted[0]);
+  refuseTooMany(Math.max(chosen.tables.get('VMs')?.length ?? 0, chosen.tables.get('Groups')?.length ?? 0));
+  return { drafts: withoutExcludedBlocks(clusterDrafts(chosen, report), exclude, report), listed: [] };
+}
+
+function versionIn([cluster]: readonly Draft[]): Version {
+  const version = cluster?.values?.['version'];
+  return typeof version === 'string' && isVersion(version) ? version : defaultVersion;
 }
 
 /** Writes imported blocks as a design in which each block is complete. */
@@ -99,13 +163,10 @@ export function writeBlocks(heading: string, drafts: readonly Draft[]): string {
   return writeDesign([heading], drafts, versionIn(drafts));
 }
 
-/** Writes an import as the beginning of a new design. */
-export function writeImport({ heading, drafts }: ImportedBlocks): string {
-  return writeBlocks(heading, withDefaults(withoutCommonValues(drafts), versionIn(drafts)));
-}
-
-/** Converts what PowerShell or an inventory tool has saved to a design. Throws `ImportError`. */
-export function importFiles(files: readonly InputFile[], options: ImportOptions): Imported {
-  const blocks = importBlocks(files, options);
-  return { text: writeImport(blocks), report: blocks.report };
+/** Writes an import as the beginning of a new design. Throws `ImportError` if that could not be opened. */
+export function writeImport({ heading, drafts }: Pick<ImportedBlocks, 'heading' | 'drafts'>): string {
+  const text = writeBlocks(heading, withDefaults(withoutCommonValues(drafts), versionIn(drafts)));
+  if (text.length > fileLimits.bytes)
+    throw new ImportError(`The design would be larger than ${fileLimits.shown}, the size limit. ${importFewer}`);
+  return text;
 }

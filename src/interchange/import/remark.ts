@@ -1,4 +1,6 @@
+/** The report of an import, and the error for an input that cannot be imported. */
 import { countOf, formatList } from '../../util/text';
+import { plainText } from './draft';
 
 /** A line of the import report. */
 export interface Remark {
@@ -53,7 +55,7 @@ export class Report {
       const rest = subjects.length - maxNames;
       const names = rest > 1 ? [...subjects.slice(0, maxNames), countOf(rest, 'other')] : subjects;
       const subject = formatList(names);
-      return { kind, subject, text: sentence(subject) };
+      return { kind, subject: plainText(subject), text: plainText(sentence(subject)) };
     });
   }
 }

@@ -144,7 +144,7 @@ describe('an import of what PowerShell has saved', () => {
     [
       'another tool',
       '{"Status":"success","Nodes":[{"name":"a","state":"up"}]}',
-      /^a has no known table\. Expected the output of Get-VM/,
+      /^a has no known table\. Expected a table of virtual machines .* collector script/,
     ],
     [
       'half of a CSV file',
@@ -169,9 +169,9 @@ describe('an import of what PowerShell has saved', () => {
       /^a is text copied from a console.*ConvertTo-Json/,
     ],
     [
-      'a list of servers without their memory in MB',
-      '*Server name,*Cores,*Memory (In GB)\nAPP,4,8\n',
-      /^a lacks a column for the import in Azure Migrate\..*Memory \(In MB\)\.$/,
+      'a list of servers without their memory',
+      '*Server name,*Cores,*OS name\nAPP,4,Linux\n',
+      /^a has no column for the memory of virtual machines\. Its columns are \*Server name, \*Cores and \*OS name\./,
     ],
     [
       'a transcript',
@@ -184,7 +184,7 @@ describe('an import of what PowerShell has saved', () => {
       Buffer.concat([Buffer.from('89504e470d0a1a0a', 'hex'), new Uint8Array(1000)]),
       /^a is not a text file\./,
     ],
-    ['too many rows', `${header}\n${'VM,HV01,Off,1,1,True\n'.repeat(100_001)}`, /^a has more than 100000 rows/],
+    ['too many rows', `${header}\n${'VM,HV01,Off,1,1,True\n'.repeat(100_001)}`, /^a has more than 100,000 rows/],
     [
       'a damaged archive',
       zipSync({ 'a.json': strToU8(json) }).slice(0, 60),
@@ -198,7 +198,7 @@ describe('an import of what PowerShell has saved', () => {
     [
       'an archive that is too large',
       zipSync({ 'a.json': new Uint8Array(257 * 1024 ** 2) }),
-      /^a is larger than 256 MB when unpacked\./,
+      /^a is larger than 256 MB when unpacked, the limit\./,
     ],
     ['an archive without data', zipSync({ 'a.txt': strToU8('text') }), /^a has no file to import\./],
   ])('refuses %s', (_, content, message) => {

@@ -11,12 +11,12 @@ describe('an inventory as people really save it', () => {
     [
       'a copy of a sheet',
       { 'vInfo (2)': vInfo, ...whole },
-      'left_out: Left out, because the original sheet has it, too: vInfo (2).',
+      'left_out: Counted only once, because the original sheet has them, too: the rows of vInfo (2).',
     ],
     [
       'a summary',
       { Overview: summary, ...whole },
-      'left_out: Left out, because the original sheet has it, too: Overview.',
+      'left_out: Counted only once, because the original sheet has them, too: the rows of Overview.',
     ],
     ['rows that are there twice', { ...whole, vInfo: [...vInfo, ...vInfo.slice(1)] }, ''],
     [
@@ -51,7 +51,7 @@ describe('an inventory as people really save it', () => {
   it.each([
     [
       'VM,Powerstate,CPUs,Memory\nSQL,poweredOn,1,####\n',
-      'vInfo.csv has texts instead of numbers in the column Memory, for example ####.',
+      'The column Memory of vInfo.csv has cells without a usable number, for example ####.',
     ],
     [
       'Host,# Cores,# Memory,in Maintenance Mode\nESX1,8,65536,True\n',
@@ -76,17 +76,26 @@ describe('an inventory as people really save it', () => {
     ]);
   });
 
-  it.each([
-    [0, undefined],
-    [1, undefined],
-    [2, 'tolerates = 2'],
-  ])('takes a failover level of %d for what the owner wants only if it is more than usual', (level, expected) => {
-    const vCluster: Rows = [
-      ['Name', 'NumHosts', 'Failover Level'],
-      ['PROD', 2, level],
-    ];
-    expect(/tolerates = \d/.exec(importSheets({ ...whole, vCluster }).text)?.[0]).toBe(expected);
-  });
+  it.each<
+    readonly [level: number, hasHa: string, hasAdmissionControl: string, tolerates: string | undefined, remark: RegExp]
+  >([
+    [0, 'True', 'True', undefined, /^(?!.*tolerates)/s],
+    [1, 'True', 'True', undefined, /^(?!.*tolerates)/s],
+    [2, 'True', 'True', 'tolerates = 2', /VMware keeps 2 hosts free for failures/],
+    [4, 'False', 'True', undefined, /The Failover Level of 4 is not in force/],
+    [4, 'True', 'False', undefined, /The Failover Level of 4 is not in force/],
+  ])(
+    'takes a failover level of %d only if it is in force: HA %s, admission control %s',
+    (level, hasHa, hasControl, expected, remark) => {
+      const vCluster: Rows = [
+        ['Name', 'NumHosts', 'Failover Level', 'HA enabled', 'AdmissionControlEnabled'],
+        ['PROD', 2, level, hasHa, hasControl],
+      ];
+      const result = importSheets({ ...whole, vCluster });
+      expect(/tolerates = \d/.exec(result.text)?.[0]).toBe(expected);
+      expect(reportOf(result)).toMatch(remark);
+    },
+  );
 
   it('says that a filter hides rows, which count', () => {
     const hidden = workbook({ vInfo }, '<row hidden="1">');

@@ -13,7 +13,7 @@ describe('an import of an inventory', () => {
     const result = importSheets(whole);
     expect(result.text).toBe(joined);
     expect(reportOf(result)).toContain('left_out: Left out as templates: TPL.');
-    expect(reportOf(result)).toContain('left_out: Datastores that only one host sees: local.');
+    expect(reportOf(result)).toContain('left_out: Unused datastores that only one of the imported hosts sees: local.');
   });
 
   it.each<readonly [string, string, (value: number) => string]>([
@@ -87,8 +87,8 @@ describe('an import of an inventory', () => {
 
   it.each<readonly [power: string, priority: string, group: string, remark: RegExp]>([
     ['poweredOn', 'medium', 'group "SQL" {', /^(?!.*SQL)/s],
-    ['poweredOn', 'disabled', '  priority = no_auto_start\n  state    = online\n', /so they stay off then .*: SQL\./],
-    ['poweredOff', 'disabled', 'priority = no_auto_start\n', /so their memory does not count: SQL\./],
+    ['poweredOn', 'disabled', '  priority = low\n', /They get the priority low, so that their memory counts: SQL\./],
+    ['poweredOff', 'disabled', 'priority = low\n', /so their memory does not count: SQL\./],
     ['suspended', 'high', 'state  = saved', /so their memory does not count: SQL\./],
   ])('counts the memory of what runs today: %s, restart priority %s', (power, priority, group, remark) => {
     const text = `VM,Powerstate,CPUs,Memory,HA Restart Priority\nSQL,${power},1,1024,${priority}\n`;
@@ -99,7 +99,7 @@ describe('an import of an inventory', () => {
 
   it('replaces the hosts', () => {
     const { text } = importSheets(whole, { hosts: { count: 3, memory: 2 ** 39, processors: 32 } });
-    expect(text).toContain('node "HV03" { memory = 512GB  processors = 32 }');
+    expect(text).toContain('node "HV03" { memory = 512GB  memory_reserve = 41GB  processors = 32 }');
     expect(text).not.toMatch(/esx|owner/i);
   });
 
@@ -171,11 +171,13 @@ describe('an import of an inventory', () => {
   ])('says what %i new hosts need', (count, replaced, needsWitness) => {
     const result = importSheets(whole, { hosts: { count, memory: 2 ** 39, processors: 32 } });
     expect(reportOf(result)).toContain(`2 hosts of the input are replaced ${replaced}`);
-    expect(reportOf(result).includes('A cluster of two hosts needs a witness')).toBe(needsWitness);
+    expect(reportOf(result).includes('A cluster of two nodes needs a witness')).toBe(needsWitness);
   });
 
   it.each([
     ['a shared file', ['False', 'noSharing', 'sharingMultiWriter', ''], 'SAN\\A\\disk1.vhds'],
+    ['a raw device whose bus is a number', ['True', '2', '', 'LUN1'], 'A raw disk 1\\A\\disk1.vhds'],
+    ['a raw device with one LUN', ['True', '', '', 'LUN1'], 'A raw disk 1\\A\\disk1.vhds'],
     ['a raw device', ['True', 'physicalSharing', 'sharingNone', 'LUN1'], 'A raw disk 1\\A\\disk1.vhds'],
   ])('gives %s of a guest cluster to all its nodes', (_, disk, file) => {
     const machines: Rows = [

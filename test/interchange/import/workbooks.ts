@@ -63,7 +63,7 @@ export const joined = String.raw`# Imported from export.xlsx.
 
 cluster "PROD" {
   # version: not in the input
-  # quorum: not in the input. Two hosts need a witness: quorum { witness = "\\FILES\Witness" }
+  # quorum: not in the input. Two nodes need a witness: quorum { witness = "\\FILES\Witness" }
   # networks: not in the input
 }
 

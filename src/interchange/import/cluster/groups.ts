@@ -1,5 +1,5 @@
 import type { Version } from '../../../language/schema/version';
-import { hasValues, plainText, writeName, type Draft, type DraftValue } from '../draft';
+import { Names, hasValues, plainText, writeName, type Draft, type DraftValue } from '../draft';
 import {
   entryOf,
   flagOf,
@@ -131,28 +131,6 @@ class Machines {
   }
 }
 
-/** Names that are unique without regard to case. */
-class Names {
-  readonly #taken: Set<string>;
-
-  constructor(taken: readonly string[]) {
-    this.#taken = new Set(taken.map((name) => name.toLowerCase()));
-  }
-
-  /** The first name that is free, or the last one with a number. */
-  take(...wanted: readonly string[]): string {
-    const names = wanted.map(plainText);
-    const last = names.at(-1) ?? '';
-    let name = names.find((one) => !this.#taken.has(one.toLowerCase()));
-    for (let number = 2; name === undefined; number += 1) {
-      const next = `${last} ${number}`;
-      if (!this.#taken.has(next.toLowerCase())) name = next;
-    }
-    this.#taken.add(name.toLowerCase());
-    return name;
-  }
-}
-
 const machineType = 'virtual machine';
 const configurationType = 'virtual machine configuration';
 
@@ -243,15 +221,23 @@ export function groupBlocks(sources: Sources): readonly Draft[] {
   const writeMachine = (record: Fields | undefined, fallback: string, group: string, values: Values): MachineBlock => {
     const own = record && textOf(record, 'Name');
     const name = names.take(own ?? fallback, group);
-    if (own !== undefined && name !== own)
+    if (own !== undefined && name !== plainText(own))
       report.add(
         'assumed',
         own,
         `Another resource or virtual machine is also named ${own}: this one is ${name} in the design.`,
       );
+    else if (own !== undefined && name !== own)
+      report.collect(
+        'assumed',
+        name,
+        (list) => `Invisible characters and line breaks are removed from the names of ${list}.`,
+      );
     const machine = record ? machineBlock(record, name, values, disks, report) : unknownMachine(name, values, report);
     written.push(machine);
-    return name === own ? machine : { ...machine, block: { ...machine.block, assumed: ['name'] } };
+    return name === own
+      ? machine
+      : { ...machine, block: { ...machine.block, assumed: ['name', ...(machine.block.assumed ?? [])] } };
   };
 
   const blocks = groups.map((group): Draft => {

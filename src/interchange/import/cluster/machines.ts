@@ -38,17 +38,52 @@ function vhdBlock(drive: Value): Draft | undefined {
   if (!isFields(vhd)) return { keyword: 'vhd', label };
   const kind = wordOf(vhd, 'VhdType', { 2: 'fixed', 3: 'dynamic', 4: 'differencing' });
   const parent = kind === 'differencing' ? textOf(vhd, 'ParentPath') : undefined;
-  return { keyword: 'vhd', label, values: { kind, parent, size: wholeMegabytes(numberOf(vhd, 'Size')) } };
+  const [size, used] = ['Size', 'FileSize'].map((property) => wholeMegabytes(numberOf(vhd, property)));
+  const isPartlyUsed = size !== undefined && used !== undefined && used < size;
+  return { keyword: 'vhd', label, values: { kind, parent, size, used_size: isPartlyUsed ? used : undefined } };
 }
 
-function memoryOf(machine: Fields): Values {
+/** Hyper-V assigns this much more than the demand, unless the memory buffer of the virtual machine was changed. */
+const buffer = 1.2;
+
+/** Returns the `memory_demand` with which a virtual machine takes the memory that it has now; undefined if its startup memory covers that. In bytes. */
+export function demandFor(startup: number | undefined, assigned: number | undefined): number | undefined {
+  return startup !== undefined && assigned !== undefined && assigned > startup
+    ? wholeMegabytes(assigned / buffer)
+    : undefined;
+}
+
+function memoryOf(machine: Fields, name: string, report: Report): Values {
   const isDynamic = flagOf(machine, 'DynamicMemoryEnabled');
+  const size = (property: string): number | undefined => wholeMegabytes(numberOf(machine, property));
   const limit = (property: string): number | null | undefined =>
-    isDynamic === true ? wholeMegabytes(numberOf(machine, property)) : isDynamic === false ? null : undefined;
+    isDynamic === true ? size(property) : isDynamic === false ? null : undefined;
+  const [startup, assigned] = [size('MemoryStartup'), size('MemoryAssigned')];
+  const demand = isDynamic === false ? undefined : demandFor(startup, assigned ?? (size('MemoryDemand') ?? 0) * buffer);
+  if (startup === undefined && assigned !== undefined)
+    report.collect(
+      'assumed',
+      name,
+      (names) => `The memory in use (MemoryAssigned) is taken for ${names}, because MemoryStartup is not in the input.`,
+    );
+  if (demand !== undefined)
+    report.collect(
+      'assumed',
+      name,
+      (names) => `More memory is in use than at startup in ${names}: it counts as memory_demand.`,
+    );
+  else if (isDynamic === true && !machine.has('memoryassigned') && !machine.has('memorydemand'))
+    report.collect(
+      'missing',
+      name,
+      (names) =>
+        `The dynamic memory in use is not in the input for ${names}: only the startup memory counts. Set memory_demand if they use more.`,
+    );
   return {
-    memory: wholeMegabytes(numberOf(machine, 'MemoryStartup')),
+    memory: startup ?? assigned,
     minimum_memory: limit('MemoryMinimum'),
     maximum_memory: limit('MemoryMaximum'),
+    memory_demand: demand,
   };
 }
 
@@ -78,9 +113,9 @@ export function machineBlock(
     notes.push(`${what}: not in the input`);
     report.collect('missing', name, sentence);
   };
-  const memory = memoryOf(machine);
+  const memory = memoryOf(machine, name, report);
   if (memory['memory'] === undefined)
-    missing('memory', (names) => `The memory of ${names} is not in the input. Get-VM returns it.`);
+    missing('memory', (names) => `The memory of ${names} is not in the input. Get-VM returns it as MemoryStartup.`);
   const drives = listOf(machine, 'HardDrives');
   const isPartial = !machine.has('harddrives') || machine.get('harddrives') === null;
   if (isPartial)
@@ -129,6 +164,7 @@ export function machineBlock(
       label: name,
       notes,
       isPartial,
+      assumed: memory['memory'] !== undefined && numberOf(machine, 'MemoryStartup') === undefined ? ['memory'] : [],
       values: {
         ...memory,
         processors: numberOf(machine, 'ProcessorCount'),

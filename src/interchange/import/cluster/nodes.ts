@@ -207,10 +207,5 @@ export function nodeBlocks(records: ClusterRecords, report: Report): readonly Dr
       },
     };
   });
-  if (nodes.length > 0) {
-    const text =
-      'Each node keeps 2 GB of memory for itself. If your hosts need more, set memory_reserve in their node blocks.';
-    report.add('assumed', 'memory_reserve', text);
-  }
   return [...domains.blocks, ...networks, ...blocks];
 }

@@ -1,191 +1,349 @@
-import { isTrueWord } from '../read/record';
+/** Recognizes a sheet as a table of an inventory, and gives its rows the fields of `columns.ts`. */
+import { formatList, someOf } from '../../../util/text';
 import type { Cell, Sheet } from '../read/csv';
+import { isTrueWord } from '../read/record';
+import { ImportError } from '../remark';
+import type { Report } from '../remark';
+import { fields, ignoredSheets, keysOf, parseHeader, rvtools, tableSigns, tools, unitNamed, units } from './columns';
+import type { Field, FieldName, Header, TableKind, Tool, Unit } from './columns';
+import { NumberColumn, numberIn } from './numbers';
+import type { DecimalSign } from './numbers';
 
-/** Sheets of an RVTools export that are read, and the columns that show which one a table without its name is. */
-const sheetSigns = {
-  vinfo: ['vm', 'powerstate', 'cpus', 'memory'],
-  vdisk: ['vm', 'disk', 'capacitymib'],
-  vcpu: ['vm', 'cpus', 'sockets'],
-  vmemory: ['vm', 'sizemib'],
-  vhost: ['host', 'nummemory', 'numcores'],
-  // Before vCluster, which has fewer columns that this one has, too.
-  vdatastore: ['name', 'capacitymib', 'type'],
-  vcluster: ['name', 'numhosts'],
-  azuremigrate: ['servername', 'cores', 'memoryinmb'],
-} as const satisfies Readonly<Record<string, readonly string[]>>;
+const megabyte = 1024 ** 2;
+const kinds = Object.keys(tableSigns) as TableKind[];
 
-export type SheetKind = keyof typeof sheetSigns;
-
-const kinds = Object.keys(sheetSigns) as SheetKind[];
-
-/** Sheets of RVTools that say nothing about the design. */
-const others =
-  /(?:vPartition|vNetwork|vCD|vUSB|vSnapshot|vTools|vSource|vRP|vHBA|vNIC|vSwitch|vPort|dvSwitch|dvPort|vSC_VMK|vMultiPath|vLicense|vFileInfo|vHealth|vMetaData)$/i;
-
-/** Whether a sheet may be worth reading. */
-export function isWantedSheet(name: string): boolean {
-  return !others.test(name);
+/** A column of a sheet. `title` is its header as written. */
+interface Column extends Header {
+  readonly title: string;
+  readonly index: number;
 }
 
-/**
- * The name of a column without case and signs, and without the name of the sheet that some exports put before it. `# Hosts` becomes `numhosts`,
- * because there is another column `Hosts`.
- */
-function columnKey(header: string, kind: string): string {
-  const key = header
-    .replace('#', 'num')
-    .toLowerCase()
-    .replace(/[^a-z0-9]/g, '');
-  const short = key.startsWith(kind) && key.length > kind.length ? key.slice(kind.length) : key;
-  return short.replace(/mb$/, 'mib').replace(/inmib$/, 'inmb');
-}
-
-/** Columns between these two are custom attributes, which may have the name of any other column. */
-const custom = ['annotation', 'datacenter'] as const;
-
-function columnsOf(header: readonly string[], kind: string): ReadonlyMap<string, number> {
-  const keys = header.map((name) => columnKey(name, kind));
-  const [from, to] = custom.map((name) => keys.lastIndexOf(name));
-  const isCustom = (index: number): boolean => index > (from ?? -1) && index < (to ?? -1) && (from ?? -1) >= 0;
-  const columns = new Map<string, number>();
-  for (const wantsCustom of [false, true]) {
-    for (const [index, key] of keys.entries())
-      if (isCustom(index) === wantsCustom && !columns.has(key)) columns.set(key, index);
-  }
-  return columns;
-}
-
-/** What the separators in the numbers of a column mean. */
-type Separators = 'thousands' | 'decimal';
-
-const single = /^\d{1,3}[.,]\d{3}$/;
-const oneSeparator = /^\d+[.,]\d+$/;
-
-/** A single separator with three digits behind it separates thousands, if that is so in the whole column. */
-function separatorsOf(rows: Sheet['rows'], column: number): Separators {
-  const texts = rows.flatMap((row) =>
-    typeof row[column] === 'string' && oneSeparator.test(row[column].trim()) ? row[column].trim() : [],
-  );
-  return texts.length > 0 && texts.every((text) => single.test(text)) ? 'thousands' : 'decimal';
-}
-
-/** Units that people add to a number, as powers of 1024. */
-const units = ['B', 'KB', 'MB', 'GB', 'TB'];
-const withUnit = /^(.*\d)([KMGT])i?B$/i;
-
-/** `unit`: that of the column. */
-function numberIn(text: string, separators: Separators, unit: 'MB' | 'GB'): number | undefined {
-  const digits = text.normalize('NFKC').replace(/[\s'’\u00A0\u202F]/g, '');
-  const [, amount, prefix = ''] = withUnit.exec(digits) ?? [];
-  if (amount !== undefined) {
-    const value = numberIn(amount, separators, unit);
-    const power = units.indexOf(`${prefix.toUpperCase()}B`) - units.indexOf(unit);
-    return value === undefined ? undefined : value * 1024 ** power;
-  }
-  if (/^\d(?:[.,]\d+)?E\+?\d+$/i.test(digits)) return Number(digits.replace(',', '.'));
-  if (!/^\d[\d.,]*$/.test(digits)) return undefined;
-  const last = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
-  const signs = new Set(digits.replace(/\d/g, ''));
-  const count = digits.replace(/\d/g, '').length;
-  const isDecimal = last >= 0 && (signs.size === 2 || (count === 1 && separators === 'decimal'));
-  const whole = (isDecimal ? digits.slice(0, last) : digits).replace(/[.,]/g, '');
-  return Number(isDecimal ? `${whole}.${digits.slice(last + 1)}` : whole);
-}
-
-/** A row of an inventory. */
-export interface Row {
-  /** The first of the columns that has a text. */
-  readonly text: (...columns: readonly string[]) => string | undefined;
-  readonly number: (...columns: readonly string[]) => number | undefined;
-  readonly isTrue: (column: string) => boolean;
-}
-
-/** A sheet of an inventory whose columns are found by name. */
-export interface InventoryTable {
-  readonly kind: SheetKind;
-  readonly file: string;
-  readonly name: string;
+/** A sheet whose kind is known, with the columns of each field, the best first. */
+export interface InventorySheet<Kind extends TableKind = TableKind> {
+  readonly kind: Kind;
+  readonly sheet: Sheet;
   /** Whether the name of the sheet says its kind, not only its columns. */
   readonly isNamed: boolean;
-  readonly has: (column: string) => boolean;
-  readonly rows: readonly Row[];
-  /** An example of a number with a separator between thousands; undefined if there is none. */
-  readonly thousands: string | undefined;
-  /** Columns of numbers with an example of a text that is none, such as `#####` where a column was too narrow. */
-  readonly unreadable: readonly { readonly column: string; readonly example: string }[];
+  readonly headers: readonly Column[];
+  readonly columns: ReadonlyMap<string, readonly Column[]>;
 }
 
-function kindNamed(name: string): SheetKind | undefined {
-  return kinds.find((kind) => new RegExp(`(?:^|tab|[^a-z])${kind}$`, 'i').test(name.trim()));
+/** A row of an inventory. Each value is from the first column of the field that has one. */
+export interface Row<Kind extends TableKind> {
+  readonly text: (field: FieldName<Kind>) => string | undefined;
+  /** Sizes are in bytes, rounded down to whole MB. Undefined also for 0. */
+  readonly number: (field: FieldName<Kind>) => number | undefined;
+  readonly flag: (field: FieldName<Kind>) => boolean | undefined;
 }
 
-function kindOf({ name, header }: Sheet): SheetKind | undefined {
-  const fits = (kind: SheetKind): boolean => {
-    const columns = columnsOf(header, kind);
-    return sheetSigns[kind].every((column) => columns.has(column));
-  };
-  return kindNamed(name) ?? kinds.find(fits);
-}
-
-/** The rows without copies, which remain where filtered parts of a sheet were put together. Only an id shows that two equal rows are one thing. */
-function distinct(rows: Sheet['rows'], hasIds: boolean): Sheet['rows'] {
-  const seen = new Set<string>();
-  return rows.filter((row) => !hasIds || seen.size < seen.add(JSON.stringify(row)).size);
-}
-
-/** Finds out which sheet of an inventory a table is; undefined if it is none. */
-export function inventoryTable(sheet: Sheet): InventoryTable | undefined {
-  const kind = kindOf(sheet);
-  if (!kind) return undefined;
-  const columns = columnsOf(sheet.header, kind);
-  const separators = new Map<number, Separators>();
-  const separatorsIn = (column: number): Separators => {
-    const known = separators.get(column) ?? separatorsOf(sheet.rows, column);
-    separators.set(column, known);
-    return known;
-  };
-  const rowOf = (cells: readonly Cell[]): Row => {
-    const text = (...names: readonly string[]): string | undefined => {
-      for (const name of names) {
-        const value = String(cells[columns.get(name) ?? -1] ?? '').trim();
-        if (value !== '') return value;
-      }
-      return undefined;
-    };
-    const number = (...names: readonly string[]): number | undefined => {
-      for (const name of names) {
-        const column = columns.get(name) ?? -1;
-        const cell = cells[column];
-        const value =
-          typeof cell === 'string' ? numberIn(cell, separatorsIn(column), name.endsWith('ingb') ? 'GB' : 'MB') : cell;
-        if (typeof value === 'number' && value >= 0) return value;
-      }
-      return undefined;
-    };
-    return { text, number, isTrue: (name) => isTrueWord(text(name) ?? '') };
-  };
-  const counted = ['memory', 'nummemory', 'sizemib', 'capacitymib', 'memoryinmb'].flatMap(
-    (name) => columns.get(name) ?? [],
+/** Returns the sheet without a row of units below its header, and the header with these units. */
+function withoutUnitRow(sheet: Sheet): Sheet {
+  const [first = [], ...rows] = sheet.rows;
+  const texts = first.map((cell) =>
+    String(cell ?? '')
+      .replace(/[()[\]]|^in /g, '')
+      .trim(),
   );
-  const example = counted.flatMap((column) =>
-    separatorsIn(column) === 'thousands'
-      ? sheet.rows.map((row) => String(row[column] ?? '').trim()).filter((text) => single.test(text))
-      : [],
+  if (!texts.some((text) => text.length > 1 && unitNamed(text)) || first.some((cell) => /\d/.test(String(cell))))
+    return sheet;
+  const header = sheet.header.map((title, index) =>
+    unitNamed(texts[index] ?? '') && !parseHeader(title).unit ? `${title} (${texts[index] ?? ''})` : title,
   );
-  const unreadable = counted.flatMap((column) => {
-    const isNone = (cell: Cell): cell is string =>
-      typeof cell === 'string' && cell.trim() !== '' && numberIn(cell, separatorsIn(column), 'MB') === undefined;
-    const cell = sheet.rows.map((row) => row[column]).find(isNone);
-    return cell === undefined ? [] : [{ column: sheet.header[column] ?? '', example: cell }];
-  });
-  return {
+  return { ...sheet, header, rows };
+}
+
+/** Some exports put the name of the sheet before each column, as in `vInfoCPUs`. */
+const prefixes = ['vInfo', 'vDisk', 'vCPU', 'vMemory', 'vHost', 'vDatastore', 'vCluster'];
+
+function headersOf({ header }: Sheet): readonly Column[] {
+  const prefix =
+    prefixes.find((one) => header.filter((title) => title.startsWith(one)).length > header.length / 2) ?? '';
+  return header.map((title, index) => ({
+    ...parseHeader(title.startsWith(prefix) ? title.slice(prefix.length) : title),
+    title,
+    index,
+  }));
+}
+
+function hasAll(headers: readonly Column[], sets: readonly string[]): boolean {
+  return sets.some((names) => keysOf(names).every((key) => headers.some((one) => one.key === key)));
+}
+
+/** RVTools puts the custom attributes of vCenter between these two columns. They can have the name of any other column. */
+const aroundCustom = ['annotation', 'datacenter'] as const;
+
+function columnsOf(headers: readonly Column[], kind: TableKind): InventorySheet['columns'] {
+  const [from = -1, to = -1] = aroundCustom.map((key) => headers.findLastIndex((one) => one.key === key));
+  const isCustom = ({ index }: Column): boolean => from >= 0 && index > from && index < to;
+  const free = new Set(headers);
+  const found = new Map<string, readonly Column[]>();
+  for (const [name, field] of Object.entries<Field>(fields[kind])) {
+    const named = (names: string | undefined): readonly Column[] =>
+      [...new Set(keysOf(names))].flatMap((key) => [...free].filter((one) => one.key === key));
+    const all = [...named(field.names), ...named(field.namesWithUnit).filter(({ unit }) => unit)];
+    const regular = all.filter((one) => !isCustom(one));
+    // The other names of a virtual machine, such as Host Name, can also mean its host.
+    const own = (regular.length > 0 ? regular : all).slice(0, name === 'name' ? 1 : undefined);
+    for (const one of own) free.delete(one);
+    if (own.length > 0) found.set(name, own);
+  }
+  return found;
+}
+
+/** Finds out which table of an inventory a sheet is; undefined if it is none. */
+export function recognizeSheet(original: Sheet): InventorySheet | undefined {
+  if (ignoredSheets.test(original.name)) return undefined;
+  const sheet = withoutUnitRow(original);
+  const headers = headersOf(sheet);
+  const as = (kind: TableKind, isNamed: boolean): InventorySheet => ({
     kind,
-    file: sheet.file,
-    name: sheet.name,
-    isNamed: kindNamed(sheet.name) !== undefined,
-    has: (column) => columns.has(column),
-    rows: distinct(sheet.rows, columns.has('vmid') && (kind !== 'vdisk' || columns.has('path'))).map(rowOf),
-    thousands: example[0],
-    unreadable,
-  };
+    sheet,
+    isNamed,
+    headers,
+    columns: columnsOf(headers, kind),
+  });
+  const hasMemory = ({ columns }: InventorySheet): boolean => columns.has('memory') || columns.has('assignedMemory');
+  const possible = kinds.filter((kind) => !hasAll(headers, tableSigns[kind].never ?? []));
+  const named = possible.find((kind) =>
+    new RegExp(`(?:^|tab|[^a-z])(?:${tableSigns[kind].sheet.source})$`, 'i').test(sheet.name.trim()),
+  );
+  const signed = possible.find((kind) => hasAll(headers, tableSigns[kind].columns));
+  const found = as(named ?? signed ?? 'machines', named !== undefined);
+  // People call any list VMs or Hosts, so only the names of RVTools count without a column for memory.
+  const needsMemory =
+    signed === undefined && !(named && prefixes.some((one) => sheet.name.toLowerCase().includes(one.toLowerCase())));
+  return found.columns.has('name') && (!needsMemory || hasMemory(found)) ? found : undefined;
+}
+
+const isWorkbook = ({ file }: Sheet): boolean => /\.xls[xm]$/i.test(file);
+
+/** Returns the name of a sheet in messages. */
+function placeOf(sheet: Sheet): string {
+  return isWorkbook(sheet) ? `${sheet.name} in ${sheet.file}` : sheet.file;
+}
+
+/** Says which column a sheet lacks to be a list of virtual machines; undefined if it does not look like one at all. */
+export function describeLackingColumn(sheet: Sheet): string | undefined {
+  const columns = columnsOf(headersOf(sheet), 'machines');
+  if (!columns.has('processors') && !columns.has('memory')) return undefined;
+  const [what, example] = columns.has('name') ? ['memory', 'Memory (GB)'] : ['names', 'Name'];
+  const titles = someOf(
+    sheet.header.filter((title) => title !== ''),
+    8,
+  );
+  return `${placeOf(sheet)} has no column for the ${what} of virtual machines. Its columns are ${titles}. Call one of them "${example}".`;
+}
+
+/** Returns the program that wrote the sheets of one export; undefined if it is not known. */
+export function toolOf(sheets: readonly InventorySheet[]): Tool | undefined {
+  const lists = sheets.filter(({ kind }) => kind === 'machines');
+  const isRvtools = sheets.some(({ sheet, headers }) => /vInfo$/i.test(sheet.name) || hasAll(headers, ['# Memory']));
+  return (
+    tools.find(({ columns }) => lists.some(({ headers }) => hasAll(headers, columns))) ??
+    (isRvtools ? rvtools : undefined)
+  );
+}
+
+/** A column of numbers, and how it is read. */
+interface NumberFormat {
+  readonly decimal: DecimalSign;
+  readonly unit: Unit | undefined;
+}
+
+/** Hyper-V has no more processors in a host or a virtual machine. */
+const maxCount = 2048;
+
+function numberOf(cell: Cell, field: Field, { decimal, unit }: NumberFormat): number | undefined {
+  const value = numberIn(cell, decimal, field.usual && (unit ?? 'MB'));
+  if (value === undefined) return undefined;
+  if (field.usual) return Math.floor(value / megabyte) * megabyte;
+  return Number.isInteger(value) && value <= maxCount ? value : undefined;
+}
+
+function textOf(cell: Cell): string {
+  return String(cell ?? '').trim();
+}
+
+/** Reads the rows of a sheet, and reports which columns it takes and how. */
+export class TableReader<Kind extends TableKind> {
+  readonly #fields: Readonly<Record<string, Field>>;
+  readonly #formats = new Map<Column, NumberFormat>();
+  /** The sheet in messages. */
+  readonly #place: string;
+
+  /** Throws `ImportError` if the unit or the separator of a column is ambiguous. */
+  constructor(
+    private readonly table: InventorySheet<Kind>,
+    tool: Tool | undefined,
+    private readonly report: Report,
+  ) {
+    const { sheet, kind, columns } = table;
+    this.#fields = fields[kind];
+    this.#place = placeOf(sheet);
+    const numeric = [...columns].flatMap(([name, own]) => {
+      const field = this.#fields[name];
+      if (!field?.usual && !field?.isCount) return [];
+      return own.map((column) => {
+        const stated =
+          field.usual && (column.unit ?? units.find((unit) => keysOf(tool?.units?.[unit]).includes(column.key)));
+        return { field, column, stated, numbers: new NumberColumn(this.#cellsOf(column), stated) };
+      });
+    });
+    const signs = numeric.map(({ numbers }) => numbers.shownSign);
+    const signOfSheet = signs.find((sign) => sign !== undefined);
+    for (const [index, { field, column, stated, numbers }] of numeric.entries()) {
+      const decimal = signs[index] ?? signOfSheet ?? this.#plausibleSign(field, column, stated, numbers);
+      const format = { decimal, unit: stated ?? this.#plausibleUnit(field, column, numbers, decimal) };
+      this.#formats.set(column, format);
+      this.#reportNumbers(field, column, numbers, format);
+    }
+    this.#reportColumns();
+  }
+
+  /** The rows without copies, which remain where filtered parts of a sheet were put together. Only an id shows that two equal rows are one. */
+  rows(): readonly Row<Kind>[] {
+    const { kind, sheet, columns } = this.table;
+    const hasIds = columns.has('id') && (kind !== 'disks' || columns.has('path'));
+    const rows = hasIds ? new Map(sheet.rows.map((row) => [JSON.stringify(row), row])).values() : sheet.rows;
+    return Array.from(rows, (cells) => this.#rowOf(cells));
+  }
+
+  #rowOf(cells: readonly Cell[]): Row<Kind> {
+    const { columns } = this.table;
+    const text = (name: string): string | undefined =>
+      columns
+        .get(name)
+        ?.map(({ index }) => textOf(cells[index]))
+        .find((value) => value !== '');
+    return {
+      text,
+      number: (name) =>
+        columns
+          .get(name)
+          ?.map((column) => this.#numberAt(cells, name, column))
+          .find((value) => value !== undefined && value > 0),
+      flag: (name) => {
+        const value = text(name);
+        return value === undefined ? undefined : isTrueWord(value);
+      },
+    };
+  }
+
+  #numberAt(cells: readonly Cell[], name: string, column: Column): number | undefined {
+    return numberOf(
+      cells[column.index],
+      this.#fields[name] ?? { names: '' },
+      this.#formats.get(column) ?? { decimal: '.', unit: undefined },
+    );
+  }
+
+  #cellsOf({ index }: Column): readonly Cell[] {
+    return this.table.sheet.rows.map((row) => row[index]);
+  }
+
+  #plausibleSign({ usual }: Field, column: Column, unit: Unit | undefined, numbers: NumberColumn): DecimalSign {
+    const { ambiguous } = numbers;
+    if (ambiguous === undefined || !usual) return numbers.signIfThousands;
+    if (!unit && numbers.plausibleUnits(usual, '.').length > 0) return numbers.signIfThousands;
+    const [sign, other] = numbers.plausibleSigns(usual, unit ?? 'MB');
+    if (sign && !other) return sign;
+    const [whole = '', rest = ''] = ambiguous.split(/[.,]/);
+    throw new ImportError(
+      `${this.table.sheet.file}: ${ambiguous} in the column ${column.title} can mean ${whole}${rest} or about ${whole}. Save the numbers without separators between thousands, and with at most two decimals.`,
+    );
+  }
+
+  #plausibleUnit({ usual }: Field, { title }: Column, numbers: NumberColumn, decimal: DecimalSign): Unit | undefined {
+    const found = usual ? numbers.plausibleUnits(usual, decimal) : [];
+    const [unit] = found;
+    if (found.length > 1)
+      throw new ImportError(
+        `${this.table.sheet.file}: the column ${title} has no unit, and its numbers can be ${formatList(found, 'or')}. Add the unit to its name, for example "${title} (GB)".`,
+      );
+    if (unit)
+      this.report.add(
+        'assumed',
+        title,
+        `The column ${title} of ${this.#place} has no unit. It is read as ${unit}, which fits its numbers best. Otherwise, add the unit to its name.`,
+      );
+    return unit;
+  }
+
+  #reportNumbers(
+    field: Field,
+    column: Column,
+    { ambiguous, signIfThousands }: NumberColumn,
+    format: NumberFormat,
+  ): void {
+    if (ambiguous !== undefined && signIfThousands === format.decimal)
+      this.report.collect(
+        'assumed',
+        `${ambiguous} in "${column.title}"`,
+        (examples) => `The separator is between thousands in numbers such as ${examples}.`,
+      );
+    else if (ambiguous !== undefined)
+      this.report.collect(
+        'assumed',
+        `${ambiguous} in "${column.title}"`,
+        (examples) => `The separator is the decimal sign in numbers such as ${examples}.`,
+      );
+    const example = this.#cellsOf(column).find(
+      (cell) => textOf(cell) !== '' && numberOf(cell, field, format) === undefined,
+    );
+    if (example === undefined) return;
+    const advice = textOf(example).startsWith('#')
+      ? 'If a column is too narrow in Excel, widen it and save the file again.'
+      : 'These cells are not read.';
+    this.report.add(
+      'missing',
+      column.title,
+      `The column ${column.title} of ${this.#place} has cells without a usable number, for example ${textOf(example)}. ${advice}`,
+    );
+  }
+
+  #reportColumns(): void {
+    const { kind, sheet, headers, columns } = this.table;
+    const main: string[] = [];
+    const further: string[] = [];
+    for (const [name, [column, ...others]] of columns) {
+      const { title, usual, isCount } = this.#fields[name] ?? {};
+      if (!column) continue;
+      const unit = column.unit ? undefined : this.#formats.get(column)?.unit;
+      if (title !== undefined) main.push(`${title} from "${column.title}"${unit ? ` in ${unit}` : ''}`);
+      further.push(...(title === undefined ? [column, ...others] : others).map((one) => one.title));
+      for (const other of usual || isCount ? others : []) this.#reportRival(name, column, other);
+    }
+    const used = new Set([...columns.values()].flat());
+    const unused = kind === 'machines' ? headers.filter((one) => !used.has(one) && one.title !== '') : [];
+    // Sizes come first, because they are the most likely to matter.
+    const notRead = [...unused.filter(({ unit }) => unit), ...unused.filter(({ unit }) => !unit)].map(
+      ({ title }) => title,
+    );
+    const sentences = [
+      `Columns of ${isWorkbook(sheet) ? sheet.name : sheet.file}: ${main.join(', ')}.`,
+      ...(further.length > 0 ? [`Also read: ${someOf(further, 5)}.`] : []),
+      ...(notRead.length > 0 ? [`Not read: ${someOf(notRead, 5)}.`] : []),
+    ];
+    this.report.add('assumed', 'columns', sentences.join(' '));
+    if (sheet.hidden)
+      this.report.add(
+        'assumed',
+        sheet.name,
+        `A filter hides ${sheet.hidden === 1 ? '1 row' : `${sheet.hidden} rows`} of ${sheet.name} in ${sheet.file}: they count, too. To leave them out, copy the visible rows to a new workbook.`,
+      );
+  }
+
+  /** Reports a second column for a field if its numbers differ by more than rounding. */
+  #reportRival(name: string, taken: Column, rival: Column): void {
+    const differs = this.table.sheet.rows.some((cells) => {
+      const [a, b] = [taken, rival].map((column) => this.#numberAt(cells, name, column));
+      return a !== undefined && b !== undefined && Math.abs(a - b) > a / 20;
+    });
+    if (differs)
+      this.report.add(
+        'assumed',
+        rival.title,
+        `The columns ${taken.title} and ${rival.title} of ${this.#place} can both be the ${this.#fields[name]?.title ?? name}, and they differ: ${taken.title} counts. To take the other one, delete or rename it.`,
+      );
+  }
 }

@@ -1,3 +1,6 @@
+/** Reads CSV files, and finds the header in the rows of any table. */
+import { importLimits } from '../../../util/limits';
+import { formatNumber } from '../../../util/text';
 import { ImportError } from '../remark';
 
 /** A cell: numbers of a workbook are numbers, everything in a CSV file is text. */
@@ -14,11 +17,8 @@ export interface Sheet {
   readonly hidden?: number;
 }
 
-/** Rows that are read of a table. */
-const maxRows = 100_000;
-
 /** Enough rows to notice that a table has too many. */
-export const rowsToRead = maxRows + 2;
+export const rowsToRead = importLimits.rows + 2;
 
 /** Rows among which the header is. Reports have a title and other lines above it. */
 const rowsAbove = 20;
@@ -30,8 +30,10 @@ function widthOf(row: readonly Cell[]): number {
 /** Makes a sheet of rows. The first one that is about as wide as the table is its header. Empty rows are left out. Throws `ImportError`. */
 export function sheetOf(name: string, rows: readonly (readonly Cell[])[], file: string): Sheet {
   const filled = rows.filter((row) => row.some((cell) => cell !== undefined && cell !== ''));
-  if (filled.length > maxRows + 1)
-    throw new ImportError(`${file} has more than ${maxRows} rows in ${name}. Export one cluster at a time.`);
+  if (filled.length > importLimits.rows + 1)
+    throw new ImportError(
+      `${file} has more than ${formatNumber(importLimits.rows)} rows in ${name}, the limit. Export one cluster at a time.`,
+    );
   const widest = Math.max(0, ...filled.slice(0, rowsAbove).map(widthOf));
   const start = filled.findIndex((row) => widthOf(row) > widest / 2);
   const [first = [], ...others] = filled.slice(Math.max(0, start));

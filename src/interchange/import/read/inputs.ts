@@ -1,12 +1,15 @@
+/** Recognizes each input file by its content, and sorts it into the output of cmdlets or the sheets of an inventory. */
 import { isBinary } from '../../../language/file-problems';
-import { countOf } from '../../../util/text';
+import { importLimits } from '../../../util/limits';
+import { formatNumber } from '../../../util/text';
 import { clusterIn, type FileTables } from '../cluster/choice';
-import { inventoryTable, isWantedSheet, type InventoryTable } from '../inventory/table';
+import { ignoredSheets } from '../inventory/columns';
+import { describeLackingColumn, recognizeSheet, type InventorySheet } from '../inventory/table';
 import { ImportError, type Report } from '../remark';
 import { readClixml } from './clixml';
-import { readCsv, type CsvFile, type Sheet } from './csv';
+import { readCsv, type Cell, type CsvFile, type Sheet } from './csv';
 import { readJson } from './json';
-import { isFields, textOf, valueOf, type Fields, type Value } from './record';
+import { isFields, isList, numberOf, textOf, valueOf, type Fields, type Value } from './record';
 import { findTables, typeName } from './tables';
 import { isArchive, readWorkbook, unpack } from './workbook';
 
@@ -19,13 +22,13 @@ export interface InputFile {
 /** Everything known that the files contain. */
 export interface Inputs {
   readonly files: readonly FileTables[];
-  readonly sheets: readonly InventoryTable[];
+  readonly sheets: readonly InventorySheet[];
 }
 
 const howToExport = 'Get-ClusterGroup | ConvertTo-Json -Depth 4 | Set-Content groups.json -Encoding UTF8';
 
 const sources =
-  'Expected the output of Get-VM, Get-ClusterNode, Get-ClusterGroup and similar cmdlets (JSON, Export-Clixml, Export-Csv), an RVTools export, or a diagnostic archive.';
+  'Expected a table of virtual machines with their names and memory (RVTools, Live Optics, Nutanix Collector, Azure Migrate, VMM, PowerCLI, or your own), the file of the collector script Get-HaClusterDesign.ps1, the output of cmdlets such as Get-ClusterGroup, or a diagnostic archive.';
 
 /** Headers of console tables are underlined with hyphens; lists have a colon on each line. */
 const consoleTable = /^\s*-{2,}(?: +-{2,})+\s*$/m;
@@ -46,7 +49,7 @@ const anyFiles = /\.(?:json|xml|clixml|csv|tsv|xlsx|xlsm)$/i;
 /** Reads files of all known formats, each recognized by its content. */
 export class InputReader {
   readonly #files: FileTables[] = [];
-  readonly #sheets: InventoryTable[] = [];
+  readonly #sheets: InventorySheet[] = [];
 
   constructor(
     private readonly decode: (bytes: Uint8Array) => string,
@@ -63,6 +66,14 @@ export class InputReader {
     if (first && unknown.length === files.length) throw new ImportError(first.problem);
     for (const { file } of unknown)
       this.report.collect('left_out', file.name, (names) => `Files without anything to import: ${names}.`);
+    const counts = [
+      ...this.#files.map(({ tables }) => tables.get('VMs')?.length ?? 0),
+      ...this.#sheets.map(({ kind, sheet }) => (kind === 'machines' ? sheet.rows.length : 0)),
+    ];
+    if (counts.reduce((sum, count) => sum + count, 0) > importLimits.rows)
+      throw new ImportError(
+        `The input has more than ${formatNumber(importLimits.rows)} virtual machines, the limit. Export one cluster at a time.`,
+      );
     return { files: this.#files, sheets: this.#sheets };
   }
 
@@ -114,11 +125,7 @@ export class InputReader {
       paths.push(path);
       return false;
     });
-    if (paths.some((path) => /^xl\//i.test(path))) {
-      const sheets = readWorkbook(bytes, name, this.decode, isWantedSheet);
-      const known = sheets.filter((sheet) => this.#addSheet(sheet));
-      return known.length > 0 ? undefined : `${name} has no sheet of an RVTools export, such as vInfo. ${sources}`;
-    }
+    if (paths.some((path) => /^xl\//i.test(path))) return this.#readWorkbook({ name, bytes });
     const wanted = paths.some((path) => diagnosticFiles.test(path)) ? diagnosticFiles : anyFiles;
     const entries = [...unpack(bytes, name, (path) => wanted.test(path) && !path.startsWith('__MACOSX/'))];
     const problems = entries.map(([path, content]) =>
@@ -129,44 +136,93 @@ export class InputReader {
     return problems.includes(undefined) ? undefined : `${name} has no file to import. ${sources}`;
   }
 
-  #addSheet(sheet: Sheet): boolean {
-    const table = inventoryTable(sheet);
-    if (!table) return false;
-    this.#sheets.push(table);
-    if (sheet.hidden)
-      this.report.add(
-        'assumed',
-        sheet.name,
-        `A filter hides ${countOf(sheet.hidden, 'row')} of ${sheet.name} in ${sheet.file}: they count, too. To leave them out, copy the visible rows to a new workbook.`,
-      );
-    return true;
-  }
-
-  #addValue(value: Value, file: string): string | undefined {
-    const tables = findTables(value);
-    if (tables.size === 0) return `${file} has no known table. ${sources}`;
-    const head = isFields(value) ? valueOf(value, 'Collected') : undefined;
-    const collected = isFields(head) ? textOf(head, 'At') : undefined;
-    this.#files.push({ name: file, tables, cluster: clusterIn(tables), collected });
+  #readWorkbook({ name, bytes }: InputFile): string | undefined {
+    const sheets = readWorkbook(bytes, name, this.decode, (sheet) => !ignoredSheets.test(sheet));
+    const unknown = sheets.filter((sheet) => !this.#addSheet(sheet));
+    if (unknown.length === sheets.length)
+      return sheets.map(describeLackingColumn).find(Boolean) ?? `${name} has no known table. ${sources}`;
+    for (const sheet of unknown.filter(({ rows }) => rows.length > 0)) {
+      const lacking = describeLackingColumn(sheet);
+      if (lacking === undefined)
+        this.report.collect('left_out', sheet.name, (names) => `Sheets that are not read: ${names}.`);
+      else this.report.add('left_out', sheet.name, lacking);
+    }
     return undefined;
   }
 
+  #addSheet(sheet: Sheet): boolean {
+    const table = recognizeSheet(sheet);
+    if (table) this.#sheets.push(table);
+    return table !== undefined;
+  }
+
+  /** Adds objects that PowerShell has written: those of the cluster cmdlets, or a list of virtual machines from PowerCLI or another module. */
+  #addValue(value: Value, file: string): string | undefined {
+    const records = (isList(value) ? value : [value]).filter(isFields);
+    const sheet = (): Sheet => sheetOfRecords(records, file);
+    return this.#addEither(value, records, sheet, file);
+  }
+
   #addCsv({ sheet, type }: CsvFile, file: string): string | undefined {
-    if (type === undefined && this.#addSheet(sheet)) return undefined;
     const keys = sheet.header.map((name) => name.toLowerCase().replaceAll(' ', ''));
-    if (keys.some((key) => /^\*?servername$/.test(key)))
-      return `${file} lacks a column for the import in Azure Migrate. Needed are Server name, Cores and Memory (In MB).`;
-    const records = sheet.rows.map((row): Fields => {
-      const cells = keys.map((key, index) => [key, row[index] ?? null] as const);
-      return new Map([...cells, ...(type === undefined ? [] : [[typeName, type] as const])]);
-    });
-    const lost = records.flatMap((record) => textOf(record, 'Name') ?? []).filter((name) => name.includes('?'));
-    for (const name of lost)
+    const recordOf = (row: readonly Cell[]): Fields =>
+      new Map([
+        ...keys.map((key, index) => [key, row[index] ?? null] as const),
+        ...(type === undefined ? [] : [[typeName, type] as const]),
+      ]);
+    const names = [keys.indexOf('name'), keys.indexOf('vmname')].flatMap((column) =>
+      sheet.rows.map((row) => String(row[column] ?? '')),
+    );
+    for (const name of names.filter((one) => one.includes('?')))
       this.report.collect(
         'missing',
         name,
-        (names) => `Letters of ${names} were lost when the file was written. Add -Encoding UTF8 to Export-Csv.`,
+        (list) => `Letters of ${list} were lost when the file was written. Add -Encoding UTF8 to Export-Csv.`,
       );
-    return this.#addValue(records, file);
+    // The header decides whether cmdlets wrote a file, so the rows of a large inventory are not converted.
+    const records = findTables(sheet.rows.slice(0, 1).map(recordOf)).size > 0 ? sheet.rows.map(recordOf) : [];
+    return this.#addEither(records, records, () => sheet, file);
   }
+
+  /** A list of virtual machines can have the property names of Get-VM. It is only that cmdlet's output if the memory is in bytes. */
+  #addEither(value: Value, records: readonly Fields[], sheetOf: () => Sheet, file: string): string | undefined {
+    const tables = findTables(value);
+    const hasBytes = records.some((record) =>
+      memoryProperties.some((name) => (numberOf(record, name) ?? 0) >= 1024 ** 2),
+    );
+    const sheet = tables.size > 0 && hasBytes ? undefined : sheetOf();
+    const table = sheet && recognizeSheet(sheet);
+    if (table && (tables.size === 0 || table.columns.has('memory') || table.columns.has('assignedMemory')))
+      this.#sheets.push(table);
+    else if (tables.size === 0)
+      return (sheet && describeLackingColumn(sheet)) ?? `${file} has no known table. ${sources}`;
+    else {
+      const head = isFields(value) ? valueOf(value, 'Collected') : undefined;
+      this.#files.push({
+        name: file,
+        tables,
+        cluster: clusterIn(tables),
+        collected: isFields(head) ? textOf(head, 'At') : undefined,
+      });
+    }
+    return undefined;
+  }
+}
+
+/** The properties in which Hyper-V has the memory of virtual machines and hosts. */
+const memoryProperties = ['MemoryStartup', 'MemoryAssigned', 'MemoryCapacity', 'TotalPhysicalMemory'] as const;
+
+/** Makes a table of objects, with a column for each property of the first one. */
+function sheetOfRecords(records: readonly Fields[], file: string): Sheet {
+  const header = [...(records[0]?.keys() ?? [])].filter((key) => key !== typeName);
+  const cellOf = (record: Fields, key: string): Cell => {
+    const value = record.get(key);
+    return typeof value === 'number' ? value : textOf(record, key);
+  };
+  return {
+    name: file.replace(/\.\w+$/, ''),
+    file,
+    header,
+    rows: records.map((record) => header.map((key) => cellOf(record, key))),
+  };
 }

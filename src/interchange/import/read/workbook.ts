@@ -1,5 +1,7 @@
+/** Reads the sheets of Excel workbooks, and unpacks ZIP archives. */
 import { unzipSync } from 'fflate';
 import { SaxesParser } from 'saxes';
+import { importLimits } from '../../../util/limits';
 import { ImportError } from '../remark';
 import { rowsToRead, sheetOf, type Cell, type Sheet } from './csv';
 
@@ -145,9 +147,6 @@ export function readWorkbook(
   }
 }
 
-/** Most that is unpacked from one archive. */
-const limits = { bytes: 256 * 1024 ** 2, shown: '256 MB', entries: 2000 } as const;
-
 /** Files of an archive by their paths. */
 export type Entries = ReadonlyMap<string, Uint8Array>;
 
@@ -166,13 +165,13 @@ export function unpack(bytes: Uint8Array, file: string, isWanted: (path: string)
         if (!isWanted(name)) return false;
         size += originalSize;
         count += 1;
-        if (size > limits.bytes)
+        if (size > importLimits.totalBytes)
           throw new ImportError(
-            `${file} is larger than ${limits.shown} when unpacked. Unpack it, and import only the files of one cluster.`,
+            `${file} is larger than ${importLimits.totalBytes / 1024 ** 2} MB when unpacked, the limit. Export one cluster at a time.`,
           );
-        if (count > limits.entries)
+        if (count > importLimits.filesInArchive)
           throw new ImportError(
-            `${file} has more than ${limits.entries} files to import. Unpack it, and import only those of one cluster.`,
+            `${file} has more than ${importLimits.filesInArchive} files to import. Unpack it, and import only those of one cluster.`,
           );
         return true;
       },

@@ -1,14 +1,8 @@
+/** Chooses the clusters of an inventory that become the design. */
 import { countOf, formatList } from '../../../util/text';
 import { nodeKey } from '../cluster/records';
 import { ImportError, type Report } from '../remark';
-import type { Inventory, InventoryHost, InventoryMachine } from './inventory';
-
-/** Hosts and virtual machines of one cluster. */
-interface Member {
-  readonly cluster: string | undefined;
-  readonly vcenter: string | undefined;
-  readonly datacenter: string | undefined;
-}
+import type { Inventory, InventoryHost, InventoryMachine, Place } from './elements';
 
 /** Finds a host by its full name, or by the part before the first dot. */
 export function hostFinder(hosts: readonly InventoryHost[]): (name: string | undefined) => InventoryHost | undefined {
@@ -18,7 +12,7 @@ export function hostFinder(hosts: readonly InventoryHost[]): (name: string | und
 }
 
 /** Names of clusters. Two vCenter servers or datacenters may have clusters of one name: these get their place behind an @. */
-function clusterLabels(members: readonly Member[]): (member: Member) => string | undefined {
+function clusterLabels(members: readonly Place[]): (member: Place) => string | undefined {
   const places = new Map<string, Set<string>>();
   const add = (key: string, place: string | undefined): void => {
     if (place !== undefined) places.set(key, (places.get(key) ?? new Set()).add(place));
@@ -54,7 +48,22 @@ export function chooseClusters(
   hasNewHosts: boolean,
   report: Report,
 ): ChosenInventory {
-  const { hosts, machines } = inventory;
+  const chosen = chooseMembers(inventory, wanted, hasNewHosts, report);
+  for (const { name, leftOutAs } of chosen.machines)
+    if (leftOutAs !== undefined) report.collect('left_out', name, (names) => `Left out as ${leftOutAs}: ${names}.`);
+  return { ...chosen, machines: chosen.machines.filter(isPlanned) };
+}
+
+const isPlanned = ({ leftOutAs }: InventoryMachine): boolean => leftOutAs === undefined;
+
+function chooseMembers(
+  inventory: Inventory,
+  wanted: readonly string[],
+  hasNewHosts: boolean,
+  report: Report,
+): ChosenInventory {
+  const { hosts } = inventory;
+  const machines = inventory.machines.filter(isPlanned);
   if ((wanted.length > 1 || wanted.includes(everything)) && !hasNewHosts)
     throw new ImportError(
       'A design is one cluster. To move several clusters to new hosts, state these, for example: --hosts 6 --host-memory 768GB',
@@ -87,12 +96,15 @@ export function chooseClusters(
   if (chosen.length === 0) return { ...inventory, name: wanted[0] };
   const keys = new Set(chosen.map((name) => name.toLowerCase()));
   const isMember = (place: string | undefined): boolean => keys.has(place?.toLowerCase() ?? '');
-  const own = machines.filter((machine) => isMember(placeOf(machine) ?? (names.length === 1 ? names[0] : undefined)));
-  if (own.length < machines.length && names.length === 1)
+  const own = inventory.machines.filter((machine) =>
+    isMember(placeOf(machine) ?? (names.length === 1 ? names[0] : undefined)),
+  );
+  const others = machines.length - own.filter(isPlanned).length;
+  if (others > 0)
     report.add(
       'left_out',
       'virtual machines',
-      `${countOf(machines.length - own.length, 'virtual machine')} on hosts outside cluster ${chosen[0] ?? ''} left out.`,
+      `Left out: ${countOf(others, 'virtual machine')} outside ${formatList(chosen)}.`,
     );
   return {
     ...inventory,

@@ -1,0 +1,285 @@
+/** The column names and units of inventories. To read one more spelling of a column, or one more tool, add it to a table here. */
+
+/** Units of sizes, each 1024 times the one before it. */
+export const units = ['bytes', 'KB', 'MB', 'GB', 'TB'] as const;
+export type Unit = (typeof units)[number];
+
+const gigabyte = 1024 ** 3;
+
+/** The smallest and largest value in bytes that is usual for a size. It decides the unit if neither the column nor the tool states one. */
+export type UsualRange = readonly [min: number, max: number];
+
+const machineMemory: UsualRange = [gigabyte / 8, 1536 * gigabyte];
+const hostMemory: UsualRange = [16 * gigabyte, 12_288 * gigabyte];
+const diskSize: UsualRange = [4 * gigabyte, 16_384 * gigabyte];
+const datastoreSize: UsualRange = [256 * gigabyte, 262_143 * gigabyte];
+
+/** A value that the import reads from a table. */
+export interface Field {
+  /**
+   * The names of its column, the best first, separated by commas. They match without case, spaces, signs and unit: `Memory` also matches
+   * `MemoryGB` and `*Memory (In MB)`. `#` is the same as `Num`.
+   */
+  readonly names: string;
+  /** Its name in the report. */
+  readonly title?: string;
+  /** Set for sizes. */
+  readonly usual?: UsualRange;
+  readonly isCount?: true;
+  /** Names that only match with a unit: `Disks (GB)` is a size, `Disks` a number. */
+  readonly namesWithUnit?: string;
+}
+
+const machineName = 'VM, VM Name, Virtual Machine, Virtual Machine Name';
+const clusterName = 'Cluster, Cluster Name, Host Cluster, VM Host Cluster';
+
+const place = {
+  cluster: { names: clusterName },
+  datacenter: { names: 'Datacenter, Datacenter Name' },
+  vcenter: { names: 'VI SDK Server, vCenter, vCenter Server, VI SDK UUID, vCenter UUID' },
+} as const;
+
+/** The columns by which the rows of several sheets belong to one virtual machine. */
+const machineKey = {
+  name: { title: 'name', names: machineName },
+  id: { names: 'VM ID, MOID, MOB ID' },
+  host: { names: 'Host, VM Host, Host Name, ESX Host, ESXi Host, Computer Name, Hyper-V Host, Owner Node, Node' },
+  ...place,
+} as const;
+
+const processors = {
+  title: 'processors',
+  isCount: true,
+  names:
+    'vCPUs, vCPU, Virtual CPU, Virtual CPUs, Num vCPU, Num vCPUs, vCPU Count, Virtual Processors, Processor Count, CPU Count, Num CPU, ' +
+    'Num CPUs, Number of CPUs, Number of vCPUs, CPUs, CPU, Processors, vCores, Cores, CPU Cores, Num Cores, Number of Cores, Prozessoren, Kerne',
+} as const;
+
+const memory = {
+  title: 'memory',
+  usual: machineMemory,
+  names:
+    'Memory, Provisioned Memory, Memory Startup, Startup Memory, Startup RAM, Configured Memory, Allocated Memory, Memory Size, ' +
+    'Memory Capacity, Total Memory, RAM, vRAM, vMemory, Mem, RAM Size, Total RAM, Arbeitsspeicher, Mémoire, Memoria',
+} as const;
+
+/** Azure Migrate has a column for each disk, up to this number. */
+export const maxDiskColumns = 20;
+
+const diskColumns = Object.fromEntries(
+  Array.from({ length: maxDiskColumns }, (_, index): readonly [string, Field] => {
+    const disk = `Disk ${index + 1}`;
+    return [`disk${index + 1}`, { title: 'disk', usual: diskSize, names: `${disk} Size`, namesWithUnit: disk }];
+  }),
+) as Readonly<Record<`disk${number}`, Field>>;
+
+/** The fields of each kind of table. A column belongs to the first field that has its name. */
+export const fields = {
+  machines: {
+    ...machineKey,
+    name: {
+      title: 'name',
+      names: `${machineName}, Name, Server Name, Server, Machine, Machine Name, Display Name, Guest, Host Name, Computer Name, Host, Nom, Nombre`,
+    },
+    state: {
+      title: 'state',
+      names: 'Power State, Virtual Machine State, State, VM State, Power, Power Status, VM Status, Status, Zustand',
+    },
+    isRunning: { title: 'state', names: 'Is Running, Running, Powered On' },
+    processors,
+    memory,
+    assignedMemory: { title: 'memory in use', usual: machineMemory, names: 'Memory Assigned, Assigned Memory' },
+    storage: {
+      title: 'storage',
+      usual: diskSize,
+      names:
+        'Total Disk Capacity, Virtual Disk Size, Provisioned Space, Provisioned Storage, Total Storage, Storage Size, Total Disk Size, Total Disk, ' +
+        'Disk Size, Disk Space, Disk Capacity, Total Size, VHD Size, Capacity',
+      namesWithUnit: 'Storage, Disk, Disks, HDD, Size, Festplatte',
+    },
+    provisioned: { title: 'provisioned storage', usual: diskSize, names: 'Provisioned' },
+    storageInUse: {
+      title: 'storage in use',
+      usual: diskSize,
+      names: 'In Use, Storage In Use, Virtual Disk Used, Used Space, Used Storage, Storage Used, Disk Used, Used Disk',
+      namesWithUnit: 'Consumed, Used',
+    },
+    ...diskColumns,
+    disk1: { title: 'disk', usual: diskSize, names: 'Disk 1 Size', namesWithUnit: 'Disk 1, OS Disk, System Disk' },
+    disk2: { title: 'disk', usual: diskSize, names: 'Disk 2 Size', namesWithUnit: 'Disk 2, Data Disk' },
+    isTemplate: { names: 'Template, Is Template' },
+    isPlaceholder: { names: 'SRM Placeholder' },
+    folder: { names: 'Folder' },
+    priority: { names: 'HA Restart Priority' },
+    rules: { names: 'Cluster rule(s)' },
+    ruleNames: { names: 'Cluster rule name(s)' },
+    guestOs: {
+      names:
+        'OS according to the VMware Tools, OS Tools, OS according to the configuration file, VM OS, Guest OS, OS Name, Operating System, OS',
+    },
+    firmware: { names: 'Firmware, Boot Type, Generation' },
+    serverType: { names: 'Server Type' },
+  },
+  processors: { ...machineKey, processors },
+  memory: { ...machineKey, memory: { ...memory, names: `Size, ${memory.names}` } },
+  disks: {
+    ...machineKey,
+    disk: { names: 'Disk' },
+    size: { title: 'size', usual: diskSize, names: 'Capacity, Size, Disk Size' },
+    path: { names: 'Path, Disk Path, Filename' },
+    isRaw: { names: 'Raw' },
+    isThin: { names: 'Thin, Thin Provisioned' },
+    sharingMode: { names: 'Sharing Mode' },
+    sharedBus: { names: 'Shared Bus' },
+    lun: { names: 'Raw LUN ID' },
+  },
+  hosts: {
+    name: { title: 'name', names: 'Host, Host Name, Name, Host IP, Node, Server, Server Name' },
+    ...place,
+    memory: {
+      ...memory,
+      usual: hostMemory,
+      names: '# Memory, Memory, Memory Size, Memory Total, Total Memory, Memory Capacity, RAM',
+    },
+    threads: {
+      title: 'logical processors',
+      isCount: true,
+      names: 'CPU Threads, Threads, Logical Processors, Logical Processor Count',
+    },
+    cores: { title: 'cores', isCount: true, names: '# Cores, Num CPU Cores, CPU Cores, Cores' },
+    hasHyperThreading: { names: 'HT Active, Hyperthreading Active' },
+    processorModel: { names: 'CPU Model, CPU Description, Processor Type' },
+    isInMaintenance: { names: 'In Maintenance Mode, Maintenance Mode' },
+  },
+  datastores: {
+    name: { title: 'name', names: 'Name, Datastore, Datastore Name' },
+    size: { title: 'size', usual: datastoreSize, names: 'Capacity' },
+    hosts: { names: 'Hosts' },
+  },
+  clusters: {
+    name: { title: 'name', names: `Name, ${clusterName}` },
+    id: { names: 'MOID' },
+    vcenter: place.vcenter,
+    failoverLevel: { names: 'Failover Level' },
+    hasHa: { names: 'HA Enabled' },
+    hasAdmissionControl: { names: 'Admission Control Enabled' },
+    priority: { names: 'Restart Priority' },
+  },
+} as const satisfies Readonly<Record<string, Readonly<Record<string, Field>>>>;
+
+export type TableKind = keyof typeof fields;
+export type FieldName<Kind extends TableKind> =
+  (keyof (typeof fields)[Kind] & string) | (Kind extends 'machines' ? `disk${number}` : never);
+
+interface TableSigns {
+  /** Names of its sheet or CSV file. */
+  readonly sheet: RegExp;
+  /** Without such a name: sets of columns, of which it has one completely. */
+  readonly columns: readonly string[];
+  /** Sets of columns that only other tables have. */
+  readonly never?: readonly string[];
+}
+
+/**
+ * How the kinds of tables are recognized, in this order. Any other table with a name and memory is a list of virtual machines.
+ */
+export const tableSigns: Readonly<Record<TableKind, TableSigns>> = {
+  machines: { sheet: /vInfo|VMs/, columns: ['VM, Power State, CPUs, Memory'] },
+  disks: {
+    sheet: /vDisk/,
+    columns: ['VM, Disk, Capacity', 'VM, Filename, Capacity'],
+    // The volumes inside a guest have the same columns, and their free space.
+    never: ['Disk, Free', 'Disk, Free Space', 'Disk, Used Space', 'Memory', 'RAM'],
+  },
+  processors: { sheet: /vCPU/, columns: ['VM, CPUs, Sockets, Max'] },
+  memory: { sheet: /vMemory/, columns: ['VM, Size, Overhead', 'VM, Size, Reservation'] },
+  hosts: {
+    sheet: /vHosts?|ESXi? Hosts|Hosts/,
+    columns: ['Host, # Memory, # Cores', 'Name, Memory Total', 'Host Name, CPU Sockets, CPU Cores'],
+    never: ['VM', 'VM Name'],
+  },
+  datastores: { sheet: /vDatastore/, columns: ['Name, Capacity, Type, Hosts', 'Name, Capacity, Type, Free'] },
+  clusters: { sheet: /vCluster/, columns: ['Name, Num Hosts'] },
+};
+
+/** Sheets that say nothing about the design, although some have the name of a virtual machine and a size. */
+export const ignoredSheets =
+  /(?:vPartition|vNetwork|vCD|vUSB|vSnapshot|vTools|vSource|vRP|vHBA|vNIC|vSwitch|vPort|vSC_VMK|vMultiPath|vLicense|vFileInfo|vHealth|vMetaData|(?:VM|ESX) Performance|Host Devices)$/i;
+
+/** A program that writes inventories. */
+export interface Tool {
+  /** Completes "The file is …". */
+  readonly title: string;
+  /** Sets of columns, of which its list of virtual machines has one completely. */
+  readonly columns: readonly string[];
+  /** The units of its columns that do not state one, by their names. */
+  readonly units?: Readonly<Partial<Record<Unit, string>>>;
+}
+
+export const rvtools: Tool = {
+  title: 'an RVTools export',
+  columns: ['VM, Power State, Memory, CPUs', 'VM, VM ID', 'VM Name, VI SDK Server'],
+  units: { MB: 'Memory, # Memory, Memory Size, Size, Provisioned, In Use, Capacity' },
+};
+
+/** The first tool whose columns a file has wrote it. */
+export const tools: readonly Tool[] = [
+  { title: 'a Nutanix Collector export', columns: ['VM Name, MOID'] },
+  { title: 'a Live Optics export', columns: ['VM Name, MOB ID', 'VM Name, Virtual CPU, Provisioned Memory'] },
+  { title: 'a list for Azure Migrate', columns: ['Server Name, Cores, Memory, OS Name'] },
+  {
+    title: 'a list from Virtual Machine Manager',
+    columns: ['Virtual Machine State', 'CPU Count, Is Highly Available'],
+    units: { MB: 'Memory', bytes: 'Total Size' },
+  },
+  { title: 'a list from PowerCLI', columns: ['Name, Num CPU'] },
+  rvtools,
+];
+
+/** The words for the state of a virtual machine, in lower case and without spaces. A paused one keeps its memory. */
+export const stateWords = {
+  running: /^(?:poweredon|poweron|on|running|started|up|online|active|paused|yes|true|an|ein|eingeschaltet)$/,
+  off: /^(?:poweredoff|poweroff|off|stopped|shutoff|shutdown|turnedoff|halted|down|offline|notrunning|deallocated|stored|no|false|aus|ausgeschaltet)$/,
+  saved: /^(?:suspended|saved|savedstate)$/,
+} as const;
+
+/** A column header, split into its name and unit. */
+export interface Header {
+  /** In lower case, only letters and digits. */
+  readonly key: string;
+  readonly unit: Unit | undefined;
+}
+
+/** Returns the unit that a text such as `GiB`, `G` or the French `Go` stands for. All are binary, as in Windows and VMware. */
+export function unitNamed(text: string): Unit | undefined {
+  if (/^bytes?$/i.test(text)) return 'bytes';
+  const prefix = /^([KMGT])(?:i?B|Bytes?|i?o)?$/i.exec(text)?.[1]?.toUpperCase();
+  return units.find((unit) => unit === `${prefix ?? ''}B`);
+}
+
+const unitAtEnd = /^(.+?)(?:in)?([kmgt]i?b|bytes)$/;
+const unitInBrackets = /[([]\s*(?:in |en )?(\w+)\s*[)\]]/i;
+const unitAtStart = /^\s*([KMGT]i?B)\s+(?:of\s+)?/i;
+
+function keyOf(text: string): string {
+  return text
+    .normalize('NFKD')
+    .replace('#', 'num')
+    .toLowerCase()
+    .replace(/[^a-z0-9]/g, '');
+}
+
+/** Splits a header such as `Provisioned Memory (MiB)`, `MemoryGB` or `GB RAM`. */
+export function parseHeader(text: string): Header {
+  for (const pattern of [unitInBrackets, unitAtStart]) {
+    const unit = unitNamed(pattern.exec(text)?.[1] ?? '');
+    if (unit) return { key: keyOf(text.replace(pattern, '')), unit };
+  }
+  const [, key = keyOf(text), unit = ''] = unitAtEnd.exec(keyOf(text)) ?? [];
+  return { key, unit: unitNamed(unit) };
+}
+
+/** Returns the keys of a list of names in the tables above. */
+export function keysOf(names: string | undefined): readonly string[] {
+  return names?.split(',').map(keyOf) ?? [];
+}

@@ -1,0 +1,269 @@
+/** Makes the virtual machines of an inventory from their rows in all its sheets. */
+import { groupBy } from '../../../util/arrays';
+import { formatCount } from '../../../util/text';
+import { entryOf } from '../read/record';
+import type { Report } from '../remark';
+import { maxDiskColumns, stateWords } from './columns';
+import type { InventoryDisk, InventoryMachine, Note } from './elements';
+import type { Row } from './table';
+
+/** A row that belongs to a virtual machine. */
+interface MachineRow {
+  readonly text: (field: 'name' | 'id' | 'vcenter' | 'cluster' | 'host') => string | undefined;
+}
+
+/** Returns the vCenter server of a row. Ids and names of clusters are only unique in one. */
+export function vcenterOf(row: { readonly text: (field: 'vcenter') => string | undefined }): string | undefined {
+  const server = row.text('vcenter');
+  return server === undefined || /^[\d.]+$/.test(server) ? server : server.replace(/\..*$/, '');
+}
+
+/** Returns the id of the virtual machine in a row, together with its vCenter server. */
+export function idKey(row: MachineRow): string {
+  return `${row.text('id') ?? ''}@${vcenterOf(row) ?? ''}`;
+}
+
+function nameKey(row: MachineRow): string {
+  return row.text('name')?.toLowerCase() ?? '';
+}
+
+const wordForSums =
+  /^(?:grand ?total|(?:sub)?total|sum|summe|gesamt(?:summe|ergebnis)?|ergebnis|somme|totale|totaal|suma)s?\b[^a-z]*$/i;
+
+/**
+ * Leaves out the rows with the sums of a table. They have none of the `descriptive` fields, and a word for sums or, in any language, more memory
+ * than all the rows that have such a field.
+ */
+export function withoutSums<
+  Field extends string,
+  T extends {
+    readonly text: (field: Field | 'name') => string | undefined;
+    readonly number: (field: 'memory') => number | undefined;
+  },
+>(rows: readonly T[], descriptive: readonly Field[], report: Report): readonly T[] {
+  const isDescribed = (row: T): boolean => descriptive.some((field) => row.text(field) !== undefined);
+  const described = rows.filter(isDescribed);
+  const largest =
+    described.length === 0 ? Infinity : described.reduce((most, row) => Math.max(most, row.number('memory') ?? 0), 0);
+  return rows.filter((row) => {
+    const name = row.text('name');
+    const isSum =
+      name !== undefined && !isDescribed(row) && (wordForSums.test(name) || (row.number('memory') ?? 0) > largest);
+    if (isSum) report.collect('left_out', name, (names) => `Left out as totals: ${names}.`);
+    return !isSum;
+  });
+}
+
+/** The rows of the other sheets. `copies` are those of further lists of the same virtual machines. */
+export interface DetailRows {
+  readonly copies: readonly Row<'machines'>[];
+  readonly processors: readonly Row<'processors'>[];
+  readonly memory: readonly Row<'memory'>[];
+  readonly disks: readonly Row<'disks'>[];
+}
+
+/** What applies to all virtual machines of an export. */
+interface ExportTraits {
+  readonly isRvtools: boolean;
+  /** Whether it has a sheet of disks. */
+  readonly hasDisks: boolean;
+}
+
+const notes = {
+  otherSheet: [
+    'assumed',
+    (names) =>
+      `Memory and processors of ${names} are taken from the sheets vMemory and vCPU: they are missing in vInfo.`,
+  ],
+  otherMemory: ['assumed', (names) => `The sheets vInfo and vMemory have different memory for ${names}: vInfo counts.`],
+  assigned: [
+    'assumed',
+    (names) => `The memory in use is taken for ${names}, because the startup memory is not in the input.`,
+  ],
+  physical: ['assumed', (names) => `Physical servers that become virtual machines: ${names}.`],
+  noState: ['assumed', (names) => `The input has no state for ${names}: running applies.`],
+  oneDisk: [
+    'assumed',
+    (names) =>
+      `The single disks of ${names} are not in the input: each virtual machine gets one disk of its total size.`,
+  ],
+  usedDisk: [
+    'assumed',
+    (names) => `The input only has the storage in use of ${names}: each virtual machine gets one disk of that size.`,
+  ],
+} as const satisfies Readonly<Record<string, Note>>;
+
+/** The rules of one kind. The kinds of the rules and their names are lists side by side. */
+function rulesOf(row: Row<'machines'>, kind: RegExp): readonly string[] {
+  const [rules = '', name] = [row.text('rules'), row.text('ruleNames')];
+  if (name === undefined) return [];
+  const [kinds = [], names = []] = [rules, name].map((text) => text.split(/\s*[,;\n]\s*/));
+  if (kinds.length === names.length) return names.filter((_, index) => kind.test(kinds[index] ?? ''));
+  return kinds.every((one) => kind.test(one)) ? [name] : [];
+}
+
+/** Returns why a row is not a virtual machine to plan for; undefined if it is one. */
+function reasonToLeaveOut(row: Row<'machines'>): string | undefined {
+  if (row.flag('isTemplate')) return 'templates';
+  if (row.flag('isPlaceholder')) return 'SRM placeholders';
+  const isAgent = /^vCLS\b/i.test(row.text('name') ?? '') || /(?:^|\/)vCLS$/i.test(row.text('folder') ?? '');
+  return isAgent ? 'vCLS agents' : undefined;
+}
+
+/** A virtual machine whose state is not known counts as running, so that no memory is missing in the plan. */
+function stateOf(row: Row<'machines'>): readonly [InventoryMachine['state'], Note?] {
+  const word = row.text('state');
+  const key = word?.toLowerCase().replace(/[\s_-]/g, '') ?? '';
+  const known = (['running', 'off', 'saved'] as const).find((state) => stateWords[state].test(key));
+  if (known) return [known];
+  const isRunning = row.flag('isRunning');
+  if (isRunning !== undefined) return [isRunning ? 'running' : 'off'];
+  if (word === undefined) return ['running', notes.noState];
+  return ['running', ['assumed', (names) => `The state "${word}" of ${names} is not known: running applies.`]];
+}
+
+const generations: Readonly<Record<string, number>> = { bios: 1, 1: 1, efi: 2, uefi: 2, 2: 2 };
+
+const diskFields = Array.from({ length: maxDiskColumns }, (_, index) => `disk${index + 1}` as const);
+
+function plainDisk(size: number): InventoryDisk {
+  return { size, path: undefined, isRaw: false, isThin: false, shared: undefined };
+}
+
+/** Finds the rows of a virtual machine in the other sheets, and joins them. */
+export class MachineReader {
+  readonly #byId: ReadonlyMap<string | undefined, readonly MachineRow[]>;
+  readonly #byName: ReadonlyMap<string | undefined, readonly MachineRow[]>;
+  readonly #find: { readonly [Sheet in keyof DetailRows]: (machine: MachineRow) => DetailRows[Sheet] };
+  readonly #disksByLun: ReadonlyMap<string | undefined, readonly MachineRow[]>;
+
+  /** `machines`: the rows of all lists of virtual machines. */
+  constructor(machines: readonly MachineRow[], { copies, processors, memory, disks }: DetailRows) {
+    this.#byId = groupBy(machines, idKey);
+    this.#byName = groupBy(machines, nameKey);
+    this.#disksByLun = groupBy(disks, (row) => row.text('lun'));
+    this.#find = {
+      copies: this.#finder(copies),
+      processors: this.#finder(processors),
+      memory: this.#finder(memory),
+      disks: this.#finder(disks),
+    };
+  }
+
+  /** Returns the virtual machines of one list, without its sums and notes. */
+  read(rows: readonly Row<'machines'>[], traits: ExportTraits, report: Report): readonly InventoryMachine[] {
+    const unnamed = rows.filter((row) => row.text('name') === undefined && row.number('memory') !== undefined);
+    if (unnamed.length > 0)
+      report.add(
+        'left_out',
+        'rows',
+        `Left out: ${formatCount(unnamed.length, 'row')} with memory, but without a name.`,
+      );
+    const descriptive = ['state', 'isRunning', 'id', 'host', 'guestOs', 'serverType', 'firmware'] as const;
+    return withoutSums(rows, descriptive, report).flatMap((row) => {
+      const name = row.text('name');
+      if (name === undefined) return [];
+      const machine = this.#machineOf(name, row, traits);
+      const hasValues =
+        machine.memory !== undefined ||
+        ([...descriptive, 'memory', 'processors', 'cluster'] as const).some((field) => row.text(field) !== undefined);
+      if (!hasValues)
+        report.collect(
+          'left_out',
+          name,
+          (names) => `Left out, because their rows have nothing but this text: ${names}.`,
+        );
+      return hasValues ? machine : [];
+    });
+  }
+
+  /** Rows are found by id, because names can repeat. Merged exports can repeat ids, too: then the name decides. */
+  #finder<T extends MachineRow>(rows: readonly T[]): (machine: MachineRow) => readonly T[] {
+    if (rows.length === 0) return () => [];
+    const [byId, byName] = [groupBy(rows, (row) => row.text('id')), groupBy(rows, nameKey)];
+    const isRepeated = (all: readonly MachineRow[] = []): boolean => all.length > 1;
+    return (machine) => {
+      const [id, name, vcenter] = [machine.text('id'), nameKey(machine), vcenterOf(machine)];
+      const found = ((id === undefined ? undefined : byId.get(id)) ?? []).filter(
+        (row) => vcenter === undefined || (vcenterOf(row) ?? vcenter) === vcenter,
+      );
+      if (found.length > 0)
+        return isRepeated(this.#byId.get(idKey(machine))) ? found.filter((row) => nameKey(row) === name) : found;
+      const isAtSamePlace = (row: T): boolean =>
+        (['cluster', 'host'] as const).every(
+          (field) => row.text(field) === undefined || row.text(field) === machine.text(field),
+        );
+      const all = byName.get(name) ?? [];
+      const named = isRepeated(this.#byName.get(name)) ? all.filter(isAtSamePlace) : all;
+      const ids = new Set(named.map((row) => row.text('id')));
+      return ids.size === 1 && (id === undefined || ids.has(undefined)) ? named : [];
+    };
+  }
+
+  #diskOf(row: Row<'disks'>): InventoryDisk {
+    const lun = row.text('lun');
+    const isRaw = row.flag('isRaw') === true;
+    const users = new Set(
+      isRaw && lun !== undefined ? this.#disksByLun.get(lun)?.map((one) => `${idKey(one)} ${nameKey(one)}`) : [],
+    );
+    // Some exports have the number of the enumeration: 1 is virtual sharing, 2 physical sharing.
+    const isShared =
+      /multiwriter/i.test(row.text('sharingMode') ?? '') ||
+      /^(?:physical|virtual|[12]$)/i.test(row.text('sharedBus') ?? '');
+    return {
+      size: row.number('size'),
+      path: row.text('path'),
+      isRaw,
+      isThin: row.flag('isThin') === true,
+      shared: isShared || users.size > 1 ? (lun ?? row.text('path') ?? '') : undefined,
+    };
+  }
+
+  #machineOf(name: string, row: Row<'machines'>, { isRvtools, hasDisks }: ExportTraits): InventoryMachine {
+    const [copy] = this.#find.copies(row);
+    const number: Row<'machines'>['number'] = (field) => row.number(field) ?? copy?.number(field);
+    const [ownMemory, otherMemory, assigned] = [
+      number('memory'),
+      this.#find.memory(row)[0]?.number('memory'),
+      number('assignedMemory'),
+    ];
+    const memory = ownMemory ?? otherMemory;
+    const [state, stateNote] = stateOf(row);
+    // In RVTools, Provisioned includes swap files and snapshots, so it is not the size of a disk.
+    const provisioned = number('storage') ?? number('provisioned');
+    const total = isRvtools && provisioned ? number('storage') : (provisioned ?? number('storageInUse'));
+    const listed = hasDisks
+      ? this.#find.disks(row).map((disk) => this.#diskOf(disk))
+      : diskFields.flatMap((field) => number(field) ?? []).map(plainDisk);
+    const hasOneDisk = !hasDisks && listed.length === 0 && total !== undefined;
+    const own: readonly (Note | false | undefined)[] = [
+      isRvtools && ownMemory === undefined && otherMemory !== undefined && notes.otherSheet,
+      otherMemory !== undefined && otherMemory !== memory && notes.otherMemory,
+      memory === undefined && assigned !== undefined && notes.assigned,
+      /^physical$/i.test(row.text('serverType') ?? '') && notes.physical,
+      stateNote,
+      hasOneDisk && (provisioned ? notes.oneDisk : notes.usedDisk),
+    ];
+    return {
+      name,
+      memory: memory ?? assigned,
+      assignedMemory: assigned,
+      processors: number('processors') ?? this.#find.processors(row)[0]?.number('processors'),
+      state,
+      cluster: row.text('cluster'),
+      vcenter: vcenterOf(row),
+      datacenter: row.text('datacenter'),
+      host: row.text('host'),
+      priority: row.text('priority')?.toLowerCase(),
+      antiAffinity: rulesOf(row, /^anti/i),
+      affinity: rulesOf(row, /^affinity/i),
+      guestOs: row.text('guestOs') ?? copy?.text('guestOs'),
+      generation: entryOf(generations, row.text('firmware')?.toLowerCase()),
+      disks: hasOneDisk ? [plainDisk(total)] : listed,
+      unlistedStorage: hasOneDisk || listed.length > 0 ? undefined : provisioned,
+      storageInUse: number('storageInUse'),
+      leftOutAs: reasonToLeaveOut(row),
+      notes: own.filter((note) => typeof note === 'object'),
+    };
+  }
+}

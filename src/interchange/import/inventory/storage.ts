@@ -1,0 +1,225 @@
+/** Turns the disks and datastores of an inventory into virtual hard disks and Cluster Shared Volumes. */
+import { formatList, formatNumber } from '../../../util/text';
+import type { Draft } from '../draft';
+import type { Report } from '../remark';
+import { hostFinder } from './choice';
+import type { Datastore, Inventory, InventoryDisk, InventoryMachine } from './elements';
+
+const megabyte = 1024 ** 2;
+const storage = 'Storage';
+
+/** The Cluster Shared Volume for disks whose datastore is unknown. */
+const defaultVolume = 'Volume1';
+
+/** Returns a name without the characters that a Windows path cannot have. */
+export function folderName(name: string): string {
+  return name.replace(/[<>:"/\\|?*\p{Cc}]/gu, '_').replace(/[. ]+$/, '');
+}
+
+function volumePath(datastore: string): string {
+  return `C:\\ClusterStorage\\${folderName(datastore)}`;
+}
+
+const onSharedVolume = /^C:\\ClusterStorage\\([^\\]+)\\./i;
+
+/** Returns the datastore or Cluster Shared Volume in the path of a disk. */
+function datastoreOf({ path = '' }: InventoryDisk): string | undefined {
+  return (/^\[([^\]]+)\]/.exec(path) ?? onSharedVolume.exec(path))?.[1];
+}
+
+const sizeOf = (disks: readonly InventoryDisk[]): number => disks.reduce((sum, { size = 0 }) => sum + size, 0);
+
+/**
+ * Returns the part of a disk that is in use; undefined if that is unknown or all of it. An inventory has one figure for each virtual machine. It is
+ * spread over the thin disks, or over all files if the input names none as thin.
+ */
+function usedSizeOf(disk: InventoryDisk, { disks, storageInUse }: InventoryMachine): number | undefined {
+  const files = disks.filter(({ isRaw }) => !isRaw);
+  const growing = files.some(({ isThin }) => isThin) ? files.filter(({ isThin }) => isThin) : files;
+  if (storageInUse === undefined || disk.size === undefined || !growing.includes(disk)) return undefined;
+  const share = (storageInUse - (sizeOf(files) - sizeOf(growing))) / sizeOf(growing);
+  return share < 1 ? Math.max(1, Math.round((disk.size * share) / megabyte)) * megabyte : undefined;
+}
+
+/** Writes the disks of the virtual machines in an inventory, and then the storage that they need. */
+export class InventoryStorage {
+  /** The virtual hard disks that several virtual machines open, by what identifies them in the input. */
+  readonly #shared = new Map<string, Draft>();
+  readonly #rawDisks: Draft[] = [];
+
+  constructor(
+    private readonly inventory: Inventory,
+    private readonly report: Report,
+  ) {}
+
+  /** Returns the `vhd` and `passthrough_disk` blocks of a virtual machine. `name` and `folder` are unique in the design. */
+  disksOf(machine: InventoryMachine, name: string, folder: string): readonly Draft[] {
+    this.#reportMachine(machine);
+    const vhds: Draft[] = [];
+    const passthrough: Draft[] = [];
+    const before = this.#rawDisks.length;
+    for (const disk of machine.disks) {
+      const { size, isRaw, isThin, shared, path = '' } = disk;
+      const known = this.#shared.get(shared ?? '');
+      const raw = `${name} raw disk ${this.#rawDisks.length - before + 1}`;
+      if (isRaw && !known) {
+        const blocks: readonly Draft[] = shared === undefined ? [] : [{ keyword: 'volume', label: volumePath(raw) }];
+        this.#rawDisks.push({
+          keyword: 'disk',
+          label: raw,
+          values: { storage, size, shared_volume: shared === undefined ? undefined : true },
+          blocks,
+        });
+      }
+      if (isRaw && shared === undefined) {
+        passthrough.push({ keyword: 'passthrough_disk', label: raw });
+        continue;
+      }
+      const madeUp = `${volumePath(isRaw ? raw : (datastoreOf(disk) ?? defaultVolume))}\\${folder}\\disk${vhds.length + 1}`;
+      const vhd: Draft = known ?? {
+        keyword: 'vhd',
+        label: onSharedVolume.test(path) ? path : `${madeUp}.${shared === undefined ? 'vhdx' : 'vhds'}`,
+        values: {
+          size,
+          used_size: usedSizeOf(disk, machine),
+          kind: isThin && shared === undefined ? 'dynamic' : undefined,
+        },
+      };
+      if (shared) this.#shared.set(shared, vhd);
+      vhds.push(vhd);
+    }
+    return [...vhds, ...passthrough];
+  }
+
+  /** Returns the storage block and its disks; none if the input has no sizes. Call it after `disksOf`. */
+  blocks(): readonly Draft[] {
+    this.#reportPaths();
+    const disks = [...this.#volumes(), ...this.#rawDisks];
+    return disks.length === 0
+      ? []
+      : [{ keyword: 'storage', label: storage, notes: ['kind: not in the input'] }, ...disks];
+  }
+
+  /** A Cluster Shared Volume for each datastore that the virtual machines use or several hosts see. */
+  #volumes(): readonly Draft[] {
+    const { machines, isRvtools } = this.inventory;
+    const files = machines.flatMap(({ disks }) => disks.filter(({ isRaw }) => !isRaw));
+    const used = new Map(
+      files.map((disk) => datastoreOf(disk) ?? defaultVolume).map((name) => [name.toLowerCase(), name]),
+    );
+    const known = this.#datastores(used);
+    for (const { name } of known) used.delete(name.toLowerCase());
+    const advice =
+      isRvtools && this.inventory.datastores.length === 0
+        ? 'The sheet vDatastore of RVTools has it.'
+        : 'Add it to the design.';
+    if (used.size > 0)
+      this.report.add(
+        'missing',
+        'datastores',
+        `The size of ${formatList([...used.values()])} is not in the input. ${advice}`,
+      );
+    const all = [...known, ...[...used.values()].map((name) => ({ name, size: undefined }))];
+    const unlisted = machines.reduce((sum, { unlistedStorage = 0 }) => sum + unlistedStorage, 0);
+    if (all.length === 0 && unlisted > 0) {
+      all.push({ name: defaultVolume, size: unlisted });
+      this.report.add(
+        'assumed',
+        defaultVolume,
+        `The datastores are not in the input: one Cluster Shared Volume, ${defaultVolume}, has the size of all provisioned storage.`,
+      );
+    }
+    return all.map(({ name, size }): Draft => ({
+      keyword: 'disk',
+      label: name,
+      notes: size === undefined ? ['size: not in the input'] : [],
+      values: { storage, size, shared_volume: true },
+      blocks: [{ keyword: 'volume', label: volumePath(name) }],
+    }));
+  }
+
+  /** Datastores of several vCenter servers can have one name. Those of the imported hosts count, and become one volume. */
+  #datastores(used: ReadonlyMap<string, string>): readonly Pick<Datastore, 'name' | 'size'>[] {
+    const findHost = hostFinder(this.inventory.hosts);
+    const ownHosts = ({ hosts }: Datastore): number => hosts.filter((host) => findHost(host)).length;
+    const byName = new Map<string, Datastore[]>();
+    for (const one of this.inventory.datastores)
+      byName.set(one.name.toLowerCase(), [...(byName.get(one.name.toLowerCase()) ?? []), one]);
+    return [...byName].flatMap(([key, all]) => {
+      const own = all.filter((one) => ownHosts(one) > 0);
+      const [first, ...others] = own.length > 0 ? own : all;
+      if (!first) return [];
+      if (used.has(key) || own.some((one) => ownHosts(one) > 1))
+        return { name: first.name, size: others.reduce((sum, one) => sum && one.size && sum + one.size, first.size) };
+      if (own.length > 0)
+        this.report.collect(
+          'left_out',
+          first.name,
+          (names) => `Unused datastores that only one of the imported hosts sees: ${names}.`,
+        );
+      return [];
+    });
+  }
+
+  #reportMachine({ name, disks }: InventoryMachine): void {
+    const reportIf = (
+      test: (disk: InventoryDisk) => boolean,
+      kind: 'assumed' | 'missing',
+      sentence: (names: string) => string,
+    ): void => {
+      if (disks.some(test)) this.report.collect(kind, name, sentence);
+    };
+    reportIf(
+      ({ isRaw, shared }) => isRaw && shared === undefined,
+      'assumed',
+      (names) => `Raw device mappings become pass-through disks: ${names}.`,
+    );
+    reportIf(
+      ({ shared }) => shared !== undefined,
+      'assumed',
+      (names) =>
+        `Disks that virtual machines share become VHD Sets: ${names}. These are probably a guest cluster: if so, add a guest_cluster block.`,
+    );
+    reportIf(
+      ({ size }) => size === undefined,
+      'missing',
+      (names) => `The size of a disk of ${names} is not in the input.`,
+    );
+    reportIf(
+      (disk) => !disk.isRaw && disk.path !== undefined && datastoreOf(disk) === undefined,
+      'assumed',
+      (names) =>
+        `Disks of ${names} are not on a datastore or Cluster Shared Volume: the design has them on ${defaultVolume}.`,
+    );
+  }
+
+  #reportPaths(): void {
+    const { machines, isRvtools } = this.inventory;
+    const disks = machines.flatMap((machine) => machine.disks);
+    const without = machines.filter((machine) => machine.disks.length === 0);
+    const unlisted = without.reduce((sum, { unlistedStorage = 0 }) => sum + unlistedStorage, 0);
+    const advice = isRvtools && disks.length === 0 ? ' The sheet vDisk of RVTools has them.' : '';
+    const provisioned =
+      unlisted > 0
+        ? ` The ${formatNumber(Math.round(unlisted / 1024 ** 3))} GB that are provisioned for them count in the totals, but can include swap files and snapshots.${advice && ' To give each one disk of that size, call the column Provisioned "Storage MB".'}`
+        : '';
+    if (disks.length === 0)
+      this.report.add(
+        'missing',
+        'disks',
+        `The virtual disks are not in the input: the virtual machines have none.${advice}${provisioned}`,
+      );
+    else
+      for (const { name } of without)
+        this.report.collect('missing', name, (names) => `The input has no disks for ${names}.${provisioned}`);
+    const madeUp = disks.filter(({ isRaw, path = '' }) => !isRaw && !onSharedVolume.test(path));
+    if (madeUp.length > 0)
+      this.report.add(
+        'assumed',
+        'disks',
+        madeUp.some((disk) => datastoreOf(disk) !== undefined)
+          ? 'The paths of virtual disks are made up: each datastore becomes a Cluster Shared Volume.'
+          : `The paths of virtual disks are made up: all are on one Cluster Shared Volume, ${defaultVolume}.`,
+      );
+  }
+}
