@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Imported } from '../../../src/interchange/import';
-import { collected, fileOf, group, imported, machine, machineResources, reportOf } from './collected';
+import { collected, fileOf, group, imported, machine, machineResources, reportOf, type Json } from './collected';
 import { importSheets, vHost, whole, type Rows } from './workbooks';
 
 const importCsv = (text: string, name = 'list.csv'): Imported => imported([fileOf(name, text)]);
@@ -293,7 +293,7 @@ describe('leaving out virtual machines', () => {
 
 describe('dynamic memory', () => {
   const gigabyte = 1024 ** 3;
-  it.each<readonly [properties: object, demand: string | undefined, said: RegExp]>([
+  it.each<readonly [properties: Json, demand: string | undefined, said: RegExp]>([
     [{ DynamicMemoryEnabled: true, MemoryAssigned: 60 * gigabyte }, '50GB', /it counts as memory_demand/],
     [{ DynamicMemoryEnabled: true, MemoryDemand: 50 * gigabyte }, '50GB', /it counts as memory_demand/],
     [{ DynamicMemoryEnabled: true, MemoryAssigned: 2 * gigabyte }, undefined, /^(?!.*memory_demand)/s],
