@@ -69,7 +69,7 @@ const figures: Readonly<Record<Section, readonly Figure[]>> = {
       source: sources.clusterProperties,
     },
   ],
-  Networks: [],
+  Networks: [setting('switch', 'boot_time', 'start of a switch')],
   Resources: [
     setting('physical_disk', 'looks_alive_poll_interval', 'quick health check'),
     setting('physical_disk', 'is_alive_poll_interval', 'thorough health check'),
@@ -79,6 +79,11 @@ const figures: Readonly<Record<Section, readonly Figure[]>> = {
     setting('physical_disk', 'retry_period_on_failure', 'retry of a failed resource'),
     setting('physical_disk', 'online_time', 'a disk comes online'),
     setting('physical_disk', 'offline_time', 'a disk goes offline'),
+    {
+      what: 'wait of the clients of a scale-out file server',
+      value: formatDuration(timings.smbTimeout),
+      source: sources.scaleOutFileServer,
+    },
   ],
   'Virtual machines': [
     setting('virtual_machine', 'online_time', 'start, until the cluster reports it online'),
@@ -118,7 +123,26 @@ const figures: Readonly<Record<Section, readonly Figure[]>> = {
       source: sources.virtualMachineFailover,
     },
   ],
-  Storage: [setting('storage', 'repair_time', 'repair of a Storage Spaces Direct server after it returns')],
+  Storage: [
+    setting('storage', 'repair_time', 'repair of a Storage Spaces Direct server after it returns'),
+    {
+      what: 'I/O is held without a path',
+      value: '20 s; 60 s for SMB, and for iSCSI with one path',
+      change: '`path_timeout` in `storage`',
+      source: sources.multipath,
+    },
+  ],
+  Replicas: [
+    {
+      what: 'time without contact until a replica is outdated',
+      value: formatDuration(timings.replicaTimeout),
+      source: sources.failoverModes,
+    },
+    setting('replica', 'repair_time', 'an outdated replica catches up'),
+    { what: 'the replica of a disk takes over', value: formatDuration(timings.replicaTakeover) },
+    setting('availability_group', 'online_time', 'the new primary of an availability group comes online'),
+  ],
+  'Domain controllers': [setting('server', 'boot_time', 'start of a server outside the cluster')],
   'Guest clusters and NLB clusters': [
     {
       what: 'missed heartbeats of an NLB host',

@@ -240,10 +240,10 @@ export class EventLog {
     return subjectNumber === undefined ? undefined : this.#subjectNumbers.subjectAt(subjectNumber);
   }
 
-  /** Visits all changes of one property, by its position, without creating objects for them. */
+  /** Visits all changes of two properties, by their positions, without creating objects for them. */
   eachChangeOf(
-    property: number,
-    call: (time_ms: number, subjectNumber: number, before: StateValue, after: StateValue) => void,
+    [one, other]: readonly [number, number],
+    call: (time_ms: number, subjectNumber: number, property: number, before: StateValue, after: StateValue) => void,
   ): void {
     const changes = this.#changes;
     let id = 0;
@@ -253,10 +253,11 @@ export class EventLog {
         id += 1;
         end = this.#firstChangeOf(id + 1);
       }
-      if (changes.at(index, part.property) !== property) continue;
+      const property = changes.at(index, part.property);
+      if (property !== one && property !== other) continue;
       const before = this.#words.valueOf(changes.at(index, part.before)) ?? null;
       const after = this.#words.valueOf(changes.at(index, part.after)) ?? null;
-      call(this.timeOf(id), changes.at(index, part.subjectNumber) ?? 0, before, after);
+      call(this.timeOf(id), changes.at(index, part.subjectNumber) ?? 0, property, before, after);
     }
   }
 

@@ -6,7 +6,14 @@ import { durationOf } from '../model/duration';
 import type { Scenario } from '../model/elements';
 import { findGroup, guestOf } from '../model/guest-clusters';
 import { formatState } from '../util/text';
-import { declaredSubject, findSubject, kindsOfSlots } from './subjects';
+import {
+  adapterSubject,
+  declaredSubject,
+  findSubject,
+  kindsOfSlots,
+  replicaSubject,
+  replicatedSubject,
+} from './subjects';
 
 /** An action at a time of the run, in ms. `place` is undefined for an action that was typed. */
 export interface TimedAction {
@@ -89,10 +96,30 @@ interface InputProblem {
   readonly message: string;
 }
 
+/** Returns the name in a slot of an action, such as NODE, as written; empty if there is none. */
+export function nameInSlot(phrase: ActionPhrase, slot: string): string {
+  return phrase.arguments.find((argument) => argument.slot === slot)?.words[0]?.text ?? '';
+}
+
+/** Returns a message if an action names an adapter that its node does not have, or a replica that does not exist. */
+function unknownPart(cluster: Cluster, phrase: ActionPhrase): string | undefined {
+  const [node, adapter] = [nameInSlot(phrase, 'NODE'), nameInSlot(phrase, 'ADAPTER')];
+  const isOnKnownNode = adapter !== '' && declaredSubject(cluster, 'node', node) !== undefined;
+  if (isOnKnownNode && !declaredSubject(cluster, 'adapter', adapterSubject(node, adapter).name))
+    return `${node} has no adapter '${adapter}'.`;
+  if (phrase.form !== 'force failover') return undefined;
+  const [name, replica] = [nameInSlot(phrase, 'NAME'), nameInSlot(phrase, 'REPLICA')];
+  if (!replicatedSubject(cluster, name))
+    return `There is no replicated disk or availability group '${name}' in this design.`;
+  const isKnown = declaredSubject(cluster, 'replica', replicaSubject(name, replica).name);
+  return isKnown ? undefined : `${name} has no replica on '${replica}'.`;
+}
+
 /** Returns the names in an action that are not declared. The nodes of a guest cluster are its members: its groups move between them. */
 function unknownNames(cluster: Cluster, phrase: ActionPhrase): readonly string[] {
-  const group = phrase.arguments.find(({ slot }) => slot === 'GROUP')?.words[0]?.text.toLowerCase();
-  const guest = guestOf(cluster, findGroup(cluster, group));
+  const part = unknownPart(cluster, phrase);
+  if (part !== undefined) return [part];
+  const guest = guestOf(cluster, findGroup(cluster, nameInSlot(phrase, 'GROUP').toLowerCase()));
   return phrase.arguments.flatMap(({ slot, words }) => {
     const kind = kindsOfSlots[slot];
     if (!kind) return [];

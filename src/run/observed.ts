@@ -9,6 +9,7 @@ import { isVirtualMachine, type Group, type VirtualMachine } from '../model/elem
 import { findGroup, guestOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
 import type { ClusterState } from './state';
+import { roleState } from './subjects';
 import type { StateProperty, Subject, SubjectKind } from './trace';
 
 function read(state: ClusterState, kind: SubjectKind, name: string, property: StateProperty): string | undefined {
@@ -57,6 +58,8 @@ function machineState(cluster: Cluster, state: ClusterState, machine: VirtualMac
 function groupState(cluster: Cluster, state: ClusterState, group: Group): string {
   const own = read(state, 'group', group.name, 'state') ?? 'offline';
   if (own === 'offline' && !shouldRun(group)) return own;
+  const forClients = roleState(own, state.get('group', group.name, 'reachable'));
+  if (forClients !== own) return String(forClients);
   const problem = read(state, 'group', group.name, 'status') ?? ownerProblem(cluster, state, group);
   if (problem !== undefined) return problem;
   const machines = group.resources.filter(isVirtualMachine).filter(({ values }) => values.state === 'running');
@@ -73,7 +76,8 @@ function resourceState(cluster: Cluster, state: ClusterState, name: string): str
   const own = read(state, 'resource', name, 'state');
   const group = findGroup(cluster, resource?.group);
   if (!group || own === 'failed' || (own === 'offline' && !shouldRun(group))) return own;
-  return ownerProblem(cluster, state, group) ?? own;
+  const forClients = roleState(own ?? null, state.get('group', group.name, 'reachable'));
+  return forClients !== (own ?? null) ? String(forClients) : (ownerProblem(cluster, state, group) ?? own);
 }
 
 function workloadState(cluster: Cluster, state: ClusterState, name: string): string | undefined {

@@ -4,9 +4,11 @@ import type { Declaration } from '../language/declaration';
 import { subjectKinds } from '../language/schema/actions';
 import type { Block, SubjectPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
+import { isAvailabilityGroup } from '../model/elements';
 import type { VirtualMachine } from '../model/elements';
 import { allGroups, findGroup, guestOf } from '../model/guest-clusters';
 import { machineMb, nodeMb } from '../model/memory';
+import { usableReplicaOf } from '../model/replicas';
 import type { ClusterState } from './state';
 import { subjectOf, type StateValue, type Subject, type SubjectKind } from './trace';
 
@@ -28,6 +30,46 @@ function single(subject: DeclaredSubject | undefined): DeclaredRow {
     all: subject ? [subject] : [],
     get: (key) => (subject?.name.toLowerCase() === key ? subject : undefined),
   };
+}
+
+/** Returns the subject of an adapter, which is named `NIC1 on HV-01`. */
+export function adapterSubject(node: string, adapter: string): Subject {
+  return subjectOf('adapter', `${adapter} on ${node}`);
+}
+
+/** Returns the subject of a copy of a disk on a storage, or of an availability group on a node: `CSV1 on SouthSAN`. */
+export function replicaSubject(replicated: string, location: string): Subject {
+  return subjectOf('replica', `${replicated} on ${location}`);
+}
+
+function listed(all: readonly DeclaredSubject[]): DeclaredRow {
+  return { all, get: (key) => all.find(({ name }) => name.toLowerCase() === key) };
+}
+
+function declaredAs({ name }: Subject, { declaration, block }: DeclaredSubject): DeclaredSubject {
+  return { name, declaration, block };
+}
+
+function declaredAdapters({ nodes }: Cluster): DeclaredRow {
+  return listed(
+    nodes.all.flatMap((node) => node.adapters.map((one) => declaredAs(adapterSubject(node.name, one.name), one))),
+  );
+}
+
+/** A replicated disk has two copies: one on its own storage, and its replica. */
+function declaredReplicas(cluster: Cluster): DeclaredRow {
+  const ofDisks = cluster.disks.all.flatMap((disk) => {
+    const [own, replica] = [disk.values.storage, usableReplicaOf(cluster, disk)];
+    if (!own || !replica) return [];
+    return [
+      declaredAs(replicaSubject(disk.name, own.name), disk),
+      declaredAs(replicaSubject(disk.name, replica.name), replica),
+    ];
+  });
+  const ofGroups = cluster.resources.all
+    .filter(isAvailabilityGroup)
+    .flatMap(({ name, replicas }) => replicas.map((one) => declaredAs(replicaSubject(name, one.name), one)));
+  return listed([...ofDisks, ...ofGroups]);
 }
 
 /** What a run over a design can be about, by the kind of subject. */
@@ -55,6 +97,10 @@ export const declaredSubjects: Readonly<Record<SubjectKind, (cluster: Cluster) =
   workload: ({ workloads }) => workloads,
   guest_cluster: ({ guestClusters }) => guestClusters,
   nlb_cluster: ({ nlbClusters }) => nlbClusters,
+  switch: ({ switches }) => switches,
+  adapter: declaredAdapters,
+  server: ({ servers }) => servers,
+  replica: declaredReplicas,
 };
 
 /** Returns the subject with a name, as it is declared; undefined if there is none. */
@@ -82,11 +128,21 @@ export const kindsOfSlots: Readonly<Record<string, SubjectKind>> = {
   NETWORK: 'network',
   SITE: 'site',
   RACK: 'rack',
+  SWITCH: 'switch',
+  SERVER: 'server',
   GROUP: 'group',
   RESOURCE: 'resource',
   VIRTUAL_MACHINE: 'virtual_machine',
   WORKLOAD: 'workload',
 };
+
+/** Returns the disk or availability group that `force failover` names; undefined if there is none with replicas. */
+export function replicatedSubject(cluster: Cluster, name: string): Subject | undefined {
+  const key = name.toLowerCase();
+  const [disk, resource] = [cluster.disks.get(key), cluster.resources.get(key)];
+  if (disk && usableReplicaOf(cluster, disk)) return subjectOf('disk', disk.name);
+  return resource && isAvailabilityGroup(resource) ? subjectOf('resource', resource.name) : undefined;
+}
 
 /** Returns the virtual machine of a subject: the subject itself, or that of a resource. */
 export function machineSubject(cluster: Cluster, { kind, name }: Subject): Subject | undefined {
@@ -141,6 +197,21 @@ export function stateOf(cluster: Cluster, state: ClusterState, { kind, name }: S
   return state.get('virtual_machine', name, 'state') === 'stopped' ? 'offline' : 'online';
 }
 
+/**
+ * Returns the state of a role as its clients see it, from its `state` and `reachable`. A scale-out file server is online
+ * while other nodes serve its shares; a role that is online can be cut off from its clients.
+ */
+export function roleState(recorded: StateValue, reachable: StateValue): StateValue {
+  if (reachable === true) return 'online';
+  return reachable === false && recorded === 'online' ? 'cut_off' : recorded;
+}
+
+/** Returns `reachable` of a group, or of the group of a resource; null for other subjects. */
+export function reachabilityOf(cluster: Cluster, state: ClusterState, { kind, name }: Subject): StateValue {
+  if (kind !== 'group' && kind !== 'resource') return null;
+  return state.get('group', kind === 'group' ? name : groupOfResource(cluster, name), 'reachable');
+}
+
 /** Checks whether a subject is in a state of the language; `serving` for a virtual machine means that its guest is available. */
 export function isIn(cluster: Cluster, state: ClusterState, subject: Subject, word: string): boolean {
   const machine = machineSubject(cluster, subject);
@@ -151,6 +222,9 @@ export function isIn(cluster: Cluster, state: ClusterState, subject: Subject, wo
 /** The state in which a kind of subject is in service; `online` for all others. */
 const inService: Partial<Record<SubjectKind, string>> = {
   node: 'up',
+  switch: 'up',
+  adapter: 'up',
+  server: 'up',
   workload: 'serving',
   guest_cluster: 'serving',
   nlb_cluster: 'serving',
@@ -167,6 +241,8 @@ export function isInService(cluster: Cluster, state: ClusterState, subject: Subj
   const machine = machineSubject(cluster, subject);
   const machineState = machine && state.get('virtual_machine', machine.name, 'state');
   if (machineState === 'stopped' || machineState === 'cut_off' || isOutOfReach(cluster, state, subject)) return false;
+  const reachable = reachabilityOf(cluster, state, subject);
+  if (reachable !== null) return reachable === true;
   return isIn(cluster, state, subject, inService[subject.kind] ?? 'online');
 }
 

@@ -23,6 +23,12 @@ export type GuestClusterState = ClusterRunState | 'serving';
 /** An NLB cluster is serving if enough of its hosts answer; with fewer it is partially online, with none offline. */
 export type NlbState = 'serving' | 'partial_online' | 'offline';
 
+/** The state of a switch, an adapter or a server outside the cluster. */
+export type DeviceState = 'up' | 'down';
+
+/** The state of a copy of a disk or availability group. An outdated one does not take over by itself. */
+export type ReplicaState = 'primary' | 'secondary' | 'outdated';
+
 /** Additions to a state. */
 export type Status = 'queued' | 'anti_affinity_conflict' | 'unmonitored';
 
@@ -54,7 +60,11 @@ export type SubjectKind =
   | 'guest_cluster'
   | 'nlb_cluster'
   | 'site'
-  | 'rack';
+  | 'rack'
+  | 'switch'
+  | 'adapter'
+  | 'server'
+  | 'replica';
 
 /**
  * What an event is about; `name` is as declared. `cluster` names the guest cluster it belongs to, whose nodes have
@@ -107,7 +117,10 @@ export interface Change {
 
 export type StateValue = string | number | boolean | null;
 
-/** The properties in the state of a run: see ClusterState. */
+/**
+ * The properties in the state of a run: see ClusterState. A role without virtual machines has `reachable` while its
+ * state does not say whether clients can use it: see `roleState`.
+ */
 export type StateProperty =
   'state' | 'owner' | 'status' | 'reason' | 'votes' | 'present' | 'needed' | 'reachable' | 'on';
 

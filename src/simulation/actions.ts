@@ -3,9 +3,10 @@ import type { ActionId } from '../language/schema/actions';
 import type { ActionPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { quorumSetup } from '../model/quorum';
-import type { TimedAction } from '../run/input';
-import { declaredSubject, kindsOfSlots } from '../run/subjects';
+import { nameInSlot, type TimedAction } from '../run/input';
+import { adapterSubject, declaredSubject, kindsOfSlots, replicatedSubject } from '../run/subjects';
 import { subjectOf, type Subject } from '../run/trace';
+import { failDevice, repairDevice, restartDevice } from './cluster/devices';
 import { drainNode, pauseNode, resumeNode } from './cluster/drain';
 import {
   disconnectClusterNetworks,
@@ -21,6 +22,7 @@ import {
   setWitnessFault,
 } from './cluster/faults';
 import { failNode, forceQuorum, repairNode, shutDownHost, startNode, stopNode } from './cluster/start-and-stop';
+import { forceGroupFailover } from './groups/availability-groups';
 import { moveGroup } from './groups/moves';
 import {
   crashMachine,
@@ -35,8 +37,10 @@ import { drainNlbHost } from './guests/nlb-cluster';
 import { orderLocalMachine, type LocalOrder } from './machines/unclustered';
 import { failWorkload, repairWorkload } from './resources/health';
 import { record, recordRefusal, type Engine } from './state/engine';
+import type { Device } from './state/infrastructure';
 import { schedule } from './state/planning';
 import type { GroupRun, MachineRun, NodeRun, ResourceRun, WorkloadRun } from './state/records';
+import { forceDiskFailover } from './storage/replicated-disks';
 
 /** An action that is being carried out, and its event. */
 interface Action {
@@ -91,15 +95,14 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   partition: ['fault', partition],
   'heal partition': ['reconnection', ({ engine, cause }) => healPartition(engine, cause)],
 
-  'fail switch': ['fault', notSimulated],
-  'repair switch': ['fault', notSimulated],
-  'restart switch': ['fault', notSimulated],
-  'fail adapter': ['fault', notSimulated],
-  'repair adapter': ['fault', notSimulated],
-  'fail server': ['fault', notSimulated],
-  'repair server': ['fault', notSimulated],
-  'restart server': ['fault', notSimulated],
-  'force failover': ['fault', notSimulated],
+  'fail switch': ['fault', onDevice(failDevice)],
+  'repair switch': ['reconnection', onDevice(repairDevice)],
+  'restart switch': ['fault', onDevice(restartDevice)],
+  'fail adapter': ['fault', onDevice(failDevice)],
+  'repair adapter': ['reconnection', onDevice(repairDevice)],
+  'fail server': ['fault', onDevice(failDevice)],
+  'repair server': ['reconnection', onDevice(repairDevice)],
+  'restart server': ['fault', onDevice(restartDevice)],
 
   'fail site': ['fault', onDomain('site', true)],
   'repair site': ['reconnection', onDomain('site', false)],
@@ -107,6 +110,7 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'repair rack': ['reconnection', onDomain('rack', false)],
 
   'move group': ['order', onGroup(move)],
+  'force failover': ['order', forceFailover],
   'online group': ['order', onGroup((engine, group, cause) => orderGroup(engine, group, true, cause))],
   'offline group': ['order', onGroup((engine, group, cause) => orderGroup(engine, group, false, cause))],
 
@@ -124,11 +128,6 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'repair workload': ['order', onWorkload(repairWorkload)],
 };
 
-function notSimulated({ engine, cause }: Action): void {
-  const subject = subjectOf('cluster', engine.cluster.name);
-  recordRefusal(engine, { kind: 'workload', subject, cause, text: 'This action is not simulated' });
-}
-
 function resume(engine: Engine, node: NodeRun, cause: number, { options }: ActionPhrase): void {
   resumeNode(engine, node, options.includes('failback'), cause);
 }
@@ -136,7 +135,19 @@ function resume(engine: Engine, node: NodeRun, cause: number, { options }: Actio
 function move(engine: Engine, group: GroupRun, cause: number, phrase: ActionPhrase): void {
   const target = engine.nodes.get(keyOf(phrase, 'NODE'));
   const mode = (['quick', 'live'] as const).find((option) => phrase.options.includes(option));
-  moveGroup(engine, group, { target, mode }, cause);
+  moveGroup(engine, group, { target, mode, failoverMode: 'planned' }, cause);
+}
+
+function forceFailover({ engine, phrase, cause }: Action): void {
+  const [key, replica] = [keyOf(phrase, 'NAME'), keyOf(phrase, 'REPLICA')];
+  const disk = engine.infrastructure.replicatedDisks.get(key);
+  if (disk) {
+    forceDiskFailover(engine, disk, replica, cause);
+    return;
+  }
+  const cluster = engineWith(engine, ({ resources }) => resources.has(key));
+  const [group, target] = [cluster?.resources.get(key)?.group, cluster?.nodes.get(replica)];
+  if (cluster && group && target) forceGroupFailover(cluster, group, target, cause);
 }
 
 function failHealthCheck(engine: Engine, resource: ResourceRun, cause: number, { options }: ActionPhrase): void {
@@ -159,13 +170,8 @@ function partition({ engine, phrase, cause }: Action): void {
   partitionNodes(engine, left, right, cause);
 }
 
-/** Returns the name in a slot of an action, such as NODE, as written; empty if there is none. */
-function nameOf(phrase: ActionPhrase, slot: string): string {
-  return phrase.arguments.find((argument) => argument.slot === slot)?.words[0]?.text ?? '';
-}
-
 function keyOf(phrase: ActionPhrase, slot: string): string {
-  return nameOf(phrase, slot).toLowerCase();
+  return nameInSlot(phrase, slot).toLowerCase();
 }
 
 function onNode(change: Change<NodeRun>): Handler {
@@ -207,7 +213,7 @@ function onResource(change: Change<ResourceRun>): Handler {
 /** Changes the resource of a clustered virtual machine; one outside any group gets `order` instead. */
 function onMachine(change: Change<ResourceRun>, order: LocalOrder): Handler {
   return ({ engine, phrase, cause }) => {
-    const name = nameOf(phrase, 'VIRTUAL_MACHINE');
+    const name = nameInSlot(phrase, 'VIRTUAL_MACHINE');
     const key = name.toLowerCase();
     const resource = engine.resources.get(key);
     const local = engine.localMachines.find(({ run }) => run.machine.key === key);
@@ -234,6 +240,15 @@ function onWorkload(change: Change<WorkloadRun>): Handler {
   };
 }
 
+function onDevice(change: Change<Device>): Handler {
+  return ({ engine, phrase, cause }) => {
+    const { nodes, switches, servers } = engine.cluster;
+    const adapter = nodes.get(keyOf(phrase, 'NODE'))?.adapters.find(({ key }) => key === keyOf(phrase, 'ADAPTER'));
+    const device = adapter ?? switches.get(keyOf(phrase, 'SWITCH')) ?? servers.get(keyOf(phrase, 'SERVER'));
+    if (device) change(engine, device, cause, phrase);
+  };
+}
+
 function onFault(slot: string, setFault: SetFault, failed: boolean): Handler {
   return ({ engine, phrase, cause }) => setFault(engine, keyOf(phrase, slot), failed, cause);
 }
@@ -254,7 +269,17 @@ function onDomain(kind: 'site' | 'rack', failed: boolean): Handler {
 /**
  * Returns the subject of an action's event as it is declared: the first that it names, else the cluster or its witness.
  */
-function actionSubject(cluster: Cluster, { form, arguments: [first] }: ActionPhrase): Subject {
+function actionSubject(cluster: Cluster, phrase: ActionPhrase): Subject {
+  const {
+    form,
+    arguments: [first],
+  } = phrase;
+  if (first?.slot === 'ADAPTER') {
+    const written = adapterSubject(nameInSlot(phrase, 'NODE'), nameInSlot(phrase, 'ADAPTER'));
+    return declaredSubject(cluster, 'adapter', written.name) ?? written;
+  }
+  const replicated = replicatedSubject(cluster, nameInSlot(phrase, 'NAME'));
+  if (replicated) return replicated;
   const kind = first && kindsOfSlots[first.slot];
   const word = first?.words[0];
   // A partition concerns the whole cluster.

@@ -8,6 +8,9 @@
  * - a resource: `handleFailures` restarts it, or fails its group over → `advanceGroups` moves and starts the group
  * - a node: its resources stop (`failNode`) → `contactChanged` → `votesChanged` → `membershipChanged` → `advanceGroups`
  * - a network: `networkChanged` → `contactChanged` if it carries heartbeats; `leaveLostNetwork` for virtual machines
+ * - a switch or adapter: `deviceChanged` → `networkChanged`; the last path to a storage → `storageChanged` after a timeout
+ * - the source of a replicated disk: `storageChanged` → `followReplicas` lets the replica take over → `storageChanged`
+ * - a domain controller: `reviewDomain` → `domainChanged`
  * - the witness: `storageChanged` → `reviewWitness` → `votesChanged`; pools follow with `witnessChanged`
  *
  * A new reaction is one more call: in a row of the table, in `advanceGroups` if it follows a new state of a resource or
@@ -16,13 +19,18 @@
  * `#workList` (state/engine.ts).
  */
 import { groupsToReconnect, leaveLostNetwork, reviewMachineNetworks } from './cluster/client-networks';
+import { reviewCabling } from './cluster/devices';
+import { reviewDomain } from './cluster/domain';
 import { continueDrains, continueReturns, groupsStuckInDrains, retryDrain } from './cluster/drain';
 import { recordNetworks } from './cluster/faults';
 import { balanceAfterJoin } from './cluster/load-balancing';
 import { followQuorumDisk, joinCluster, reviewContact } from './cluster/membership';
-import { countVotesNow, followWitnessShare, reviewWitness } from './cluster/quorum';
+import { countVotesNow } from './cluster/quorum';
 import { continueEvacuations, evacuate, monitorGroupsAgain } from './cluster/resiliency';
+import { reviewRoleAccess } from './cluster/role-access';
 import { continueShutdowns, stopEmptyNodes, stopPostponedNodes, switchOffHosts } from './cluster/start-and-stop';
+import { followWitnessShare, reviewWitness } from './cluster/witness';
+import { reviewAvailabilityGroups } from './groups/availability-groups';
 import {
   failBackIfDue,
   failBackOverNetwork,
@@ -42,6 +50,7 @@ import {
   advanceResources,
   reportGroupStates,
   startDependentGroups,
+  startGroupsWithSources,
   startNextMachines,
 } from './groups/steps';
 import { placeStrandedGroups, redirectMove } from './groups/stranded';
@@ -60,22 +69,27 @@ import { areAllMembersFrozen, hasPendingMembershipChange } from './questions/nod
 import { haveUngroupedDisksChanged } from './questions/storage';
 import { checkAddresses, watchFailedWorkloads } from './resources/health';
 import { checkDiskUsers, followNeededResources } from './resources/storage-loss';
+import { reviewStoragePaths } from './resources/storage-paths';
 import type { Engine, GuestRun } from './state/engine';
 import { noteContactChange, noteMembershipChange, type Consequences } from './state/planning';
 import { moveUngroupedDisks, planUngroupedDiskMoves, recordDisks } from './storage/disks';
 import { reviewPool } from './storage/pools';
+import { reviewReplicatedDisks, updateSources } from './storage/replicated-disks';
 
 export const consequences: Consequences = {
   /** A disk, a storage, a path or the witness has failed, or is available again. */
   storageChanged(engine, cause, failed) {
     engine.outsideChanges += 1;
     if (!failed) engine.retryWaitingAfter = cause;
+    updateSources(engine);
+    engine.infrastructure.replicasChanged = cause;
     const events = recordDisks(engine, cause);
     planUngroupedDiskMoves(engine, cause);
     reviewWitness(engine, cause);
     followQuorumDisk(engine, cause);
     // Disk resources fail at their next health check. Virtual machines on a CSV or share are paused, or fail before 2016.
     checkDiskUsers(engine, cause, events);
+    startGroupsWithSources(engine, cause);
     for (const guest of engine.guests.all()) consequences.storageChanged(guest.engine, cause, failed);
     engine.guests.markAllAffected();
   },
@@ -96,6 +110,8 @@ export const consequences: Consequences = {
     // Virtual machines on it move live, or clients cannot reach them.
     reviewMachineNetworks(engine, event);
     followLocalNetworks(engine, event);
+    reviewStoragePaths(engine, event);
+    engine.infrastructure.replicasChanged = event;
     engine.guests.markAllAffected();
     engine.nlbClusters.markAllAffected();
     reviewWitness(engine, event);
@@ -104,6 +120,29 @@ export const consequences: Consequences = {
 
   /** A node has a network again. Follows `networkChanged`. */
   networkAvailable: failBackOverNetwork,
+
+  /** A switch, an adapter or a server has gone down or is up again. */
+  deviceChanged(engine, cause) {
+    const regained = reviewCabling(engine);
+    consequences.networkChanged(engine, cause, true);
+    for (const { node, network } of regained) consequences.networkAvailable(engine, node, network, cause);
+  },
+
+  /** Nodes have lost or regained the last domain controller. Starts and live migrations ask for one when they begin. */
+  domainChanged(engine, cause, isLost) {
+    engine.outsideChanges += 1;
+    reviewWitness(engine, cause);
+    if (isLost) return;
+    engine.retryWaitingAfter = cause;
+    noteContactChange(engine, cause);
+  },
+
+  /** An outdated replica can take over again. */
+  replicaCaughtUp(engine, cause) {
+    engine.outsideChanges += 1;
+    engine.infrastructure.replicasChanged = cause;
+    engine.retryWaitingAfter = cause;
+  },
 
   /** A node has failed, or nodes have lost or regained contact: they are removed after missed heartbeats, or join. */
   contactChanged: reviewContact,
@@ -126,6 +165,7 @@ export const consequences: Consequences = {
   membershipChanged(engine, cause) {
     if (!hasPendingMembershipChange(engine)) stopPostponedNodes(engine);
     if (!engine.running) return;
+    engine.infrastructure.replicasChanged = cause;
     moveUngroupedDisks(engine, cause);
     // A CSV is unavailable without a node that can access it.
     if (haveUngroupedDisksChanged(engine)) {
@@ -152,6 +192,7 @@ export const consequences: Consequences = {
    */
   nodeStateChanged(engine, _node, cause) {
     engine.poolsChanged = cause;
+    engine.infrastructure.replicasChanged = cause;
   },
 
   /** A node is a member again: it has joined the cluster, or formed it with others. */
@@ -191,10 +232,13 @@ export const consequences: Consequences = {
 export function reactToTask(engine: Engine): void {
   if (!engine.voteCountPlanned) {
     followPools(engine);
+    followReplicas(engine);
     react(engine);
     shareBandwidth(engine);
   }
   followLocalDisks(engine);
+  reviewDomain(engine);
+  reviewRoleAccess(engine);
   if (engine.witnessServerChanged) {
     engine.witnessServerChanged = false;
     // The cluster hosts its own witness.
@@ -244,6 +288,8 @@ function advanceGroups(engine: Engine): void {
     leaveUnsuitableOwner(engine, group);
     // During the move, others may have taken the memory that was promised to the group.
     if (advanceMove(engine, group)) leaveUnsuitableOwner(engine, group);
+    // The owner of a group has the primary replica.
+    if (group.part.hasReplicas) reviewReplicas(engine, group.cause ?? 0);
     // Resources go offline or come online.
     advanceResources(engine, group);
     leaveLostNetwork(engine, group);
@@ -290,6 +336,21 @@ function followPools(engine: Engine): void {
   }
 }
 
+function reviewReplicas(engine: Engine, cause: number): void {
+  reviewAvailabilityGroups(engine, cause);
+  reviewReplicatedDisks(engine, cause);
+}
+
+/** A node, a network or a storage has changed: replicas may have lost or regained contact, and disks their source. */
+function followReplicas(engine: Engine): void {
+  const { infrastructure } = engine;
+  const cause = infrastructure.replicasChanged;
+  if (cause === undefined) return;
+  if (updateSources(engine)) consequences.storageChanged(engine, cause, false);
+  infrastructure.replicasChanged = undefined;
+  reviewReplicas(engine, cause);
+}
+
 /** The virtual machines of a guest cluster, or their hosts, have changed. */
 function reactInGuest(engine: Engine, guest: GuestRun): void {
   followVirtualMachines(engine, guest);
@@ -297,6 +358,7 @@ function reactInGuest(engine: Engine, guest: GuestRun): void {
   followHostPaths(engine, guest);
   followWitnessShare(engine, guest.engine);
   if (guest.engine.voteCountPlanned) return;
+  followReplicas(guest.engine);
   react(guest.engine);
   reportAvailability(engine, guest);
 }

@@ -36,6 +36,12 @@ export const timings = {
   nlbTolerance: 5,
   /** Time an NLB cluster needs to converge. */
   nlbConvergence: 5000,
+  /** Time without contact after which the primary goes on without a replica. */
+  replicaTimeout: 10_000,
+  /** Time that the replica of a disk needs to take over. */
+  replicaTakeover: 30_000,
+  /** Time for which clients of a scale-out file server wait for an answer (SessTimeout). */
+  smbTimeout: 60_000,
   /** Maximum number of events; a longer run is cut off and reports it. */
   maximumEvents: 500_000,
   /** Takes the place of a retry period of 0, in ms: otherwise a resource that fails at once would keep a run at one instant. */
@@ -73,6 +79,9 @@ export const firstWithStorageResiliency = '2016';
 /** First release in which the cluster can monitor an application inside a virtual machine. */
 export const firstWithApplicationMonitoring = '2012';
 
+/** First release whose cluster service starts, and whose network names come online, without a domain controller. */
+export const firstWithoutDomainAccount = '2012';
+
 /** Value of the Priority property of a group; groups are placed from the highest to the lowest. */
 export const priorities = { high: 3000, medium: 2000, low: 1000, no_auto_start: 0 } as const;
 
@@ -98,6 +107,8 @@ export const sections = [
   'Resources',
   'Virtual machines',
   'Storage',
+  'Replicas',
+  'Domain controllers',
   'Guest clusters and NLB clusters',
 ] as const;
 
@@ -235,6 +246,16 @@ export const rules = {
     text: 'A virtual machine whose network fails on a node leaves this node at once, and avoids such nodes.',
     source: sources.networkAdapter,
   },
+  'traffic-finds-path': {
+    section: 'Networks',
+    text: 'A team changes its adapter at once and always uses a path that works. A switch without a way to the outside counts as a lost link. If all storage networks of a pool are down, any other cluster network carries its traffic.',
+    source: sources.hostNetwork,
+  },
+  'machines-stop-with-cluster': {
+    section: 'Networks',
+    text: 'When the cluster stops, its virtual machines are turned off, and boot when it forms again. From 2016 on they may only be paused, so a short outage may be overstated.',
+    source: sources.computeResiliency,
+  },
   'retry-series': {
     section: 'Resources',
     text: 'A resource that stays failed is restarted again after its retry period, with a new set of attempts each time.',
@@ -244,6 +265,11 @@ export const rules = {
     section: 'Resources',
     text: 'Health checks are timed from when the resource came online; the next check detects the failure.',
     source: sources.resourceFailure,
+  },
+  'scale-out': {
+    section: 'Resources',
+    text: 'A scale-out file server has no outage while clients reach one of its nodes and the volumes of its shares are available, or if that is so again within 60 s.',
+    source: sources.scaleOutFileServer,
   },
   'starts-per-node': {
     section: 'Virtual machines',
@@ -294,6 +320,31 @@ export const rules = {
     section: 'Storage',
     text: 'While a node of a pool is down, its copies of the volumes become outdated. They count again when the node has returned and the repair is done: until then, a further loss can make volumes unavailable.',
     source: sources.poolMaintenance,
+  },
+  'held-io': {
+    section: 'Storage',
+    text: 'A node without a path holds I/O for path_timeout. Held I/O that continues, on any path or redirected, is no outage. If it fails, the outage counts from the loss of the path.',
+    source: sources.multipath,
+  },
+  'replica-outdated': {
+    section: 'Replicas',
+    text: 'A replica is outdated from 10 s after the primary has lost contact with it until repair_time after contact has returned; meanwhile it does not take over by itself. After a forced failover, an administrator resumes the other replicas at once.',
+    source: sources.failoverModes,
+  },
+  'replica-takeover': {
+    section: 'Replicas',
+    text: 'The replica of a disk needs 30 s to take over, and does not wait for a domain controller. An asynchronous one is always behind, so by default it waits for an administrator.',
+    source: sources.storageReplica,
+  },
+  'needs-domain': {
+    section: 'Domain controllers',
+    text: 'Without a domain controller, open connections continue. Live migrations are refused, virtual machines on SMB shares do not start, and clients cannot use a role whose network name comes online meanwhile.',
+    source: sources.domainControllers,
+  },
+  'witness-needs-domain': {
+    section: 'Domain controllers',
+    text: 'Without a domain controller, a share or cloud witness is unavailable when the cluster starts, and to a node that takes it over. A share with local_account needs none.',
+    source: sources.fileShareWitness,
   },
   'guests-share-networks': {
     section: 'Guest clusters and NLB clusters',

@@ -2,7 +2,8 @@
 import type { Cluster } from '../model/cluster';
 import type { ClusterNode } from '../model/elements';
 import type { RunInput, TimedAction } from '../run/input';
-import { checkExpectations, outagesOf } from '../run/outcome';
+import { outagesOf } from '../run/outages';
+import { checkExpectations } from '../run/outcome';
 import type { ClusterState } from '../run/state';
 import type { Outage, Run, TraceEvent } from '../run/trace';
 import { runToEnd } from '../util/slices';
@@ -83,12 +84,12 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
     .flatMap(({ repetition, time_ms }) => (repetition?.text === undefined ? [] : [{ time_ms, text: repetition.text }]))
     .toSorted((left, right) => left.time_ms - right.time_ms)
     .map(({ text }) => text);
-  const story = { cluster, log, initial, end_ms };
+  const recorded = { cluster, log, initial, stalls: engine.infrastructure.stalls, end_ms };
   let final: ClusterState | undefined;
   let outages: readonly Outage[] | undefined;
   end();
   const verdicts = input.expectations.map((expectation) =>
-    checkExpectations(story, expectation, input.until_ms !== undefined),
+    checkExpectations(recorded, expectation, input.until_ms !== undefined),
   );
   return {
     input,
@@ -101,7 +102,7 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
       return (final ??= log.stateAfter(initial));
     },
     get outages() {
-      return (outages ??= outagesOf(story));
+      return (outages ??= outagesOf(recorded));
     },
     verdicts,
     end_ms,

@@ -4,7 +4,7 @@
  */
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
-import { isAvailable } from '../../run/outcome';
+import { isAvailable } from '../../run/outages';
 import { endState, type ClusterState } from '../../run/state';
 import type { Outage, Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';

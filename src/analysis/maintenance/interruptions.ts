@@ -1,7 +1,7 @@
 /** What the run of a maintenance plan does to the services, and why. */
 import type { Cluster } from '../../model/cluster';
 import { isPool } from '../../model/pools';
-import { isAvailable } from '../../run/outcome';
+import { isAvailable } from '../../run/outages';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import type { Why } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';

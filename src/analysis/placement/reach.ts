@@ -47,14 +47,14 @@ function isFound(cluster: Cluster, place: FilePlace, { key }: ClusterNode, posit
   if (place.kind === 'volume' && (place.onlyOn?.includes(key) === false || place.hidden?.includes(key))) return false;
   const { disk } = place;
   if (cluster.disks.get(disk.key)?.values.clustered === false && !disk.isShare) return home === key;
-  return disk.isCsv || !disk.storage || disk.storage.reachedBy[position] === 1;
+  return disk.isCsv || !disk.reachedBy || disk.reachedBy[position] === 1;
 }
 
 /** Whether every node finds a place, as with most files: the nodes need not be asked one by one. */
 function isEverywhere(cluster: Cluster, place: FilePlace): boolean {
   if (place.kind !== 'volume' || place.onlyOn || place.hidden) return false;
-  const { key, isCsv, storage } = place.disk;
-  return cluster.disks.get(key)?.values.clustered === true && (isCsv || !storage?.reachedBy.includes(0));
+  const { key, isCsv, reachedBy } = place.disk;
+  return cluster.disks.get(key)?.values.clustered === true && (isCsv || !reachedBy?.includes(0));
 }
 
 /**

@@ -148,6 +148,10 @@ export const stateProperties: Readonly<Record<SubjectKind, readonly StatePropert
   witness: ['state', 'votes'],
   site: ['state'],
   rack: ['state'],
+  switch: ['state'],
+  adapter: ['state'],
+  server: ['state'],
+  replica: ['state'],
 };
 
 type Derived = (moment: ObservedStep, subject: Subject) => ExpressionValue | undefined;

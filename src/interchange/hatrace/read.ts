@@ -152,6 +152,10 @@ const subjectKind = word<SubjectKind>({
   nlb_cluster: true,
   site: true,
   rack: true,
+  switch: true,
+  adapter: true,
+  server: true,
+  replica: true,
 });
 
 const property = word<StateProperty>({

@@ -8,7 +8,7 @@ import type { Cluster } from '../../model/cluster';
 import { capitalised, countOf, formatList, someOf } from '../../util/text';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
-import { isAvailable } from '../../run/outcome';
+import { isAvailable } from '../../run/outages';
 import type { ClusterState } from '../../run/state';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { describeWhyUntested, formatOutage, formatServiceNames } from '../verdict';

@@ -4,7 +4,7 @@
  */
 
 import { countWhile } from '../../run/columns';
-import { isAvailable } from '../../run/outcome';
+import { isAvailable } from '../../run/outages';
 import type { Run, TraceEvent } from '../../run/trace';
 
 /** In the order in which they follow an action. */

@@ -1,6 +1,7 @@
 /** Virtual machines on a node that has lost one of their networks: they move live, or clients cannot reach them. */
 import { isAtLeast } from '../../language/schema/version';
 import type { Network } from '../../model/elements';
+import { carriesClients } from '../../model/networks';
 import { ofClients } from '../../model/virtual-switches';
 import { formatList } from '../../util/text';
 import {
@@ -40,13 +41,24 @@ function groupsCutOff({ cutOffMachines, resources }: Engine): ReadonlySet<GroupR
   return new Set(groups.filter((group) => group !== undefined));
 }
 
+/** Returns the groups on nodes that have lost a network which virtual machines may use. */
+function groupsOnNodesWithoutNetwork(engine: Engine): readonly GroupRun[] {
+  const networks = engine.cluster.networks.all.filter((one) => carriesClients(one) || one.values.virtual_switches);
+  return engine.nodeList
+    .filter((node) => firstLostNetwork(engine, [networks], node))
+    .flatMap(({ groups }) => [...groups]);
+}
+
 /**
  * Notes the groups with virtual machines on a network that may have changed, and cancels queued moves that are no
  * longer necessary.
  */
 export function reviewMachineNetworks(engine: Engine, cause: number): void {
   // Most runs have no network faults, and a large design has tens of thousands of resources.
-  if (hasNetworkFaults(engine)) {
+  if (engine.structure.infrastructure.hasAdapters) {
+    for (const group of [...groupsOnNodesWithoutNetwork(engine), ...groupsCutOff(engine)])
+      engine.affectedGroups.add(group);
+  } else if (hasNetworkFaults(engine)) {
     for (const { group, machine } of engine.structure.resources.values()) {
       if (machine?.values.virtual_switches) engine.affectedGroups.add(engine.groups.of(group));
     }

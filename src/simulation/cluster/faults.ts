@@ -8,10 +8,14 @@ import { carriesHeartbeats, isConnected } from '../../model/networks';
 import { quorumSetup, siteOfWitness } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
 import { subjectOf } from '../../run/trace';
-import { linkKey } from '../questions/networks';
+import { linkKey, shareNetwork } from '../questions/networks';
 import { pathKey, storageState } from '../questions/storage';
+import { applyPathChanges } from '../resources/storage-paths';
 import { recordRefusal, recordState, type Engine } from '../state/engine';
+import type { Device } from '../state/infrastructure';
 import type { NodeRun } from '../state/records';
+import { devicesIn } from '../structure/infrastructure';
+import { failDevice, hasFailed, repairDevice } from './devices';
 import { refuseOnNode } from './node-changes';
 import { failNode, repairNode } from './start-and-stop';
 
@@ -38,13 +42,23 @@ function describeUnchanged(name: string, failed: boolean): string {
 
 /** Checks whether some interfaces of a working network cannot reach the others. */
 function isPartitioned(engine: Engine, network: Network): boolean {
-  const { links, withoutNetworks, partitions } = engine.faults;
+  const { links, cabling, withoutNetworks, partitions } = engine.faults;
   const nodes = engine.nodeList.filter(({ node }) => isConnected(node, network));
   const keys = nodes.map(({ node }) => node.key);
   if (keys.some((key) => links.has(linkKey(key, network.key)))) return true;
+  const [first] = nodes;
+  const isRecabled = keys.some((key) => cabling.has(linkKey(key, network.key)));
+  if (isRecabled && first && nodes.some((node) => !shareNetwork(engine, first, node, network.key))) return true;
   const isOfCluster = nodes.some(({ node }) => heartbeatNetworks(engine.cluster, node).includes(network.key));
   if (isOfCluster && keys.some((key) => withoutNetworks.has(key))) return true;
   return partitions.some(({ left, right }) => keys.some((key) => left.has(key)) && keys.some((key) => right.has(key)));
+}
+
+/** Checks whether a network has failed, or no node has a link on it any more. */
+function isDown({ faults, nodeList }: Engine, network: Network): boolean {
+  if (faults.networks.has(network.key)) return true;
+  const nodes = faults.cabling.size === 0 ? [] : nodeList.filter(({ node }) => isConnected(node, network));
+  return nodes.length > 0 && nodes.every(({ node }) => faults.cabling.get(linkKey(node.key, network.key)) === 'link');
 }
 
 type NetworkState = 'up' | 'down' | 'partitioned';
@@ -60,7 +74,7 @@ export function recordNetworks(engine: Engine, cause: number): number {
   let last = cause;
   for (const network of engine.cluster.networks.all) {
     const works: NetworkState = isPartitioned(engine, network) ? 'partitioned' : 'up';
-    const to = engine.faults.networks.has(network.key) ? 'down' : works;
+    const to = isDown(engine, network) ? 'down' : works;
     const text = `Network ${network.name} ${sentences[to]}`;
     last = Math.max(last, recordState(engine, 'network', subjectOf('network', network.name), to, cause, text));
   }
@@ -182,11 +196,9 @@ export function setPathFault(engine: Engine, node: string, storage: string, fail
   const subject = subjectOf('node', engine.cluster.nodes.get(node)?.name ?? node);
   const name = engine.cluster.storages.get(storage)?.name ?? storage;
   const text = `${subject.name} ${failed ? 'has already lost' : 'already has'} its path to ${name}`;
-  if (!changeFault(engine, engine.faults.paths, path, failed, { kind: 'storage', subject, cause, text })) return;
-  engine.pathsChanged.set(path, cause);
-  engine.poolsChanged = cause;
-  engine.consequences.storageChanged(engine, cause, failed);
-  if (!failed) engine.consequences.pathAvailable(engine, node, storage, cause);
+  const refusal = { kind: 'storage', subject, cause, text } as const;
+  if (changeFault(engine, engine.infrastructure.disconnectedPaths, path, failed, refusal))
+    applyPathChanges(engine, [node], storage, cause);
 }
 
 /** Lets the witness fail, or repairs it. A disk witness fails as a disk. */
@@ -215,27 +227,30 @@ export function setWitnessFault(engine: Engine, failed: boolean, cause: number):
 type DomainKind = 'site' | 'rack';
 
 /**
- * The contents of a site or a rack: nodes, directly or in a rack of the site, and the storage and the share witness of
+ * The contents of a site or a rack: nodes, switches and servers, directly or in a rack of the site, and the storage and the share witness of
  * a site.
  */
 interface FaultDomain {
   readonly name: string;
   readonly nodes: readonly NodeRun[];
+  readonly devices: readonly Device[];
   readonly storages: readonly string[];
   /** Whether the witness is in it. */
   readonly hasWitness: boolean;
 }
 
 function domainOf({ cluster, nodeList: all }: Engine, kind: DomainKind, key: string): FaultDomain {
+  const devices = devicesIn(cluster, kind, key);
   if (kind === 'rack') {
     const inRack = all.filter(({ node }) => node.values.rack?.key === key);
-    return { name: cluster.racks.get(key)?.name ?? key, nodes: inRack, storages: [], hasWitness: false };
+    return { name: cluster.racks.get(key)?.name ?? key, nodes: inRack, devices, storages: [], hasWitness: false };
   }
   const storages = cluster.storages.all.filter(({ values }) => values.site?.key === key).map((storage) => storage.key);
   const inSite = all.filter(({ node }) => siteOf(cluster, node) === key);
   return {
     name: cluster.sites.get(key)?.name ?? key,
     nodes: inSite,
+    devices,
     storages,
     hasWitness: siteOfWitness(cluster) === key,
   };
@@ -248,15 +263,17 @@ function refuseDomain(engine: Engine, kind: DomainKind, name: string, failed: bo
 
 /** Lets everything in a site or rack fail at one instant, or repairs it. */
 export function setDomainFault(engine: Engine, kind: DomainKind, key: string, failed: boolean, cause: number): void {
-  const { name, nodes, storages, hasWitness } = domainOf(engine, kind, key);
+  const { name, nodes, devices, storages, hasWitness } = domainOf(engine, kind, key);
   const concerned = nodes.filter(({ powered, isShutDown }) => powered === failed && !isShutDown);
   const affected = storages.filter((storage) => engine.faults.storages.has(storage) !== failed);
   const affectsWitness = hasWitness && engine.faults.witness !== failed;
-  if (concerned.length === 0 && affected.length === 0 && !affectsWitness) {
+  const changing = devices.filter((device) => hasFailed(engine, device) !== failed);
+  if (concerned.length + affected.length + changing.length === 0 && !affectsWitness) {
     refuseDomain(engine, kind, name, failed, cause);
     return;
   }
   if (failed) for (const node of concerned) failNode(engine, node, cause);
+  for (const device of changing) (failed ? failDevice : repairDevice)(engine, device, cause);
   for (const storage of affected) setStorageFault(engine, storage, failed, cause);
   if (affectsWitness) setWitnessFault(engine, failed, cause);
   if (!failed) for (const node of concerned) repairNode(engine, node, cause);

@@ -5,6 +5,7 @@ import { quorumSetup } from '../../model/quorum';
 import type { DetailValue } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { retryAfterLostContact } from '../groups/restart-policy';
+import { cannotAuthenticate } from '../questions/domain';
 import { hasNetworkFaults, inContact } from '../questions/networks';
 import {
   areAllMembersFrozen,
@@ -29,8 +30,9 @@ import {
   removeMember,
   terminateRunningGroups,
 } from './node-changes';
-import { arbitrateWitness, formCluster, reportWaiting, stopCluster } from './quorum';
+import { formCluster, reportWaiting, stopCluster } from './quorum';
 import { isDueForQuarantine, keepInQuarantine, keepUnmonitored, loseMembership, quarantine } from './resiliency';
+import { arbitrateWitness } from './witness';
 
 /**
  * Checks whether the others count the node as a member that does not answer; a node that is back and waits to join
@@ -45,10 +47,15 @@ function isMissing(node: NodeRun): boolean {
  * access a disk witness that has the only vote.
  */
 function reachesCluster(engine: Engine, node: NodeRun): boolean {
-  if (!engine.running || !mayBeMember(engine, node)) return false;
+  if (!engine.running || !mayBeMember(engine, node) || cannotAuthenticate(engine, node)) return false;
   if (engine.nodeList.some((other) => other !== node && isMissing(other))) return false;
   const members = membersUp(engine);
   return members.length > 0 && members.every((member) => inContact(engine, node, member));
+}
+
+function whatPreventsJoining(engine: Engine, node: NodeRun): string {
+  if (!mayBeMember(engine, node)) return 'access the disk witness, which has the only vote';
+  return cannotAuthenticate(engine, node) ? 'reach a domain controller' : 'communicate with every cluster member';
 }
 
 /** Moves the unmonitored groups off a quarantined node as soon as it can communicate with the cluster again. */
@@ -76,10 +83,7 @@ export function joinCluster(engine: Engine, node: NodeRun, cause: number): void 
     return;
   }
   if (!reachesCluster(engine, node)) {
-    const lacks = mayBeMember(engine, node)
-      ? 'communicate with every cluster member'
-      : 'access the disk witness, which has the only vote';
-    const text = `${node.subject.name} waits to join: it cannot ${lacks}`;
+    const text = `${node.subject.name} waits to join: it cannot ${whatPreventsJoining(engine, node)}`;
     const event = record(engine, { kind: 'node', subject: node.subject, node: node.subject.name, cause, text });
     terminateRunningGroups(engine, node, event);
     noteMembershipChange(engine, event);

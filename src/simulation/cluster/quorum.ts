@@ -2,18 +2,16 @@
  * Quorum: the votes of nodes and witness are counted, again whenever one of them is lost or returns. The cluster stops
  * without a majority and forms again with one.
  */
-import { formatDuration } from '../../model/duration';
-import type { VirtualMachine } from '../../model/elements';
-import { quorumSetup, serverOfShare } from '../../model/quorum';
+import { quorumSetup } from '../../model/quorum';
 import type { Setting } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { stopWaiting } from '../groups/waiting';
+import { cannotAuthenticate } from '../questions/domain';
 import { inContact } from '../questions/networks';
-import { areAllMembersFrozen, isUp, membersUp, nodesAfter, waitsToJoin } from '../questions/nodes';
+import { isUp, membersUp, nodesAfter, waitsToJoin } from '../questions/nodes';
 import {
   arbitrate,
-  canAccessWitness,
   countAmong,
   divideIntoSides,
   hasMajority,
@@ -30,12 +28,13 @@ import {
   type VoteCount,
 } from '../questions/quorum';
 import { ruleDetails, type RuleId } from '../rules';
-import { record, recordState, type Engine } from '../state/engine';
-import { cancel, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
+import { record, type Engine } from '../state/engine';
+import { cancel, noteMembershipChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
 import { setUngroupedDisksOnline } from '../storage/disks';
 import { reviewPool } from '../storage/pools';
 import { addToMembership, dropMember, goDown, terminateRunningGroups } from './node-changes';
+import { recordWitness, witnessRule } from './witness';
 
 function changesAnything(engine: Engine, settings: readonly Setting[]): boolean {
   return settings.some(
@@ -119,6 +118,7 @@ function stopText(tally: Tally, sides: number): string {
 /** Stops the cluster service of all nodes: no side has quorum. `tallies` has one entry for each side. */
 export function stopCluster(engine: Engine, cause: number, tallies: readonly Tally[]): void {
   const tally = strongestOf(tallies);
+  const mayOnlyPause = engine.faults.cabling.size > 0 && engine.structure.machines.size > 0;
   engine.running = false;
   engine.forcedQuorum = false;
   engine.witnessLostAt = undefined;
@@ -134,7 +134,7 @@ export function stopCluster(engine: Engine, cause: number, tallies: readonly Tal
     to: 'stopped',
     cause,
     text: stopText(tally, tallies.length),
-    details: { votes: tally.votes, present: tally.present, needed: tally.needed },
+    details: { ...tally, ...(mayOnlyPause && ruleDetails['machines-stop-with-cluster']) },
     sets: [{ subject, property: 'state', value: 'stopped' }, ...tallySettings(engine, tally)],
   });
   for (const node of engine.nodeList) {
@@ -179,7 +179,8 @@ interface FormingSide {
 /** Returns the nodes that wait to form the cluster, grouped by which can communicate, with the votes of each side. */
 function waitingSides(engine: Engine, forced?: NodeRun): Arbitration & { readonly sides: readonly Side[] } {
   const waiting = engine.nodeList.filter(
-    (node) => waitsToJoin(node) && (forced !== undefined || mayBeMember(engine, node)),
+    (node) =>
+      waitsToJoin(node) && (forced !== undefined || (mayBeMember(engine, node) && !cannotAuthenticate(engine, node))),
   );
   const { sides } = divideIntoSides(waiting, (left, right) => inContact(engine, left, right));
   return { sides, ...arbitrate(engine, sides) };
@@ -201,6 +202,9 @@ export function formingSide(engine: Engine, forced: NodeRun | undefined): Formin
 export function reportWaiting(engine: Engine, node: NodeRun, cause: number): void {
   schedule(engine, 0, { class: 'timer' }, () => {
     if (engine.running) return;
+    const about = { kind: 'node', subject: node.subject, node: node.subject.name, cause } as const;
+    if (waitsToJoin(node) && cannotAuthenticate(engine, node))
+      record(engine, { ...about, text: `${about.node} cannot form the cluster without a domain controller` });
     const { sides, tallies } = waitingSides(engine);
     const side = sides.find((one) => one.includes(node)) ?? [];
     const tally = tallies.get(side);
@@ -217,7 +221,7 @@ export function reportWaiting(engine: Engine, node: NodeRun, cause: number): voi
     const other = isAlone ? `; the witness ${witness} is unavailable: start more nodes, or force quorum` : '';
     const hint = isBehind ? `; start ${names}, which left last` : other;
     const text = `${node.subject.name} waits to form the cluster: ${present} of ${votes} votes are present, but ${needed} are needed${hint}`;
-    record(engine, { kind: 'node', subject: node.subject, node: node.subject.name, cause, text });
+    record(engine, { ...about, text, details: witnessRule(engine, side) });
   });
 }
 
@@ -258,116 +262,4 @@ export function formCluster(engine: Engine, cause: number, forced?: NodeRun): vo
   setUngroupedDisksOnline(engine, true, event);
   for (const group of engine.strandedGroups) group.startsWithCluster = true;
   noteMembershipChange(engine, event);
-}
-
-/** Checks whether members have failed or lost contact at this instant. */
-function hasJustLost({ nodeList, lostContacts, now }: Engine): boolean {
-  return (
-    nodeList.some(({ member, silentSince }) => member && silentSince === now) ||
-    [...lostContacts.values()].some(({ since }) => since === now)
-  );
-}
-
-/**
- * Lets the members wait for the witness if they need its vote and have just lost its owner, who would otherwise defend
- * it (rule `witness-arbitration`).
- */
-export function arbitrateWitness(engine: Engine, owner: NodeRun, cause: number): void {
-  const { witness } = quorumSetup(engine.cluster);
-  const delay = engine.cluster.profile.witnessArbitrationDelay;
-  const { present, needed } = tallyOf(engine, voters(engine), false);
-  if (witness === undefined || delay === 0 || present >= needed || engine.forcedQuorum) return;
-  cancel(engine.witnessArbitration);
-  engine.witnessArbitration = schedule(engine, delay, { class: 'quorum' }, () => {
-    engine.witnessArbitration = undefined;
-    const event = record(engine, {
-      kind: 'quorum',
-      subject: subjectOf('witness', witness),
-      cause,
-      text: `The cluster has waited ${formatDuration(delay)} to take over the witness ${witness} from ${owner.subject.name}`,
-      details: ruleDetails['witness-arbitration'],
-    });
-    noteMembershipChange(engine, event);
-  });
-}
-
-/** Plans the next restart of a failed witness that members can access again (rule `witness-restart`). */
-function planWitnessRestart(engine: Engine, witness: string, cause: number): void {
-  const { witnessFailedAt, now } = engine;
-  if (witnessFailedAt === undefined || engine.witnessRestart || !canAccessWitness(engine, membersUp(engine))) return;
-  const interval = engine.cluster.profile.witnessRestartInterval;
-  const delay = Math.ceil((now - witnessFailedAt) / interval) * interval + witnessFailedAt - now;
-  const text = `The witness ${witness} can be accessed again, but only votes after its resource is restarted in ${formatDuration(delay)}`;
-  const details = ruleDetails['witness-restart'];
-  const subject = subjectOf('witness', witness);
-  const event = delay === 0 ? cause : record(engine, { kind: 'quorum', subject, cause, text, details });
-  engine.witnessRestart = schedule(engine, delay, { class: 'quorum' }, () => {
-    engine.witnessRestart = undefined;
-    if (!canAccessWitness(engine, membersUp(engine))) return;
-    engine.witnessFailedAt = undefined;
-    reviewWitness(engine, event);
-  });
-}
-
-/** Records whether the members can access the witness, if that has changed and one runs. Returns the event. */
-export function recordWitness(engine: Engine, cause: number): number | undefined {
-  const { witness } = quorumSetup(engine.cluster);
-  if (witness === undefined || !engine.running || areAllMembersFrozen(engine)) return undefined;
-  planWitnessRestart(engine, witness, cause);
-  const to = reachesWitness(engine, membersUp(engine)) ? 'online' : 'failed';
-  if (to === 'failed') engine.witnessFailedAt ??= engine.now;
-  if (engine.recorder.state.get('witness', witness, 'state') === to) return undefined;
-  if (to === 'online') engine.witnessLostAt = undefined;
-  const text = `The witness ${witness} is ${to === 'online' ? 'available again' : 'unavailable'}`;
-  const event = recordState(engine, 'quorum', subjectOf('witness', witness), to, cause, text);
-  engine.consequences.witnessChanged(engine, event);
-  return event;
-}
-
-/**
- * Counts votes after the witness has failed or returned. If members are lost at the same instant, votes are counted
- * together with theirs: that is one loss.
- */
-export function countWithWitness(engine: Engine, cause: number): void {
-  const isLost = !reachesWitness(engine, membersUp(engine));
-  schedule(engine, 0, { class: 'quorum' }, () => {
-    if (engine.running && isLost && hasJustLost(engine)) engine.witnessLostAt = engine.now;
-    else noteVoteChange(engine, cause);
-  });
-}
-
-/** Checks whether the witness is available. If it returns, nodes of a stopped cluster may have a majority again. */
-export function reviewWitness(engine: Engine, cause: number): void {
-  const event = recordWitness(engine, cause);
-  if (event !== undefined || !engine.running) countWithWitness(engine, event ?? cause);
-  else if (areAllMembersFrozen(engine)) engine.consequences.changedWhilePaused(engine, cause);
-}
-
-/**
- * Returns whether clients can access the shares of a virtual machine or clustered name of the host cluster, and the
- * last event about it.
- */
-function shareServerState(
-  host: Engine,
-  { key, kind }: Pick<VirtualMachine, 'key'> & { readonly kind: string },
-): [boolean, number | null] {
-  const machine = kind === 'virtual_machine' ? host.machines.get(key) : undefined;
-  if (machine) return [machine.condition === 'serving', machine.lastEvent];
-  const resource = host.resources.get(key);
-  return [resource?.state === 'online', resource?.lastEvent ?? null];
-}
-
-/**
- * Follows a witness share on a virtual machine or clustered name of the host cluster: it is only available while that
- * is (*Configure and manage quorum*). `voter` is the cluster with the witness: the host cluster or a guest cluster.
- */
-export function followWitnessShare(host: Engine, voter: Engine): void {
-  const { witness, disk } = quorumSetup(voter.cluster);
-  const server = witness === undefined || disk !== undefined ? undefined : serverOfShare(host.cluster, witness);
-  if (!server) return;
-  const [serves, event] = shareServerState(host, server);
-  const wasServing = !voter.faults.witnessServer;
-  if (serves === wasServing) return;
-  voter.faults.witnessServer = !serves;
-  reviewWitness(voter, event ?? 0);
 }

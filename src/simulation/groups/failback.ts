@@ -108,7 +108,7 @@ export function failBackTo(engine: Engine, node: NodeRun, cause: number, concern
 export function failBackOverPath(engine: Engine, nodeKey: string, storage: string, cause: number): void {
   const node = engine.nodes.get(nodeKey);
   if (!node || !takesGroups(node)) return;
-  const isThere = (disk: DiskPart): boolean => disk.storage?.key === storage;
+  const isThere = (disk: DiskPart): boolean => disk.storage?.key === storage || disk.replica?.key === storage;
   failBackTo(
     engine,
     node,
@@ -120,8 +120,9 @@ export function failBackOverPath(engine: Engine, nodeKey: string, storage: strin
 /** Lets groups with an IP address or a virtual machine on a network fail back to a node that has it again. */
 export function failBackOverNetwork(engine: Engine, node: NodeRun, network: Network, cause: number): void {
   if (!takesGroups(node) || !hasNetwork(engine, node, network)) return;
+  const isForClients = engine.structure.infrastructure.clientNetworks[node.position]?.includes(network) ?? false;
   const isOnIt = ({ part }: ResourceRun): boolean =>
-    part.network === network || part.networks(engine.cluster).some((some) => some.includes(network));
+    isForClients || part.network === network || part.networks(engine.cluster).some((some) => some.includes(network));
   failBackTo(engine, node, cause, ({ resources }) => resources.some(isOnIt));
 }
 

@@ -10,6 +10,7 @@ import { describePreemption, placeOrPreempt } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
 import { hasReachedFailoverThreshold, startsByItself } from '../questions/groups';
 import { withNode } from '../questions/nodes';
+import { whyNoPartner } from '../questions/replicas';
 import type { RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
@@ -98,7 +99,7 @@ export function failOver(engine: Engine, group: GroupRun, trigger: Trigger, caus
   const placement = placeOrPreempt(engine, group, { trigger });
   const { target, preempted } = placement;
   if (!target) {
-    const text = staysText(group, 'no other node can host it');
+    const text = staysText(group, whyNoPartner(engine, group) ?? 'no other node can host it');
     const all = engine.nodeList.map((node) => rejectionOf(group, placement, node));
     const rule = all.includes('not_possible_owner') ? ('possible-owners-only' as const) : placement.rule;
     const event = recordStay(engine, group, { ...placement, rule }, cause, text);

@@ -10,6 +10,7 @@ import { place, recordPlacement, rejectionOf, type Placement } from '../placemen
 import { drawbackOf, inContact } from '../questions/networks';
 import { hasLostAllContact, isUp } from '../questions/nodes';
 import { addressObstacle, liveObstacle, suitsProcessors } from '../questions/obstacles';
+import { whyNotPrimary, type FailoverMode } from '../questions/replicas';
 import { record, type Engine } from '../state/engine';
 import { cancel } from '../state/planning';
 import { noNodes, type GroupRun, type NodeRun } from '../state/records';
@@ -28,6 +29,8 @@ export interface MoveOrder {
   readonly isFailback?: boolean;
   /** Waits in the queue of live migrations even if an administrator's order would be refused. */
   readonly mayQueue?: boolean;
+  /** How an availability group changes its primary; `automatic` by default. */
+  readonly failoverMode?: FailoverMode;
 }
 
 const reasons: Readonly<Record<Rejection, string>> = {
@@ -114,13 +117,14 @@ function obstacleOnOwner(engine: Engine, group: GroupRun): string | undefined {
   return owner?.member ? 'its owner node is down, but the cluster has not detected this yet' : undefined;
 }
 
-function placeForMove(engine: Engine, group: GroupRun, { target }: MoveOrder, live: boolean): Placement {
+function placeForMove(engine: Engine, group: GroupRun, { target, failoverMode }: MoveOrder, live: boolean): Placement {
   const { owner } = group;
   const suits = (node: NodeRun): boolean =>
     !owner || (live ? liveObstacle(engine, group, owner, node) === undefined : suitsProcessors(group, owner, node));
   return place(engine, group, {
     trigger: 'best possible',
     tried: owner ? [owner] : noNodes,
+    failoverMode,
     ...(target ? { named: target } : { suits }),
   });
 }
@@ -163,6 +167,8 @@ function obstacleToFailback(engine: Engine, group: GroupRun, { isFailback, targe
 function planMove(engine: Engine, group: GroupRun, order: MoveOrder): Plan | Refusal {
   const why = obstacleOnOwner(engine, group) ?? obstacleToFailback(engine, group, order);
   if (why !== undefined) return { why };
+  const replicaProblem = order.target && whyNotPrimary(engine, group, order.target, order.failoverMode);
+  if (replicaProblem !== undefined) return { why: replicaProblem };
   const live = order.mode !== 'quick' && canMoveLive(engine, group);
   if (order.mode === 'live' && !live)
     return { why: `live migration is not possible because ${whyNotLive(engine, group)}` };

@@ -21,6 +21,7 @@ import {
   staysOffline,
 } from '../questions/groups';
 import { isOnExcludedNode, isUp } from '../questions/nodes';
+import { lacksSource } from '../questions/storage';
 import { startOffline, startOnline, terminate } from '../resources/resource';
 import { endStorageWait } from '../resources/storage-loss';
 import { ruleDetails, timings } from '../rules';
@@ -131,6 +132,17 @@ export function startDependentGroups(engine: Engine): void {
   }
 }
 
+/** Starts groups that waited for a replicated disk, once that has a source again. */
+export function startGroupsWithSources(engine: Engine, cause: number): void {
+  const { groupsAwaitingReplicas } = engine.infrastructure;
+  for (const group of groupsAwaitingReplicas) {
+    if (lacksSource(engine, group)) continue;
+    groupsAwaitingReplicas.delete(group);
+    group.cause = cause;
+    engine.affectedGroups.add(group);
+  }
+}
+
 const cannotRunHere: Wording = ({ subject, node = '' }) =>
   `${subject.name} stays offline: ${node} cannot own it or a resource it depends on`;
 
@@ -167,6 +179,10 @@ export function advanceResources(engine: Engine, group: GroupRun): void {
   stopResources(engine, group, group.stopsWithNode || group.queued);
   notifyPreemptingGroups(engine, group);
   if (!group.owner || !isUp(group.owner) || group.queued || group.stranded || group.stopsWithNode || group.live) return;
+  if (lacksSource(engine, group)) {
+    engine.infrastructure.groupsAwaitingReplicas.add(group);
+    return;
+  }
   if (waitForGroups(engine, group)) return;
   for (const resource of group.resources) {
     // It failed on the node that the group has left.

@@ -96,7 +96,8 @@ function awaitedOwner(engine: Engine, { part, owner }: GroupRun): NodeRun | unde
  */
 function preferredStart(engine: Engine, group: GroupRun): NodeRun | undefined {
   const { startsWithCluster, owner, part } = group;
-  if (!startsWithCluster || !owner) return undefined;
+  // The primary of an availability group is its most preferred owner.
+  if (!startsWithCluster || !owner || part.availabilityGroup) return undefined;
   for (const position of part.preferred) {
     const node = engine.nodeList[position];
     if (node === owner) return undefined;

@@ -2,6 +2,8 @@
 import type { Cluster } from '../../model/cluster';
 import type { Disk, Network, Storage } from '../../model/elements';
 import { carriesClients, isConnected } from '../../model/networks';
+import { nodesWithPath } from '../../model/owners';
+import { storagesOf } from '../../model/replicas';
 import { networksBySwitch } from '../../model/virtual-switches';
 import { subjectOf } from '../../run/trace';
 import { formatList } from '../../util/text';
@@ -11,12 +13,13 @@ import {
   hasNetworkFaults,
   hasNoClusterNetwork,
   inContact,
-  reachesWitnessShare,
+  reachesOutside,
 } from '../questions/networks';
 import { hostOf, takesGroups } from '../questions/nodes';
 import { diskOf, hasPath, pathKey } from '../questions/storage';
 import type { RuleId } from '../rules';
-import { record, type Engine, type GuestRun, type Partition } from '../state/engine';
+import { record, type Engine, type GuestRun } from '../state/engine';
+import type { Partition } from '../state/faults';
 import type { NodeRun } from '../state/records';
 
 const rule: RuleId = 'guests-share-networks';
@@ -61,7 +64,7 @@ function hasNoNetwork(host: Engine, location: MemberLocation): boolean {
  * these.
  */
 function reachClients(host: Engine, location: MemberLocation): boolean {
-  if (location.networks.length === 0) return reachesWitnessShare(host, location.host);
+  if (location.networks.length === 0) return reachesOutside(host, location.host);
   const ofClients = location.networks.filter(carriesClients);
   return hasAnyNetwork(host, location, ofClients.length > 0 ? ofClients : location.networks);
 }
@@ -188,7 +191,8 @@ export function followHostNetworks(host: Engine, guest: GuestRun): void {
 
 /**
  * Kinds of storage that a guest accesses through its host: with virtual Fibre Channel adapters, or as shared virtual
- * hard disks. iSCSI and SMB use the networks of the guest (*Using Guest Clustering for High Availability*).
+ * hard disks. iSCSI and SMB use the networks of the guest, which are those of the
+ * host if the storage names them (*Using Guest Clustering for High Availability*).
  */
 const throughHost: ReadonlySet<Storage['values']['kind']> = new Set<Storage['values']['kind']>([
   'fibre_channel',
@@ -200,10 +204,12 @@ const throughHost: ReadonlySet<Storage['values']['kind']> = new Set<Storage['val
  * Returns the disks of a guest cluster that its members can only access if their hosts can. Cluster Shared Volumes
  * are forwarded by other hosts.
  */
-function disksThroughHost({ disks, storages }: Cluster): readonly Disk[] {
+function disksThroughHost(host: Cluster, { disks, storages }: Cluster): readonly Disk[] {
+  const isThroughHost = ({ key, values }: Storage): boolean =>
+    throughHost.has(values.kind) || host.storages.get(key)?.values.networks !== undefined;
   return disks.all.filter(({ values }) => {
     const storage = storages.get(values.storage?.key);
-    return storage !== undefined && !values.shared_volume && throughHost.has(storage.values.kind);
+    return storage !== undefined && !values.shared_volume && isThroughHost(storage);
   });
 }
 
@@ -212,22 +218,21 @@ function disksThroughHost({ disks, storages }: Cluster): readonly Disk[] {
  * whether the host of a member has a path to the disk.
  */
 export function pathsLostWithHosts(
+  host: Cluster,
   model: Cluster,
   reaches: (member: string, disk: Disk) => boolean,
 ): ReadonlySet<string> {
   const lost = new Set<string>();
-  for (const disk of disksThroughHost(model)) {
+  for (const disk of disksThroughHost(host, model)) {
     for (const { key } of model.nodes.all)
-      if (!reaches(key, disk)) lost.add(pathKey(key, disk.values.storage?.key ?? ''));
+      if (!reaches(key, disk)) for (const storage of storagesOf(model, disk)) lost.add(pathKey(key, storage.key));
   }
   return lost;
 }
 
 /** Checks whether some hosts have no path to the storage of a guest cluster by design. */
 export function doSomeHostsLackPaths(host: Cluster, model: Cluster): boolean {
-  return disksThroughHost(model).some(
-    ({ values }) => host.storages.get(values.storage?.key)?.values.nodes !== undefined,
-  );
+  return disksThroughHost(host, model).some((disk) => nodesWithPath(host, disk).length < host.nodes.all.length);
 }
 
 /** A path between a member and a storage that has changed. */
@@ -271,7 +276,7 @@ export function followHostPaths(host: Engine, guest: GuestRun): void {
   const { engine, members, someHostsLackPaths } = guest;
   const { paths } = engine.faults;
   if (!someHostsLackPaths && host.faults.paths.size + paths.size === 0) return;
-  const lost = pathsLostWithHosts(engine.cluster, (key, disk) => {
+  const lost = pathsLostWithHosts(host.cluster, engine.cluster, (key, disk) => {
     const member = members.find(({ node }) => node.node.key === key);
     const on = member && hostOf(host, member.machine);
     return on === undefined || hasPath(host, on, diskOf(host, disk.key));

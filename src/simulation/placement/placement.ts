@@ -14,6 +14,7 @@ import { isAntiAffinityEnforced, neededMb } from '../questions/groups';
 import { avoidedNodes } from '../questions/networks';
 import { availableMb, exclusionOf, nodesAfter, reservedMb, takesGroups, uncommittedMb } from '../questions/nodes';
 import { candidatesFor, canOwnAndAccess, reachingShares, restoresOn } from '../questions/obstacles';
+import type { FailoverMode } from '../questions/replicas';
 import { ruleDetails, type RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
@@ -27,6 +28,8 @@ export interface PlacementRequest {
   readonly named?: NodeRun;
   /** Checks whether the virtual machines of the group can continue on a node. From 2012 on, such nodes come first. */
   readonly suits?: (node: NodeRun) => boolean;
+  /** For an availability group; `automatic` by default. */
+  readonly failoverMode?: FailoverMode | undefined;
 }
 
 /** The node for a group, and why no other was selected. */
@@ -96,10 +99,16 @@ function selectNamed(engine: Engine, group: GroupRun, named: NodeRun, nodes: rea
  * never if anti-affinity is enforced.
  */
 export function place(engine: Engine, group: GroupRun, request: PlacementRequest): Placement {
-  const { trigger, named, tried = group.tried } = request;
+  const { trigger, named, failoverMode, tried = group.tried } = request;
   const isEnforced = isAntiAffinityEnforced(engine);
   const avoidsRivals = group.part.antiAffinityClasses.length > 0 && (isEnforced || !named);
-  const candidates = candidatesFor(engine, group, avoidsRivals ? nodesOfRivals(engine, group) : noRivals, tried);
+  const candidates = candidatesFor(
+    engine,
+    group,
+    avoidsRivals ? nodesOfRivals(engine, group) : noRivals,
+    tried,
+    failoverMode,
+  );
   // A named node is taken even without a path to a file share: the virtual machine then cannot start there.
   const { able, lackingMemory, withRival, rejected } = named ? candidates : reachingShares(engine, group, candidates);
   const acceptsRivals = !isEnforced && able.length === 0;

@@ -17,7 +17,27 @@ export function linkKey(node: string, network: string): string {
 
 /** Checks whether a network and the connection of the node to it work, whatever separates the node from others. */
 function works({ faults }: Engine, { node }: NodeRun, network: string): boolean {
-  return !faults.networks.has(network) && !faults.links.has(linkKey(node.key, network));
+  if (faults.networks.has(network)) return false;
+  const link = linkKey(node.key, network);
+  return !faults.links.has(link) && faults.cabling.get(link) !== 'link';
+}
+
+/** Checks whether the switches of a node on a network still lead to the outside, if they did by design. */
+function hasUplink({ faults: { cabling } }: Engine, { node }: NodeRun, network: string): boolean {
+  return cabling.size === 0 || !cabling.has(linkKey(node.key, network));
+}
+
+/** Checks whether two nodes that are both on a network can communicate over it. */
+export function shareNetwork(engine: Engine, left: NodeRun, right: NodeRun, key: string): boolean {
+  if (!works(engine, left, key) || !works(engine, right, key)) return false;
+  const haveUplinks = hasUplink(engine, left, key) && hasUplink(engine, right, key);
+  return haveUplinks || engine.infrastructure.connectivity.shareNetwork(left.node, right.node, { key });
+}
+
+/** Checks whether a node is connected to a network that works there, even if that leads nowhere. */
+export function hasLink(engine: Engine, node: NodeRun, network: Network): boolean {
+  const isIsolated = engine.faults.withoutNetworks.has(node.node.key) && carriesHeartbeats(network);
+  return !isIsolated && isConnected(node.node, network) && works(engine, node, network.key);
 }
 
 /** Returns the fastest cluster network that two nodes can use; an undeclared one if there is none. */
@@ -25,7 +45,7 @@ export function linkBetween(engine: Engine, left: NodeRun, right: NodeRun): Link
   const { networks } = engine.cluster;
   const other = heartbeatNetworks(engine.cluster, right.node);
   const shared = heartbeatNetworks(engine.cluster, left.node).filter(
-    (key) => other.includes(key) && works(engine, left, key) && works(engine, right, key),
+    (key) => other.includes(key) && shareNetwork(engine, left, right, key),
   );
   const links = shared.map((network): Link => ({ network, speed: networks.get(network)?.values.speed ?? 0 }));
   const undeclared = { network: undefined, speed: fabricBlocks.network.attributes.speed.default };
@@ -42,7 +62,9 @@ export function hasNoClusterNetwork(engine: Engine, node: NodeRun): boolean {
 /** Checks whether there is any network fault at all. */
 export function hasNetworkFaults({ faults }: Engine): boolean {
   return (
-    faults.networks.size > 0 || faults.links.size > 0 || faults.withoutNetworks.size > 0 || faults.partitions.length > 0
+    faults.networks.size + faults.links.size + faults.cabling.size > 0 ||
+    faults.withoutNetworks.size > 0 ||
+    faults.partitions.length > 0
   );
 }
 
@@ -60,8 +82,13 @@ export function inContact(engine: Engine, left: NodeRun, right: NodeRun): boolea
   const other = heartbeatNetworks(cluster, right.node);
   if (own.length === 0 || other.length === 0) return true;
   const shared = own.filter((key) => other.includes(key));
-  if (shared.length > 0) return shared.some((key) => works(engine, left, key) && works(engine, right, key));
-  return own.some((key) => works(engine, left, key)) && other.some((key) => works(engine, right, key));
+  if (shared.length > 0) return shared.some((key) => shareNetwork(engine, left, right, key));
+  return own.some((key) => isRouted(engine, left, key)) && other.some((key) => isRouted(engine, right, key));
+}
+
+/** Checks whether a network works on a node and leads to the routers, which a direct cable does not. */
+function isRouted(engine: Engine, node: NodeRun, key: string): boolean {
+  return works(engine, node, key) && engine.infrastructure.connectivity.reachesOutside(node.node, { key });
 }
 
 /** Checks whether a partition separates two nodes. */
@@ -75,16 +102,22 @@ function separates(left: ReadonlySet<string>, right: ReadonlySet<string>, a: str
 }
 
 /**
- * Checks whether a node can access a witness that is not a disk: over a network for clients, or any network if it has
- * none of these. An isolated node has lost all cluster networks.
+ * Checks whether a node has a working network that `leadsThere`: one for clients, or any network if it has none of
+ * these. An isolated node has lost all cluster networks.
  */
-export function reachesWitnessShare(engine: Engine, node: NodeRun): boolean {
+export function reachesOverClientNetwork(engine: Engine, node: NodeRun, leadsThere: (key: string) => boolean): boolean {
   const { cluster, faults } = engine;
   if (faults.withoutClients.has(node.node.key)) return false;
   const { heartbeats, witness } = attachments(cluster, node.node);
   const isolated = faults.withoutNetworks.has(node.node.key);
   if (witness.length === 0) return !isolated;
-  return witness.some((key) => works(engine, node, key) && !(isolated && heartbeats.includes(key)));
+  return witness.some((key) => works(engine, node, key) && !(isolated && heartbeats.includes(key)) && leadsThere(key));
+}
+
+/** Checks whether a node reaches clients, and a witness that is not a disk. */
+export function reachesOutside(engine: Engine, node: NodeRun): boolean {
+  const { connectivity } = engine.infrastructure;
+  return reachesOverClientNetwork(engine, node, (key) => connectivity.reachesOutside(node.node, { key }));
 }
 
 /** Checks whether a partition separates the node alone from the others on a network (rule `partition-cuts-off`). */
@@ -98,10 +131,8 @@ function isCutOffFrom(engine: Engine, node: NodeRun, network: Network): boolean 
 type NetworkLoss = 'lost' | 'no-partner' | 'partition-cuts-off';
 
 function lossOf(engine: Engine, node: NodeRun, network: Network): NetworkLoss | undefined {
-  if (!isConnected(node.node, network)) return 'lost';
-  if (!hasNetworkFaults(engine)) return undefined;
-  const isIsolated = engine.faults.withoutNetworks.has(node.node.key) && carriesHeartbeats(network);
-  if (isIsolated || !works(engine, node, network.key)) return 'lost';
+  if (!hasNetworkFaults(engine)) return isConnected(node.node, network) ? undefined : 'lost';
+  if (!hasLink(engine, node, network) || !hasUplink(engine, node, network.key)) return 'lost';
   return isCutOffFrom(engine, node, network) ? 'partition-cuts-off' : undefined;
 }
 
@@ -129,10 +160,17 @@ export function clientLoss(engine: Engine, node: NodeRun, network: Network): Net
   return partners.some(canConfirm) ? undefined : 'no-partner';
 }
 
+/** Returns a client network of a node that has lost all of them; only in a design with adapters. */
+export function lostClientNetworks(engine: Engine, node: NodeRun): Network | undefined {
+  const networks = hasNetworkFaults(engine) ? engine.structure.infrastructure.clientNetworks[node.position] : undefined;
+  return networks?.some((network) => hasNetwork(engine, node, network)) ? undefined : networks?.[0];
+}
+
 /**
  * Returns the first network of a virtual machine that the node has lost; `networks` are those of each of its virtual
  * switches. A switch is on the network that the node is connected to: switches in different sites may have the same
- * name. Nodes that never had the network are excluded by design (structure/groups.ts).
+ * name. Nodes that never had the network are excluded by design (structure/groups.ts). Without a virtual
+ * switch, a virtual machine uses the client networks of its node.
  */
 export function firstLostNetwork(
   engine: Engine,
@@ -140,6 +178,7 @@ export function firstLostNetwork(
   node: NodeRun,
 ): Network | undefined {
   if (!hasNetworkFaults(engine)) return undefined;
+  if (networks.length === 0) return lostClientNetworks(engine, node);
   const isLost = (network: Network): boolean => isConnected(node.node, network) && !hasNetwork(engine, node, network);
   for (const some of networks) {
     const lost = some.find(isLost);

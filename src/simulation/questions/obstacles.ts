@@ -11,10 +11,12 @@ import { ruleDetails } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import type { ResourcePart } from '../structure/groups';
+import { cannotAuthenticate, lacksDomain } from './domain';
 import { isAntiAffinityEnforced, neededMb, usedMb } from './groups';
-import { clientLoss, inContact } from './networks';
+import { clientLoss, inContact, lostClientNetworks } from './networks';
 import { availableMb, freeMb, haveLostContact, isUp, takesGroups, uncommittedMb } from './nodes';
-import { canUse, hasPath, missingFile, restrictedShares } from './storage';
+import { whyNotPrimary, type FailoverMode } from './replicas';
+import { canUse, diskOf, hasPath, missingFile, restrictedShares } from './storage';
 
 /** Checks whether a possible owner has a path to all disks of the group. */
 function reachesDisks(engine: Engine, { part }: GroupRun, node: NodeRun): boolean {
@@ -28,6 +30,7 @@ function reachesDisks(engine: Engine, { part }: GroupRun, node: NodeRun): boolea
  */
 export function canOwnAndAccess(engine: Engine, group: GroupRun, node: NodeRun): boolean {
   if (group.part.mayOwn[node.position] !== 1 || !reachesDisks(engine, group, node)) return false;
+  if (whyNotPrimary(engine, group, node) !== undefined) return false;
   return restrictedShares(engine, group).every((share) => hasPath(engine, node, share));
 }
 
@@ -37,8 +40,11 @@ function rejectionFor(
   group: GroupRun,
   node: NodeRun,
   tried: readonly NodeRun[],
+  failoverMode: FailoverMode | undefined,
 ): Rejection | undefined {
   const { owner } = group;
+  // SQL Server keeps the possible owners of an availability group up to date.
+  if (whyNotPrimary(engine, group, node, failoverMode) !== undefined) return 'not_possible_owner';
   // The node does not answer, even before the membership is decided.
   if (owner && isUp(owner) && haveLostContact(engine, owner, node)) return 'isolated';
   if (!reachesDisks(engine, group, node)) return 'no_path';
@@ -65,11 +71,13 @@ export function candidatesFor(
   group: GroupRun,
   rivals: ReadonlySet<NodeRun>,
   tried: readonly NodeRun[],
+  failoverMode?: FailoverMode,
 ): Candidates {
   const countsMemory = engine.cluster.profile.placement === 'ranked';
   const needed = neededMb(group);
-  const { mayOwn, mayTake } = group.part;
-  const isUsual = engine.faults.paths.size + engine.lostContacts.size + rivals.size + tried.length === 0;
+  const { mayOwn, mayTake, hasReplicas } = group.part;
+  const isUsual =
+    !hasReplicas && engine.faults.paths.size + engine.lostContacts.size + rivals.size + tried.length === 0;
   const able: NodeRun[] = [];
   const lackingMemory: NodeRun[] = [];
   const withRival: NodeRun[] = [];
@@ -82,7 +90,7 @@ export function candidatesFor(
       continue;
     }
     if (mayOwn[node.position] !== 1) continue;
-    const rejection = rejectionFor(engine, group, node, tried);
+    const rejection = rejectionFor(engine, group, node, tried, failoverMode);
     const hasMemory = !countsMemory || needed <= availableMb(group, node);
     const hasRival = rivals.size > 0 && rivals.has(node);
     if (rejection !== undefined) rejected.push({ node: node.position, value: rejection });
@@ -114,6 +122,7 @@ export interface Obstacle {
   readonly reason:
     | 'health'
     | 'network'
+    | 'domain'
     | 'not_possible_owner'
     | 'no_path'
     | 'disk'
@@ -173,10 +182,12 @@ function hasLostOnlyClients(engine: Engine, node: NodeRun): boolean {
  * it.
  */
 export function addressObstacle(engine: Engine, { part }: ResourceRun, node: NodeRun): Obstacle | undefined {
-  const { network, resource } = part;
+  const { resource } = part;
   // The first test nearly always fails at once, so most starts do not have to read `resource`.
   if (hasLostOnlyClients(engine, node) && resource.kind === 'ip_address')
     return { reason: 'network', text: `${node.subject.name} has no working client network` };
+  const lost = lostClientNetworks(engine, node);
+  const network = part.network ?? (lost && resource.kind === 'ip_address' ? lost : undefined);
   if (!network) return undefined;
   const loss = clientLoss(engine, node, network);
   if (loss === undefined) return undefined;
@@ -184,6 +195,16 @@ export function addressObstacle(engine: Engine, { part }: ResourceRun, node: Nod
   if (loss === 'lost') return { reason: 'network', text };
   const why = loss === 'no-partner' ? ': no other node can confirm its connection' : '';
   return { reason: 'network', text: `${text}${why}`, details: ruleDetails[loss] };
+}
+
+/** Returns an obstacle if the resource needs a domain controller to come online, and the node reaches none. */
+function domainObstacle(engine: Engine, { part }: ResourceRun, node: NodeRun): Obstacle | undefined {
+  if (!lacksDomain(engine, node)) return undefined;
+  const isName = part.resource.kind === 'network_name' && cannotAuthenticate(engine, node);
+  const isOnShare = part.sharedDisks(engine.cluster).some((key) => diskOf(engine, key).isShare);
+  if (!isName && !isOnShare) return undefined;
+  const text = `${node.subject.name} reaches no domain controller${isOnShare ? ', which its file share needs' : ''}`;
+  return { reason: 'domain', text, details: ruleDetails['needs-domain'] };
 }
 
 function fileObstacle(engine: Engine, resource: ResourceRun, node: NodeRun): Obstacle | undefined {
@@ -239,6 +260,7 @@ export function obstacleOf(engine: Engine, resource: ResourceRun, node: NodeRun)
     diskObstacle(engine, resource, node) ??
     fileObstacle(engine, resource, node) ??
     addressObstacle(engine, resource, node) ??
+    domainObstacle(engine, resource, node) ??
     savedStateObstacle(resource, node) ??
     processorsObstacle(resource.part.machine, node) ??
     (resource.part.machine && memoryObstacle(node, resource.part.memoryMb, freeMb(node)))
@@ -252,8 +274,8 @@ interface LiveObstacle {
 }
 
 /**
- * Returns why virtual machines cannot keep running when they move to another node, regardless of memory: unsuitable
- * processors, or an unavailable file or disk; undefined if they can.
+ * Returns why virtual machines cannot keep running when they move to another node, regardless of memory: no domain
+ * controller, unsuitable processors, or an unavailable file or disk; undefined if they can.
  */
 export function obstacleBesidesMemory(
   engine: Engine,
@@ -261,6 +283,9 @@ export function obstacleBesidesMemory(
   from: NodeRun,
   to: NodeRun,
 ): LiveObstacle | undefined {
+  const withoutDomain = lacksDomain(engine, from) ? from : lacksDomain(engine, to) && to;
+  // A migration in progress has authenticated already.
+  if (withoutDomain && !group.live?.task) return { text: `${withoutDomain.subject.name} reaches no domain controller` };
   for (const { part } of group.machines) {
     const difference = unsuitableProcessors(part, from, to);
     if (difference !== undefined)

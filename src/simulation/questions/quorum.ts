@@ -5,7 +5,8 @@ import { at } from '../../run/state';
 import { subjectOf, type StateValue } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
-import { inContact, reachesWitnessShare } from './networks';
+import { lacksDomainForWitness, reachesServer } from './domain';
+import { inContact, reachesOutside } from './networks';
 import { isUp, membersUp } from './nodes';
 import { canUse, diskOf } from './storage';
 
@@ -138,9 +139,12 @@ export function canAccessWitness(engine: Engine, nodes: readonly NodeRun[]): boo
   if (disk !== undefined) return nodes.some((node) => node.powered && canUse(engine, node, diskOf(engine, disk)));
   if (dynamic && !engine.running && !nodes.some(({ hasLatestConfiguration }) => hasLatestConfiguration)) return false;
   const host = hostOfShare(engine, witness);
-  const reaches = (node: NodeRun): boolean =>
-    node === host || (reachesWitnessShare(engine, node) && (!host || inContact(engine, node, host)));
-  return nodes.some((node) => node.powered && reaches(node));
+  const server = engine.structure.infrastructure.witnessServer;
+  const reaches = (node: NodeRun): boolean => {
+    if (server) return reachesServer(engine, node, server);
+    return node === host || (reachesOutside(engine, node) && (!host || inContact(engine, node, host)));
+  };
+  return nodes.some((node) => node.powered && reaches(node) && !lacksDomainForWitness(engine, node));
 }
 
 /**

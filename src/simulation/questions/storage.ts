@@ -13,7 +13,7 @@ import type { Engine } from '../state/engine';
 import type { GroupRun, LocalMachine, NodeRun, ResourceRun } from '../state/records';
 import { noUndeclaredNeeds, type FilePlace } from '../structure/dependencies';
 import type { ResourcePart } from '../structure/groups';
-import type { DiskPart } from '../structure/structure';
+import type { DiskPart, StoragePart } from '../structure/structure';
 import { isOnline, isOrComesOnline } from './groups';
 import { areAllMembersFrozen, isUp } from './nodes';
 
@@ -27,11 +27,16 @@ export function diskOf(engine: Engine, key: string): DiskPart {
   return engine.structure.disks.of(key);
 }
 
-/** Checks whether the node has a path to the storage of the disk, whatever their states. */
-export function hasPath({ faults }: Engine, node: NodeRun, { storage }: DiskPart): boolean {
+/** Checks whether the node has a path to a storage, whatever their states. Every node reaches one that is not declared. */
+export function hasPathTo({ faults }: Engine, node: NodeRun, storage: StoragePart | undefined): boolean {
   if (!storage) return true;
   if (storage.reachedBy[node.position] !== 1) return false;
   return faults.paths.size === 0 || !faults.paths.has(pathKey(node.node.key, storage.key));
+}
+
+/** Checks whether the node has a path to the storage of the disk, or to that of its replica. */
+export function hasPath(engine: Engine, node: NodeRun, { storage, replica }: DiskPart): boolean {
+  return hasPathTo(engine, node, storage) || (replica !== undefined && hasPathTo(engine, node, replica));
 }
 
 const none: readonly never[] = [];
@@ -56,14 +61,15 @@ export function storageState({ faults }: Engine, key: string): 'online' | 'faile
   return faults.storages.has(key) || faults.pools.has(key) ? 'failed' : 'online';
 }
 
-function hasDiskFaults({ faults: { disks, storages, pools, volumes } }: Engine): boolean {
-  return disks.size > 0 || storages.size > 0 || pools.size > 0 || volumes.size > 0;
+function hasDiskFaults({ faults: { disks, storages, pools, volumes, withoutSource } }: Engine): boolean {
+  return disks.size + storages.size + pools.size + volumes.size + withoutSource.size > 0;
 }
 
-/** Checks whether the disk itself and its storage work. */
-export function isDiskWorking(engine: Engine, { key, storage }: DiskPart): boolean {
+/** Checks whether the disk itself and its storage work; of a replicated disk, the storage that is its source now. */
+export function isDiskWorking(engine: Engine, { key, storage, replica }: DiskPart): boolean {
   if (!hasDiskFaults(engine)) return true;
-  const { disks, volumes } = engine.faults;
+  const { disks, volumes, withoutSource } = engine.faults;
+  if (replica) return !disks.has(key) && !withoutSource.has(key);
   return !disks.has(key) && !volumes.has(key) && !(storage && storageState(engine, storage.key) === 'failed');
 }
 
@@ -83,7 +89,15 @@ export function lacksStorage(engine: Engine, group: GroupRun): boolean {
 export function lacksPool(engine: Engine, group: GroupRun): boolean {
   const { pools, volumes } = engine.faults;
   if (pools.size + volumes.size === 0) return false;
-  return disksOf(engine, group).some(({ key, storage }) => volumes.has(key) || (storage && pools.has(storage.key)));
+  return disksOf(engine, group).some(
+    ({ key, storage, replica }) => !replica && (volumes.has(key) || (storage && pools.has(storage.key))),
+  );
+}
+
+/** Checks whether the group needs a replicated disk that has no source now. */
+export function lacksSource(engine: Engine, group: GroupRun): boolean {
+  const { withoutSource } = engine.faults;
+  return withoutSource.size > 0 && disksOf(engine, group).some(({ key }) => withoutSource.has(key));
 }
 
 /** Checks whether the node can use the disk now. */

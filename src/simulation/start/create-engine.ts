@@ -14,7 +14,8 @@ import { initializeReservation, noReservation } from '../placement/reservations'
 import { derivedState, placementOrder, type PlacementOrder } from '../questions/groups';
 import { isUp } from '../questions/nodes';
 import { GroupList, OnDemand, OwnedGroups, WaitingStarts } from '../state/collections';
-import { Engine, type Faults, type UngroupedDisk } from '../state/engine';
+import { Engine, type UngroupedDisk } from '../state/engine';
+import type { Faults } from '../state/faults';
 import { createQueue, type Consequences, type TaskQueue } from '../state/planning';
 import {
   noNodes,
@@ -28,16 +29,19 @@ import {
 } from '../state/records';
 import type { GroupPart, ResourcePart } from '../structure/groups';
 import { structureOf, type MachinePart, type Structure, type WorkloadPart } from '../structure/structure';
+import { createInfrastructure } from './create-infrastructure';
 import type { GroupStart, InitialContents } from './initial-state';
 
 /** What all clusters of a run share: planned tasks, the trace, and the time. */
 export interface SharedByClusters {
   readonly queue: TaskQueue;
   readonly recorder: Recorder;
-  /** Failed disks, storages, pools and volumes, which are the same for all clusters. */
-  readonly faults: Pick<Faults, 'disks' | 'storages' | 'pools' | 'volumes'>;
+  /** Failed disks, storages, pools, volumes and sources, which are the same for all clusters. */
+  readonly faults: Pick<Faults, 'disks' | 'storages' | 'pools' | 'volumes' | 'withoutSource'>;
   readonly clock: { now_ms: number };
   readonly consequences: Consequences;
+  /** It is the view of a guest cluster, with its own queue and recorder. */
+  readonly isGuest: boolean;
 }
 
 const noTimes: readonly number[] = [];
@@ -272,9 +276,10 @@ export function createShared(
   return {
     queue: createQueue(),
     recorder: createRecorder(present, onEventOf),
-    faults: { disks: new Set(), storages: new Set(), pools: new Set(), volumes: new Set() },
+    faults: { disks: new Set(), storages: new Set(), pools: new Set(), volumes: new Set(), withoutSource: new Set() },
     clock: { now_ms: 0 },
     consequences,
+    isGuest: false,
   };
 }
 
@@ -290,15 +295,17 @@ function ungroupedDisksOf({ ungroupedDisks, disks }: Structure): readonly Ungrou
 }
 
 /** Returns the faults of a new cluster: none of its own, and the sets for storage that all clusters of a run share. */
-function initialFaults({ disks, storages, pools, volumes }: SharedByClusters['faults']): Faults {
+function initialFaults({ disks, storages, pools, volumes, withoutSource }: SharedByClusters['faults']): Faults {
   return {
     disks,
     storages,
     pools,
     volumes,
+    withoutSource,
     paths: new Set(),
     networks: new Set(),
     links: new Set(),
+    cabling: new Map(),
     withoutNetworks: new Set(),
     withoutClients: new Set(),
     partitions: [],
@@ -361,6 +368,7 @@ export function buildEngine(cluster: Cluster, shared: SharedByClusters, contents
     localMachines: outside,
     ungroupedDisks: ungroupedDisksOf(structure),
     faults: initialFaults(shared.faults),
+    infrastructure: createInfrastructure(structure, (group) => contents.groupStart(group).owner?.key, shared.isGuest),
     coreOwner: [...nodes.values()].find(isUp),
     clock,
   });

@@ -6,6 +6,7 @@ import type { ClusterNode } from '../../model/elements';
 import { quorumSetup, type Votes } from '../../model/quorum';
 import type { EventDraft, Setting } from '../../run/recorder';
 import { at, noProperties, type MutableClusterState, type Properties, type Source } from '../../run/state';
+import { adapterSubject } from '../../run/subjects';
 import {
   subjectOf,
   type GroupState,
@@ -97,6 +98,19 @@ function setInfrastructure(engine: Engine, set: Setter): void {
   }
   for (const { name } of cluster.networks.all) set(subjectOf('network', name), 'state', 'up');
   for (const { name, key } of cluster.storages.all) set(subjectOf('storage', name), 'state', storageState(engine, key));
+  for (const { kind, name } of [...cluster.switches.all, ...cluster.servers.all])
+    set(subjectOf(kind, name), 'state', 'up');
+  for (const { node } of engine.nodeList)
+    for (const adapter of node.adapters) set(adapterSubject(node.name, adapter.name), 'state', 'up');
+}
+
+function setReplicas({ infrastructure, groups }: Engine, set: Setter): void {
+  for (const { replicas } of infrastructure.replicatedDisks.values())
+    for (const { subject, state } of replicas) set(subject, 'state', state);
+  for (const { replicas, group } of infrastructure.availabilityGroups.values()) {
+    const owner = groups.of(group).owner?.node.key;
+    for (const { subject, key } of replicas) set(subject, 'state', key === owner ? 'primary' : 'secondary');
+  }
 }
 
 function setVotes(engine: Engine, { counted, tally, hasWitness }: StartVotes, set: Setter): void {
@@ -107,14 +121,15 @@ function setVotes(engine: Engine, { counted, tally, hasWitness }: StartVotes, se
 }
 
 /**
- * Writes the state of the cluster itself before the first event: nodes, networks, storages, votes and disks in no
- * group.
+ * Writes the state of the cluster itself before the first event: nodes, networks, devices, storages, replicas,
+ * votes and disks in no group.
  */
 export function writeInitialState(engine: Engine, count: StartVotes, state: MutableClusterState): void {
   const set: Setter = (subject, property, value) => {
     state.set(subject, property, value);
   };
   setInfrastructure(engine, set);
+  setReplicas(engine, set);
   for (const { key, subject, owner } of engine.ungroupedDisks) {
     set(subject, 'state', ungroupedDiskState(engine, key));
     set(subject, 'owner', owner?.subject.name ?? null);

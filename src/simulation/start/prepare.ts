@@ -5,7 +5,7 @@
 import type { Cluster } from '../../model/cluster';
 import type { GuestCluster, VirtualMachine } from '../../model/elements';
 import { guestModel } from '../../model/guest-clusters';
-import { reaches } from '../../model/owners';
+import { nodesWithPath } from '../../model/owners';
 import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
 import { guestViewOf } from '../../run/recorder';
 import { emptyState, Present, type MutableClusterState, type Properties, type Source } from '../../run/state';
@@ -207,11 +207,11 @@ function computeGuestStart(
   const runs = ({ name }: VirtualMachine): boolean => initial.get('virtual_machine', name, 'state') === 'serving';
   const model = guestModel(host, guest, runs);
   const state = guestViewOf(guest.name, initial);
-  const lost = pathsLostWithHosts(model, (member, disk) => {
+  const lost = pathsLostWithHosts(host, model, (member, disk) => {
     const machine = host.virtualMachines.get(member);
     const on = machine?.group ? initial.get('group', machine.group, 'owner') : machine?.values.host?.key;
     const node = typeof on === 'string' ? host.nodes.get(on.toLowerCase()) : undefined;
-    return node === undefined || reaches(node, host.storages.get(disk.values.storage?.key));
+    return node === undefined || nodesWithPath(host, disk).includes(node);
   });
   const start = runToEnd(computeStart(model, state, { lostPaths: lost, lostPools, lostVolumes }));
   writeGroups(structureOf(model), start, state);

@@ -89,6 +89,17 @@ function placeAtOnce(engine: Engine): void {
   });
 }
 
+/** Plans a task at 0 ms, after which replicas, the domain and scale-out file servers are reviewed for the first time. */
+function startInfrastructure(engine: Engine): void {
+  const { infrastructure, structure, nodeList } = engine;
+  const { replicatedDisks, availabilityGroups, domainControllers, scaleOutRoles } = structure.infrastructure;
+  const lacksNodes = replicatedDisks.length + availabilityGroups.length > 0 && nodeList.some(({ member }) => !member);
+  if (!lacksNodes && domainControllers.length + scaleOutRoles.length === 0) return;
+  schedule(engine, 0, { class: 'membership' }, () => {
+    if (lacksNodes) infrastructure.replicasChanged = 0;
+  });
+}
+
 /** Starts a run of the cluster at 0 ms: groups that should run are online on their owners, or reported. */
 function startCluster(
   cluster: Cluster,
@@ -102,6 +113,7 @@ function startCluster(
   reportMissingCapacity(engine);
   for (const problem of start.problems) reportProblem(engine, problem);
   if (start.problems.length > 0) placeAtOnce(engine);
+  startInfrastructure(engine);
   return engine;
 }
 
@@ -129,7 +141,7 @@ function startGuest(
     host.guests.markAffected(position);
   });
   const recorder = recordGuest(guest.name, structureOf(model).subjectNumbers, shared.recorder);
-  const engine = startCluster(model, start, { ...shared, queue, recorder });
+  const engine = startCluster(model, start, { ...shared, queue, recorder, isGuest: true });
   const members = engine.nodeList.flatMap((node) => {
     const machine = host.machines.get(node.node.key);
     return machine ? [{ node, machine, pausedWork: undefined }] : [];

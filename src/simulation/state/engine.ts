@@ -13,6 +13,8 @@ import type { EventKind, Subject } from '../../run/trace';
 import type { GroupPart } from '../structure/groups';
 import type { DiskPart, MachinePart, Structure, WorkloadPart } from '../structure/structure';
 import { AffectedGroups, createNestedClusters, type NestedClusters, type OnDemand } from './collections';
+import type { Faults } from './faults';
+import type { InfrastructureState } from './infrastructure';
 import type { Consequences, Task, TaskQueue } from './planning';
 import type { GroupRun, LocalMachine, MachineRun, NodeRun, ResourceRun, WorkloadRun } from './records';
 
@@ -131,6 +133,7 @@ export class Engine {
 
   // Storage and networks.
   readonly faults: Faults;
+  readonly infrastructure: InfrastructureState;
   /** Keys of the disks that were reported as unavailable. */
   readonly unavailableDisks = new Set<string>();
   /** The last event in which a node lost or regained its path to a storage, by `pathKey`. */
@@ -170,6 +173,7 @@ export class Engine {
     this.localMachines = setup.localMachines;
     this.ungroupedDisks = setup.ungroupedDisks;
     this.faults = setup.faults;
+    this.infrastructure = setup.infrastructure;
     this.coreOwner = setup.coreOwner;
     this.placementHistory = new PlacementHistory(this.nodeList);
     this.#clock = setup.clock;
@@ -251,6 +255,7 @@ type EngineSetup = Pick<
   | 'localMachines'
   | 'ungroupedDisks'
   | 'faults'
+  | 'infrastructure'
   | 'coreOwner'
 > & { readonly clock: { readonly now_ms: number } };
 
@@ -266,37 +271,6 @@ export interface UngroupedDisk {
   /** The number by which the recorder knows the subject. */
   readonly subjectNumber: number;
   owner: NodeRun | undefined;
-}
-
-/** Current faults, by the keys of the elements. */
-export interface Faults {
-  readonly disks: Set<string>;
-  readonly storages: Set<string>;
-  /** Pools of Storage Spaces Direct without quorum. */
-  readonly pools: Set<string>;
-  /** Disks in such pools whose data is not all available. */
-  readonly volumes: Set<string>;
-  /** Paths of nodes to storages, by `pathKey`. */
-  readonly paths: Set<string>;
-  readonly networks: Set<string>;
-  /** Connections of nodes to networks, by `linkKey`. */
-  readonly links: Set<string>;
-  /** Nodes disconnected from every cluster network. */
-  readonly withoutNetworks: Set<string>;
-  /** Nodes of a guest cluster that cannot reach clients, nor a witness that is not a disk. */
-  readonly withoutClients: Set<string>;
-
-  partitions: Partition[];
-  /** A witness that is not a disk has failed. */
-  witness: boolean;
-  /** The witness share is on a virtual machine or clustered name that is unavailable. */
-  witnessServer: boolean;
-}
-
-/** Keys of the nodes on two sides that cannot communicate. */
-export interface Partition {
-  readonly left: ReadonlySet<string>;
-  readonly right: ReadonlySet<string>;
 }
 
 /** Two running members that cannot communicate, since when (ms), and the event that separated them. */

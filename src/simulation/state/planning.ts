@@ -176,6 +176,10 @@ export interface Consequences {
   readonly pathAvailable: (engine: Engine, nodeKey: string, storageKey: string, cause: number) => void;
   readonly networkChanged: (engine: Engine, cause: number, carriesHeartbeats: boolean) => void;
   readonly networkAvailable: (engine: Engine, node: NodeRun, network: Network, cause: number) => void;
+  /** A switch, an adapter or a server has gone down or is up again. */
+  readonly deviceChanged: ClusterReaction;
+  readonly domainChanged: (engine: Engine, cause: number, isLost: boolean) => void;
+  readonly replicaCaughtUp: ClusterReaction;
   /** Nodes have lost or regained contact, or one has failed. */
   readonly contactChanged: ClusterReaction;
   readonly witnessChanged: ClusterReaction;

@@ -6,6 +6,7 @@ import type { Wording } from '../../run/event-log';
 import { at, unsaid } from '../../run/state';
 import { subjectOf } from '../../run/trace';
 import { haveLostContact, isFailedMember, isUp, nodesAfter } from '../questions/nodes';
+import { reachesSource } from '../questions/replicas';
 import { canUse, diskOf, isDiskAvailable, isDiskWorking, ungroupedDiskState } from '../questions/storage';
 import { firstWithSpreadVolumes, ruleDetails, type RuleId } from '../rules';
 import { recordState, type Engine, type UngroupedDisk } from '../state/engine';
@@ -18,6 +19,10 @@ type VolumeCounts = Map<NodeRun, number>;
 /** Checks whether the owner of the disk is balanced over the nodes. */
 function isBalanced({ cluster }: Engine, { part }: UngroupedDisk): boolean {
   return part.isCsv && isAtLeast(cluster.version, firstWithSpreadVolumes);
+}
+
+function mayOwnDisk(engine: Engine, node: NodeRun, { part }: UngroupedDisk): boolean {
+  return canUse(engine, node, part) && reachesSource(engine, node, part);
 }
 
 function countVolumes(engine: Engine): VolumeCounts {
@@ -38,7 +43,7 @@ function nextOwner(engine: Engine, disk: UngroupedDisk, counts: VolumeCounts): N
   const { owner } = disk;
   const ring = nodesAfter(engine.nodeList, owner);
   const answers = (node: NodeRun): boolean => !owner || !isUp(owner) || !haveLostContact(engine, owner, node);
-  const able = ring.filter((node) => isUp(node) && answers(node) && canUse(engine, node, disk.part));
+  const able = ring.filter((node) => isUp(node) && answers(node) && mayOwnDisk(engine, node, disk));
   // A paused node is only used if there is no other.
   const ready = able.filter(({ paused }) => !paused);
   const candidates = ready.length > 0 ? ready : able;
@@ -103,7 +108,7 @@ export function moveUngroupedDisks(engine: Engine, cause: number): void {
     const { owner } = disk;
     // A failed owner keeps the disk until it is removed from the membership, and the others have the witness.
     const isUndecided = owner && engine.running && (isFailedMember(owner) || engine.witnessArbitration !== undefined);
-    const keepsOwner = owner && (isUp(owner) ? canUse(engine, owner, disk.part) : isUndecided);
+    const keepsOwner = owner && (isUp(owner) ? mayOwnDisk(engine, owner, disk) : isUndecided);
     if (keepsOwner) continue;
     const next = nextOwner(engine, disk, counts);
     if (next && next !== disk.owner) moveUngroupedDisk(engine, disk, next, counts, cause);

@@ -7,6 +7,7 @@ import {
   isDiskResource,
   isVirtualMachine,
   type AffinityRule,
+  type AvailabilityGroup,
   type ClusterNode,
   type Group,
   type Network,
@@ -16,6 +17,7 @@ import {
 import { machineMb } from '../../model/memory';
 import { isConnected, networkOfAddress } from '../../model/networks';
 import { nodesLackingProcessors, possibleOwners, shouldRun } from '../../model/owners';
+import { availabilityGroupOf } from '../../model/replicas';
 import { sharedDisksOf } from '../../model/shares';
 import { networksBySwitch, unpluggedFinder } from '../../model/virtual-switches';
 import type { SubjectNumbers } from '../../run/state';
@@ -78,6 +80,9 @@ export class GroupPart {
   readonly memoryMb: number;
   /** Memory of those that should be online at the start of a run, MB. */
   readonly startsWithMb: number;
+  readonly availabilityGroup: AvailabilityGroup | undefined;
+  /** Whether its owner decides which replica of an availability group or of one of its disks is the primary. */
+  readonly hasReplicas: boolean;
 
   constructor(
     lookups: DesignLookups,
@@ -119,6 +124,8 @@ export class GroupPart {
     }
     this.memoryMb = memoryMb;
     this.startsWithMb = startsWithMb;
+    this.availabilityGroup = availabilityGroupOf(group);
+    this.hasReplicas = this.availabilityGroup !== undefined || this.disks.some(({ replica }) => replica);
   }
 }
 
@@ -307,8 +314,9 @@ export function ownersFinder(cluster: Cluster, nodes: readonly ClusterNode[]): (
   };
 }
 
-function preferredOf({ positions }: DesignLookups, { values }: Group): readonly number[] {
-  const positionsOf = values.preferred_owners?.map(({ key }) => positions.get(key));
+function preferredOf({ positions }: DesignLookups, group: Group): readonly number[] {
+  const preferred = availabilityGroupOf(group)?.replicas ?? group.values.preferred_owners;
+  const positionsOf = preferred?.map(({ key }) => positions.get(key));
   return fitted(positionsOf?.filter((one) => one !== undefined) ?? none);
 }
 
@@ -323,9 +331,8 @@ function disksOf(parts: readonly ResourcePart[]): readonly DiskPart[] {
  */
 function ownersWithPaths(may: Uint8Array, disks: readonly DiskPart[]): Uint8Array {
   let takers = may;
-  for (const { storage } of disks) {
-    if (!storage || storage.reachedBy === takers) continue;
-    const { reachedBy } = storage;
+  for (const { reachedBy } of disks) {
+    if (!reachedBy || reachedBy === takers) continue;
     takers = takers.includes(0) ? takers.map((one, node) => one & (reachedBy[node] ?? 0)) : reachedBy;
   }
   return takers;

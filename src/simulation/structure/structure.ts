@@ -6,13 +6,15 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Storage, VirtualMachine, Workload } from '../../model/elements';
 import { guestDisks } from '../../model/guest-clusters';
 import { affinityRulesOf, antiAffinityClassesOf, reaches } from '../../model/owners';
-import { poolsOf, type Pool } from '../../model/pools';
+import { defaultResiliency, poolsOf, type Pool } from '../../model/pools';
+import { usableReplicaOf } from '../../model/replicas';
 import { isShare } from '../../model/shares';
 import { SubjectNumbers } from '../../run/state';
 import { subjectOf, type Subject } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
 import { linkUndeclaredNeeds, needsFinder, parentDisksFinder } from './dependencies';
 import { GroupPart, ownersFinder, type DesignLookups, type ResourcePart } from './groups';
+import { infrastructureOf, replicaVolumeKey, replicatedDisksOf, type Infrastructure } from './infrastructure';
 
 /** What all runs over a design share, by key; of equal names the first counts, as in the model. */
 export interface Structure {
@@ -31,6 +33,7 @@ export interface Structure {
   readonly localMachines: readonly VirtualMachine[];
   readonly ungroupedDisks: readonly UngroupedDiskPart[];
   readonly pools: readonly Pool[];
+  readonly infrastructure: Infrastructure;
   /** Whether there may be a file share that some nodes cannot access. */
   readonly hasRestrictedShares: boolean;
   /** Keys of the groups with automatic failback, by each of their preferred owners, in the order of the file. */
@@ -131,7 +134,7 @@ function failsBackTo(groups: Iterable<GroupPart>): ReadonlyMap<string, readonly 
 }
 
 /** A storage, and the nodes that have a path to it by design. */
-interface StoragePart {
+export interface StoragePart {
   readonly key: string;
   /** By the position of the node: 1 if it has a path. */
   readonly reachedBy: Uint8Array;
@@ -145,6 +148,10 @@ export interface DiskPart {
   /** Its number among the subjects of a run; undefined if the disk is not declared. */
   readonly subjectNumber: number | undefined;
   readonly storage: StoragePart | undefined;
+  /** The storage of its replica. */
+  readonly replica: StoragePart | undefined;
+  /** By the position of the node: 1 if it has a path to either by design; undefined without a storage. */
+  readonly reachedBy: Uint8Array | undefined;
   /** Whether it is a Cluster Shared Volume, which every node can use that has a path to it. */
   readonly isCsv: boolean;
   /** Whether it is a file share in no group. */
@@ -172,13 +179,17 @@ function diskParts(cluster: Cluster, nodes: readonly ClusterNode[], subjectNumbe
   };
   const diskPart = (key: string): DiskPart => {
     const disk = cluster.disks.get(key);
-    const storage = cluster.storages.get(disk?.values.storage?.key);
+    const own = cluster.storages.get(disk?.values.storage?.key);
+    const other = disk && own && cluster.storages.get(usableReplicaOf(cluster, disk)?.key);
+    const [storage, replica] = [own && storagePart(own), other && storagePart(other)];
     const subject = disk && subjectOf('disk', disk.name);
     return {
       key,
       subject,
       subjectNumber: subject && subjectNumbers.numberOf(subject),
-      storage: storage && storagePart(storage),
+      storage,
+      replica,
+      reachedBy: replica ? replica.reachedBy.map((one, at) => one | (storage?.reachedBy[at] ?? 0)) : storage?.reachedBy,
       isCsv: disk?.values.shared_volume ?? false,
       isShare: disk !== undefined && isShare(cluster, disk),
       group: cluster.diskResources.get(key)?.group,
@@ -258,6 +269,19 @@ function workloadParts(cluster: Cluster, subjectNumbers: SubjectNumbers): Worklo
   return all;
 }
 
+/** Returns the pools of a design. The replica of a disk is a volume of the pool that it is in. */
+function poolsWithReplicas(cluster: Cluster, nodes: readonly ClusterNode[]): readonly Pool[] {
+  return poolsOf(cluster, nodes).map((pool) => {
+    const replicas = replicatedDisksOf(cluster)
+      .filter(({ other }) => other === pool.storage)
+      .map(({ disk }) => ({
+        disk: { ...disk, key: replicaVolumeKey(disk.key) },
+        resiliency: disk.values.resiliency ?? defaultResiliency(pool),
+      }));
+    return { ...pool, volumes: [...pool.volumes, ...replicas] };
+  });
+}
+
 const known = new WeakMap<Cluster, Structure>();
 
 /** Groups that are created in one slice of some milliseconds. */
@@ -288,8 +312,11 @@ export function* structureInSlices(cluster: Cluster): Generator<undefined, Struc
     workloads: workloadParts(cluster, subjectNumbers),
     localMachines: localMachines(cluster),
     ungroupedDisks: ungroupedDisks(cluster, subjectNumbers),
-    pools: poolsOf(cluster, lookups.nodes),
-    hasRestrictedShares: cluster.storages.all.some(({ values }) => values.kind === 'smb' && values.nodes !== undefined),
+    pools: poolsWithReplicas(cluster, lookups.nodes),
+    infrastructure: infrastructureOf(cluster, lookups.nodes, [...groups.values()]),
+    hasRestrictedShares: cluster.storages.all.some(
+      ({ values }) => values.kind === 'smb' && (values.nodes ?? values.networks) !== undefined,
+    ),
     failsBackTo: failsBackTo(groups.values()),
   };
   for (const { parts, position } of groups.values()) {

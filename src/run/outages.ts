@@ -1,0 +1,152 @@
+/** The outages of a run: the periods in which a virtual machine, a role or another service was unavailable. */
+import type { Cluster } from '../model/cluster';
+import { isOtherRole, type VirtualMachine } from '../model/elements';
+import { shouldRun } from '../model/owners';
+import type { EventLog } from './event-log';
+import { at, createTable, type ClusterState } from './state';
+import { roleState } from './subjects';
+import { subjectOf, type Outage, type StateValue, type Subject, type SubjectKind } from './trace';
+
+/** A period in which requests waited and failed in the end. An outage that begins in it counts from its start. */
+export interface Stall {
+  readonly subjects: readonly Subject[];
+  readonly from_ms: number;
+  readonly to_ms: number;
+}
+
+/** A run from the state before the first event to its end. */
+export interface RunRecord {
+  readonly cluster: Cluster;
+  readonly log: EventLog;
+  readonly initial: ClusterState;
+  readonly stalls: readonly Stall[];
+  readonly end_ms: number;
+}
+
+function shouldServe(cluster: Cluster, machine: VirtualMachine | undefined): boolean {
+  if (machine?.values.state !== 'running') return false;
+  if (machine.group === '') return machine.values.host !== undefined;
+  const group = cluster.groups.get(machine.group);
+  return group !== undefined && shouldRun(group);
+}
+
+/** Visits everything that can have an outage, with whether it should be available at the start. */
+function eachServing(cluster: Cluster, call: (kind: SubjectKind, name: string, expected: boolean) => void): void {
+  for (const machine of cluster.virtualMachines.all) {
+    call('virtual_machine', machine.name, shouldServe(cluster, machine));
+  }
+  for (const { name, machine } of cluster.workloads.all) {
+    call('workload', name, shouldServe(cluster, cluster.virtualMachines.get(machine)));
+  }
+  for (const { name } of cluster.guestClusters.all) call('guest_cluster', name, true);
+  for (const { name } of cluster.nlbClusters.all) call('nlb_cluster', name, true);
+  for (const group of cluster.groups.all) if (isOtherRole(group)) call('group', group.name, shouldRun(group));
+}
+
+/** Checks a state of something that can have an outage: groups are available while they are online. */
+export function isAvailable(state: StateValue): boolean {
+  return state === 'serving' || state === 'online';
+}
+
+/** Kinds of subjects that always have outages. */
+export const kindsWithOutages: ReadonlySet<SubjectKind> = new Set<SubjectKind>([
+  'virtual_machine',
+  'workload',
+  'guest_cluster',
+  'nlb_cluster',
+]);
+
+const knownGaps = new WeakMap<ClusterState, readonly Subject[]>();
+
+/** Returns what should be available at the start and is not; computed once for each initial state. */
+function gapsAtStart(cluster: Cluster, initial: ClusterState): readonly Subject[] {
+  const known = knownGaps.get(initial);
+  if (known) return known;
+  const gaps: Subject[] = [];
+  eachServing(cluster, (kind, name, expected) => {
+    if (expected && !isAvailable(initial.get(kind, name, 'state'))) gaps.push(subjectOf(kind, name));
+  });
+  knownGaps.set(initial, gaps);
+  return gaps;
+}
+
+/** Returns a function for the time from which an outage counts that begins at some time. */
+export function createBackdater(stalls: readonly Stall[]): (subject: Subject, time_ms: number) => number {
+  if (stalls.length === 0) return (_, time_ms) => time_ms;
+  const bySubject = createTable((): Stall[] => []);
+  for (const stall of stalls) for (const subject of stall.subjects) bySubject.of(subject).push(stall);
+  return (subject, time_ms) =>
+    bySubject.of(subject).find(({ from_ms, to_ms }) => from_ms <= time_ms && time_ms <= to_ms)?.from_ms ?? time_ms;
+}
+
+/** An outage while it is collected. `order` is how many had begun before. */
+interface Period {
+  readonly subject: Subject;
+  readonly from_ms: number;
+  to_ms: number | null;
+  readonly order: number;
+  /** Whether clients only could not reach it, all the time. */
+  isCutOff: boolean;
+}
+
+/** A subject that can have outages: its recorded properties, and its latest outage. */
+interface Watched {
+  readonly subject: Subject;
+  state: StateValue;
+  reachable: StateValue;
+  latest: Period | undefined;
+}
+
+function hasOutages(cluster: Cluster, { kind, name }: Subject): boolean {
+  if (kind !== 'group') return kindsWithOutages.has(kind);
+  const group = cluster.groups.get(name.toLowerCase());
+  return group !== undefined && isOtherRole(group);
+}
+
+/**
+ * Returns the outages of virtual machines, workloads, guest clusters, NLB clusters and groups without virtual machines,
+ * in the order in which they began. What need not run at the start has no outage before it was available once.
+ */
+export function outagesOf({ cluster, log, initial, stalls }: RunRecord): readonly Outage[] {
+  const bySubject = createTable((subject): Watched => ({ subject, state: null, reachable: null, latest: undefined }));
+  const backdate = createBackdater(stalls);
+  const all: Period[] = [];
+  const begin = (watched: Watched, from_ms: number, isCutOff: boolean): void => {
+    watched.latest = { subject: watched.subject, from_ms, to_ms: null, order: all.length, isCutOff };
+    all.push(watched.latest);
+  };
+  for (const subject of gapsAtStart(cluster, initial)) begin(bySubject.of(subject), 0, false);
+  // Subjects that change often keep their number, which is faster to look up than a name.
+  const known = new Map<number, Watched | null>();
+  const watchedAt = (subjectNumber: number): Watched | null => {
+    const subject = log.subjectAt(subjectNumber);
+    return subject && hasOutages(cluster, subject) ? bySubject.of(subject) : null;
+  };
+  log.eachChangeOf([at.state, at.reachable], (time_ms, subjectNumber, property, recorded, value) => {
+    let watched = known.get(subjectNumber);
+    if (watched === undefined) known.set(subjectNumber, (watched = watchedAt(subjectNumber)));
+    if (!watched) return;
+    const isState = property === at.state;
+    watched.state ??= isState ? recorded : initial.get('group', watched.subject.name, 'state');
+    const before = roleState(watched.state, watched.reachable);
+    if (isState) watched.state = value;
+    else watched.reachable = value;
+    const after = roleState(watched.state, watched.reachable);
+    const { latest } = watched;
+    if (isAvailable(after)) {
+      if (latest?.to_ms === null) latest.to_ms = time_ms;
+    } else if (!isAvailable(before)) {
+      // Clients could not reach it, and then it stopped.
+      if (latest?.to_ms === null && before === 'cut_off') latest.isCutOff = false;
+    } else if (!isState && latest?.to_ms === time_ms) {
+      // A role has come online where clients cannot use it.
+      latest.to_ms = null;
+    } else begin(watched, Math.max(backdate(watched.subject, time_ms), latest?.to_ms ?? 0), after === 'cut_off');
+  });
+  return all
+    .filter(({ from_ms, to_ms }) => to_ms !== from_ms)
+    .sort((one, other) => one.from_ms - other.from_ms || one.order - other.order)
+    .map(({ subject, from_ms, to_ms, isCutOff }) =>
+      isCutOff ? { subject, from_ms, to_ms, reason: 'cut_off' } : { subject, from_ms, to_ms },
+    );
+}

@@ -1,0 +1,127 @@
+/** Switches, adapters and servers fail, boot and return. `reviewCabling` turns that into lost networks of nodes. */
+import { Connectivity } from '../../model/cabling';
+import { formatDuration } from '../../model/duration';
+import type { Network } from '../../model/elements';
+import { isConnected } from '../../model/networks';
+import { capitalised } from '../../util/text';
+import { adapterSubject } from '../../run/subjects';
+import { subjectOf } from '../../run/trace';
+import type { DeviceState, Subject } from '../../run/trace';
+import { linkKey } from '../questions/networks';
+import { ruleDetails } from '../rules';
+import { record, recordRefusal, type Engine } from '../state/engine';
+import type { CablingLoss } from '../state/faults';
+import type { Device } from '../state/infrastructure';
+import { cancel, schedule } from '../state/planning';
+import type { NodeRun } from '../state/records';
+
+function subjectOfDevice({ cluster }: Engine, device: Device): Subject {
+  if (device.kind !== 'adapter') return subjectOf(device.kind, device.name);
+  return adapterSubject(cluster.nodes.get(device.node)?.name ?? device.node, device.name);
+}
+
+function refuse(engine: Engine, device: Device, cause: number, why: string): void {
+  const subject = subjectOfDevice(engine, device);
+  recordRefusal(engine, { kind: 'network', subject, cause, text: `${subject.name} ${why}` });
+}
+
+/** Records an event of a device and the state that it has afterwards; `what` follows its name. */
+function recordDevice(engine: Engine, device: Device, to: DeviceState, cause: number, what: string): number {
+  const subject = subjectOfDevice(engine, device);
+  const isNew = engine.recorder.state.get(subject.kind, subject.name, 'state') !== to;
+  const isAssumed = isNew && to === 'down' && device.kind !== 'server';
+  engine.infrastructure.devicesChanged = record(engine, {
+    kind: 'network',
+    subject,
+    ...(isNew ? { from: to === 'up' ? 'down' : 'up', to } : {}),
+    cause,
+    text: `${capitalised(device.kind)} ${subject.name} ${what}`,
+    details: isAssumed ? ruleDetails['traffic-finds-path'] : undefined,
+    sets: [{ subject, property: 'state', value: to }],
+  });
+  return engine.infrastructure.devicesChanged;
+}
+
+/** Checks whether a device has failed and waits for its repair. One that boots has not. */
+export function hasFailed({ infrastructure: { devicesDown } }: Engine, device: Device): boolean {
+  return devicesDown.has(device) && devicesDown.get(device) === undefined;
+}
+
+function takeDown(engine: Engine, device: Device, cause: number, what: string): number {
+  const { devicesDown } = engine.infrastructure;
+  cancel(devicesDown.get(device));
+  devicesDown.set(device, undefined);
+  const event = recordDevice(engine, device, 'down', cause, what);
+  engine.consequences.deviceChanged(engine, event);
+  return event;
+}
+
+function bringUp(engine: Engine, device: Device, cause: number): void {
+  engine.infrastructure.devicesDown.delete(device);
+  engine.consequences.deviceChanged(engine, recordDevice(engine, device, 'up', cause, 'is up again'));
+}
+
+function bootTimeOf(device: Device): number {
+  return device.kind === 'adapter' ? 0 : device.values.boot_time;
+}
+
+function boot(engine: Engine, device: Device, cause: number): void {
+  const end = schedule(engine, bootTimeOf(device), { class: 'membership' }, () => bringUp(engine, device, cause));
+  engine.infrastructure.devicesDown.set(device, end);
+}
+
+/** Lets a device fail, also while it boots. */
+export function failDevice(engine: Engine, device: Device, cause: number): void {
+  if (hasFailed(engine, device)) refuse(engine, device, cause, 'has already failed');
+  else takeDown(engine, device, cause, 'fails');
+}
+
+/** Repairs a device. It works again after its boot time. */
+export function repairDevice(engine: Engine, device: Device, cause: number): void {
+  const time = bootTimeOf(device);
+  if (!hasFailed(engine, device)) refuse(engine, device, cause, 'has not failed');
+  else if (time === 0) bringUp(engine, device, cause);
+  else boot(engine, device, recordDevice(engine, device, 'down', cause, `starts, which takes ${formatDuration(time)}`));
+}
+
+/** Takes a device down for its boot time. */
+export function restartDevice(engine: Engine, device: Device, cause: number): void {
+  if (hasFailed(engine, device)) refuse(engine, device, cause, 'has failed, and cannot restart until it is repaired');
+  else
+    boot(
+      engine,
+      device,
+      takeDown(engine, device, cause, `restarts, which takes ${formatDuration(bootTimeOf(device))}`),
+    );
+}
+
+/** Returns what the connection of a node to a network has lost, compared with the design. */
+function cablingLoss(engine: Engine, { node }: NodeRun, network: Network): CablingLoss | undefined {
+  const [now, designed] = [engine.infrastructure.connectivity, engine.structure.infrastructure.connectivity];
+  if (now.reachesOutside(node, network)) return undefined;
+  if (!now.hasLink(node, network)) return designed.hasLink(node, network) ? 'link' : undefined;
+  return designed.reachesOutside(node, network) ? 'outside' : undefined;
+}
+
+/** The connection of a node to a network. */
+interface Connection {
+  readonly node: NodeRun;
+  readonly network: Network;
+}
+
+/** Updates what the cabling connects after a device has changed. Returns the connections that work again. */
+export function reviewCabling(engine: Engine): readonly Connection[] {
+  const { cluster, infrastructure, faults } = engine;
+  infrastructure.connectivity = new Connectivity(cluster, (part) => infrastructure.devicesDown.has(part));
+  const regained: Connection[] = [];
+  for (const node of engine.nodeList) {
+    for (const network of cluster.networks.all) {
+      if (!node.node.adapterNetworks.has(network.key) || !isConnected(node.node, network)) continue;
+      const key = linkKey(node.node.key, network.key);
+      const loss = cablingLoss(engine, node, network);
+      if (loss) faults.cabling.set(key, loss);
+      else if (faults.cabling.delete(key)) regained.push({ node, network });
+    }
+  }
+  return regained;
+}

@@ -1,0 +1,55 @@
+/** The domain: it is available to a node that reaches a domain controller, which can be a virtual machine of the cluster. */
+import { formatList } from '../../util/text';
+import { subjectOf } from '../../run/trace';
+import { lacksDomain, reachesController } from '../questions/domain';
+import { isUp } from '../questions/nodes';
+import { ruleDetails } from '../rules';
+import { record } from '../state/engine';
+import type { Engine } from '../state/engine';
+import type { NodeRun } from '../state/records';
+
+/** Notes which node has an open connection to the witness: the owner of the core group, if it could authenticate. */
+function updateWitnessHolder(engine: Engine): void {
+  const { coreOwner, infrastructure } = engine;
+  const isOnline = engine.running && engine.witnessFailedAt === undefined;
+  const holder = coreOwner && !lacksDomain(engine, coreOwner) ? coreOwner : infrastructure.witnessHolder;
+  infrastructure.witnessHolder = isOnline && holder && isUp(holder) ? holder : undefined;
+}
+
+/** Returns the last event that can have changed who reaches a domain controller. */
+function latestCause({ structure, machines, infrastructure, networksChanged, clientAccessChanged }: Engine): number {
+  const events = structure.infrastructure.domainControllers.map(({ key }) => machines.get(key)?.lastEvent ?? 0);
+  return Math.max(networksChanged, clientAccessChanged, infrastructure.devicesChanged, ...events);
+}
+
+function recordDomain(engine: Engine, nodes: readonly NodeRun[], isLost: boolean): void {
+  if (nodes.length === 0) return;
+  const { cluster, nodeList, infrastructure } = engine;
+  const whom = nodes.length === nodeList.length ? '' : ` to ${formatList(nodes.map(({ subject }) => subject.name))}`;
+  for (const node of nodes) {
+    if (isLost) infrastructure.withoutDomain.add(node);
+    else infrastructure.withoutDomain.delete(node);
+  }
+  infrastructure.domainChanged = record(engine, {
+    kind: 'network',
+    subject: subjectOf('cluster', cluster.name),
+    cause: latestCause(engine),
+    text: isLost ? `No domain controller is available${whom}` : `A domain controller is available${whom} again`,
+    details: isLost ? ruleDetails['needs-domain'] : undefined,
+  });
+  engine.consequences.domainChanged(engine, infrastructure.domainChanged, isLost);
+}
+
+/** Finds the nodes that have lost or regained the domain. Called after each task. */
+export function reviewDomain(engine: Engine): void {
+  const { domainControllers } = engine.structure.infrastructure;
+  if (domainControllers.length === 0) return;
+  updateWitnessHolder(engine);
+  const changed = engine.nodeList.filter(
+    (node) => lacksDomain(engine, node) === domainControllers.some((one) => reachesController(engine, node, one)),
+  );
+  const back = changed.filter((node) => lacksDomain(engine, node));
+  const lost = changed.filter((node) => !back.includes(node));
+  recordDomain(engine, lost, true);
+  recordDomain(engine, back, false);
+}

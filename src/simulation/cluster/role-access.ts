@@ -1,0 +1,161 @@
+/**
+ * Whether clients can use a role without virtual machines, where its state does not say so. A role that is online can
+ * lack its client networks or a domain controller, and a scale-out file server serves while its group moves.
+ */
+import { formatDuration } from '../../model/duration';
+import { lacksDomain } from '../questions/domain';
+import { latestEventOf } from '../questions/groups';
+import { hasNetworkFaults, lostClientNetworks, reachesOutside } from '../questions/networks';
+import { isUp } from '../questions/nodes';
+import { diskOf, isAccessible } from '../questions/storage';
+import { ruleDetails, timings } from '../rules';
+import type { RuleId } from '../rules';
+import { record } from '../state/engine';
+import type { Engine } from '../state/engine';
+import type { RoleAccess } from '../state/infrastructure';
+import { cancel, schedule } from '../state/planning';
+import type { GroupRun } from '../state/records';
+import type { GroupPart } from '../structure/groups';
+import type { ScaleOutRole } from '../structure/infrastructure';
+
+/** The contents of an event about the clients of a role. */
+interface Note {
+  readonly text: string;
+  readonly cause: number;
+  readonly rule?: RuleId;
+  readonly reason?: 'cut_off' | 'no_domain' | 'disk';
+}
+
+/** Why clients cannot use a role. `text` ends a sentence. */
+type Problem = Note & Required<Pick<Note, 'reason'>>;
+
+function accessOf(engine: Engine, { part }: GroupRun): RoleAccess {
+  const { roleAccess } = engine.infrastructure;
+  const access = roleAccess.get(part) ?? {
+    reachable: null,
+    isNameUnregistered: false,
+    hasClients: false,
+    sessionTimeout: undefined,
+  };
+  roleAccess.set(part, access);
+  return access;
+}
+
+/** Returns the last event after which clients may have regained a role, or its group has changed. */
+function latestCause({ networksChanged, infrastructure }: Engine, group: GroupRun): number {
+  return latestEventOf(group, Math.max(group.cause ?? 0, networksChanged, infrastructure.domainChanged));
+}
+
+function recordAccess(engine: Engine, group: GroupRun, reachable: boolean | null, note: Note): void {
+  const { subject } = group;
+  accessOf(engine, group).reachable = reachable;
+  record(engine, {
+    kind: 'group',
+    subject,
+    cause: note.cause,
+    text: note.text,
+    details: note.rule && ruleDetails[note.rule],
+    sets: [
+      { subject, property: 'reachable', value: reachable },
+      { subject, property: 'reason', value: note.reason ?? null },
+    ],
+  });
+}
+
+/** Records that clients cannot use a role that is online, or that its state tells the truth again. */
+function reportProblem(engine: Engine, group: GroupRun, problem: Problem | undefined): void {
+  const { reachable } = accessOf(engine, group);
+  const { name } = group.subject;
+  const isOnline = group.state === 'online';
+  if (problem && isOnline && reachable !== false)
+    recordAccess(engine, group, false, { ...problem, text: `Clients cannot use ${name}: ${problem.text}` });
+  else if (!problem && isOnline && reachable === false)
+    recordAccess(engine, group, null, { cause: latestCause(engine, group), text: `Clients can use ${name} again` });
+}
+
+/** Returns a problem while a network name that came online without a domain controller has found none (rule `needs-domain`). */
+function nameProblem(engine: Engine, group: GroupRun): Problem | undefined {
+  const { owner, resources } = group;
+  const access = accessOf(engine, group);
+  const names = resources.filter(({ part, state }) => part.resource.kind === 'network_name' && state === 'online');
+  const isNew = names.some(({ onlineSince, lastEvent }) => onlineSince === engine.now && lastEvent !== null);
+  const mayLack = owner !== undefined && lacksDomain(engine, owner) && names.length > 0;
+  access.isNameUnregistered = mayLack && (isNew || access.isNameUnregistered);
+  if (!access.isNameUnregistered) return undefined;
+  const text = 'its network name came online without a domain controller';
+  return { reason: 'no_domain', text, cause: latestCause(engine, group), rule: 'needs-domain' };
+}
+
+function reviewRole(engine: Engine, part: GroupPart): void {
+  const group = engine.groups.of(part);
+  const { owner } = group;
+  const unregistered = nameProblem(engine, group);
+  const network = owner && lostClientNetworks(engine, owner);
+  const text = `${owner?.subject.name ?? ''} has lost network ${network?.name ?? ''}`;
+  const cause = latestEventOf(group, engine.networksChanged);
+  reportProblem(engine, group, network ? { reason: 'cut_off', text, cause } : unregistered);
+}
+
+/** Returns why no node serves the shares of a scale-out file server; undefined if one does. */
+function scaleOutProblem(engine: Engine, group: GroupRun, { volumes }: ScaleOutRole): Problem | undefined {
+  const members = engine.nodeList.filter((node) => isUp(node) && group.part.mayOwn[node.position] === 1);
+  if (!members.some((node) => reachesOutside(engine, node)))
+    return { reason: 'cut_off', text: 'they reach none of its nodes', cause: latestCause(engine, group) };
+  const disk = volumes.map((key) => diskOf(engine, key)).find((one) => !isAccessible(engine, one))?.subject;
+  if (!disk) return nameProblem(engine, group);
+  const event = engine.recorder.log.lastAbout(({ kind, name }) => kind === 'disk' && name === disk.name);
+  return { reason: 'disk', text: `disk ${disk.name} is unavailable`, cause: event ?? latestCause(engine, group) };
+}
+
+/** Lets the clients of a scale-out file server wait for an answer. If none comes, the outage counts from now. */
+function startSessionTimeout(engine: Engine, group: GroupRun, access: RoleAccess): void {
+  const from_ms = engine.now;
+  access.sessionTimeout = schedule(engine, timings.smbTimeout, { class: 'timer' }, () => {
+    access.sessionTimeout = undefined;
+    access.hasClients = false;
+    const subjects = [group, ...group.resources].map(({ subject }) => subject);
+    engine.infrastructure.stalls.push({ subjects, from_ms, to_ms: engine.now });
+  });
+}
+
+/** Keeps a scale-out file server available while any of its nodes serves, or will in time (rule `scale-out`). */
+function reviewScaleOut(engine: Engine, role: ScaleOutRole): void {
+  const group = engine.groups.of(role.part);
+  const access = accessOf(engine, group);
+  const problem = scaleOutProblem(engine, group, role);
+  const isOnline = group.state === 'online';
+  const isStopped = group.resources.some(({ wanted, halted }) => !wanted || halted === 'given_up');
+  if (!problem || isStopped) {
+    cancel(access.sessionTimeout);
+    access.sessionTimeout = undefined;
+    access.hasClients = !isStopped && (isOnline || access.hasClients);
+  } else if (access.hasClients && !access.sessionTimeout) startSessionTimeout(engine, group, access);
+
+  const isServedElsewhere = access.hasClients && !isOnline && group.state !== 'failed';
+  if (isServedElsewhere !== (access.reachable === true)) {
+    const { name } = group.subject;
+    const waiting = `Clients of ${name} wait up to ${formatDuration(timings.smbTimeout)} for a node`;
+    const begins = problem ? waiting : `The other nodes keep serving the shares of ${name}`;
+    const ends = isOnline ? `${name} has an owner again` : `${name} no longer serves its shares`;
+    const note = {
+      cause: latestCause(engine, group),
+      text: isServedElsewhere ? begins : ends,
+      rule: 'scale-out',
+    } as const;
+    recordAccess(engine, group, isServedElsewhere || null, note);
+  }
+  reportProblem(engine, group, access.hasClients ? undefined : problem);
+}
+
+/** Reviews how clients reach the roles without virtual machines. Called after each task. */
+export function reviewRoleAccess(engine: Engine): void {
+  const { scaleOutRoles, otherRoles } = engine.structure.infrastructure;
+  for (const role of scaleOutRoles) reviewScaleOut(engine, role);
+  if (otherRoles.length === 0) return;
+  const { roleAccess, withoutDomain } = engine.infrastructure;
+  const mayHaveProblems = hasNetworkFaults(engine) || withoutDomain.size > 0;
+  for (const part of otherRoles) {
+    const access = roleAccess.get(part);
+    if (mayHaveProblems || access?.reachable === false || access?.isNameUnregistered) reviewRole(engine, part);
+  }
+}

@@ -1,0 +1,132 @@
+/** The witness: it is lost, taken over and restarted, and the votes are counted again each time. */
+import { formatDuration } from '../../model/duration';
+import type { VirtualMachine } from '../../model/elements';
+import { quorumSetup, serverOfShare } from '../../model/quorum';
+import { subjectOf } from '../../run/trace';
+import { lacksDomainForWitness } from '../questions/domain';
+import { areAllMembersFrozen, membersUp } from '../questions/nodes';
+import { canAccessWitness, reachesWitness, tallyOf, voters } from '../questions/quorum';
+import { ruleDetails, type RuleId } from '../rules';
+import { record, recordState, type Engine } from '../state/engine';
+import { cancel, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
+import type { NodeRun } from '../state/records';
+
+/** Returns the assumption to name if nodes lack the witness because they reach no domain controller. */
+export function witnessRule(engine: Engine, nodes: readonly NodeRun[]): { readonly rule: RuleId } | undefined {
+  const isAssumed = nodes.length > 0 && nodes.every((node) => lacksDomainForWitness(engine, node));
+  return isAssumed ? ruleDetails['witness-needs-domain'] : undefined;
+}
+
+/** Checks whether members have failed or lost contact at this instant. */
+function hasJustLost({ nodeList, lostContacts, now }: Engine): boolean {
+  return (
+    nodeList.some(({ member, silentSince }) => member && silentSince === now) ||
+    [...lostContacts.values()].some(({ since }) => since === now)
+  );
+}
+
+/**
+ * Lets the members wait for the witness if they need its vote and have just lost its owner, who would otherwise defend
+ * it (rule `witness-arbitration`).
+ */
+export function arbitrateWitness(engine: Engine, owner: NodeRun, cause: number): void {
+  const { witness } = quorumSetup(engine.cluster);
+  const delay = engine.cluster.profile.witnessArbitrationDelay;
+  const { present, needed } = tallyOf(engine, voters(engine), false);
+  if (witness === undefined || delay === 0 || present >= needed || engine.forcedQuorum) return;
+  cancel(engine.witnessArbitration);
+  engine.witnessArbitration = schedule(engine, delay, { class: 'quorum' }, () => {
+    engine.witnessArbitration = undefined;
+    const event = record(engine, {
+      kind: 'quorum',
+      subject: subjectOf('witness', witness),
+      cause,
+      text: `The cluster has waited ${formatDuration(delay)} to take over the witness ${witness} from ${owner.subject.name}`,
+      details: ruleDetails['witness-arbitration'],
+    });
+    noteMembershipChange(engine, event);
+  });
+}
+
+/** Plans the next restart of a failed witness that members can access again (rule `witness-restart`). */
+function planWitnessRestart(engine: Engine, witness: string, cause: number): void {
+  const { witnessFailedAt, now } = engine;
+  if (witnessFailedAt === undefined || engine.witnessRestart || !canAccessWitness(engine, membersUp(engine))) return;
+  const interval = engine.cluster.profile.witnessRestartInterval;
+  const delay = Math.ceil((now - witnessFailedAt) / interval) * interval + witnessFailedAt - now;
+  const text = `The witness ${witness} can be accessed again, but only votes after its resource is restarted in ${formatDuration(delay)}`;
+  const details = ruleDetails['witness-restart'];
+  const subject = subjectOf('witness', witness);
+  const event = delay === 0 ? cause : record(engine, { kind: 'quorum', subject, cause, text, details });
+  engine.witnessRestart = schedule(engine, delay, { class: 'quorum' }, () => {
+    engine.witnessRestart = undefined;
+    if (!canAccessWitness(engine, membersUp(engine))) return;
+    engine.witnessFailedAt = undefined;
+    reviewWitness(engine, event);
+  });
+}
+
+/** Records whether the members can access the witness, if that has changed and one runs. Returns the event. */
+export function recordWitness(engine: Engine, cause: number): number | undefined {
+  const { witness } = quorumSetup(engine.cluster);
+  if (witness === undefined || !engine.running || areAllMembersFrozen(engine)) return undefined;
+  planWitnessRestart(engine, witness, cause);
+  const to = reachesWitness(engine, membersUp(engine)) ? 'online' : 'failed';
+  if (to === 'failed') engine.witnessFailedAt ??= engine.now;
+  if (engine.recorder.state.get('witness', witness, 'state') === to) return undefined;
+  if (to === 'online') engine.witnessLostAt = undefined;
+  const rule = witnessRule(engine, membersUp(engine));
+  const text = `The witness ${witness} is ${to === 'online' ? 'available again' : 'unavailable'}${rule ? ' without a domain controller' : ''}`;
+  const event = recordState(engine, 'quorum', subjectOf('witness', witness), to, cause, text);
+  if (rule) engine.recorder.addDetails(rule, undefined);
+  engine.consequences.witnessChanged(engine, event);
+  return event;
+}
+
+/**
+ * Counts votes after the witness has failed or returned. If members are lost at the same instant, votes are counted
+ * together with theirs: that is one loss.
+ */
+export function countWithWitness(engine: Engine, cause: number): void {
+  const isLost = !reachesWitness(engine, membersUp(engine));
+  schedule(engine, 0, { class: 'quorum' }, () => {
+    if (engine.running && isLost && hasJustLost(engine)) engine.witnessLostAt = engine.now;
+    else noteVoteChange(engine, cause);
+  });
+}
+
+/** Checks whether the witness is available. If it returns, nodes of a stopped cluster may have a majority again. */
+export function reviewWitness(engine: Engine, cause: number): void {
+  const event = recordWitness(engine, cause);
+  if (event !== undefined || !engine.running) countWithWitness(engine, event ?? cause);
+  else if (areAllMembersFrozen(engine)) engine.consequences.changedWhilePaused(engine, cause);
+}
+
+/**
+ * Returns whether clients can access the shares of a virtual machine or clustered name of the host cluster, and the
+ * last event about it.
+ */
+function shareServerState(
+  host: Engine,
+  { key, kind }: Pick<VirtualMachine, 'key'> & { readonly kind: string },
+): [boolean, number | null] {
+  const machine = kind === 'virtual_machine' ? host.machines.get(key) : undefined;
+  if (machine) return [machine.condition === 'serving', machine.lastEvent];
+  const resource = host.resources.get(key);
+  return [resource?.state === 'online', resource?.lastEvent ?? null];
+}
+
+/**
+ * Follows a witness share on a virtual machine or clustered name of the host cluster: it is only available while that
+ * is (*Configure and manage quorum*). `voter` is the cluster with the witness: the host cluster or a guest cluster.
+ */
+export function followWitnessShare(host: Engine, voter: Engine): void {
+  const { witness, disk } = quorumSetup(voter.cluster);
+  const server = witness === undefined || disk !== undefined ? undefined : serverOfShare(host.cluster, witness);
+  if (!server) return;
+  const [serves, event] = shareServerState(host, server);
+  const wasServing = !voter.faults.witnessServer;
+  if (serves === wasServing) return;
+  voter.faults.witnessServer = !serves;
+  reviewWitness(voter, event ?? 0);
+}

@@ -1,0 +1,67 @@
+/** Questions about replicas: which copy may become the primary, and whether the copies of a disk work. */
+import type { Engine } from '../state/engine';
+import type { ReplicaRun, ReplicatedDiskRun } from '../state/infrastructure';
+import type { GroupRun, NodeRun } from '../state/records';
+import { replicaVolumeKey } from '../structure/infrastructure';
+import type { DiskPart } from '../structure/structure';
+import { isUp } from './nodes';
+import { hasPathTo, storageState } from './storage';
+
+/**
+ * How an availability group changes its primary: by a decision of the cluster, or on order of an administrator, who
+ * may accept the loss of data (*Failover and failover modes*).
+ */
+export type FailoverMode = 'automatic' | 'planned' | 'forced';
+
+/** Returns the replica of the availability group of a group on a node. */
+export function replicaOn(engine: Engine, { part }: GroupRun, node: NodeRun | undefined): ReplicaRun | undefined {
+  return engine.infrastructure.availabilityGroups.get(part)?.replicas.find(({ key }) => key === node?.node.key);
+}
+
+/** Returns why the availability group of a group cannot fail over to a node; undefined if it can, or if there is none. */
+export function whyNotPrimary(
+  engine: Engine,
+  group: GroupRun,
+  node: NodeRun,
+  mode: FailoverMode = 'automatic',
+): string | undefined {
+  if (!group.part.availabilityGroup || node === group.owner) return undefined;
+  const [primary, next] = [replicaOn(engine, group, group.owner), replicaOn(engine, group, node)];
+  if (!next) return `${node.subject.name} has no replica`;
+  if (mode === 'forced' || !primary) return undefined;
+  for (const { name, settings } of [primary, next]) {
+    if (!settings.isSynchronous) return `the replica on ${name} is asynchronous`;
+    if (mode === 'automatic' && !settings.isAutomatic) return `the replica on ${name} only fails over manually`;
+  }
+  return next.state === 'outdated' ? `the replica on ${next.name} is outdated` : undefined;
+}
+
+/** Returns why no running node can take over an availability group by itself; undefined if replicas are not the reason. */
+export function whyNoPartner(engine: Engine, group: GroupRun): string | undefined {
+  const others = engine.nodeList.filter((node) => node !== group.owner && isUp(node) && replicaOn(engine, group, node));
+  const reasons = others.map((node) => whyNotPrimary(engine, group, node));
+  return reasons.length === 0 || reasons.includes(undefined) ? undefined : [...new Set(reasons)].join(', and ');
+}
+
+/** Checks whether one of the two copies of a disk works, whoever can access it. */
+export function isCopyWorking(engine: Engine, { disk }: ReplicatedDiskRun, { key }: ReplicaRun): boolean {
+  const volume = key === disk.storage?.key ? disk.key : replicaVolumeKey(disk.key);
+  return storageState(engine, key) === 'online' && !engine.faults.volumes.has(volume);
+}
+
+/** Checks whether a node has a path to one of the two copies of a disk. */
+export function reachesCopy(engine: Engine, node: NodeRun, disk: DiskPart, { key }: ReplicaRun): boolean {
+  return hasPathTo(engine, node, key === disk.storage?.key ? disk.storage : disk.replica);
+}
+
+/** Returns the running nodes that can use one of the two copies of a disk. */
+export function nodesOfCopy(engine: Engine, set: ReplicatedDiskRun, copy: ReplicaRun): readonly NodeRun[] {
+  if (!isCopyWorking(engine, set, copy)) return [];
+  return engine.nodeList.filter((node) => isUp(node) && reachesCopy(engine, node, set.disk, copy));
+}
+
+/** Checks whether a node can own a disk that is in no group: one with a replica belongs to a node of its source. */
+export function reachesSource(engine: Engine, node: NodeRun, disk: DiskPart): boolean {
+  const set = disk.replica && engine.infrastructure.replicatedDisks.get(disk.key);
+  return !set || reachesCopy(engine, node, disk, set.source);
+}

@@ -1,0 +1,139 @@
+/**
+ * Paths of nodes to storages. A node that loses its last one holds I/O for the path timeout; then it is disconnected
+ * from the storage. Held I/O that continues is no outage (rule `held-io`).
+ */
+import { pathTimeoutMs } from '../../model/cabling';
+import { formatDuration } from '../../model/duration';
+import type { Storage } from '../../model/elements';
+import { reaches } from '../../model/owners';
+import { formatList } from '../../util/text';
+import { subjectOf } from '../../run/trace';
+import type { Subject } from '../../run/trace';
+import { hasLink } from '../questions/networks';
+import { canUse, lostLocalDisk, lostSharedDisk, lostUndeclaredNeed, pathKey } from '../questions/storage';
+import { ruleDetails } from '../rules';
+import { record } from '../state/engine';
+import type { Engine } from '../state/engine';
+import { schedule } from '../state/planning';
+import type { LocalMachine, MachineRun, NodeRun, ResourceRun } from '../state/records';
+
+/** Brings `faults.paths` up to date for some nodes and a storage, and lets their users react. */
+export function applyPathChanges(engine: Engine, nodes: readonly string[], storage: string, cause: number): void {
+  const { faults, infrastructure } = engine;
+  const changed = nodes.filter((node) => {
+    const path = pathKey(node, storage);
+    const isLost = infrastructure.disconnectedPaths.has(path) || infrastructure.timedOutPaths.has(path);
+    if (isLost === faults.paths.has(path)) return false;
+    if (isLost) faults.paths.add(path);
+    else faults.paths.delete(path);
+    engine.pathsChanged.set(path, cause);
+    return true;
+  });
+  if (changed.length === 0) return;
+  const back = changed.filter((node) => !faults.paths.has(pathKey(node, storage)));
+  engine.poolsChanged = cause;
+  engine.consequences.storageChanged(engine, cause, back.length === 0);
+  for (const node of back) engine.consequences.pathAvailable(engine, node, storage, cause);
+}
+
+/** Checks whether an online resource has lost a disk that it needs. */
+function lacksDisk(engine: Engine, resource: ResourceRun): boolean {
+  const [{ disk }, { owner }] = [resource.part, resource.group];
+  if (disk && owner && !canUse(engine, owner, disk)) return true;
+  return lostSharedDisk(engine, resource) !== undefined || lostUndeclaredNeed(engine, resource) !== undefined;
+}
+
+/** Returns a virtual machine with its applications, and the guest clusters and NLB clusters that it is a member of. */
+function subjectsOfMachine({ cluster }: Engine, { subject, machine, workloads }: MachineRun): readonly Subject[] {
+  const nested = [...cluster.guestClusters.all, ...cluster.nlbClusters.all].filter(({ values }) =>
+    values.members?.some(({ key }) => key === machine.key),
+  );
+  return [subject, ...workloads.map((one) => one.subject), ...nested.map(({ kind, name }) => subjectOf(kind, name))];
+}
+
+/** Returns what stops with a resource: its group, and everything in that. */
+function subjectsOfGroup(engine: Engine, { group }: ResourceRun): readonly Subject[] {
+  const machines = group.machines.flatMap(({ part }) => engine.machines.get(part.resource.key) ?? []);
+  return [
+    group.subject,
+    ...group.resources.map(({ subject }) => subject),
+    ...machines.flatMap((machine) => subjectsOfMachine(engine, machine)),
+  ];
+}
+
+/** Disconnects nodes whose I/O was held since an event. What loses its disks now has been unavailable since then. */
+function timeOut(engine: Engine, storage: Storage, held: readonly NodeRun[], since: number): void {
+  const { heldPaths, timedOutPaths, stalls } = engine.infrastructure;
+  const nodes = held.filter(({ node }) => heldPaths.get(pathKey(node.key, storage.key)) === since);
+  if (nodes.length === 0) return;
+  const from_ms = engine.recorder.log.timeOf(since);
+  const served = [...engine.resources.values()].filter((one) => one.state === 'online' && !lacksDisk(engine, one));
+  const hasDisks = (local: LocalMachine): boolean => lostLocalDisk(engine, local) === undefined;
+  const servedLocals = engine.localMachines.filter(hasDisks);
+  for (const { node } of nodes) timedOutPaths.add(pathKey(node.key, storage.key));
+  const what = `${nodes.length === 1 ? 'is' : 'are'} disconnected from ${storage.name}`;
+  const text = `${namesOf(nodes)} ${what} after ${formatDuration(engine.now - from_ms)} without a path`;
+  applyPathChanges(engine, keysOf(nodes), storage.key, recordPaths(engine, storage, since, text));
+  for (const resource of served.filter((one) => lacksDisk(engine, one))) {
+    const to_ms = resource.healthCheck?.time_ms ?? engine.now;
+    stalls.push({ subjects: subjectsOfGroup(engine, resource), from_ms, to_ms });
+  }
+  for (const { run } of servedLocals.filter((local) => !hasDisks(local)))
+    stalls.push({ subjects: subjectsOfMachine(engine, run), from_ms, to_ms: engine.now });
+}
+
+function namesOf(nodes: readonly NodeRun[]): string {
+  return formatList(nodes.map(({ subject }) => subject.name));
+}
+
+function keysOf(nodes: readonly NodeRun[]): readonly string[] {
+  return nodes.map(({ node }) => node.key);
+}
+
+function recordPaths(engine: Engine, { name }: Storage, cause: number, text: string): number {
+  const details = ruleDetails['held-io'];
+  return record(engine, { kind: 'storage', subject: subjectOf('storage', name), cause, text, details });
+}
+
+/** Lets nodes hold their I/O; those with the same timeout are reported together. */
+function holdIo(engine: Engine, storage: Storage, lost: readonly NodeRun[], cause: number): void {
+  const timeoutOf = ({ node }: NodeRun): number => pathTimeoutMs(node, storage);
+  for (const timeout of new Set(lost.map(timeoutOf))) {
+    const nodes = lost.filter((node) => timeoutOf(node) === timeout);
+    const what = `${nodes.length === 1 ? 'has' : 'have'} no path to ${storage.name} left`;
+    const event = recordPaths(
+      engine,
+      storage,
+      cause,
+      `${namesOf(nodes)} ${what}: I/O waits up to ${formatDuration(timeout)}`,
+    );
+    for (const { node } of nodes) engine.infrastructure.heldPaths.set(pathKey(node.key, storage.key), event);
+    schedule(engine, timeout, { class: 'storage' }, () => timeOut(engine, storage, nodes, event));
+  }
+}
+
+function resumeIo(engine: Engine, storage: Storage, nodes: readonly NodeRun[], cause: number): void {
+  if (nodes.length === 0) return;
+  const { heldPaths, timedOutPaths } = engine.infrastructure;
+  for (const { node } of nodes) {
+    heldPaths.delete(pathKey(node.key, storage.key));
+    timedOutPaths.delete(pathKey(node.key, storage.key));
+  }
+  const text = `${namesOf(nodes)} ${nodes.length === 1 ? 'has' : 'have'} a path to ${storage.name} again`;
+  applyPathChanges(engine, keysOf(nodes), storage.key, recordPaths(engine, storage, cause, text));
+}
+
+/** Finds the nodes that have lost their last path to a storage, or have one again, after a network has changed. */
+export function reviewStoragePaths(engine: Engine, cause: number): void {
+  const { cluster, structure, infrastructure } = engine;
+  for (const storage of structure.infrastructure.storagesWithPaths) {
+    const networks = storage.values.networks?.flatMap(({ key }) => cluster.networks.get(key) ?? []) ?? [];
+    const nodes = networks.length === 0 ? [] : engine.nodeList.filter(({ node }) => reaches(node, storage));
+    const isHeld = ({ node }: NodeRun): boolean => infrastructure.heldPaths.has(pathKey(node.key, storage.key));
+    const hasPath = (node: NodeRun): boolean => networks.some((network) => hasLink(engine, node, network));
+    const lost = nodes.filter((node) => !isHeld(node) && !hasPath(node));
+    const back = nodes.filter((node) => isHeld(node) && hasPath(node));
+    holdIo(engine, storage, lost, cause);
+    resumeIo(engine, storage, back, cause);
+  }
+}

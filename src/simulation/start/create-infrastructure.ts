@@ -1,0 +1,76 @@
+/** Creates the state of devices, storage paths, replicas and the domain at the start of a run, when nothing has failed. */
+import type { Replica } from '../../model/elements';
+import { replicaSubject } from '../../run/subjects';
+import { subjectOf } from '../../run/trace';
+import type { AvailabilityGroupRun, InfrastructureState, ReplicaRun, ReplicatedDiskRun } from '../state/infrastructure';
+import type { GroupPart } from '../structure/groups';
+import type { ReplicatedDisk } from '../structure/infrastructure';
+import type { Structure } from '../structure/structure';
+
+function replicaRun(
+  replicated: string,
+  { name, key }: Pick<ReplicaRun, 'name' | 'key'>,
+  settings: Replica,
+  isPrimary: boolean,
+): ReplicaRun {
+  const state = isPrimary ? 'primary' : 'secondary';
+  return { subject: replicaSubject(replicated, name), name, key, settings, state, timer: undefined, isOverdue: false };
+}
+
+function replicatedDiskRun({ disks }: Structure, { disk, own, other, replica }: ReplicatedDisk): ReplicatedDiskRun {
+  const [source, destination] = [
+    replicaRun(disk.name, own, replica, true),
+    replicaRun(disk.name, other, replica, false),
+  ];
+  return {
+    subject: subjectOf('disk', disk.name),
+    replicas: [source, destination],
+    disk: disks.of(disk.key),
+    source,
+    destination,
+    takeover: undefined,
+    isWaitReported: false,
+  };
+}
+
+function availabilityGroupRun({ nodes }: Structure, group: GroupPart, owner: string | undefined): AvailabilityGroupRun {
+  const { name = '', replicas = [] } = group.availabilityGroup ?? {};
+  return {
+    subject: subjectOf('resource', name),
+    group,
+    replicas: nodes.flatMap((node) => {
+      const settings = replicas.find(({ key }) => key === node.key);
+      return settings ? [replicaRun(name, node, settings, node.key === owner)] : [];
+    }),
+  };
+}
+
+/** `ownerOf` returns the key of the node on which a group starts. A guest cluster leaves its disks to the host cluster. */
+export function createInfrastructure(
+  structure: Structure,
+  ownerOf: (group: GroupPart) => string | undefined,
+  isGuest: boolean,
+): InfrastructureState {
+  const { connectivity, availabilityGroups, replicatedDisks } = structure.infrastructure;
+  return {
+    devicesDown: new Map(),
+    connectivity,
+    devicesChanged: 0,
+    disconnectedPaths: new Set(),
+    heldPaths: new Map(),
+    timedOutPaths: new Set(),
+    stalls: [],
+    availabilityGroups: new Map(
+      availabilityGroups.map((group) => [group, availabilityGroupRun(structure, group, ownerOf(group))]),
+    ),
+    replicatedDisks: new Map(
+      (isGuest ? [] : replicatedDisks).map((one) => [one.disk.key, replicatedDiskRun(structure, one)]),
+    ),
+    replicasChanged: undefined,
+    groupsAwaitingReplicas: new Set(),
+    withoutDomain: new Set(),
+    domainChanged: 0,
+    witnessHolder: undefined,
+    roleAccess: new Map(),
+  };
+}

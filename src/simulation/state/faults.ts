@@ -1,0 +1,39 @@
+/** The faults of storage, networks and the witness that exist at one time of a run. */
+
+/** Current faults, by the keys of the elements. */
+export interface Faults {
+  readonly disks: Set<string>;
+  readonly storages: Set<string>;
+  /** Pools of Storage Spaces Direct without quorum. */
+  readonly pools: Set<string>;
+  /** Disks in such pools whose data is not all available. */
+  readonly volumes: Set<string>;
+  /** Replicated disks whose source does not work, or has no running node. */
+  readonly withoutSource: Set<string>;
+  /** Paths of nodes to storages, by `pathKey`. */
+  readonly paths: Set<string>;
+  readonly networks: Set<string>;
+  /** Connections of nodes to networks, by `linkKey`. */
+  readonly links: Set<string>;
+  /** What such connections have lost because switches or adapters are down, by `linkKey`. */
+  readonly cabling: Map<string, CablingLoss>;
+  /** Nodes disconnected from every cluster network. */
+  readonly withoutNetworks: Set<string>;
+  /** Nodes of a guest cluster that cannot reach clients, nor a witness that is not a disk. */
+  readonly withoutClients: Set<string>;
+
+  partitions: Partition[];
+  /** A witness that is not a disk has failed. */
+  witness: boolean;
+  /** The witness share is on a virtual machine or clustered name that is unavailable. */
+  witnessServer: boolean;
+}
+
+/** Keys of the nodes on two sides that cannot communicate. */
+export interface Partition {
+  readonly left: ReadonlySet<string>;
+  readonly right: ReadonlySet<string>;
+}
+
+/** A connection has no link left, or only to switches that no longer lead to the outside. */
+export type CablingLoss = 'link' | 'outside';

@@ -1,0 +1,100 @@
+/** The state of the optional parts of a design during a run: devices, storage paths, replicas and the domain. */
+import type { Connectivity } from '../../model/cabling';
+import type { Adapter, Replica, Server, Switch } from '../../model/elements';
+import type { Stall } from '../../run/outages';
+import type { ReplicaState, Subject } from '../../run/trace';
+import type { GroupPart } from '../structure/groups';
+import type { DiskPart } from '../structure/structure';
+import type { Task } from './planning';
+import type { GroupRun, NodeRun } from './records';
+
+/** Hardware beside the nodes that can fail. */
+export type Device = Switch | Server | Adapter;
+
+/** One copy of a disk or availability group. */
+export interface ReplicaRun {
+  readonly subject: Subject;
+  /** Name and key of its storage or node. */
+  readonly name: string;
+  readonly key: string;
+  /** Both copies of a disk have the settings of its `replica` block. */
+  readonly settings: Replica;
+  state: ReplicaState;
+  /** While it is a secondary without contact, when it becomes outdated; while it is outdated, when it has caught up. */
+  timer: Task | undefined;
+  /** It was without contact for too long, and becomes outdated once the primary is known to have quorum. */
+  isOverdue: boolean;
+}
+
+/** The copies of a disk or availability group. */
+export interface ReplicaSet {
+  /** The disk, or the resource of the availability group. */
+  readonly subject: Subject;
+  readonly replicas: readonly ReplicaRun[];
+}
+
+/** The copies of an availability group. The primary is the one on the owner of the group. */
+export interface AvailabilityGroupRun extends ReplicaSet {
+  readonly group: GroupPart;
+}
+
+/** The two copies of a disk. */
+export interface ReplicatedDiskRun extends ReplicaSet {
+  readonly disk: DiskPart;
+  source: ReplicaRun;
+  destination: ReplicaRun;
+  /** Planned end of a takeover by the destination, and whether an administrator has forced it. */
+  takeover: { readonly task: Task; readonly isForced: boolean } | undefined;
+  /** It was reported that the destination cannot take over. */
+  isWaitReported: boolean;
+}
+
+/** How clients reach a role without virtual machines, beyond what its state says. */
+export interface RoleAccess {
+  /** The recorded value of its property `reachable`. */
+  reachable: boolean | null;
+  /** Its network name came online without a domain controller, and none has been available since. */
+  isNameUnregistered: boolean;
+  /** A scale-out file server has clients that are served, or that still wait for an answer. */
+  hasClients: boolean;
+  /** When these clients stop waiting. */
+  sessionTimeout: Task | undefined;
+}
+
+export interface InfrastructureState {
+  // Switches, adapters and servers (cluster/devices.ts).
+  /** Devices that are down, with the planned end of the boot of those that are starting. */
+  readonly devicesDown: Map<Device, Task | undefined>;
+  connectivity: Connectivity;
+  /** The last event of a device. */
+  devicesChanged: number;
+
+  // Storage paths (storage/paths.ts), by `pathKey`. Those that are disconnected or timed out are in `faults.paths`.
+  /** Disconnected by an action. */
+  readonly disconnectedPaths: Set<string>;
+  /** Without a working network, with the event since which I/O is held. */
+  readonly heldPaths: Map<string, number>;
+  readonly timedOutPaths: Set<string>;
+  /** Periods in which services waited for I/O that failed in the end. */
+  readonly stalls: Stall[];
+
+  // Replicas (storage/replicas.ts, cluster/replicas.ts).
+  readonly availabilityGroups: ReadonlyMap<GroupPart, AvailabilityGroupRun>;
+  /** By the key of the disk. Only the host cluster has them, also for the disks of its guests. */
+  readonly replicatedDisks: ReadonlyMap<string, ReplicatedDiskRun>;
+  /** Event after which replicas may have lost or regained contact; 0 at the start. For `followReplicas`. */
+  replicasChanged: number | undefined;
+  /** Groups that start when a replicated disk has a source again. */
+  readonly groupsAwaitingReplicas: Set<GroupRun>;
+
+  // The domain (cluster/domain.ts).
+  /** Nodes that reach no domain controller. */
+  readonly withoutDomain: Set<NodeRun>;
+  /** The last event in which that changed. */
+  domainChanged: number;
+  /** The node whose open connection to the witness continues without a domain controller. */
+  witnessHolder: NodeRun | undefined;
+
+  // Roles without virtual machines (cluster/role-access.ts).
+  readonly roleAccess: Map<GroupPart, RoleAccess>;
+}

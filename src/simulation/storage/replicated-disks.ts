@@ -1,0 +1,128 @@
+/**
+ * Disks with Storage Replica. The nodes of both storages can use such a disk while its source works. If the source is
+ * lost, the destination takes over, or the disk waits for the source or an administrator.
+ */
+import { formatDuration } from '../../model/duration';
+import { inContact } from '../questions/networks';
+import { hasPendingMembershipChange, isUp } from '../questions/nodes';
+import { isCopyWorking, nodesOfCopy, reachesCopy } from '../questions/replicas';
+import { ruleDetails, timings } from '../rules';
+import { record, recordRefusal } from '../state/engine';
+import type { Engine } from '../state/engine';
+import type { ReplicatedDiskRun } from '../state/infrastructure';
+import { cancel, schedule } from '../state/planning';
+import { mayLackData, promote, reviewSecondary } from './replication';
+
+/** Updates which replicated disks have no working source on a running node. Returns whether that has changed. */
+export function updateSources(engine: Engine): boolean {
+  const { withoutSource } = engine.faults;
+  let hasChanged = false;
+  for (const [key, set] of engine.infrastructure.replicatedDisks) {
+    const { source } = set;
+    const works = engine.running ? nodesOfCopy(engine, set, source).length > 0 : isCopyWorking(engine, set, source);
+    hasChanged ||= works === withoutSource.has(key);
+    if (works) withoutSource.delete(key);
+    else withoutSource.add(key);
+  }
+  return hasChanged;
+}
+
+function recordDisk(engine: Engine, { subject }: ReplicatedDiskRun, cause: number, text: string): number {
+  return record(engine, { kind: 'storage', subject, cause, text, details: ruleDetails['replica-takeover'] });
+}
+
+/** Lets the destination become the source after the time that a reversal takes. */
+function beginTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number, isForced: boolean): void {
+  cancel(set.takeover?.task);
+  const task = schedule(engine, timings.replicaTakeover, { class: 'storage' }, () => {
+    set.takeover = undefined;
+    [set.source, set.destination] = [set.destination, set.source];
+    engine.consequences.storageChanged(engine, promote(engine, set, set.source, cause), false);
+  });
+  set.takeover = { task, isForced };
+}
+
+function takeoverText({ subject, destination }: ReplicatedDiskRun): string {
+  return `${destination.name} takes over disk ${subject.name} in ${formatDuration(timings.replicaTakeover)}`;
+}
+
+/** Returns why the destination cannot take over at all; undefined if it can. */
+function whyUnavailable(engine: Engine, set: ReplicatedDiskRun): string | undefined {
+  if (!engine.running) return 'the cluster is not running';
+  if (engine.faults.disks.has(set.disk.key)) return 'the disk itself has failed';
+  const { destination } = set;
+  return nodesOfCopy(engine, set, destination).length > 0 ? undefined : `no running node can use ${destination.name}`;
+}
+
+/** Returns why the destination does not take over by itself; undefined if it does. */
+function whyNotAutomatic({ destination: { name, state, settings } }: ReplicatedDiskRun): string | undefined {
+  if (state === 'outdated') return `the replica on ${name} is outdated`;
+  if (settings.isAutomatic) return undefined;
+  return `the replica on ${name} ${settings.isSynchronous ? 'only fails over manually' : 'is asynchronous'}`;
+}
+
+/** Checks whether the group of the disk has moved to a node of the destination, which reverses the direction. */
+function hasMovedToDestination(engine: Engine, { disk, source, destination }: ReplicatedDiskRun): boolean {
+  const owner = disk.group === undefined ? undefined : engine.groups.get(disk.group)?.owner;
+  if (!owner || !isUp(owner) || mayLackData(source, destination)) return false;
+  return !reachesCopy(engine, owner, disk, source) && reachesCopy(engine, owner, disk, destination);
+}
+
+/** Begins a takeover that is due, and cancels one that is no longer possible or necessary. */
+function reviewTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number): void {
+  const { subject, source, takeover } = set;
+  const isLost = engine.faults.withoutSource.has(set.disk.key);
+  const obstacle = whyUnavailable(engine, set);
+  const isDue = isLost ? whyNotAutomatic(set) === undefined : hasMovedToDestination(engine, set);
+  if (!isLost) set.isWaitReported = false;
+  if (takeover) {
+    if (obstacle === undefined && (isDue || takeover.isForced)) return;
+    cancel(takeover.task);
+    set.takeover = undefined;
+    const why = obstacle ?? `${source.name} stays its source`;
+    recordDisk(engine, set, cause, `The takeover of disk ${subject.name} is canceled: ${why}`);
+    return;
+  }
+  if (obstacle !== undefined || hasPendingMembershipChange(engine) || engine.witnessArbitration) return;
+  if (isDue) {
+    const why = isLost ? `its source ${source.name} is lost` : 'its group has moved there';
+    beginTakeover(engine, set, recordDisk(engine, set, cause, `${takeoverText(set)}: ${why}`), false);
+  } else if (isLost && !set.isWaitReported) {
+    set.isWaitReported = true;
+    const text = `Disk ${subject.name} waits for ${source.name} or a forced failover: ${whyNotAutomatic(set) ?? ''}`;
+    recordDisk(engine, set, cause, text);
+  }
+}
+
+/** Reviews the destination of each replicated disk: whether it keeps up, and whether it takes over. */
+export function reviewReplicatedDisks(engine: Engine, cause: number): void {
+  for (const set of engine.infrastructure.replicatedDisks.values()) {
+    const isWritten = engine.running && !engine.faults.disks.has(set.disk.key);
+    const primaryNodes = isWritten ? nodesOfCopy(engine, set, set.source) : [];
+    const hasContact = nodesOfCopy(engine, set, set.destination).some((node) =>
+      primaryNodes.some((other) => inContact(engine, node, other)),
+    );
+    reviewSecondary(engine, set, set.destination, { primaryNodes, hasContact }, cause);
+    reviewTakeover(engine, set, cause);
+  }
+}
+
+/** Lets the copy of a disk on a storage take over on order of an administrator, even if it lacks data. */
+export function forceDiskFailover(engine: Engine, set: ReplicatedDiskRun, storage: string, cause: number): void {
+  const { subject, source, destination } = set;
+  const obstacle = set.takeover?.isForced ? 'it is already being forced' : whyUnavailable(engine, set);
+  const why = storage === destination.key ? obstacle : `${source.name} is its source`;
+  if (why !== undefined) {
+    recordRefusal(engine, { kind: 'storage', subject, cause, text: `Disk ${subject.name} cannot fail over: ${why}` });
+    return;
+  }
+  const mayLoseData = mayLackData(source, destination);
+  const event = record(engine, {
+    kind: 'storage',
+    subject,
+    cause,
+    text: `${takeoverText(set)} by a forced failover: ${mayLoseData ? 'data may be' : 'no data is'} lost`,
+    details: { may_lose_data: mayLoseData, ...ruleDetails['replica-takeover'] },
+  });
+  beginTakeover(engine, set, event, true);
+}

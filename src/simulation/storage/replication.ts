@@ -1,0 +1,111 @@
+/**
+ * The one rule for the replicas of disks and availability groups: a secondary is outdated soon after the running primary
+ * has lost contact with it, until it has had contact again for its repair time (rule `replica-outdated`).
+ */
+import { formatDuration } from '../../model/duration';
+import type { ReplicaState } from '../../run/trace';
+import { hasLostSomeContact } from '../questions/nodes';
+import { ruleDetails, timings } from '../rules';
+import type { RuleId } from '../rules';
+import { record } from '../state/engine';
+import type { Engine } from '../state/engine';
+import type { ReplicaRun, ReplicaSet } from '../state/infrastructure';
+import { cancel, schedule } from '../state/planning';
+import type { NodeRun } from '../state/records';
+
+function stopTimer(replica: ReplicaRun): void {
+  cancel(replica.timer);
+  replica.timer = undefined;
+}
+
+/** Records an event about a replica, with its current state; `what` follows its name. */
+function recordReplica(
+  engine: Engine,
+  set: ReplicaSet,
+  { subject, name, state }: ReplicaRun,
+  { cause, what, rule }: { readonly cause: number; readonly what: string; readonly rule?: RuleId },
+): number {
+  const from = String(engine.recorder.state.get('replica', subject.name, 'state'));
+  return record(engine, {
+    kind: set.subject.kind === 'disk' ? 'storage' : 'group',
+    subject,
+    ...(from === state ? {} : { from, to: state }),
+    cause,
+    text: `The replica of ${set.subject.name} on ${name} ${what}`,
+    details: rule && ruleDetails[rule],
+    sets: [{ subject, property: 'state', value: state }],
+  });
+}
+
+function setState(replica: ReplicaRun, state: ReplicaState): void {
+  stopTimer(replica);
+  replica.isOverdue = false;
+  replica.state = state;
+}
+
+/** Checks whether a secondary may lack data that the primary has committed. */
+export function mayLackData(primary: ReplicaRun | undefined, { state, settings }: ReplicaRun): boolean {
+  return state === 'outdated' || !settings.isSynchronous || primary?.settings.isSynchronous === false;
+}
+
+/** Makes a replica the primary. If it lacks data, all others have to catch up with it. Returns the event. */
+export function promote(engine: Engine, set: ReplicaSet, next: ReplicaRun, cause: number): number {
+  const former = set.replicas.find(({ state }) => state === 'primary');
+  const hasDiverged = mayLackData(former, next);
+  setState(next, 'primary');
+  const event = recordReplica(engine, set, next, { cause, what: 'is now the primary' });
+  for (const other of set.replicas) {
+    if (other === next || (hasDiverged ? other.state === 'outdated' : other !== former)) continue;
+    setState(other, hasDiverged ? 'outdated' : 'secondary');
+    const what = hasDiverged ? 'is outdated: it differs from the new primary' : 'is now a secondary';
+    recordReplica(engine, set, other, { cause: event, what, ...(hasDiverged ? { rule: 'replica-outdated' } : {}) });
+  }
+  return event;
+}
+
+function catchUp(engine: Engine, set: ReplicaSet, replica: ReplicaRun, cause: number): void {
+  const time = replica.settings.values.repair_time;
+  const what = `catches up, which takes ${formatDuration(time)}`;
+  const begun = recordReplica(engine, set, replica, { cause, what, rule: 'replica-outdated' });
+  replica.timer = schedule(engine, time, { class: 'storage' }, () => {
+    setState(replica, 'secondary');
+    const event = recordReplica(engine, set, replica, { cause: begun, what: 'has caught up' });
+    engine.consequences.replicaCaughtUp(engine, event);
+  });
+}
+
+/**
+ * Reviews a secondary. `primaryNodes` are the nodes on which the primary runs; there are none if it is lost, and the
+ * secondary then misses nothing.
+ */
+export function reviewSecondary(
+  engine: Engine,
+  set: ReplicaSet,
+  replica: ReplicaRun,
+  { primaryNodes, hasContact }: { readonly primaryNodes: readonly NodeRun[]; readonly hasContact: boolean },
+  cause: number,
+): void {
+  if (primaryNodes.length === 0) {
+    setState(replica, replica.state);
+    return;
+  }
+  let last = cause;
+  if (replica.isOverdue) {
+    // Only a primary with quorum can go on without the secondary, and a partition has not decided that yet.
+    if (primaryNodes.some((node) => hasLostSomeContact(engine, node))) return;
+    setState(replica, 'outdated');
+    const what = 'is outdated: the primary has lost contact with it';
+    last = recordReplica(engine, set, replica, { cause, what, rule: 'replica-outdated' });
+  }
+  const isOutdated = replica.state === 'outdated';
+  if (hasContact !== isOutdated) stopTimer(replica);
+  else if (replica.timer) return;
+  else if (isOutdated) catchUp(engine, set, replica, last);
+  else {
+    replica.timer = schedule(engine, timings.replicaTimeout, { class: 'storage' }, () => {
+      replica.timer = undefined;
+      replica.isOverdue = true;
+      engine.infrastructure.replicasChanged = cause;
+    });
+  }
+}
