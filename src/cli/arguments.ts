@@ -257,31 +257,41 @@ interface ImportOptions extends Pick<ImportCall, 'format'> {
   readonly hosts?: number;
   readonly hostMemory?: number;
   readonly hostProcessors?: number;
+  readonly hostReserve?: number;
+  readonly exclude?: readonly string[];
   readonly output?: string;
 }
 
 function addImport(program: Command, take: Take): void {
   program
     .command('import')
-    .description('create a design from a real cluster or an inventory: PowerShell output, RVTools, Azure Migrate')
+    .description(
+      'create a design from a real cluster or an inventory: PowerShell output, RVTools, any table of virtual machines',
+    )
     .argument('<paths...>', 'files or folders; - reads standard input')
     .addOption(formatOption(['text', 'json']))
     .option('--cluster <name>', 'cluster to import if the input has several; repeat it to combine them', parseList)
     .option('--hosts <count>', 'replace the hosts by this number of equal new ones', hostCount)
     .option('--host-memory <size>', 'memory of each new host, for example 768GB', parseSize)
     .option('--host-processors <count>', 'logical processors of each new host', wholeNumber)
+    .option('--host-reserve <size>', 'memory that each new host keeps for itself; default: 8 %', parseSize)
+    .option('--exclude <name>', 'leave out virtual machines; * and ? are wildcards; can be repeated', parseList)
     .option('-o, --output <file>', 'write the design to a file instead of standard output')
     .action(
       (
         files: string[],
-        { format, cluster, hosts, hostMemory, hostProcessors, output }: ImportOptions,
+        { format, cluster, hosts, hostMemory, hostProcessors, hostReserve, exclude, output }: ImportOptions,
         command: Command,
       ) => {
-        if (hosts === undefined && (hostMemory ?? hostProcessors) !== undefined)
-          command.error('error: --host-memory and --host-processors describe new hosts: add --hosts with their number');
+        if (hosts === undefined && (hostMemory ?? hostProcessors ?? hostReserve) !== undefined)
+          command.error(
+            'error: --host-memory, --host-processors and --host-reserve describe new hosts: add --hosts with their number',
+          );
         const newHosts =
-          hosts === undefined ? undefined : { count: hosts, memory: hostMemory, processors: hostProcessors };
-        take({ command: 'import', files, format, cluster: cluster ?? [], hosts: newHosts, output });
+          hosts === undefined
+            ? undefined
+            : { count: hosts, memory: hostMemory, processors: hostProcessors, reserve: hostReserve };
+        take({ command: 'import', files, format, cluster: cluster ?? [], hosts: newHosts, exclude, output });
       },
     );
 }

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { fileLimits } from '../util/limits';
+import { importLimits } from '../util/limits';
 import { calledFiles, defect, describeCall, readsStandardInput, refusal, type Call, type CommandOutcome, type OnProgress } from './call';
 import { writeFiles } from './io/write';
 import { visible } from './output';
@@ -37,7 +37,7 @@ async function readInput(): Promise<Uint8Array> {
     if (!(chunk instanceof Uint8Array)) continue;
     chunks.push(chunk);
     length += chunk.length;
-    if (length > fileLimits.bytes) break;
+    if (length > importLimits.fileBytes) break;
   }
   return Buffer.concat(chunks, length);
 }
