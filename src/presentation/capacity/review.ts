@@ -1,8 +1,11 @@
 /** The verdict in the review of an import: whether its hosts survive the loss of one. */
-import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import type { Limit } from '../../analysis/capacity/limit';
+import { largestNode } from '../../analysis/capacity/equal-nodes';
+import { hostsNeeded, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { createLimitFinder, type Limit } from '../../analysis/capacity/limit';
+import type { Progress } from '../../analysis/progress';
+import { withoutMemory } from '../../analysis/tolerance/compare';
 import type { Cluster } from '../../model/cluster';
-import { formatMemory } from '../../model/memory';
+import { bytesPerMb, formatMemory } from '../../model/memory';
 import { countOf, formatList } from '../../util/text';
 import type { Verdict } from '../../protocol/interchange';
 import { describeDemand, describeFailure, describeLimit, describeSurvival, paragraph } from './sentences';
@@ -47,4 +50,14 @@ export function failedReview(cluster: Cluster, limit: Limit, { count, hostMb }: 
     title: isShort ? `You need ${count} hosts and have ${length}` : describeFailure(limit),
     detail: paragraph(describeDemand(cluster, 'virtual machine'), describeLimit(limit), advice),
   };
+}
+
+/** Returns the verdict of `verify` on the loss of one host, and what `capacity` says if it is not survived. */
+export function* reviewVerdict(cluster: Cluster): Generator<Progress, Verdict, undefined> {
+  const pending = pendingReview(cluster, withoutMemory(cluster));
+  if (pending) return pending;
+  const limit = yield* createLimitFinder(1)(cluster);
+  if (!limit) return survivedReview(cluster);
+  const hostMb = (largestNode(cluster.nodes.all)?.values.memory ?? 0) / bytesPerMb;
+  return failedReview(cluster, limit, yield* hostsNeeded(cluster, hostMb, 1));
 }
