@@ -1,3 +1,4 @@
+/** The hover over names, paths, keywords, attributes and actions. */
 import { MarkupKind, type Hover } from 'vscode-languageserver';
 import type { DeclaredName } from '../../checks/queries/names';
 import { size } from '../../diagram/labels';
@@ -22,10 +23,11 @@ import { groupOfDisk, machinesOf } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
 import { countOf, formatList } from '../../util/text';
 import { describeFreeMemory, freeMemoryOfNodes } from './free-memory';
+import { adapterFacts, describeReplica, infrastructureFacts, type ElementFacts } from './infrastructure-facts';
 import { nameAt, pathAt, schemaOf, whereIs, type NamedSubject, type Where } from './lookup';
 
 /** The hover text for a range. */
-interface Said {
+interface HoverText {
   readonly span: Span;
   readonly markdown: string;
 }
@@ -41,7 +43,7 @@ function escape(text: string): string {
   return text.replace(special, String.raw`\$&`);
 }
 
-function ofName(subject: NamedSubject, where: Where): Said | undefined {
+function ofName(subject: NamedSubject, where: Where): HoverText | undefined {
   const found = nameAt(subject, where);
   if (!found) return undefined;
   const { declared, span } = found;
@@ -72,12 +74,12 @@ function whereTo(cluster: Cluster, path: string): string {
   }
 }
 
-function ofPath({ design }: NamedSubject, where: Where): Said | undefined {
+function ofPath({ design }: NamedSubject, where: Where): HoverText | undefined {
   const path = pathAt(where);
   return path && { span: path.span, markdown: escape(whereTo(design.cluster, path.text)) };
 }
 
-function ofKeyword({ blocks, offset }: Where): Said | undefined {
+function ofKeyword({ blocks, offset }: Where): HoverText | undefined {
   const keyword = blocks.at(-1)?.keyword;
   const schema = keyword && touches(keyword.span, offset) ? blockSchema(keyword.text) : undefined;
   return keyword && schema && { span: keyword.span, markdown: describeBlock(keyword.text, schema) };
@@ -99,7 +101,7 @@ function innermost(value: Value, offset: number): Value {
   return found ? innermost(found, offset) : value;
 }
 
-function ofValue(name: string, value: Value, schema: AttributeSchema, offset: number): Said | undefined {
+function ofValue(name: string, value: Value, schema: AttributeSchema, offset: number): HoverText | undefined {
   const exact = innermost(value, offset);
   if (!touches(exact.span, offset)) return undefined;
   const number = exact.kind === 'number' ? numberInWords(exact) : undefined;
@@ -107,7 +109,7 @@ function ofValue(name: string, value: Value, schema: AttributeSchema, offset: nu
   return { span: exact.span, markdown: number === undefined ? meaning : `${number}\n\n${meaning}` };
 }
 
-function ofItem({ design }: NamedSubject, { blocks, item, offset }: Where): Said | undefined {
+function ofItem({ design }: NamedSubject, { blocks, item, offset }: Where): HoverText | undefined {
   if (item?.kind === 'at') {
     const { time, action } = item;
     if (time && touches(time.span, offset)) return { span: time.span, markdown: numberInWords(time) ?? time.text };
@@ -132,10 +134,10 @@ function ofItem({ design }: NamedSubject, { blocks, item, offset }: Where): Said
  */
 export function hoverAt(subject: NamedSubject, position: Position): Hover | null {
   const where = whereIs(subject.document, position);
-  const said = ofName(subject, where) ?? ofPath(subject, where) ?? ofKeyword(where) ?? ofItem(subject, where);
-  if (!said) return null;
-  const range = subject.document.rangeOf({ declaration: where.declaration, span: said.span });
-  return { contents: { kind: MarkupKind.Markdown, value: said.markdown }, ...(range && { range }) };
+  const text = ofName(subject, where) ?? ofPath(subject, where) ?? ofKeyword(where) ?? ofItem(subject, where);
+  if (!text) return null;
+  const range = subject.document.rangeOf({ declaration: where.declaration, span: text.span });
+  return { contents: { kind: MarkupKind.Markdown, value: text.markdown }, ...(range && { range }) };
 }
 
 function code(text: string): string {
@@ -188,13 +190,11 @@ export function describeKind(kind: string): string {
   return kind.replaceAll('_', ' ');
 }
 
-type Facts = (cluster: Cluster, key: string) => readonly (string | undefined)[];
-
 function withSize(bytes: number | undefined, what: string): string | undefined {
   return bytes === undefined ? undefined : `${size(bytes)} ${what}`;
 }
 
-const ofDisk: Facts = (cluster, key) => {
+const ofDisk: ElementFacts = (cluster, key) => {
   const disk = cluster.disks.get(key);
   if (!disk) return [];
   const { size, storage, lun, shared_volume: shared, clustered } = disk.values;
@@ -203,12 +203,13 @@ const ofDisk: Facts = (cluster, key) => {
   return [
     withSize(size, 'in size'),
     storage && `on ${storage.name}${lun === undefined ? '' : `, LUN ${lun}`}`,
+    disk.replica && describeReplica(disk.replica),
     paths.length > 0 ? `holds ${formatList(paths)}` : undefined,
     group ? `in group ${group.name}` : shared ? 'Cluster Shared Volume' : clustered ? 'in no group' : 'not clustered',
   ];
 };
 
-const ofMachine: Facts = (cluster, key) => {
+const ofMachine: ElementFacts = (cluster, key) => {
   const machine = cluster.virtualMachines.get(key);
   if (!machine) return [];
   const group = cluster.groups.get(machine.group);
@@ -221,7 +222,8 @@ const ofMachine: Facts = (cluster, key) => {
 };
 
 /** The most important properties of an element, by the keyword of its block. */
-const facts: Readonly<Record<string, Facts>> = {
+const facts: Readonly<Record<string, ElementFacts>> = {
+  ...infrastructureFacts,
   node: (cluster, key) => {
     const node = cluster.nodes.get(key);
     const free = freeMemoryOfNodes(cluster).get(key);
@@ -230,6 +232,7 @@ const facts: Readonly<Record<string, Facts>> = {
       node?.values.memory === undefined || free === undefined ? undefined : describeFreeMemory(free),
       node?.values.processors === undefined ? undefined : countOf(node.values.processors, 'processor'),
       node && node.values.state !== 'up' ? node.values.state : undefined,
+      ...adapterFacts(cluster, key),
     ];
   },
   network: (cluster, key) => {
@@ -238,8 +241,14 @@ const facts: Readonly<Record<string, Facts>> = {
   },
   storage: (cluster, key) => {
     const count = cluster.disks.all.filter(({ values }) => values.storage?.key === key).length;
-    const kind = cluster.storages.get(key)?.values.kind;
-    return [kind && describeKind(kind), countOf(count, 'disk')];
+    const replicas = cluster.disks.all.filter(({ replica }) => replica?.key === key).length;
+    const { kind, networks } = cluster.storages.get(key)?.values ?? {};
+    return [
+      kind && describeKind(kind),
+      countOf(count, 'disk'),
+      replicas > 0 ? countOf(replicas, 'replica') : undefined,
+      networks && `reached over ${formatList(networks.map(({ name }) => name))}`,
+    ];
   },
   disk: ofDisk,
   physical_disk: ofDisk,
@@ -280,7 +289,7 @@ const facts: Readonly<Record<string, Facts>> = {
   },
 };
 
-const ofResource: Facts = (cluster, key) => {
+const ofResource: ElementFacts = (cluster, key) => {
   const group = cluster.groups.get(cluster.resources.get(key)?.group);
   return [group && `in group ${group.name}`];
 };

@@ -15,6 +15,7 @@ import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import { touches, type Position, type Span } from '../../language/span';
 import type { Block, Item, Value } from '../../language/tree';
+import { blocksIn } from '../../model/bind/element';
 import type { Design } from '../../model/design';
 
 /** A document in its current version, and the design it belongs to. */
@@ -87,6 +88,9 @@ const namespaces: readonly Namespace[] = [
   'disk',
   'site',
   'rack',
+  'switch',
+  'server',
+  'adapter',
   'group',
   'resource',
   'virtual_machine',
@@ -137,6 +141,9 @@ export function nameAt({ design }: NamedSubject, { declaration, offset, blocks }
   const block = blocks.at(-1);
   const label = block?.label;
   if (!label || !touches(label.span, offset)) return undefined;
+  // The adapters of one name are one element, in `defaults` and in all nodes.
+  const adapter = block.keyword.text === 'adapter' ? names.find('adapter', label.text.toLowerCase()) : undefined;
+  if (adapter) return { span: label.span, declared: adapter };
   const isHere = ({ place }: DeclaredName): boolean =>
     place.declaration === declaration && place.span.start === label.span.start;
   for (const namespace of namespacesOfBlock(block.keyword.text)) {
@@ -145,6 +152,20 @@ export function nameAt({ design }: NamedSubject, { declaration, offset, blocks }
     if (declared) return { span: label.span, declared };
   }
   return undefined;
+}
+
+/** Returns the names of all `adapter` blocks as references. */
+function adapterLabels({ bound }: Design): readonly Reference[] {
+  return bound.flatMap(({ declaration }) =>
+    declaration.blocks
+      .flatMap((block) => (block.keyword.text === 'defaults' ? blocksIn(block, 'node') : [block]))
+      .flatMap((node) => blocksIn(node, 'adapter').flatMap(({ label }) => label ?? []))
+      .map(({ text, span }) => ({
+        ref: { name: text, key: text.toLowerCase(), place: { declaration, span } },
+        namespaces: ['adapter'],
+        attribute: 'adapter',
+      })),
+  );
 }
 
 /** An element and all references to it. */
@@ -164,7 +185,8 @@ export function named(design: Design, declared: DeclaredName): Named {
     const found = meaningOf(names, reference);
     return found !== undefined && isSame(bearerOf(names, found), bearer);
   };
-  const references = referencesOf(design).filter((reference) => reference.ref.key === bearer.key && means(reference));
+  const all = bearer.kind === 'adapter' ? [...adapterLabels(design), ...referencesOf(design)] : referencesOf(design);
+  const references = all.filter((reference) => reference.ref.key === bearer.key && means(reference));
   return { declared: bearer, references };
 }
 

@@ -12,14 +12,18 @@ import type { Disk } from '../../../model/elements';
 import { freeMemoryOfNodes } from '../free-memory';
 import { schemaOf, type NamedSubject } from '../lookup';
 import { completionPlaceAt, type CompletionPlace, type Frame, type Typed } from './context';
-import { inRelease, itemOf, maxNames, wordProposal, type Proposal } from './item';
+import { inRelease, itemOf, maxNames, nameProposals, wordProposal, type Proposal } from './item';
 import { statementProposals } from './statements';
-import { diskProposals, keyProposals, pathProposals, valueProposals } from './values';
+import { diskProposals, keyProposals, pathProposals, replicaProposals, valueProposals } from './values';
 
 function labelProposals(design: Design, keyword: string, { frames, typed }: CompletionPlace): readonly Proposal[] {
   const label = blockSchema(keyword)?.label;
   if (label === 'disk') return diskProposals(design, keyword, typed);
-  return label === 'path' ? pathProposals({ design, frames, typed, listed: new Set() }) : [];
+  const question = { design, frames, typed, listed: new Set<string>() };
+  if (keyword === 'replica') return replicaProposals(question);
+  // A node overrides an adapter in `defaults` by using its name.
+  if (keyword === 'adapter') return nameProposals(design, 'adapter', typed, question.listed);
+  return label === 'path' ? pathProposals(question) : [];
 }
 
 function proposalsAt(design: Design, place: CompletionPlace): readonly Proposal[] {
@@ -122,7 +126,8 @@ const labels: Readonly<Record<BlockSchema['label'], string>> = {
 /** Returns the snippet for a block with its required attributes. */
 function blockText(keyword: string, schema: BlockSchema, isDefault: boolean): string {
   const label = isDefault ? '' : labels[schema.label];
-  if (schema.label === 'file' || schema.label === 'disk') return `${keyword}${label}`;
+  if (schema.label === 'file' || schema.label === 'disk' || (keyword === 'replica' && !isDefault))
+    return `${keyword}${label}`;
   const required = Object.entries(schema.attributes).filter(([, one]) => one.required === true && !isDefault);
   const lines = required.map(([name, one], index) => `  ${name} = ${valueStart(one, String(index + 2))}\n`);
   return `${keyword}${label} {\n${lines.join('')}  $0\n}`;

@@ -3,6 +3,7 @@ import type { Namespace } from '../../../checks/queries/names';
 import { actionForms, expectedStates, subjectKinds, wordingsOf } from '../../../language/schema/actions';
 import type { Token } from '../../../language/tokens';
 import type { Design } from '../../../model/design';
+import { failoverTargetsOf } from '../../../model/replicas';
 import type { Typed } from './context';
 import { nameProposals, wordProposal, type Proposal } from './item';
 import { durationProposals } from './values';
@@ -83,6 +84,11 @@ const slots: Readonly<Record<string, readonly Namespace[]>> = {
   NETWORK: ['network'],
   SITE: ['site'],
   RACK: ['rack'],
+  SWITCH: ['switch'],
+  SERVER: ['server'],
+  ADAPTER: ['adapter'],
+  NAME: ['disk', 'resource'],
+  REPLICA: ['storage', 'node', 'virtual_machine'],
   RESOURCE: ['resource'],
   GROUP: ['group'],
   VIRTUAL_MACHINE: ['virtual_machine'],
@@ -92,18 +98,40 @@ const slots: Readonly<Record<string, readonly Namespace[]>> = {
   SUBJECT: ['group', 'resource', 'disk', 'node', 'workload'],
 };
 
-function namesFor(slot: string, design: Design, typed: Typed, without: ReadonlySet<string>): readonly Proposal[] {
-  const found = (slots[slot] ?? []).flatMap((namespace) => nameProposals(design, namespace, typed, without));
+/** Returns which names can fill a placeholder after the earlier `words` of its statement; undefined if all can. */
+function filterFor(
+  slot: string,
+  { cluster }: Design,
+  words: readonly Token[],
+): ((name: { readonly key: string }) => boolean) | undefined {
+  const after = (word: string): string =>
+    words[words.findIndex(({ text }) => text === word) + 1]?.text.toLowerCase() ?? '';
+  if (slot === 'NAME') return ({ key }) => failoverTargetsOf(cluster, key).length > 0;
+  if (slot === 'REPLICA') return ({ key }) => failoverTargetsOf(cluster, after('of')).some((one) => one.key === key);
+  if (slot !== 'NODE' || words[3]?.text !== 'adapter') return undefined;
+  return ({ key }) => cluster.nodes.get(key)?.adapters.some((one) => one.key === after('adapter')) ?? false;
+}
+
+function namesFor(slot: string, design: Design, typed: Typed, words: readonly Token[]): readonly Proposal[] {
+  const without = new Set(slot === 'NODES' ? words.map(({ text }) => text.toLowerCase()) : []);
+  const fits = filterFor(slot, design, words);
+  const found = (slots[slot] ?? []).flatMap((namespace) => nameProposals(design, namespace, typed, without, fits));
   return [...new Map(found.map((one) => [one.label.toLowerCase(), one] as const)).values()];
 }
 
-function proposalsFor(word: string, doc: string, design: Design, typed: Typed): readonly Proposal[] {
+function proposalsFor(
+  word: string,
+  doc: string,
+  design: Design,
+  typed: Typed,
+  words: readonly Token[],
+): readonly Proposal[] {
   const keyword = { kind: CompletionItemKind.Keyword };
   if (word !== word.toUpperCase()) return [wordProposal(word, { ...keyword, doc, rank: 3 })];
   if (word === 'DURATION') return durationProposals(typed);
   if (word === 'STATE') return expectedStates.map((state) => wordProposal(state));
   if (word === 'NODES') return [wordProposal('[…]', { ...keyword, text: '[${1}]', snippet: true, filter: '[', doc })];
-  return namesFor(word, design, typed, new Set());
+  return namesFor(word, design, typed, words);
 }
 
 const beginnings: readonly Proposal[] = [
@@ -130,6 +158,6 @@ export function statementProposals(design: Design, words: readonly Token[], type
   if (!first) return beginnings;
   const rows = first.text === 'at' ? actionRows : first.text === 'expect' ? expectRows : [];
   const tokens = withLists(rest);
-  if (!tokens) return namesFor('NODES', design, typed, new Set(words.map(({ text }) => text.toLowerCase())));
-  return [...nextWords(rows, tokens)].flatMap(([word, doc]) => proposalsFor(word, doc, design, typed));
+  if (!tokens) return namesFor('NODES', design, typed, words);
+  return [...nextWords(rows, tokens)].flatMap(([word, doc]) => proposalsFor(word, doc, design, typed, words));
 }

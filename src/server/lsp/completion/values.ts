@@ -12,6 +12,7 @@ import type { Design } from '../../../model/design';
 import type { Disk, Group } from '../../../model/elements';
 import { machineMb, machineOverheadMb } from '../../../model/memory';
 import { firstWithModel } from '../../../model/profile';
+import { failoverTargetsOf } from '../../../model/replicas';
 import { describeFreeMemory, freeMemoryOfNodes } from '../free-memory';
 import type { Frame, Typed } from './context';
 import { inRelease, nameProposals, wordProposal, type Proposal } from './item';
@@ -67,9 +68,23 @@ function references(to: RefKind, question: ValueQuestion, attribute: string): re
     const fits = (one: DeclaredName): boolean => near.has(one.key) && (wanted === undefined || one.kind === wanted);
     return nameProposals(design, to, typed, listed, fits);
   }
+  if (attribute === 'uplinks') {
+    const own = question.frames.at(-1)?.label?.toLowerCase();
+    return nameProposals(design, to, typed, listed, ({ key }) => key !== own);
+  }
   const members = to === 'node' ? membersAround(question) : undefined;
   if (members) return nameProposals(design, 'virtual_machine', typed, listed, ({ key }) => members.has(key));
   return nameProposals(design, to, typed, listed);
+}
+
+/** Proposes where a replica can be: on another storage than its disk, or on a node without a replica. */
+export function replicaProposals(question: ValueQuestion): readonly Proposal[] {
+  const { cluster } = question.design;
+  const { keyword, label } = question.frames.at(-1) ?? {};
+  const taken = failoverTargetsOf(cluster, label?.toLowerCase() ?? '').map(({ key }) => key);
+  if (keyword !== 'disk') return references('node', { ...question, listed: new Set(taken) }, 'replica');
+  const own = cluster.disks.get(label?.toLowerCase())?.values.storage;
+  return references('storage', { ...question, listed: new Set(own && [own.key]) }, 'replica');
 }
 
 /** Proposes disks for a resource of this kind: clustered disks that do not belong to a group yet. */
@@ -179,8 +194,9 @@ export function valueProposals(
     case 'keyword':
       return keywordProposals(attribute, schema, question);
     case 'reference':
-    case 'references':
       return references(schema.to, question, attribute);
+    case 'references':
+      return [schema.to, ...(schema.orTo ? [schema.orTo] : [])].flatMap((to) => references(to, question, attribute));
     case 'dependency':
       return references('resource', question, attribute);
     case 'witness':
