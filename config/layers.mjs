@@ -19,7 +19,7 @@ export const layers = {
   'src/interchange': { layers: [...engine, 'src/diagram'], packages: ['fflate', 'saxes'] },
   'src/protocol': { layers: ['src/diagram', 'src/simulation'], typesOnly: true, packages: ['vscode-jsonrpc'] },
   'src/presentation': { layers: [...engine, 'src/diagram', 'src/interchange', 'src/protocol'] },
-  'src/io': { layers: ['src/language', 'src/protocol'], packages: ['node:'] },
+  'src/io': { layers: ['src/util', 'src/language'], packages: ['node:'] },
   'src/debug': {
     layers: [...base, 'src/run', 'src/simulation', 'src/protocol', 'src/presentation'],
     packages: ['@vscode/debugadapter', '@vscode/debugprotocol'],
@@ -76,4 +76,14 @@ export const pureLayers = [
   'src/diagram',
   'src/interchange',
   'src/presentation',
+];
+
+/**
+ * No files may import each other in a cycle. The only exceptions are these sets, whose types refer to each other. Even
+ * they have no cycle at run time.
+ */
+export const recursiveTypes = [
+  ['src/model/cluster', 'src/model/paths'],
+  ['src/run/'],
+  ['src/simulation/state/', 'src/simulation/structure/', 'src/simulation/questions/'],
 ];

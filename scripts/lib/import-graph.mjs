@@ -1,37 +1,45 @@
-// Determines which files import each other at run time. Imports of types are ignored.
+// Finds cycles among the imports of the source files, for lint.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { recursiveTypes } from '../../config/layers.mjs';
 
-const statement = /^(?:import|export)\s+(?!type\s)(?:\{[^}]*\}|\*(?:\s+as\s+\w+)?|\w+)\s+from\s+'(\.{1,2}\/[^']+)'/gm;
+const statement = /(?:^(?:import|export)\s+(type\s)?[^;'=]*?\sfrom\s+|\bimport\()'(\.{1,2}\/[^']+)'/gm;
+
+/** @param {string} file @returns {number} the index of its entry in `recursiveTypes`, or -1 */
+const recursiveSetOf = (file) => recursiveTypes.findIndex((paths) => paths.some((one) => file.startsWith(one)));
 
 /**
- * @param {string} file with slashes
+ * @param {string} file relative to the project, with slashes and without extension
  * @param {string} code
- * @returns {string[]} the files that the code imports at run time
+ * @returns {string[]} the files that the code imports, except types that `recursiveTypes` allows to form a cycle
  */
-export function runTimeImports(file, code) {
-  return [...code.matchAll(statement)].map(([, name]) => `${path.posix.join(path.posix.dirname(file), name)}.ts`);
+export function importsOf(file, code) {
+  const ownSet = recursiveSetOf(file);
+  return [...code.matchAll(statement)].flatMap(([, typeOnly, name]) => {
+    const target = path.posix.join(path.posix.dirname(file), name);
+    return typeOnly && ownSet >= 0 && ownSet === recursiveSetOf(target) ? [] : [target];
+  });
 }
 
-/** @type {Map<string, ReadonlyMap<string, readonly string[]>>} */
-const known = new Map();
+/** @param {string} file */
+export const withoutExtension = (file) => file.replace(/\.tsx?$/, '');
 
 /**
- * Reads the TypeScript files of a folder. Cached.
  * @param {string} root folder of the project
- * @param {string} folder relative to it
- * @returns {ReadonlyMap<string, readonly string[]>} for each file, relative to the project, the files it imports at run
- * time
+ * @returns {ReadonlyMap<string, readonly string[]>} for each source file, the files that it imports
  */
-export function importGraph(root, folder) {
-  const found = known.get(folder);
-  if (found) return found;
-  const files = readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.ts'))
-    .map((name) => path.posix.join(folder, name.replaceAll(path.sep, '/')));
-  const graph = new Map(files.map((file) => [file, runTimeImports(file, readFileSync(path.join(root, file), 'utf8'))]));
-  known.set(folder, graph);
-  return graph;
+export function importGraph(root) {
+  const files = ['src', 'webview'].flatMap((folder) =>
+    readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
+      .filter((name) => /\.tsx?$/.test(name))
+      .map((name) => path.posix.join(folder, name.replaceAll(path.sep, '/'))),
+  );
+  return new Map(
+    files.map((file) => {
+      const name = withoutExtension(file);
+      return [name, importsOf(name, readFileSync(path.join(root, file), 'utf8'))];
+    }),
+  );
 }
 
 /**
@@ -46,9 +54,9 @@ export function cycleThrough(graph, from, to) {
   for (const file of before.keys()) {
     for (const next of graph.get(file) ?? []) {
       if (next === from) {
-        const way = [];
-        for (let one = file; one !== undefined; one = before.get(one)) way.unshift(one);
-        return [from, ...way];
+        const files = [];
+        for (let one = file; one !== undefined; one = before.get(one)) files.unshift(one);
+        return [from, ...files];
       }
       if (!before.has(next)) before.set(next, file);
     }

@@ -1,7 +1,7 @@
 // ESLint rule for the import table in `config/layers.mjs`, and settings of ESLint's own rules for the pure layers.
 import path from 'node:path';
 import { pureLayers, layers, simulationLayers } from '../../config/layers.mjs';
-import { cycleThrough, importGraph } from './import-graph.mjs';
+import { cycleThrough, importGraph, importsOf, withoutExtension } from './import-graph.mjs';
 import { root } from './project.mjs';
 
 const features = 'src/extension/features';
@@ -94,27 +94,28 @@ const imports = {
   },
 };
 
+/** @type {ReturnType<typeof importGraph> | undefined} read once for each run of lint */
+let graph;
+
 /** @type {import('eslint').Rule.RuleModule} */
 const cycles = {
   meta: {
     type: 'problem',
-    docs: { description: 'No file of the simulation imports itself at run time, through others' },
-    messages: { cycle: 'These files import each other at run time: {{files}}.' },
+    docs: { description: 'No source file imports itself through others, not even for types' },
+    messages: { cycle: 'These files import each other: {{files}}. Move what they share to the imported file.' },
     schema: [],
   },
-  create(context) {
-    const file = path.relative(root, context.filename).replaceAll(path.sep, '/');
-    if (!isIn(file, simulation)) return {};
-    const graph = importGraph(root, simulation);
-    return {
-      ImportDeclaration(node) {
-        if (node.importKind === 'type' || !node.source.value.startsWith('.')) return;
-        const target = `${path.posix.join(path.posix.dirname(file), node.source.value)}.ts`;
+  create: (context) => ({
+    Program(node) {
+      const file = withoutExtension(path.relative(root, context.filename).replaceAll(path.sep, '/'));
+      if (layerOf(file) === undefined) return;
+      graph ??= importGraph(root);
+      for (const target of importsOf(file, context.sourceCode.text)) {
         const cycle = cycleThrough(graph, file, target);
         if (cycle) context.report({ node, messageId: 'cycle', data: { files: cycle.join(', ') } });
-      },
-    };
-  },
+      }
+    },
+  }),
 };
 
 /** @type {import('eslint').ESLint.Plugin} */

@@ -1,7 +1,7 @@
 import { Linter } from 'eslint';
 import tseslint from 'typescript-eslint';
 import { describe, expect, it } from 'vitest';
-import { cycleThrough, runTimeImports } from '../../scripts/lib/import-graph.mjs';
+import { cycleThrough, importsOf } from '../../scripts/lib/import-graph.mjs';
 import { importProblem, pureRules, layersPlugin } from '../../scripts/lib/layers-rule.mjs';
 
 describe('the import table', () => {
@@ -25,7 +25,12 @@ describe('the import table', () => {
     ['src/diagram/layout.ts', 'elkjs/lib/elk.bundled.js', false, undefined],
     ['src/diagram/layout.ts', 'elkjs-extra', false, 'src/diagram may not import the package "elkjs-extra".'],
     ['src/protocol/messages.ts', '../diagram/diagram', true, undefined],
-    ['src/protocol/messages.ts', '../diagram/diagram', false, 'src/protocol may import only types from other layers: write "import type".'],
+    [
+      'src/protocol/messages.ts',
+      '../diagram/diagram',
+      false,
+      'src/protocol may import only types from other layers: write "import type".',
+    ],
     ['src/protocol/messages.ts', './run', false, undefined],
     ['src/cli/main.ts', 'node:fs/promises', false, undefined],
     ['src/cli/main.ts', '../extension/node', false, 'src/cli may not import src/extension.'],
@@ -86,15 +91,28 @@ describe('a cycle of imports', () => {
   });
 
   it.each([
-    // code                                          imported at run time
-    [`import { a } from './a';`, ['src/a.ts']],
-    [`import {\n  a,\n  b,\n} from '../b/a';`, ['b/a.ts']],
-    [`export { a } from './a';`, ['src/a.ts']],
-    [`import type { A } from './a';`, []],
-    [`export type { A } from './a';`, []],
-    [`import { a } from 'a';`, []],
-  ])('%s: %j', (code, imported) => {
-    expect(runTimeImports('src/file.ts', code)).toEqual(imported);
+    // file, code, imports that count for a cycle
+    ['src/file', `import { a } from './a';`, ['src/a']],
+    ['src/file', `import {\n  a,\n  b,\n} from '../b/a';`, ['b/a']],
+    ['src/file', `export { a } from './a';`, ['src/a']],
+    ['src/file', `import type { A } from './a';`, ['src/a']],
+    ['src/file', `export const a = () => import('./a');`, ['src/a']],
+    ['src/file', `import { a } from 'a';`, []],
+    ['src/run/trace', `import type { A } from './state';`, []],
+    ['src/run/trace', `import { a } from './state';`, ['src/run/state']],
+    ['src/run/trace', `import type { A } from '../model/cluster';`, ['src/model/cluster']],
+  ])('in %s, %s imports %j', (file, code, imported) => {
+    expect(importsOf(file, code)).toEqual(imported);
+  });
+
+  it.each([
+    // code of src/language/tree.ts, reports
+    [`import type { Document } from './document';`, 1],
+    [`import type { Span } from './span';`, 0],
+  ])('%s is reported %d times', (code, reports) => {
+    expect(lint(code, { plugins: { layers: layersPlugin }, rules: { 'layers/cycles': 'error' } })).toHaveLength(
+      reports,
+    );
   });
 });
 

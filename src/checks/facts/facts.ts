@@ -22,24 +22,8 @@ export interface FactTableRow {
 
 const none: readonly never[] = [];
 
-/** An object with a lookup function for each kind of fact. Implements `Facts`. */
-class Answers {
-  constructor(readonly rows: readonly FactTableRow[]) {}
-}
-
-for (const [place, name] of factNames.entries()) {
-  Object.defineProperty(Answers.prototype, name, {
-    value(this: Answers, key: string): readonly unknown[] {
-      return this.rows[place]?.get(key) ?? none;
-    },
-  });
-}
-
-/**
- * Creates functions that look up facts in `rows`, which are in the order of `factNames`. All instances share these functions, so that the
- * JavaScript engine can keep the compiled code of the rules.
- */
+/** Creates the functions that look up facts in `rows`, which are in the order of `factNames`. */
 export function factsIn(rows: readonly FactTableRow[]): Facts {
-  // The object has the functions that `Facts` requires, but TypeScript cannot derive this from the names.
-  return new Answers(rows) as unknown as Facts;
+  const lookups = factNames.map((name, index) => [name, (key: string) => rows[index]?.get(key) ?? none]);
+  return Object.fromEntries(lookups) as Facts;
 }
