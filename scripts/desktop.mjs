@@ -1,11 +1,10 @@
-// npm run desktop: installs the extension in the VS Code of this computer and opens the examples in it.
-import { buildProject, installProject } from './lib/prepare.mjs';
-import { examplesFolder, firstExample, vsixFile } from './lib/project.mjs';
+// npm run desktop: installs the extension in the VS Code of this computer and opens designs/ in it, with a copy of the examples.
+import { buildProject, installProject, prepareDesigns } from './lib/prepare.mjs';
+import { vsixFile } from './lib/project.mjs';
 import { PlainError } from './lib/plain-error.mjs';
 import { runMain, runToEnd } from './lib/run.mjs';
 import { writeVsix } from './lib/vsix.mjs';
 import { findOnPath } from './lib/which.mjs';
-import path from 'node:path';
 
 await runMain(() => {
   const code = findOnPath('code');
@@ -24,5 +23,5 @@ await runMain(() => {
   const run = (...args) =>
     runToEnd(shell ? `"${code}"` : code, shell ? args.map((arg) => `"${arg}"`) : args, { shell });
   if (run('--install-extension', vsix, '--force') !== 0) throw new PlainError('VS Code did not install the extension.');
-  if (run(examplesFolder, path.join(examplesFolder, firstExample)) !== 0) throw new PlainError('VS Code did not open.');
+  if (run(prepareDesigns()) !== 0) throw new PlainError('VS Code did not open.');
 });

@@ -1,18 +1,13 @@
 // npm start: installs packages, builds, and opens designs/ in VS Code in the browser: a copy of the examples, in which users keep their own designs.
 //   --port N   listen on this port instead of a free one
 //   --no-open  only print the address
-import { cpSync } from 'node:fs';
-import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { serverNode } from './workbench/node.mjs';
 import { startInstalledWorkbench } from './lib/installed-workbench.mjs';
 import { openAddress } from './lib/open-address.mjs';
-import { buildProject, installProject, installWorkbench } from './lib/prepare.mjs';
-import { examplesFolder, firstExample, inProject } from './lib/project.mjs';
+import { buildProject, installProject, installWorkbench, prepareDesigns } from './lib/prepare.mjs';
 import { PlainError } from './lib/plain-error.mjs';
 import { runMain } from './lib/run.mjs';
-
-const designs = inProject('designs');
 
 /** @returns {{ port?: number, open: boolean }} */
 function options() {
@@ -41,9 +36,8 @@ await runMain(async () => {
   const workbench = await startInstalledWorkbench({ purpose: 'start', port });
   try {
     const { server } = workbench;
-    // What tests expect of the examples is not for users.
-    cpSync(examplesFolder, designs, { recursive: true, force: false, filter: (file) => !file.endsWith('.json') });
-    const address = server.address({ folder: designs, openFile: path.join(designs, firstExample) });
+    const designs = prepareDesigns();
+    const address = server.address({ folder: designs });
     console.log(`\nHA Cluster Designer runs in VS Code at\n\n  ${address}\n`);
     console.log(`Your designs stay in ${designs}. Press Ctrl-C to stop.`);
     if (open) openAddress(address);

@@ -1,6 +1,8 @@
-// Installs packages and builds the project before other scripts run.
+// Installs packages, builds the project and creates the folder of designs, before other scripts run.
+import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { ensureInstalled } from './install.mjs';
-import { root, workbenchFolder } from './project.mjs';
+import { examplesFolder, inProject, root, workbenchFolder } from './project.mjs';
 import { PlainError } from './plain-error.mjs';
 import { runScript } from './run.mjs';
 
@@ -13,4 +15,21 @@ export const installWorkbench = () =>
 export function buildProject() {
   console.log('Building the extension…');
   if (runScript('scripts/build.mjs') !== 0) throw new PlainError('The build failed; its messages are above.');
+}
+
+/**
+ * Creates the folder in which users keep their designs, with a copy of the examples and the setting that shows one of
+ * them at the start. Existing files are kept.
+ * @param {string} [folder]
+ * @returns {string} the folder
+ */
+export function prepareDesigns(folder = inProject('designs')) {
+  // expected.json is for the tests.
+  cpSync(examplesFolder, folder, { recursive: true, force: false, filter: (file) => !file.endsWith('.json') });
+  const settings = path.join(folder, '.vscode/settings.json');
+  if (!existsSync(settings)) {
+    mkdirSync(path.dirname(settings), { recursive: true });
+    writeFileSync(settings, '{ "hacluster.startupDesign": "three-node-lab.hacluster" }\n');
+  }
+  return folder;
 }

@@ -18,9 +18,6 @@ export const workbenchFolder = inProject('scripts/workbench');
 /** The example designs. */
 export const examplesFolder = inProject('examples');
 
-/** The design that `npm start` opens in the editor. */
-export const firstExample = 'two-nodes-2008.hacluster';
-
 /** @returns {{ name: string, version: string, displayName: string }} */
 export const manifest = () => JSON.parse(readFileSync(inProject('package.json'), 'utf8'));
 

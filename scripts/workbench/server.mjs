@@ -107,14 +107,13 @@ async function ended(child) {
 /**
  * Returns the address of a VS Code window on a server.
  * @param {number} port
- * @param {{ folder: string, openFile?: string, extensionFolder?: string, testsEntry?: string }} window
- *   `folder` is opened and `openFile` shown in the editor. `extensionFolder` is an extension under development, and
+ * @param {{ folder: string, extensionFolder?: string, testsEntry?: string }} window
+ *   `folder` is opened. `extensionFolder` is an extension under development, and
  *   `testsEntry` the script whose `run()` is called in the extension host. All paths are absolute.
  */
-export function windowAddress(port, { folder, openFile, extensionFolder, testsEntry }) {
+export function windowAddress(port, { folder, extensionFolder, testsEntry }) {
   const remote = (file) => `vscode-remote://${host}:${port}${pathToFileURL(file).pathname}`;
   const payload = [['skipWelcome', 'true']];
-  if (openFile) payload.push(['openFile', remote(openFile)]);
   if (extensionFolder) payload.push(['extensionDevelopmentPath', remote(extensionFolder)]);
   if (testsEntry) payload.push(['extensionTestsPath', remote(testsEntry)]);
   const query = new URLSearchParams({

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { imageOf } from '../../src/diagram/paint/paint';
 import { lightTheme, type Theme } from '../../src/diagram/paint/theme';
 import { toSvgText } from '../../src/diagram/paint/tree';
-import { designText } from '../../src/extension/features/new-design/template';
+import { defaultAnswers } from '../../src/extension/features/new-design/choices';
+import { newDesignText } from '../../src/extension/features/new-design/design-text';
 import { diagramOf, draw, stepsOf } from './draw';
 
 const background = 'var(--vscode-editor-background)';
@@ -31,7 +32,7 @@ const theme: Theme = {
 };
 
 /** The design that results from accepting all defaults. */
-const firstDesign = designText({ release: '2025', hosts: 2, memory: 64, storage: 'csv', machines: 2 });
+const firstDesign = newDesignText(defaultAnswers);
 const options = { view: 'overview', width: 500 } as const;
 
 async function failover() {

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { defaults, designText, readHosts, releases } from '../../src/extension/features/new-design/template';
+import { defaultAnswers } from '../../src/extension/features/new-design/choices';
+import { newDesignText } from '../../src/extension/features/new-design/design-text';
 import { put, run, temporaryFolder } from '../cli/run';
 
 const root = path.resolve(import.meta.dirname, '../..');
@@ -42,18 +43,14 @@ describe('the design of the README', () => {
 });
 
 describe('the design of docs/first-design.md', () => {
-  const [release] = releases;
-  const hosts = release && readHosts(defaults.hosts, release);
-  if (!release || !hosts || typeof hosts === 'string') throw new Error('The defaults of a new design cannot be read.');
-  const [storage = 'csv'] = release.storage;
-  const design = designText({ release: release.version, ...hosts, storage, machines: Number(defaults.machines) });
+  const design = newDesignText(defaultAnswers);
 
   it.each(designsIn('docs/first-design.md'))('is what New Design creates: %s', (part) => {
     expect(design).toContain(part);
   });
 
   it.each<readonly [string, string, string, RegExp]>([
-    ['a virtual machine that is too large', 'memory     = 4GB', 'memory     = 60GB', /\[capacity\/not-tolerant\]/],
+    ['a virtual machine that is too large', 'memory     = 4GB', 'memory     = 56GB', /\[capacity\/not-tolerant\]/],
     ['an expectation that is too strict', 'within 10m', 'within 4m', /expected VM-01 online within 4m/],
   ])('reports %s', async (name, before, after, output) => {
     const file = put(folder, `${name}.hacluster`, design.replace(before, after));

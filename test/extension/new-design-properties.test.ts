@@ -1,75 +1,79 @@
 import { describe, expect, it } from 'vitest';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../src/analysis/rules/rules';
+import { verify } from '../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../src/checks/check';
-import {
-  designText,
-  readMachines,
-  releases,
-  storageFor,
-  type Answers,
-} from '../../src/extension/features/new-design/template';
+import { defaultAnswers, maxMachines, releases, storageChoices } from '../../src/extension/features/new-design/choices';
+import type { Answers, Release } from '../../src/extension/features/new-design/choices';
+import { newDesignText } from '../../src/extension/features/new-design/design-text';
 import { format } from '../../src/language/format/format';
 import { readDesign } from '../../src/model/design';
+import { runToEnd } from '../../src/util/slices';
 import { inputOfScenario } from '../../src/run/input';
 import { simulate } from '../../src/simulation/simulate';
-import { runToEnd } from '../../src/util/slices';
 import { documentOf } from '../support/design';
 
 const sizes = [
-  { hosts: 1, memory: 64 },
-  { hosts: 2, memory: 8 },
-  { hosts: 3, memory: 64 },
-  { hosts: 16, memory: 64 },
-  { hosts: 17, memory: 512 },
-  { hosts: 64, memory: 64 },
+  { count: 2, memoryGb: 16 },
+  { count: 2, memoryGb: 64 },
+  { count: 3, memoryGb: 128 },
+  { count: 4, memoryGb: 32 },
+  { count: 16, memoryGb: 512 },
+  { count: 64, memoryGb: 64 },
 ];
 
-/**
- * Large numbers of virtual machines take long to check. They are tested with two releases, on the highest number of
- * hosts that every storage type supports.
- */
-const hundreds = { releases: ['2008R2', '2025'], hosts: 16 };
+/** Hundreds of virtual machines take long, so the maximum on large clusters is tried with two releases only. */
+function machineCounts(release: Release, nodes: Answers['nodes']): readonly number[] {
+  const max = maxMachines({ release, nodes });
+  const triesMax = nodes.count <= 4 || (nodes.count === 16 && ['2008R2', '2025'].includes(release.version));
+  return [0, 1, 5, ...(triesMax ? [max] : [])];
+}
 
-const machineCounts = (release: string, hosts: number): readonly number[] => [
-  ...[0, 1, 5, 30],
-  ...(hundreds.releases.includes(release) && hosts === hundreds.hosts ? [300] : []),
-];
+function answersFor(release: Release): readonly Answers[] {
+  return sizes
+    .filter(({ count }) => count <= release.maxNodes)
+    .flatMap((nodes): readonly Answers[] => {
+      const common = { ...defaultAnswers, release, nodes };
+      return [
+        { ...common, kind: 'sql-server', storage: 'disks', machines: 0 },
+        { ...common, kind: 'file-server', storage: 'disks', machines: 0 },
+        ...storageChoices(common).flatMap((storage) =>
+          machineCounts(release, nodes).map((machines) => ({ ...common, storage, machines })),
+        ),
+      ];
+    });
+}
 
-/** Returns every combination of answers for a release, with only the valid numbers of virtual machines. */
-const answersOf = (release: (typeof releases)[number]): readonly Answers[] =>
-  sizes
-    .filter(({ hosts }) => hosts <= release.hosts)
-    .flatMap((size) =>
-      storageFor(release, size.hosts).flatMap((storage) =>
-        machineCounts(release.version, size.hosts)
-          .filter((machines) => typeof readMachines(String(machines), release, size) === 'number')
-          .map((machines) => ({ release: release.version, ...size, storage, machines })),
-      ),
-    );
-
-/** Returns the errors and warnings of the design that results from some answers. */
-function faultsOf(answers: Answers): readonly string[] {
-  const document = documentOf(designText(answers));
+/** Returns what is wrong with the design for some answers. */
+function problemsOf(answers: Answers): readonly string[] {
+  const document = documentOf(newDesignText(answers));
   const design = readDesign([document]);
-  const findings = checkDesign(design);
-  // The failover checks run simulations, which take long with hundreds of virtual machines.
-  const late = answers.machines > 30 ? [] : runToEnd(simulationFindings(design, findings));
-  const grave = [...findings, ...late].filter(({ severity }) => severity === 'error' || severity === 'warning');
+  const checked = checkDesign(design);
+  const findings = [...checked, ...runToEnd(simulationFindings(design, checked))];
   const [scenario] = design.cluster.scenarios.all;
   const input = scenario && inputOfScenario(scenario);
   const verdicts = input ? simulate(design.cluster, input).verdicts : [];
+  const { counterexamples } = runToEnd(
+    verify(new FailureSimulator(design.cluster), { failures: 1, kinds: ['node'], ordered: false }),
+  );
   return [
-    ...grave.map(({ message }) => message),
-    ...(format(document) === document.text() ? [] : ['is not in canonical layout']),
-    ...(verdicts.length > 0 && verdicts.every(({ passed }) => passed) ? [] : ['its scenario does not pass']),
+    ...findings.filter(({ severity }) => severity === 'error' || severity === 'warning').map(({ message }) => message),
+    ...(format(document) === document.text() ? [] : ['It is not formatted.']),
+    ...(verdicts.length > 0 && verdicts.every(({ passed }) => passed) ? [] : ['Its scenario does not pass.']),
+    ...(counterexamples.length === 0 ? [] : ['It does not survive every failure.']),
   ];
 }
 
-describe('a new design has no errors and warnings, and a scenario that passes', () => {
-  it.each(releases.map((release) => [release.name, release] as const))('%s', { timeout: 120_000 }, (_, release) => {
-    const faults = answersOf(release).flatMap((answers) =>
-      faultsOf(answers).map((fault) => `${JSON.stringify(answers)}: ${fault}`),
+describe('a new design has no errors or warnings, passes its scenario and survives any one failure', () => {
+  it.each(releases)('$name', { timeout: 120_000 }, (release) => {
+    const problems = answersFor(release).flatMap((answers) =>
+      problemsOf(answers).map((problem) => `${JSON.stringify({ ...answers, release: undefined })}: ${problem}`),
     );
-    expect(faults).toEqual([]);
+    expect(problems).toEqual([]);
   });
+});
+
+it.each(['hyper-v', 'sql-server', 'file-server'] as const)('the lines of a %s design fit half a window', (kind) => {
+  const lines = newDesignText({ ...defaultAnswers, kind }).split('\n');
+  expect(lines.filter((line) => line.length > 60)).toEqual([]);
 });

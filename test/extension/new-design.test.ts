@@ -1,48 +1,87 @@
+import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { defaults, readHosts, readMachines, releases } from '../../src/extension/features/new-design/template';
+import {
+  commonNodes,
+  exampleNames,
+  readClusterName,
+  readMachineCount,
+  readNodes,
+  releases,
+  reserveGb,
+} from '../../src/extension/features/new-design/choices';
 import { versions } from '../../src/language/schema/version';
+import { recommendedReserve } from '../../src/model/memory';
 import { profileFor } from '../../src/model/profile';
 
-describe('what is asked', () => {
-  it('releases are those of the language, with their limits', () => {
-    expect(releases.map(({ version }) => version)).toEqual(versions.toReversed());
-    for (const { version, hosts, machinesOnHost, storage } of releases) {
-      const known = versions.find((one) => one === version) ?? '2025';
-      const { maximumNodes, maximumMachinesOnNode, sharedVolumes, maximumPoolServers } = profileFor(known);
-      expect([hosts, machinesOnHost]).toEqual([maximumNodes, maximumMachinesOnNode]);
-      expect([storage.includes('csv'), storage.includes('direct')]).toEqual([
-        sharedVolumes,
-        maximumPoolServers !== undefined,
-      ]);
-    }
+const [newest] = releases;
+const gb = 1024 ** 3;
+
+describe('the choices agree with the rest of the product', () => {
+  it('the releases are those of the language, with their limits', () => {
+    const expected = versions.toReversed().map((version) => {
+      const profile = profileFor(version);
+      const hasPool = profile.maximumPoolServers !== undefined;
+      return [version, profile.maximumNodes, profile.maximumMachinesOnNode, profile.sharedVolumes, hasPool];
+    });
+    const found = releases.map(({ version, maxNodes, maxMachinesOnNode, storage }) => [
+      version,
+      maxNodes,
+      maxMachinesOnNode,
+      storage.includes('csv'),
+      storage.includes('direct'),
+    ]);
+    expect(found).toEqual(expected);
   });
 
-  const [newest] = releases;
-  const oldest = releases.at(-1);
-  if (!newest || !oldest) throw new Error('There are no releases.');
+  it.each([16, 50, 51, 100, 24 * 1024, ...new Set(commonNodes.map(({ memoryGb }) => memoryGb))])(
+    'a node of %i GB gets the recommended reserve',
+    (memoryGb) => {
+      expect(reserveGb({ count: 2, memoryGb }) * gb).toBe(recommendedReserve(memoryGb * gb));
+    },
+  );
+
+  it('every example can be opened', () => {
+    const files = readdirSync(new URL('../../examples', import.meta.url)).filter((file) => file.endsWith('.hacluster'));
+    expect(exampleNames.map((name) => `${name}.hacluster`).toSorted()).toEqual(files.toSorted());
+  });
+});
+
+describe('typed answers', () => {
+  const nodeCount = { problem: 'A failover cluster of Windows Server 2025 has 2 to 64 nodes.' };
+  const nodeForm = { problem: 'Type the number of nodes and the memory of each, such as 5 x 384GB.' };
 
   it.each([
-    [defaults.hosts, { hosts: 2, memory: 64 }],
-    ['4x128GB', { hosts: 4, memory: 128 }],
-    ['3 hosts with 1 TB', { hosts: 3, memory: 1024 }],
-    ['16 × 64g', { hosts: 16, memory: 64 }],
-    ['17 x 64GB', 'A cluster of Windows Server 2008 has 1 to 16 hosts.'],
-    ['0 x 64GB', 'A cluster of Windows Server 2008 has 1 to 16 hosts.'],
-    ['2 x 1GB', 'Enter a memory of 4GB to 24TB for each host.'],
-    ['2 x 64', 'Enter the number of hosts and the memory of each, for example 4 x 64GB.'],
-    ['', 'Enter the number of hosts and the memory of each, for example 4 x 64GB.'],
-  ])('hosts: %s', (text, expected) => {
-    expect(readHosts(text, oldest)).toEqual(expected);
+    ['4x128GB', { value: { count: 4, memoryGb: 128 } }],
+    ['3 hosts with 1 TB', { value: { count: 3, memoryGb: 1024 } }],
+    ['16 × 64g', { value: { count: 16, memoryGb: 64 } }],
+    [' 2 64 ', { value: { count: 2, memoryGb: 64 } }],
+    ['65 x 64GB', nodeCount],
+    ['1 x 64GB', nodeCount],
+    ['2 x 8GB', { problem: 'Type a memory of 16GB to 24TB for each node.' }],
+    ['264', nodeForm],
+  ])('nodes: %s', (text, expected) => {
+    expect(readNodes(text, newest)).toEqual(expected);
   });
 
   it.each([
-    [defaults.machines, 2, 64, 2],
-    [' 0 ', 2, 64, 0],
-    ['501', 64, 512, 'Enter a number from 0 to 500.'],
-    ['-1', 2, 8, 'Enter a number from 0 to 10.'],
-    ['many', 64, 512, 'Enter a number from 0 to 500.'],
-    ['11', 2, 8, 'Enter a number from 0 to 10: more cannot run after the failure of one host.'],
-  ])('virtual machines: %s on %i hosts of %i GB', (text, hosts, memory, expected) => {
-    expect(readMachines(text, newest, { hosts, memory })).toEqual(expected);
+    [' 0 ', 2, 64, { value: 0 }],
+    ['21', 2, 16, { value: 21 }],
+    ['22', 2, 16, { problem: 'Type a number from 0 to 21: more cannot run after one node has failed.' }],
+    ['-1', 2, 16, { problem: 'Type a number from 0 to 21.' }],
+    ['501', 64, 512, { problem: 'Type a number from 0 to 500.' }],
+  ])('virtual machines: %s on %i nodes of %i GB', (text, count, memoryGb, expected) => {
+    expect(readMachineCount(text, { release: newest, nodes: { count, memoryGb } })).toEqual(expected);
+  });
+
+  it.each([
+    [' Berlin-01 ', true],
+    ['A', true],
+    ['FIFTEEN-LETTERS', true],
+    ['SIXTEEN-LETTERS1', false],
+    ['HV-', false],
+    ['../HV', false],
+    ['a "b"', false],
+  ])('name: %s is valid: %s', (text, isValid) => {
+    expect('value' in readClusterName(text)).toBe(isValid);
   });
 });
