@@ -1,5 +1,7 @@
 /** The messages and rows that all pages share. Pages import this file at run time, so it declares no requests. */
 
+import type { Verdict } from './interchange';
+
 /** Any message between a page and the extension. */
 export interface PageMessage {
   readonly type: string;
@@ -16,4 +18,21 @@ export interface PlaceMessage {
   readonly type: 'place';
   readonly uri: string;
   readonly line: number;
+}
+
+/** A verdict, and the reason why it is not better. */
+export interface PlanAnswer {
+  readonly verdict: Verdict;
+  /** `Why not 5?` and the reason; null where nothing limits it. */
+  readonly why: PlanReason | null;
+}
+export interface PlanReason {
+  readonly question: string;
+  readonly text: string;
+}
+
+/** A figure and its explanation. */
+export interface Explained {
+  readonly text: string;
+  readonly why: string;
 }

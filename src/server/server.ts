@@ -33,7 +33,7 @@ import {
   refreshShown,
 } from './lsp/diagnostics';
 import { editingCapabilities, featureCapabilities, registerEditing, registerFeatures } from './lsp/register';
-import { registerPlans } from './plans/service';
+import { registerPlans } from './features/planning';
 import { Requests, type ServerContext } from './requests';
 import { clientFiles, type FileReader } from './workspace/files';
 import { withAllFindings } from './workspace/findings';

@@ -1,14 +1,8 @@
 import type { VNode, ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type {
-  CapacityHosts,
-  CapacityMore,
-  CapacityReplaced,
-  PlanAction,
-  PlanValues,
-  PlanAnswer,
-  PlanReason,
-} from '../../src/protocol/plans';
+import type { CapacityHosts, CapacityMore, CapacityReplaced } from '../../src/protocol/capacity';
+import type { PlanAnswer, PlanReason } from '../../src/protocol/pages';
+import type { PlanAction, PlanValues } from '../../src/protocol/planning';
 import { Button, LinkButton } from '../shared/controls';
 import { figure, Notice } from '../shared/parts';
 import { usePlan, type PlanHost } from '../shared/plan-state';

@@ -1,12 +1,13 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { MaintenanceStepView, MaintenanceView, NameList, PlanAction, PlanValues } from '../../src/protocol/plans';
-import { Notice, VerdictLine, figure } from '../shared/parts';
-import { Button, IconButton, LinkButton, ToolButton } from '../shared/controls';
+import type { MaintenanceStepView, MaintenanceView, NameList } from '../../src/protocol/maintenance';
+import type { PlanAction, PlanValues } from '../../src/protocol/planning';
 import { Field } from '../shared/Field';
+import { Button, IconButton, LinkButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { Amount, Explanation, Why, Work } from '../shared/planning';
+import { Notice, VerdictLine, figure } from '../shared/parts';
 import { usePlan } from '../shared/plan-state';
+import { Amount, Explanation, Why, Work } from '../shared/planning';
 
 /** Most that can be typed: a week, and Gbit/s. */
 const most = { minutes: 10_080, speed: 1000 } as const;

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { FromPlanPage, PlanPart, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/plans';
+import type { FromPlanPage, PlanPart, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/planning';
 import type { WebviewHost } from './host';
 
 export type PlanHost = WebviewHost<ToPlanPage, FromPlanPage>;

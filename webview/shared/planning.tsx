@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Explained, PlanReason } from '../../src/protocol/plans';
+import type { Explained, PlanReason } from '../../src/protocol/pages';
 import { Field } from './Field';
 import { ToolButton } from './controls';
 import { Icon } from './icons';

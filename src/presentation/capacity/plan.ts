@@ -6,8 +6,9 @@ import type { AllStarted } from '../../analysis/capacity/stopped-machines';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, formatMemory, mbPerGb, nodeMb } from '../../model/memory';
+import type { CapacityHosts, CapacityMore, CapacityReplaced, HostBar } from '../../protocol/capacity';
 import type { Verdict } from '../../protocol/interchange';
-import type { CapacityHosts, CapacityMore, CapacityReplaced, HostBar, PlanReason } from '../../protocol/plans';
+import type { PlanReason } from '../../protocol/pages';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { describeUncountedMemory } from '../verdict';
 import {

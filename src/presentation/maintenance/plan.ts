@@ -4,7 +4,7 @@ import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../.
 import { machineNames } from '../../analysis/maintenance/update-host';
 import type { Cluster } from '../../model/cluster';
 import type { Verdict } from '../../protocol/interchange';
-import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/plans';
+import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
 import { countOf, formatList } from '../../util/text';
 import { paragraph } from '../capacity/sentences';
 import {

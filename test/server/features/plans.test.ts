@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { Design } from '../../../src/model/design';
 import { runToEnd } from '../../../src/util/slices';
 import { parseFromPlan } from '../../../src/extension/features/plans/messages';
-import type { PlanAction, PlanActionResult, PlanValues } from '../../../src/protocol/plans';
-import { planAction } from '../../../src/server/plans/actions';
-import { CapacityPlanner } from '../../../src/server/plans/capacity';
-import { MaintenancePlanner } from '../../../src/server/plans/maintenance';
+import type { PlanAction, PlanActionResult, PlanValues } from '../../../src/protocol/planning';
+import { planAction } from '../../../src/server/features/planning';
+import { CapacityPlanner } from '../../../src/server/features/capacity';
+import { MaintenancePlanner } from '../../../src/server/features/maintenance';
 import { designOf } from '../../support/design';
 import { headOf, machineGroup, nodeName } from '../../simulation/support';
 
@@ -129,7 +129,9 @@ describe('what a page can do with its answer', () => {
     const edit = (edits: readonly { readonly newText: string }[]): PlanActionResult => ({
       refused: edits.map(({ newText }) => newText).join(''),
     });
-    return runToEnd(planAction(action, { design, values, capacity, maintenance, edit }));
+    const [document] = design.documents;
+    if (!document) throw new Error('The design has no file.');
+    return runToEnd(planAction({ capacity, maintenance }, action, { values, document, edit }));
   };
   it.each<readonly [PlanAction, PlanValues, RegExp]>([
     ['addMachines', { vmMemory: 16 }, /^\\n\\ngroup \\"NEW-1\\" \{ owner = \\"HV-02\\"/],

@@ -1,5 +1,5 @@
 import { isRecord, isTexts } from '../../../protocol/parse';
-import type { FromPlanPage, PlanAction, PlanValues } from '../../../protocol/plans';
+import type { FromPlanPage, PlanAction, PlanValues } from '../../../protocol/planning';
 
 type NumberName = Exclude<keyof PlanValues, 'host' | 'order' | 'start'>;
 

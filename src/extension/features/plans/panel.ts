@@ -10,7 +10,7 @@ import {
   type PlanPart,
   type PlanValues,
   type ToPlanPage,
-} from '../../../protocol/plans';
+} from '../../../protocol/planning';
 import { languageId } from '../../../protocol/server';
 import { commands } from '../../shared/commands';
 import { applyFiles, revealLine, sameUri } from '../../shared/designs';

@@ -1,4 +1,4 @@
-import { planPanelTypes } from '../../../protocol/plans';
+import { planPanelTypes } from '../../../protocol/planning';
 import { commands, type CommandId } from '../../shared/commands';
 import { registerDesignPages } from '../../shared/page-panel';
 import type { Feature } from '../../shared/services';

@@ -1,6 +1,6 @@
 /** Runs the analyses behind the three questions of the page *Plan Capacity*. */
 import { extraNodeNames, largestNode } from '../../analysis/capacity/equal-nodes';
-import { createExtender, memoryUseAfter, type Owners } from '../../analysis/capacity/extra-machines';
+import { createExtender, memoryUseAfter, extraMachines, type Owners } from '../../analysis/capacity/extra-machines';
 import { hostsNeeded, smallestHostMb, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import {
   capacity,
@@ -10,7 +10,7 @@ import {
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
 import { startAll, type AllStarted } from '../../analysis/capacity/stopped-machines';
-import type { Progress } from '../../analysis/progress';
+import { setAttribute } from '../../checks/edits/text';
 import { createDocument, type Document } from '../../language/document';
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
@@ -18,8 +18,16 @@ import { createDesignReader, type Design } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, mbPerGb, nodeMb } from '../../model/memory';
 import { hostsView, moreView, replacedView } from '../../presentation/capacity/plan';
-import type { CapacityHosts, CapacityMore, CapacityReplaced, PlanValues } from '../../protocol/plans';
-import { createCache } from './cache';
+import { formatAction } from '../../presentation/verdict';
+import type {
+  CapacityHosts,
+  CapacityMore,
+  CapacityReplaced,
+  CapacityAction,
+  CapacityValues,
+} from '../../protocol/capacity';
+import { placed } from '../lsp/edits';
+import { appendDeclarations, createCache, planOutdated, type PlanActions, type PlanWork } from './planner';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
 
@@ -33,20 +41,18 @@ function sizesAround(chosen: number): readonly number[] {
 }
 
 /** Returns the owners of the extra virtual machines that fit. */
-export function ownersOf({ more, placement }: Capacity): Owners {
+function ownersOf({ more, placement }: Capacity): Owners {
   return Array.from({ length: more }, (_, index) => placement[index]);
 }
 
 /** Returns the node that is replaced, by default the smallest, and the memory of the new one in bytes. */
-export function replacementOf(
+function replacementOf(
   { nodes }: Cluster,
-  { host, hostMemory }: PlanValues,
+  { host, hostMemory }: CapacityValues,
 ): { readonly node: ClusterNode; readonly memory: number } | undefined {
   const node = nodes.get(host?.toLowerCase()) ?? nodes.all.toSorted((one, other) => nodeMb(one) - nodeMb(other))[0];
   return node && { node, memory: hostMemory === undefined ? 2 * (node.values.memory ?? 0) : hostMemory * bytesPerGb };
 }
-
-type Work<T> = Generator<Progress, T, undefined>;
 
 /** The answers for one version of a design. Each analysis runs once for the same values. */
 export class CapacityPlanner {
@@ -59,21 +65,25 @@ export class CapacityPlanner {
 
   constructor(readonly design: Design) {}
 
-  request({ failures, vmMemory }: PlanValues): CapacityRequest {
+  request({ failures, vmMemory }: CapacityValues): CapacityRequest {
     return capacityRequest(this.design.cluster, failures, vmMemory && vmMemory * bytesPerGb);
   }
 
   /** The capacity of the design as it is. */
-  capacity(values: PlanValues): Work<Capacity> {
+  capacity(values: CapacityValues): PlanWork<Capacity> {
     return this.#capacityOf(values, [], () => this.design.documents);
   }
 
-  #capacityOf(values: PlanValues, variant: readonly unknown[], documents: () => readonly Document[]): Work<Capacity> {
+  #capacityOf(
+    values: CapacityValues,
+    variant: readonly unknown[],
+    documents: () => readonly Document[],
+  ): PlanWork<Capacity> {
     const request = this.request(values);
     return this.#capacities([request, variant], () => capacity(documents(), request, this.#reader));
   }
 
-  *more(values: PlanValues): Work<CapacityMore> {
+  *more(values: CapacityValues): PlanWork<CapacityMore> {
     const { design } = this;
     const { cluster } = design;
     const request = this.request(values);
@@ -93,7 +103,7 @@ export class CapacityPlanner {
     });
   }
 
-  *replaced(values: PlanValues): Work<CapacityReplaced | undefined> {
+  *replaced(values: CapacityValues): PlanWork<CapacityReplaced | undefined> {
     const { cluster, documents } = this.design;
     const replacement = replacementOf(cluster, values);
     const largest = largestNode(cluster.nodes.all);
@@ -112,11 +122,11 @@ export class CapacityPlanner {
     });
   }
 
-  *hosts(values: PlanValues): Work<CapacityHosts> {
+  *hosts(values: CapacityValues): PlanWork<CapacityHosts> {
     const { cluster } = this.design;
     const { failures } = this.request(values);
     const chosenGb = values.newMemory ?? (largestNode(cluster.nodes.all)?.values.memory ?? 0) / bytesPerGb;
-    const needed = (gb: number): Work<HostsNeeded> =>
+    const needed = (gb: number): PlanWork<HostsNeeded> =>
       this.#hosts([gb, failures], () => hostsNeeded(cluster, gb * mbPerGb, failures));
     const chosen = yield* needed(chosenGb);
     const smallestMb = yield* this.#smallest([chosenGb, failures], () => smallestHostMb(cluster, chosen));
@@ -125,3 +135,28 @@ export class CapacityPlanner {
     return hostsView(cluster, chosen, smallestMb, sizes);
   }
 }
+
+/** The buttons of the page. */
+export const capacityActions: PlanActions<CapacityAction, CapacityPlanner> = {
+  *addMachines(planner, { values, document, edit }) {
+    const found = yield* planner.capacity(values);
+    const lines = extraMachines(planner.design.cluster, ownersOf(found), planner.request(values).vmMemory);
+    return lines.length > 0 ? edit(appendDeclarations(document, lines.join(''))) : planOutdated;
+  },
+  *stepThroughMore(planner, { values, document }) {
+    const { limit, tooMany } = yield* planner.capacity(values);
+    const lines = extraMachines(planner.design.cluster, tooMany, planner.request(values).vmMemory);
+    return {
+      kind: 'simulate',
+      name: `With ${lines.length} more VMs`,
+      text: `${document.text()}\n${lines.join('')}`,
+      actions: limit?.actions.map(formatAction) ?? [],
+    };
+  },
+  changeHost({ design: { cluster, documents } }, { values, edit }) {
+    const replacement = replacementOf(cluster, values);
+    const edits =
+      replacement && placed([setAttribute(replacement.node, 'memory', writeSize(replacement.memory))], documents);
+    return edits ? edit(edits) : planOutdated;
+  },
+};

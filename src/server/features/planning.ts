@@ -1,5 +1,5 @@
-/** Answers the requests of the planning pages, in slices, and cancels work that a newer request replaces. */
-import type { Progress } from '../../analysis/progress';
+/** Answers the requests of the capacity and maintenance pages, in slices, and cancels work that a newer request replaces. */
+import type { CapacityAction } from '../../protocol/capacity';
 import {
   planProgressNotification,
   planRequest,
@@ -12,17 +12,18 @@ import {
   type PlanRequestResult,
   type PlanResult,
   type StopPlanParams,
-} from '../../protocol/plans';
+  type PlanAction,
+} from '../../protocol/planning';
 import { inSlices } from '../jobs/scheduling';
 import { plannedFiles } from '../lsp/edits';
 import type { ServerContext } from '../requests';
 import { problemOf, type Analysis, type Workspace } from '../workspace/workspace';
-import { planAction } from './actions';
-import { CapacityPlanner } from './capacity';
-import { MaintenancePlanner } from './maintenance';
+import { CapacityPlanner, capacityActions } from './capacity';
+import { MaintenancePlanner, maintenanceActions } from './maintenance';
+import { planOutdated, type PlanActionContext, type PlanWork } from './planner';
 
 /** The answers behind the pages *Plan Capacity* and *Plan Maintenance*. */
-export interface Plans {
+interface Plans {
   plan(params: PlanParams): Promise<PlanRequestResult>;
   act(params: PlanActionParams): Promise<PlanActionResult>;
   /** Ends the calculations for a design. */
@@ -37,13 +38,27 @@ interface Planners {
   readonly maintenance: MaintenancePlanner;
 }
 
-type Work<T> = Generator<Progress, T, undefined>;
-
-function answerTo({ capacity, maintenance }: Planners, { part, values }: PlanParams): Work<PlanResult | undefined> {
+function answerTo({ capacity, maintenance }: Planners, { part, values }: PlanParams): PlanWork<PlanResult | undefined> {
   return part === 'maintenance' ? maintenance.view(values) : capacity[part](values);
 }
 
-export function createPlans(workspace: Workspace, report: (progress: PlanProgressParams) => void): Plans {
+function isCapacityAction(action: PlanAction): action is CapacityAction {
+  return Object.hasOwn(capacityActions, action);
+}
+
+/** Calculates what the extension has to do for a button of either page. */
+export function* planAction(
+  planners: Planners,
+  action: PlanAction,
+  context: PlanActionContext,
+): PlanWork<PlanActionResult> {
+  const result = isCapacityAction(action)
+    ? capacityActions[action](planners.capacity, context)
+    : maintenanceActions[action](planners.maintenance, context);
+  return Symbol.iterator in result ? yield* result : result;
+}
+
+function createPlans(workspace: Workspace, report: (progress: PlanProgressParams) => void): Plans {
   const newest = new Map<string, PlanParams>();
   const known = new WeakMap<Analysis, Planners>();
   const plannersOf = (analysis: Analysis): Planners => {
@@ -66,8 +81,8 @@ export function createPlans(workspace: Workspace, report: (progress: PlanProgres
     return hasNodes ? analysis : { refused: 'The design has no nodes, so nothing can run there. Add a node block.' };
   };
 
-  /** Reports how far some work has come, unless it ends soon. */
-  const reporting = function* <T>(uri: string, work: Work<T>): Generator<undefined, T, undefined> {
+  /** Reports the progress of some work, unless it ends soon. */
+  const reporting = function* <T>(uri: string, work: PlanWork<T>): Generator<undefined, T, undefined> {
     let last_ms = performance.now();
     for (let next = work.next(); ; next = work.next()) {
       if (next.done) return next.value;
@@ -98,24 +113,26 @@ export function createPlans(workspace: Workspace, report: (progress: PlanProgres
     act: async ({ uri, action, values }) => {
       const analysis = await read(uri);
       if ('refused' in analysis) return analysis;
-      const context = {
-        design: analysis.design,
+      const [document] = analysis.design.documents;
+      if (!document) return planOutdated;
+      const context: PlanActionContext = {
         values,
-        ...plannersOf(analysis),
-        edit: (edits: Parameters<typeof plannedFiles>[0]): PlanActionResult => ({
+        document,
+        edit: (edits) => ({
           kind: 'edit',
           files: plannedFiles(edits, (file) => workspace.get(file)?.version ?? null),
         }),
       };
       const result = await inSlices(
-        () => planAction(action, context),
+        () => planAction(plannersOf(analysis), action, context),
         () => true,
       );
-      return result ?? { refused: 'The design has changed. Try again.' };
+      return result ?? planOutdated;
     },
   };
 }
 
+/** Registers the requests of both pages. */
 export function registerPlans({ requests, workspace }: ServerContext): void {
   const plans = createPlans(workspace, (progress) => requests.notify(planProgressNotification, progress));
   requests.handle(planRequest, 'The plan', (params) => plans.plan(params));

@@ -1,0 +1,85 @@
+/** The values, answer and buttons of the page *Maintenance*. Its requests are in planning.ts. */
+
+import type { PlanAnswer, Explained } from './pages';
+
+/** The values that the user has chosen. The server fills in the missing ones. */
+export interface MaintenanceValues {
+  /** Nodes to update, in their order. */
+  readonly order?: readonly string[];
+  /** Updates and restart of one host. */
+  readonly updateMinutes?: number;
+  /** Speed of the networks for live migrations, Gbit/s. */
+  readonly speed?: number;
+  /** Time of day at which the maintenance starts: `22:00`. */
+  readonly start?: string;
+}
+
+/** The first names of a list, and how many more there are. */
+export interface NameList {
+  readonly names: readonly string[];
+  readonly others: number;
+}
+
+/** The maintenance of one host. Times in ms from the start; texts are times of day or durations. */
+export interface MaintenanceStepView {
+  readonly host: string;
+  readonly from_ms: number;
+  readonly drained_ms: number;
+  readonly resumed_ms: number;
+  readonly returned_ms: number;
+  readonly to_ms: number;
+  /** `22:00 to 22:25` */
+  readonly when: string;
+  /** `10 VMs, 152 GB` */
+  readonly load: string;
+  readonly drain: Explained;
+  /** Updates and restart; at least as long as the host takes to start. */
+  readonly update: Explained;
+  /** How long the host, or its virtual machines, take to return; null: no time. */
+  readonly back: Explained | null;
+  /** How long the storage is repaired after that; null: it needs no repair. */
+  readonly repair: Explained | null;
+  readonly targets: readonly {
+    readonly host: string;
+    readonly machines: readonly { readonly name: string; readonly isInterrupted: boolean }[];
+    /** Virtual machines that are not listed. */
+    readonly others: number;
+  }[];
+  /** Groups to stop before the drain, which needs their memory. */
+  readonly stopFirst: NameList;
+  /** Virtual machines that the cluster stops when the host shuts down, to free memory for others. */
+  readonly preempted: NameList;
+  /** Roles that are off until the node is back. */
+  readonly stuck: NameList;
+  /** Says that quorum or a pool is lost, or which roles would stay down if another node failed meanwhile; null if none. */
+  readonly risk: { readonly text: string; readonly until_ms: number } | null;
+}
+
+export interface MaintenanceView extends PlanAnswer {
+  readonly part: 'maintenance';
+  readonly about: string;
+  readonly updateMinutes: number;
+  /** Null: the design has no networks. */
+  readonly speed: number | null;
+  readonly start: string;
+  /** Whether virtual machines return to their host. */
+  readonly returns: boolean;
+  /** Why the hosts are in this order; null if the user has chosen it. */
+  readonly order: string | null;
+  /** Hosts that are not updated. */
+  readonly left: readonly string[];
+  readonly steps: readonly MaintenanceStepView[];
+  readonly ticks: readonly { readonly at_ms: number; readonly label: string }[];
+  /** Services that are interrupted, grouped by the reason. */
+  readonly interrupted: readonly {
+    readonly why: string;
+    /** Whether they would move live with a higher priority. */
+    readonly canRaise: boolean;
+    readonly machines: readonly { readonly name: string; readonly duration: Explained }[];
+    /** Number of services that are not listed. */
+    readonly others: number;
+  }[];
+}
+
+/** The buttons of the maintenance page. */
+export type MaintenanceAction = 'stepThroughPlan' | 'raisePriority' | 'addScenario' | 'saveChecklist';

@@ -1,0 +1,90 @@
+/** The requests and page messages that capacity and maintenance share. */
+
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
+import type { CapacityValues, CapacityResult, CapacityAction } from './capacity';
+import type { PlannedFile } from './files';
+import type { Refused } from './interchange';
+import type { MaintenanceValues, MaintenanceView, MaintenanceAction } from './maintenance';
+
+/** The values of either page. */
+export type PlanValues = CapacityValues & MaintenanceValues;
+
+/** An answer on either page. */
+export type PlanResult = CapacityResult | MaintenanceView;
+
+/** The name under which an answer is requested. */
+export type PlanPart = PlanResult['part'];
+
+/** Answers one part of a page. Null: a newer request has taken its place. */
+export interface PlanParams {
+  readonly uri: string;
+  readonly part: PlanPart;
+  readonly values: PlanValues;
+}
+export type PlanRequestResult = PlanResult | Refused | null;
+
+/** The progress of a long calculation. */
+export interface PlanProgressParams {
+  readonly uri: string;
+  readonly done: number;
+  readonly total: number;
+}
+
+/** The answers that are no longer needed. */
+export interface StopPlanParams {
+  readonly uri: string;
+}
+
+/** A button of either page. */
+export type PlanAction = CapacityAction | MaintenanceAction;
+
+/** Asks for the edit, simulation or file that a button stands for. */
+export interface PlanActionParams {
+  readonly uri: string;
+  readonly action: PlanAction;
+  readonly values: PlanValues;
+}
+export type PlanActionResult =
+  | { readonly kind: 'edit'; readonly files: readonly PlannedFile[] }
+  /** `text`: another design than the one in the editor. */
+  | {
+      readonly kind: 'simulate';
+      readonly name: string;
+      readonly text: string | null;
+      /** With their times: `0s fail node HV-01`. */
+      readonly actions: readonly string[];
+    }
+  | { readonly kind: 'save'; readonly text: string; readonly label: string; readonly ending: string }
+  | Refused;
+
+/** Messages to either page. */
+export type ToPlanPage =
+  | { readonly type: 'answer'; readonly answer: PlanResult }
+  | { readonly type: 'working'; readonly values: PlanValues }
+  | { readonly type: 'progress'; readonly done: number; readonly total: number }
+  | { readonly type: 'stopped' }
+  | { readonly type: 'done' }
+  | { readonly type: 'refused'; readonly message: string };
+
+/** Messages from either page. */
+export type FromPlanPage =
+  | { readonly type: 'ready' }
+  | { readonly type: 'change'; readonly values: PlanValues }
+  | { readonly type: 'stop' | 'again' }
+  /** `host`: only the plan for this host. */
+  | { readonly type: 'act'; readonly action: PlanAction; readonly host?: string };
+
+/** Types of the webview panels. */
+export const planPanelTypes = { capacity: 'hacluster.capacity', maintenance: 'hacluster.maintenance' } as const;
+
+/** Plans capacity or maintenance. */
+export const planRequest = new RequestType<PlanParams, PlanRequestResult, void>('hacluster/plan');
+
+/** Returns the edit or the file for a button of a plan. */
+export const planActionRequest = new RequestType<PlanActionParams, PlanActionResult, void>('hacluster/planAction');
+
+/** Reports the progress of a plan. */
+export const planProgressNotification = new NotificationType<PlanProgressParams>('hacluster/planProgress');
+
+/** Stops the work on a plan. */
+export const stopPlanNotification = new NotificationType<StopPlanParams>('hacluster/stopPlan');

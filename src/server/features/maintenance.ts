@@ -1,0 +1,105 @@
+/** Runs the plan behind the page *Plan Maintenance*. */
+import { planMaintenance, type Maintenance } from '../../analysis/maintenance/plan';
+import { setAttribute } from '../../checks/edits/text';
+import { edited } from '../../checks/fix';
+import { maintenanceChecklist, maintenanceScenario } from '../../interchange/export/maintenance';
+import { writeSpeed } from '../../language/schema/units';
+import type { Cluster } from '../../model/cluster';
+import { readDesign, type Design } from '../../model/design';
+import { maintenanceView } from '../../presentation/maintenance/plan';
+import { megabitsPerGigabit, describeObstacles, isSavedForPriority } from '../../presentation/maintenance/sentences';
+import { formatAction } from '../../presentation/verdict';
+import type { MaintenanceView, MaintenanceAction, MaintenanceValues } from '../../protocol/maintenance';
+import { placed } from '../lsp/edits';
+import { appendDeclarations, createCache, planOutdated, type PlanActions, type PlanWork } from './planner';
+
+/** The values that apply until the user chooses others. */
+const defaults = { updateMinutes: 20, start: '22:00' } as const;
+
+/** A plan, and the design that it was made for: with the chosen speed of live migrations. */
+export interface PlannedDesign {
+  readonly design: Design;
+  readonly plan: Maintenance;
+}
+
+function withSpeed(design: Design, speed: number | undefined): Design {
+  if (speed === undefined) return design;
+  const value = writeSpeed(speed * megabitsPerGigabit);
+  const edits = design.cluster.networks.all.map((network) => setAttribute(network, 'speed', value));
+  return readDesign(design.documents.map((document) => edited(document, edits)));
+}
+
+function* planFor(design: Design, order: MaintenanceValues['order'], minutes: number): PlanWork<PlannedDesign> {
+  return { design, plan: yield* planMaintenance(design.cluster, { order, update_ms: minutes * 60_000 }) };
+}
+
+/** The plans for one version of a design. Each is made once for the same values. */
+export class MaintenancePlanner {
+  readonly #plans = createCache<PlannedDesign>();
+
+  constructor(readonly design: Design) {}
+
+  /** `speed` in Gbit/s; undefined: as in the design. */
+  plan(
+    { order, updateMinutes = defaults.updateMinutes }: MaintenanceValues,
+    speed: number | undefined,
+  ): PlanWork<PlannedDesign> {
+    return this.#plans([order, updateMinutes, speed], () =>
+      planFor(withSpeed(this.design, speed), order, updateMinutes),
+    );
+  }
+
+  *view(values: MaintenanceValues): PlanWork<MaintenanceView> {
+    const { start = defaults.start, updateMinutes = defaults.updateMinutes } = values;
+    const { design, plan } = yield* this.plan(values, values.speed);
+    return maintenanceView(design.cluster, plan, start, updateMinutes);
+  }
+}
+
+/** Returns a name that no scenario has: `Maintenance`, `Maintenance 2`. */
+function freeName({ scenarios }: Cluster): string {
+  for (let number = 1; ; number += 1) {
+    const name = number === 1 ? 'Maintenance' : `Maintenance ${number}`;
+    if (!scenarios.get(name.toLowerCase())) return name;
+  }
+}
+
+/** The buttons of the page. */
+export const maintenanceActions: PlanActions<MaintenanceAction, MaintenancePlanner> = {
+  *stepThroughPlan(planner, { values }) {
+    const { design, plan } = yield* planner.plan(values, values.speed);
+    const [changed, ...others] = design.documents;
+    return {
+      kind: 'simulate',
+      name: 'Maintenance',
+      // A copy has no place from which it could include other files.
+      text: values.speed === undefined || others.length > 0 ? null : (changed?.text() ?? null),
+      actions: plan.actions.map(formatAction),
+    };
+  },
+  *raisePriority(planner, { values, edit }) {
+    const { cluster, documents } = planner.design;
+    const { plan } = yield* planner.plan(values, values.speed);
+    const saved = plan.interrupted.filter((one) => isSavedForPriority(cluster, one));
+    const groups = new Set(saved.flatMap(({ service }) => cluster.groups.get(service.group?.key) ?? []));
+    const low = [...groups].filter((group) => group.values.priority === 'low');
+    const edits =
+      low.length > 0 &&
+      placed(
+        low.map((group) => setAttribute(group, 'priority', 'medium')),
+        documents,
+      );
+    return edits ? edit(edits) : planOutdated;
+  },
+  *addScenario(planner, { values, document, edit }) {
+    const { cluster } = planner.design;
+    // The scenario runs on the design as it is written, without the speed that was chosen on the page.
+    const { plan } = yield* planner.plan(values, undefined);
+    return edit(appendDeclarations(document, maintenanceScenario(cluster, plan, freeName(cluster))));
+  },
+  *saveChecklist(planner, { values }) {
+    const { design, plan } = yield* planner.plan(values, values.speed);
+    const text = maintenanceChecklist(design.cluster, plan, describeObstacles(plan));
+    return { kind: 'save', text, label: 'PowerShell', ending: '-maintenance.ps1' };
+  },
+};

@@ -1,0 +1,44 @@
+/** What the planners of capacity and maintenance share: a cache for their analyses, and the context of their buttons. */
+import type { Progress } from '../../analysis/progress';
+import type { Document } from '../../language/document';
+import type { PlanActionResult, PlanValues } from '../../protocol/planning';
+import type { PlacedEdit } from '../lsp/edits';
+
+/** An analysis that reports its progress. */
+export type PlanWork<T> = Generator<Progress, T, undefined>;
+
+/** Returns a function that does some work once for each key, so that a page does not wait twice. Keys are compared as JSON. */
+export function createCache<T>(): (key: unknown, work: () => PlanWork<T>) => PlanWork<T> {
+  const results = new Map<string, { readonly value: T }>();
+  return function* (key, work) {
+    const text = JSON.stringify(key);
+    const result = results.get(text) ?? { value: yield* work() };
+    results.set(text, result);
+    return result.value;
+  };
+}
+
+/** The input of a button on a page. */
+export interface PlanActionContext {
+  readonly values: PlanValues;
+  /** The first file of the design. */
+  readonly document: Document;
+  /** Converts edits to the form in which the extension applies them. */
+  readonly edit: (edits: readonly PlacedEdit[]) => PlanActionResult;
+}
+
+/** For each button, the function that calculates what the extension has to do. */
+export type PlanActions<Action extends string, Planner> = Readonly<
+  Record<Action, (planner: Planner, context: PlanActionContext) => PlanActionResult | PlanWork<PlanActionResult>>
+>;
+
+/** The result of a button whose answer no longer applies. */
+export const planOutdated = { refused: 'The design has changed. Try again.' } as const;
+
+/** Returns the edit that adds declarations at the end of a file. */
+export function appendDeclarations(document: Document, text: string): readonly PlacedEdit[] {
+  const before = document.text();
+  const end = document.positionAt(before.length);
+  const gap = before === '' || before.endsWith('\n') ? '\n' : '\n\n';
+  return [{ uri: document.file, range: { start: end, end }, newText: `${gap}${text.trimEnd()}\n` }];
+}
