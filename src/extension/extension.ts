@@ -1,7 +1,7 @@
 /** Creates the services that the features share, and registers all features. */
 
 import * as vscode from 'vscode';
-import { registerBranch } from './features/branch/branch';
+import { registerBranch } from './features/branch';
 import { registerCollector } from './features/collector';
 import { registerDiagram } from './features/diagram/diagram';
 import { registerHighAvailability } from './features/high-availability';

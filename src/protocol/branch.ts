@@ -98,11 +98,9 @@ export type ToBranchPage =
 
 /** Messages from that page. `own` is the original run, `other` the branch. */
 export type FromBranchPage =
-  | { readonly type: 'ready' }
   | { readonly type: 'goToStep'; readonly run: 'own' | 'other'; readonly step: number }
   /** Ask the user for an action to add to one of the runs. */
-  | { readonly type: 'injectFault'; readonly run: 'own' | 'other' }
-  | { readonly type: 'close' };
+  | { readonly type: 'injectFault'; readonly run: 'own' | 'other' };
 
 /** Type of the webview panels that compare two runs. */
 export const branchPanelType = 'hacluster.branch';

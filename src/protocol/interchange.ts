@@ -171,9 +171,7 @@ export type ToInterchangePage =
   | { readonly type: 'comparison'; readonly file: string; readonly comparison: ComparisonView }
   | { readonly type: 'refused'; readonly message: string }
   /** The design has changed since the comparison. */
-  | { readonly type: 'outdated' }
-  /** What brings the page back after the window is reloaded. */
-  | { readonly type: 'keep'; readonly state: InterchangeState };
+  | { readonly type: 'outdated' };
 
 /** What a page shows: addresses of the chosen files, and of the design that they are compared with. */
 export interface InterchangeState {
@@ -184,18 +182,24 @@ export interface InterchangeState {
 
 export const noChoices: ImportChoices = { cluster: null, hosts: null, name: null, version: null };
 
-/** Messages from these pages. */
-export type FromInterchangePage =
-  | { readonly type: 'ready' }
-  | { readonly type: 'choose'; readonly choices: ImportChoices }
-  | { readonly type: 'create' }
-  | { readonly type: 'files' }
+/** Messages from both pages: other choices, or the wish to select other files. */
+export type InputMessage = { readonly type: 'choose'; readonly choices: ImportChoices } | { readonly type: 'files' };
+
+/** Messages from the page *Import*. */
+export type FromImportPage = InputMessage | { readonly type: 'create' };
+
+/** Messages from the page *Compare*. */
+export type FromComparePage =
+  | InputMessage
   | { readonly type: 'again' }
   | ({ readonly type: 'place' } & DesignLine)
   | { readonly type: 'copy'; readonly text: string }
   | { readonly type: 'saveFixes' }
   | { readonly type: 'edit'; readonly edit: number }
   | { readonly type: 'simulate'; readonly action: string };
+
+/** Messages from either page. */
+export type FromInterchangePage = FromImportPage | FromComparePage;
 
 /** Types of the webview panels. */
 export const interchangePanelTypes = { import: 'hacluster.import', compare: 'hacluster.compare' } as const;

@@ -112,15 +112,13 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
     await page.close();
   });
 
-  it('leads to the moment, asks what else is to happen, and closes', async () => {
+  it('goes to an event, and asks for a fault to inject', async () => {
     const page = await open(compared(own, branch, 'other'));
     const { length } = own.presentation.run.events;
     await page.getByRole('button', { name: 'Go to event' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'goToStep', run: 'own', step: length });
     await page.getByRole('button', { name: 'Inject fault…' }).last().click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'injectFault', run: 'other' });
-    await page.getByRole('button', { name: /^Close/ }).click();
-    await expect.poll(() => lastSent(page)).toEqual({ type: 'close' });
     await page.close();
   });
 

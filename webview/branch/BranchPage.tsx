@@ -3,7 +3,7 @@ import type { ComparedRun, Difference, FromBranchPage, ToBranchPage } from '../.
 import { formatDuration } from '../../src/diagram/labels';
 import { usePageState, type PageHost } from '../shared/host';
 import { StateGlyph } from '../shared/StateGlyph';
-import { LinkButton, ToolButton } from '../shared/controls';
+import { LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { Outages } from './Outages';
 
@@ -210,14 +210,6 @@ export function BranchPage({ host }: { readonly host: PageHost<ToBranchPage, Fro
     <div class="panel">
       <div class="toolbar" role="toolbar" aria-label="Side by side">
         <h1>{difference ? `${difference.cluster}: two runs at ${formatDuration(difference.time_ms)}` : 'Two runs'}</h1>
-        <span class="space" />
-        <ToolButton
-          title="Close (both simulations continue)"
-          icon={<Icon name="close" />}
-          onClick={() => send({ type: 'close' })}
-        >
-          Close
-        </ToolButton>
       </div>
       {(ended ?? failed) !== undefined && (
         <div class="message" role="status">

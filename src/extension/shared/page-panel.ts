@@ -1,8 +1,13 @@
+/** Shows a page in a webview panel, and connects it to its feature. */
+
 import * as vscode from 'vscode';
-import { isRecord } from '../../protocol/parse';
+import type { KeepMessage, PageMessage, PlaceMessage } from '../../protocol/pages';
+import { isPosition, isRecord } from '../../protocol/parse';
 import { createDisposables, type Disposable } from './async';
 import { registerCommand, type CommandId } from './commands';
-import { sameUri, type DesignPanel } from './designs';
+import { revealLine, sameUri, type DesignPanel } from './designs';
+import { guard } from './errors';
+import { pageInPanel, type PanelPage } from './page-html';
 import type { Services } from './services';
 
 const nonceBytes = 24;
@@ -201,3 +206,161 @@ export function registerDesignPages({ designs, extensionUri, log }: Services, ki
   );
   return disposables;
 }
+
+/** How a page reacts to each type of message. `task` completes the sentence "Could not …". */
+export type PageHandlers<From extends PageMessage> = {
+  readonly [Type in From['type']]: {
+    readonly task: string;
+    readonly run: (message: From & { readonly type: Type }) => unknown;
+  };
+};
+
+/** Validates a message from a page; undefined if it is invalid. */
+export type PageParser<From> = (message: Readonly<Record<string, unknown>>) => From | undefined;
+
+/** The connection of a feature to its page: it validates messages, reports errors and replays the state after a reload. */
+export abstract class PageChannel<To extends PageMessage> implements Disposable {
+  readonly #log: vscode.LogOutputChannel;
+  readonly #disposables = createDisposables();
+  #isClosed = false;
+  #replay: () => readonly To[] = () => [];
+  #handle: (message: Readonly<Record<string, unknown>>) => Promise<unknown> | undefined = () => undefined;
+
+  constructor(log: vscode.LogOutputChannel) {
+    this.#log = log;
+  }
+
+  /** Sends a message, unless the page is not loaded. */
+  abstract post(message: To): void;
+
+  /** Stores the state from which the page is restored after a restart of VS Code. */
+  abstract keep(state: object): void;
+
+  /** Sets the messages that bring the page up to date each time it has loaded. */
+  replay(messages: () => readonly To[]): void {
+    this.#replay = messages;
+  }
+
+  /** Sets the parser and the handlers for messages from the page. */
+  handle<From extends PageMessage>(parse: PageParser<From>, handlers: PageHandlers<From>): void {
+    this.#handle = (value) => {
+      const message = parse(value);
+      if (!message) return undefined;
+      const type: From['type'] = message.type;
+      const { task, run } = handlers[type];
+      return guard(this.#log, task, () => run(message));
+    };
+  }
+
+  /** Handles a message that has not been validated yet. */
+  receive(value: unknown): void {
+    const message = isRecord(value) ? value : {};
+    if (message['type'] === 'ready') this.loaded();
+    else if (!this.#handle(message)) this.#log.warn('A page sent an unknown message.');
+  }
+
+  protected loaded(): void {
+    for (const message of this.#replay()) this.post(message);
+  }
+
+  /** Disposes of the item when the page is closed. */
+  add<T extends Disposable>(item: T): T {
+    return this.#disposables.add(item);
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  dispose(): void {
+    this.#isClosed = true;
+    this.#disposables.dispose();
+  }
+}
+
+/** The script and title of a page, and its panel: one that VS Code has restored, or the type and place of a new one. */
+export interface PagePanelOptions {
+  readonly bundle: PageBundle;
+  readonly title: string;
+  readonly panel: vscode.WebviewPanel | NewPanel;
+  /** Attributes of the page's body. */
+  readonly data?: Readonly<Record<string, string>>;
+  /** Called when the panel is activated, deactivated, shown or hidden. */
+  readonly onActivity?: () => void;
+}
+
+interface NewPanel {
+  readonly type: string;
+  readonly viewColumn: vscode.ViewColumn;
+  readonly preserveFocus: boolean;
+}
+
+/** Returns a new panel beside the editor, which keeps the focus. */
+export function besideEditor(type: string): NewPanel {
+  return { type, viewColumn: columnOfPages(), preserveFocus: true };
+}
+
+/** A page in its own tab. */
+export class PagePanel<To extends PageMessage> extends PageChannel<To> {
+  readonly #panel: vscode.WebviewPanel;
+  readonly #page: PanelPage<To | KeepMessage>;
+  #state: object | undefined;
+
+  constructor(
+    { extensionUri, log }: Pick<Services, 'extensionUri' | 'log'>,
+    { bundle, title, panel, data = {}, onActivity }: PagePanelOptions,
+  ) {
+    super(log);
+    this.#panel =
+      'webview' in panel
+        ? panel
+        : vscode.window.createWebviewPanel(panel.type, title, panel, pageOptions(extensionUri));
+    this.#page = pageInPanel(this.#panel, {
+      receive: (value) => this.receive(value),
+      activity: () => onActivity?.(),
+      closed: () => super.dispose(),
+    });
+    fillPanel(this.#panel, extensionUri, title, bundle, data);
+  }
+
+  get active(): boolean {
+    return this.#panel.active;
+  }
+
+  post(message: To): void {
+    this.#page.post(message);
+  }
+
+  /** Only the page can write to the storage of VS Code, so the state is sent there. */
+  keep(state: object): void {
+    this.#state = state;
+    this.#page.post({ type: 'keep', state });
+  }
+
+  protected override loaded(): void {
+    this.#page.noteReady();
+    if (this.#state) this.keep(this.#state);
+    super.loaded();
+  }
+
+  /** Brings the tab to the front without taking the focus. */
+  reveal(): void {
+    this.#panel.reveal(undefined, true);
+  }
+
+  /** Closes the tab. */
+  override dispose(): void {
+    this.#panel.dispose();
+  }
+}
+
+/** Validates the message with which a page asks to show a line of a design. */
+export function parsePlace({ uri, line }: Readonly<Record<string, unknown>>): PlaceMessage | undefined {
+  return typeof uri === 'string' && isPosition(line) ? { type: 'place', uri, line } : undefined;
+}
+
+/** The handler for a {@link PlaceMessage}. */
+export const placeHandler: PageHandlers<PlaceMessage>['place'] = {
+  task: 'go to the declaration',
+  run: ({ uri, line }) => revealLine(vscode.Uri.parse(uri), line),
+};

@@ -1,91 +1,59 @@
+/** What the pages *Import* and *Compare* share: their panel, their saved state, and the files that they read. */
+
 import * as vscode from 'vscode';
 import {
   interchangePanelTypes,
   noChoices,
   type ChosenFile,
-  type FromInterchangePage,
+  type InputMessage,
   type HostChoice,
   type ImportChoices,
   type InterchangeState,
   type ToInterchangePage,
 } from '../../../protocol/interchange';
-import { isPosition, isRecord } from '../../../protocol/parse';
+import { isRecord } from '../../../protocol/parse';
 import { messageOf, UserError } from '../../shared/errors';
 import { fileNameOf } from '../../shared/files';
-import { pageInPanel } from '../../shared/page-html';
-import { fillPanel, pageOptions } from '../../shared/page-panel';
+import { PagePanel, type PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
 
-/** A page *Import* or *Compare*. */
-export interface InterchangePage {
+/** A panel that VS Code has restored, or the column for a new one. */
+export type PagePlace = vscode.WebviewPanel | vscode.ViewColumn;
+
+const titles = { import: 'Import Cluster', compare: 'Compare' } as const;
+
+let pageCount = 0;
+
+/** The page *Import* or *Compare*. */
+export class InterchangePanel extends PagePanel<ToInterchangePage> {
   /** Identifies the page in requests. */
   readonly id: string;
-  /** Shows what a request returns, or why it failed. Only the newest request counts. `state` brings the page back after a reload. */
-  readonly show: (state: InterchangeState, work: () => Promise<ToInterchangePage>) => Promise<void>;
-  readonly post: (message: ToInterchangePage) => void;
-  readonly close: () => void;
-}
+  readonly #log: vscode.LogOutputChannel;
+  #last: ToInterchangePage = { type: 'working' };
+  #newest = 0;
 
-/** What a page shows, and where. */
-export interface PageOptions {
-  readonly kind: keyof typeof interchangePanelTypes;
-  readonly title: string;
-  /** A panel that VS Code has brought back, or the column for a new one. */
-  readonly place: vscode.WebviewPanel | vscode.ViewColumn;
-  readonly receive: (message: FromInterchangePage) => void;
-  readonly closed?: () => void;
-}
+  constructor(services: Services, kind: keyof typeof titles, place: PagePlace) {
+    const type = interchangePanelTypes[kind];
+    const panel = typeof place === 'number' ? { type, viewColumn: place, preserveFocus: false } : place;
+    super(services, { bundle: 'interchange', title: titles[kind], panel, data: { page: kind } });
+    this.id = `${kind} ${(pageCount += 1)}`;
+    this.#log = services.log;
+    this.replay(() => [this.#last]);
+  }
 
-let pages = 0;
-
-export function openPage({ extensionUri, log }: Services, options: PageOptions): InterchangePage {
-  const { kind, title, place, receive, closed = () => undefined } = options;
-  const panel =
-    typeof place === 'number'
-      ? vscode.window.createWebviewPanel(interchangePanelTypes[kind], title, place, pageOptions(extensionUri))
-      : place;
-  let last: ToInterchangePage = { type: 'working' };
-  let kept: InterchangeState | undefined;
-  let newest = 0;
-  pages += 1;
-  const page = pageInPanel<ToInterchangePage>(panel, {
-    receive: (value) => {
-      const message = parseFromPage(value);
-      if (message?.type === 'ready') {
-        page.noteReady();
-        if (kept) page.post({ type: 'keep', state: kept });
-        page.post(last);
-      } else if (message) receive(message);
-      else log.warn(`The page "${title}" sent an unknown message.`);
-    },
-    activity: () => undefined,
-    closed,
-  });
-  fillPanel(panel, extensionUri, title, 'interchange', { page: kind });
-  return {
-    id: `${kind} ${pages}`,
-    show: async (state, work) => {
-      newest += 1;
-      const own = newest;
-      kept = state;
-      page.post({ type: 'keep', state });
-      page.post({ type: 'working' });
-      let message: ToInterchangePage;
-      try {
-        message = await work();
-      } catch (error) {
-        log.error(`${title}:`, error instanceof Error ? error : String(error));
-        message = { type: 'refused', message: messageOf(error) };
-      }
-      if (own !== newest) return;
-      last = message;
-      page.post(message);
-    },
-    post: page.post,
-    close: () => {
-      panel.dispose();
-    },
-  };
+  /** Shows the result of `work`, or its error, unless newer work has begun. `state` restores the page after a restart. */
+  async show(state: InterchangeState, work: () => Promise<ToInterchangePage>): Promise<void> {
+    const own = (this.#newest += 1);
+    this.keep(state);
+    this.post({ type: 'working' });
+    const message = await work().catch((error: unknown): ToInterchangePage => {
+      this.#log.error(`The page ${this.id}:`, error instanceof Error ? error : String(error));
+      return { type: 'refused', message: messageOf(error) };
+    });
+    if (own !== this.#newest) return;
+    this.#last = message;
+    this.post(message);
+  }
 }
 
 function textOrNull(value: unknown): string | null {
@@ -122,7 +90,7 @@ function parseChoices(value: unknown): ImportChoices {
   };
 }
 
-/** What a page has kept over a reload of the window; undefined for anything else. */
+/** Validates the saved state of a page; undefined if it is invalid. */
 export function parseState(value: unknown): InterchangeState | undefined {
   if (!isRecord(value)) return undefined;
   const { files, choices, design } = value;
@@ -131,31 +99,11 @@ export function parseState(value: unknown): InterchangeState | undefined {
   return { files: names, choices: parseChoices(choices), design: textOrNull(design) };
 }
 
-/** The message that a page sent; undefined for anything else. */
-export function parseFromPage(value: unknown): FromInterchangePage | undefined {
-  if (!isRecord(value)) return undefined;
-  const { type, choices, uri, line, action, text, edit } = value;
-  switch (type) {
-    case 'ready':
-    case 'create':
-    case 'files':
-    case 'again':
-    case 'saveFixes':
-      return { type };
-    case 'choose':
-      return { type, choices: parseChoices(choices) };
-    case 'place':
-      return typeof uri === 'string' && isPosition(line) ? { type, uri, line } : undefined;
-    case 'copy':
-      return typeof text === 'string' ? { type, text } : undefined;
-    case 'simulate':
-      return typeof action === 'string' ? { type, action } : undefined;
-    case 'edit':
-      return isPosition(edit) ? { type, edit } : undefined;
-    default:
-      return undefined;
-  }
-}
+/** Validates the messages that both pages send. */
+export const parseInputMessage: PageParser<InputMessage> = ({ type, choices }) => {
+  if (type === 'choose') return { type, choices: parseChoices(choices) };
+  return type === 'files' ? { type } : undefined;
+};
 
 const megabyte = 1024 ** 2;
 

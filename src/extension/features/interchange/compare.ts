@@ -1,0 +1,124 @@
+/** *Compare with…*: the page that shows how a design differs from a real cluster or another design. */
+
+import * as vscode from 'vscode';
+import {
+  compareRequest,
+  noChoices,
+  type FromComparePage,
+  type DesignEdit,
+  type InterchangeState,
+} from '../../../protocol/interchange';
+import { isPosition } from '../../../protocol/parse';
+import { commands } from '../../shared/commands';
+import { isDesign, sameUri } from '../../shared/designs';
+import { UserError } from '../../shared/errors';
+import { parsePlace, placeHandler, columnOfPages, type PageParser } from '../../shared/page-panel';
+import { saveBeside } from '../../shared/save';
+import type { Services } from '../../shared/services';
+import { InterchangePanel, parseInputMessage, chooseFiles, fileNamesOf, readAll, type PagePlace } from './page';
+
+const title = 'Compare with a Cluster or Design';
+
+/** Changes a design as one step that can be undone. */
+async function apply({ uri, range: { start, end }, newText }: DesignEdit): Promise<void> {
+  const edit = new vscode.WorkspaceEdit();
+  const range = new vscode.Range(start.line, start.character, end.line, end.character);
+  edit.replace(vscode.Uri.parse(uri), range, newText);
+  if (!(await vscode.workspace.applyEdit(edit))) throw new UserError('The design cannot be changed.');
+}
+
+const parseFromCompare: PageParser<FromComparePage> = (message) => {
+  const { type, action, text, edit } = message;
+  switch (type) {
+    case 'again':
+    case 'saveFixes':
+      return { type };
+    case 'place':
+      return parsePlace(message);
+    case 'copy':
+      return typeof text === 'string' ? { type, text } : undefined;
+    case 'simulate':
+      return typeof action === 'string' ? { type, action } : undefined;
+    case 'edit':
+      return isPosition(edit) ? { type, edit } : undefined;
+    default:
+      return parseInputMessage(message);
+  }
+};
+
+/** Opens the page for a design and the files in `start`. */
+export async function showComparison(
+  services: Services,
+  place: PagePlace,
+  uri: vscode.Uri,
+  start: InterchangeState,
+): Promise<void> {
+  const { server } = services;
+  const page = new InterchangePanel(services, 'compare', place);
+  let state = start;
+  let script = '';
+  /** The edits that the page offers. They are dropped as soon as the design changes. */
+  let edits: readonly DesignEdit[] = [];
+  let textChanges = 0;
+  const compare = (changes: Partial<InterchangeState> = {}): Promise<void> => {
+    state = { ...state, ...changes };
+    const { files, choices } = state;
+    return page.show(state, async () => {
+      edits = [];
+      await vscode.workspace.openTextDocument(uri);
+      const chosen = await readAll(files);
+      const before = textChanges;
+      const params = { uri: uri.toString(), files: chosen, other: choices.cluster };
+      const result = await server.request(compareRequest, params);
+      if ('refused' in result) return { type: 'refused', message: result.refused };
+      ({ script } = result);
+      if (textChanges === before) ({ edits } = result);
+      return { type: 'comparison', file: fileNamesOf(files), comparison: result.comparison };
+    });
+  };
+  const change = async (index: number): Promise<void> => {
+    const edit = edits[index];
+    if (!edit) throw new UserError('The design has changed since the comparison. Compare again first.');
+    await apply(edit);
+    await compare();
+  };
+  page.handle(parseFromCompare, {
+    again: { task: 'compare the design', run: () => compare() },
+    choose: { task: 'compare the design', run: ({ choices }) => compare({ choices }) },
+    files: {
+      task: 'open the files',
+      run: async () => {
+        const files = await chooseFiles(title, undefined, ['hacluster']);
+        if (files) await compare({ files, choices: noChoices });
+      },
+    },
+    place: placeHandler,
+    copy: { task: 'copy the command', run: ({ text }) => vscode.env.clipboard.writeText(text) },
+    edit: { task: 'change the design', run: ({ edit }) => change(edit) },
+    saveFixes: {
+      task: 'save the fixes',
+      run: () => saveBeside(uri, { label: 'PowerShell', ending: '-fixes.ps1' }, script),
+    },
+    simulate: {
+      task: 'simulate the failure',
+      run: ({ action }) => vscode.commands.executeCommand(commands.simulateFailover, uri, [action]),
+    },
+  });
+  page.add(
+    vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      if (contentChanges.length === 0 || !isDesign(document)) return;
+      textChanges += 1;
+      edits = [];
+      if (sameUri(document.uri, uri)) page.post({ type: 'outdated' });
+    }),
+  );
+  await compare();
+}
+
+/** Asks for the files, unless they are given, and opens the page. */
+export async function compareWith(services: Services, uri: vscode.Uri, given: unknown): Promise<void> {
+  const files = await chooseFiles(title, given, ['hacluster']);
+  if (!files) return;
+  const start: InterchangeState = { files, choices: noChoices, design: uri.toString() };
+  await showComparison(services, columnOfPages(), uri, start);
+}

@@ -1,0 +1,81 @@
+/** *Import Cluster…*: the page that shows what files contain, before a design is created from them. */
+
+import * as vscode from 'vscode';
+import {
+  reviewImportRequest,
+  noChoices,
+  type FromImportPage,
+  type ChosenFile,
+  type ImportReview,
+  type InterchangeState,
+} from '../../../protocol/interchange';
+import { languageId } from '../../../protocol/server';
+import { commands } from '../../shared/commands';
+import type { PageParser } from '../../shared/page-panel';
+import type { Services } from '../../shared/services';
+import { InterchangePanel, parseInputMessage, chooseFiles, fileNamesOf, readAll, type PagePlace } from './page';
+
+const simulate = 'Simulate Failover…';
+const importTitle = 'Import Cluster';
+
+/** Opens the imported design without saving it, and says whether one node may fail. */
+async function createDesign({ text, verdict }: ImportReview): Promise<void> {
+  const document = await vscode.workspace.openTextDocument({ language: languageId, content: text });
+  await vscode.window.showTextDocument(document);
+  const message = `${verdict.title}. ${verdict.detail}`;
+  const actions = verdict.state === 'pending' ? [] : [simulate];
+  // Not awaited: the message can stay for a long time.
+  void vscode.window.showInformationMessage(message, ...actions).then(async (chosen) => {
+    if (chosen === simulate) await vscode.commands.executeCommand(commands.simulateFailover, document.uri);
+  });
+}
+
+const parseFromImport: PageParser<FromImportPage> = (message) =>
+  message['type'] === 'create' ? { type: 'create' } : parseInputMessage(message);
+
+/** Opens the page for the files and choices in `start`. */
+export async function showImport(services: Services, place: PagePlace, start: InterchangeState): Promise<void> {
+  const { server } = services;
+  const page = new InterchangePanel(services, 'import', place);
+  let state = start;
+  let files: readonly ChosenFile[] | undefined;
+  let shown: ImportReview | undefined;
+  const review = (changes: Partial<InterchangeState>): Promise<void> => {
+    state = { ...state, ...changes };
+    const { choices } = state;
+    if (changes.files) files = undefined;
+    shown = undefined;
+    return page.show(state, async () => {
+      files ??= await readAll(state.files);
+      const result = await server.request(reviewImportRequest, { uri: page.id, files, choices });
+      if ('refused' in result) return { type: 'refused', message: result.refused };
+      shown = result;
+      return { type: 'review', files: fileNamesOf(state.files), review: result, choices };
+    });
+  };
+  page.handle(parseFromImport, {
+    choose: { task: 'read the files', run: ({ choices }) => review({ choices }) },
+    files: {
+      task: 'open the files',
+      run: async () => {
+        const others = await chooseFiles(importTitle, undefined);
+        if (others) await review({ files: others, choices: noChoices });
+      },
+    },
+    create: {
+      task: 'create the design',
+      run: async () => {
+        if (!shown) return;
+        page.dispose();
+        await createDesign(shown);
+      },
+    },
+  });
+  await review({});
+}
+
+/** Asks for the files, unless they are given, and opens the page. */
+export async function importCluster(services: Services, given: unknown): Promise<void> {
+  const files = await chooseFiles(importTitle, given);
+  if (files) await showImport(services, vscode.ViewColumn.Active, { files, choices: noChoices, design: null });
+}
