@@ -30,15 +30,15 @@ function clientOver({ cluster }: Design, document: Document): Client {
       cluster,
       documents: [document],
       findings: [],
-      unclear: [],
+      blockingErrors: [],
       locate: (place) => {
         const range = document.rangeOf(place);
         return range && { uri, range };
       },
-      spotAt: (_, line) => document.spotAt({ line, character: Number.MAX_SAFE_INTEGER }),
+      declarationAt: (_, line) => document.spotAt({ line, character: Number.MAX_SAFE_INTEGER }),
     }),
     playbackOf: () => undefined,
-    soon: (work) => {
+    defer: (work) => {
       setImmediate(work);
     },
     present: () => undefined,

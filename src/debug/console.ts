@@ -1,24 +1,14 @@
-import {
-  BreakpointEvent,
-  Event,
-  OutputEvent,
-  ProgressEndEvent,
-  ProgressStartEvent,
-  ProgressUpdateEvent,
-  StoppedEvent,
-} from '@vscode/debugadapter';
+/** Writes events, consequences and the summary of a run to the debug console. */
+
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatDuration, formatTime } from '../model/duration';
-import { clusterThread, textChangedEvent } from '../protocol/simulation';
 import type { TimedAction } from '../run/input';
 import type { Outage, Run, TraceEvent } from '../run/trace';
 import { assumptionsIn } from '../simulation/rules';
-import type { RunProgress } from '../simulation/simulate';
 import { capitalised, formatState } from '../util/text';
-import type { Bound, Logged } from './breakpoints/breakpoints';
-import { sourceOf } from './declarations';
-import type { Playback, SourceLocation } from './playback';
-import { breakpointFor } from './requests/convert';
+import type { LoggedMessage } from './breakpoints/breakpoints';
+import { outputEvent, type ConsoleLine } from './events';
+import type { Playback } from './playback';
 
 /** Writes the events of a run to the debug console. Stepping back and forth does not write an event twice. */
 export interface RunConsole {
@@ -27,7 +17,7 @@ export interface RunConsole {
    * Writes the events after a step up to the current one, with the messages of logpoints, and the results at the end of
    * the run.
    */
-  writeFrom(playback: Playback, after: number, logged: readonly Logged[]): void;
+  writeFrom(playback: Playback, after: number, logged: readonly LoggedMessage[]): void;
   /** Writes all events. */
   writeRun(playback: Playback): void;
   /** Call this when the events after a step have changed, so that the new ones are written. */
@@ -42,11 +32,11 @@ export function createConsole(send: (event: DebugProtocol.Event) => void): RunCo
   const write = (line: ConsoleLine, playback?: Playback): void => {
     send(outputEvent(line, line.event && playback?.recording.locate(line.event)));
   };
-  const writeLogged = (logged: Logged | undefined, playback: Playback): void => {
+  const writeLogged = (logged: LoggedMessage | undefined, playback: Playback): void => {
     const event = logged && playback.recording.run.events[logged.step - 1];
     if (event) write({ text: `${formatTime(event.time_ms)}  ${logged.text}`, category: 'console', event }, playback);
   };
-  const writeFrom = (playback: Playback, after: number, logged: readonly Logged[]): void => {
+  const writeFrom = (playback: Playback, after: number, logged: readonly LoggedMessage[]): void => {
     const { run } = playback.recording;
     const fresh = run.events.slice(after, playback.step).filter((event) => !written.has(event.id));
     for (const event of fresh) written.add(event.id);
@@ -72,14 +62,6 @@ export function createConsole(send: (event: DebugProtocol.Event) => void): RunCo
       isClosed = false;
     },
   };
-}
-
-/** One line of the debug console. */
-export interface ConsoleLine {
-  readonly text: string;
-  /** VS Code shows `stdout` as plain text, `console` as a warning, and `stderr` as an error. */
-  readonly category: 'stdout' | 'console' | 'stderr' | 'important';
-  readonly event?: TraceEvent;
 }
 
 /** Maximum number of events to write at once. If there are more, only the first and the last ones are written. */
@@ -185,66 +167,4 @@ export function describeConsequences(run: Run, action: TraceEvent): string {
   const more = events.length - lines.length;
   const rest = more > 0 ? [`  … and ${more} more, until ${formatTime(last.time_ms)}`] : [];
   return [head, ...lines, ...rest].join('\n');
-}
-
-/** Where and why a session has stopped, for the debug client. */
-export interface StopInfo {
-  readonly reason: DebugProtocol.StoppedEvent['body']['reason'];
-  readonly description: string;
-  /** Text of the current event. */
-  readonly text: string | undefined;
-  readonly breakpoints: readonly number[];
-}
-
-/** Reports that the session has stopped. */
-export function stoppedEvent({ reason, description, text, breakpoints }: StopInfo): DebugProtocol.StoppedEvent {
-  const event: DebugProtocol.StoppedEvent = new StoppedEvent(reason, clusterThread);
-  event.body = {
-    reason,
-    description,
-    threadId: clusterThread,
-    allThreadsStopped: true,
-    ...(text !== undefined && { text }),
-    ...(breakpoints.length > 0 && { hitBreakpointIds: [...breakpoints] }),
-  };
-  return event;
-}
-
-/** Writes a line to the debug console, with a link to the declaration of the event's subject. */
-export function outputEvent(
-  { text, category }: ConsoleLine,
-  at: SourceLocation | undefined,
-): DebugProtocol.OutputEvent {
-  const event: DebugProtocol.OutputEvent = new OutputEvent(`${text}\n`, category);
-  if (at) {
-    event.body.source = sourceOf(at.uri);
-    event.body.line = at.range.start.line + 1;
-  }
-  return event;
-}
-
-/** Reports that a breakpoint has changed. */
-export function breakpointEvent(bound: Bound): Event {
-  return new BreakpointEvent('changed', breakpointFor(bound));
-}
-
-/** Reports that the design has changed since the run started. */
-export function textChanged(uri: string): Event {
-  return new Event(textChangedEvent, { uri });
-}
-
-/** Reports the progress of a long simulation. */
-export function progressEvents(id: string): {
-  readonly start: Event;
-  readonly update: (progress: RunProgress) => Event;
-  readonly end: Event;
-} {
-  const start = new ProgressStartEvent(id, 'Simulating');
-  Object.assign(start.body, { cancellable: true });
-  return {
-    start,
-    update: ({ time_ms, events }) =>
-      new ProgressUpdateEvent(id, `${events} events, ${formatDuration(time_ms)} of the run`),
-    end: new ProgressEndEvent(id),
-  };
 }

@@ -1,3 +1,5 @@
+/** Finds the declaration of an element from an event, a name or a position in the text. */
+
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { Declaration, Place } from '../language/declaration';
 import { touches } from '../language/span';
@@ -122,7 +124,7 @@ export function declarationIndexOf(cluster: Cluster): DeclarationIndex {
 }
 
 /** Returns the position of an element's header. */
-export function headOf({ declaration, block }: DeclaredElement): Place {
+export function headerOf({ declaration, block }: DeclaredElement): Place {
   return { declaration, span: block.header };
 }
 
@@ -167,7 +169,7 @@ function decoded(text: string): string {
  * Normalizes a path or URI, so that a path and its `file:` URI are equal. Editors use both for the same file. Other
  * schemes are kept.
  */
-export function sameAddress(address: string): string {
+export function normalizeAddress(address: string): string {
   const isUri = scheme.test(address);
   const isFile = !isUri || address.toLowerCase().startsWith('file:');
   if (!isFile) return decoded(address);

@@ -1,3 +1,5 @@
+/** The data of a debug session: a finished run, the current step in it, and what the session needs from the server. */
+
 import type { Declaration, Finding, Place } from '../language/declaration';
 import type { Document } from '../language/document';
 import type { Range } from '../language/span';
@@ -6,7 +8,7 @@ import type { LaunchSettings } from '../protocol/simulation';
 import { historyOf, type History } from '../run/history';
 import type { ClusterState } from '../run/state';
 import { causesOf, type Run, type Subject, type TraceEvent } from '../run/trace';
-import { declarationIndexOf, headOf, type DeclarationIndex } from './declarations';
+import { declarationIndexOf, headerOf, type DeclarationIndex } from './declarations';
 import type { ObservedStep } from './expression/evaluate';
 
 /** A run and the current position in it. Independent of the debug protocol. */
@@ -66,7 +68,7 @@ export function recordingOf(design: SimulatedDesign, run: Run): Recording {
     const written = places.get(event);
     if (written) return written;
     const found = declarations.find(event.subject);
-    return found && headOf(found);
+    return found && headerOf(found);
   };
   let last = { step: 0, state: history.at(0) };
   return {
@@ -104,18 +106,21 @@ export interface SimulatedDesign {
   readonly documents: readonly Document[];
   readonly findings: readonly Finding[];
   /** Messages about errors that prevent a simulation. */
-  readonly unclear: readonly string[];
+  readonly blockingErrors: readonly string[];
   /** Returns the current position of a place; undefined if it was edited since the run started. */
   locate(place: Place): SourceLocation | undefined;
   /**
    * Returns the declaration at the end of a line, and the offset in it. `source` is a URI or a path; lines count from
    * 0.
    */
-  spotAt(source: string, line: number): { readonly declaration: Declaration; readonly offset: number } | undefined;
+  declarationAt(
+    source: string,
+    line: number,
+  ): { readonly declaration: Declaration; readonly offset: number } | undefined;
 }
 
 /** The step at which a session has stopped, with everything needed to display it. */
-export interface Presentation {
+export interface PausedStep {
   readonly design: SimulatedDesign;
   readonly run: Run;
   /** The state changes of the run by step. */
@@ -140,9 +145,9 @@ export interface SessionHost {
   /** Returns the run of a saved trace, to be shown with a design; undefined if the trace was not opened. */
   savedRun?(trace: string, design: SimulatedDesign): Run | undefined;
   /** Runs a function later, after other pending requests. */
-  soon(work: () => void): void;
+  defer(work: () => void): void;
   /** Called when the session has moved to another step, or has ended (undefined). */
-  present(presentation: Presentation | undefined): void;
+  present(presentation: PausedStep | undefined): void;
   /** Reports an internal error. */
   report(what: string, error: unknown): void;
 }

@@ -1,20 +1,19 @@
+/** Controls the run of one debug session: launching, stepping, stopping at breakpoints, and adding actions. */
+
 import { InitializedEvent, type Event } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatDuration } from '../model/duration';
 import { phaseStop } from '../presentation/timeline/phases';
 import { sharedSteps } from '../run/history';
-import { createBreakpoints, type Breakpoints, type Hit, type Wanted } from './breakpoints/breakpoints';
 import {
-  breakpointEvent,
-  createConsole,
-  describeConsequences,
-  firstConsequence,
-  injectedEvent,
-  stoppedEvent,
-  textChanged,
-  type StopInfo,
-} from './console';
-import { parseLaunch, UserProblem } from './launch';
+  createBreakpoints,
+  type Breakpoints,
+  type BreakpointHit,
+  type BreakpointRequest,
+} from './breakpoints/breakpoints';
+import { createConsole, describeConsequences, firstConsequence, injectedEvent } from './console';
+import { breakpointEvent, stoppedEvent, textChanged, type StopInfo } from './events';
+import { parseLaunch, DebugUserError } from './launch';
 import { playbackAt, recordingOf, type Playback, type SessionHost } from './playback';
 import { createRunMaker, launchedBy, runWith, type Launched, type RunCallback } from './runs';
 import { isBackwards, stepsBeforeActions, stepTarget, type Movement } from './stepping';
@@ -23,7 +22,7 @@ import { isBackwards, stepsBeforeActions, stepTarget, type Movement } from './st
 export interface Player {
   /** undefined before the launch. */
   readonly current: Playback | undefined;
-  /** Like `current`, but throws a UserProblem before the launch. */
+  /** Like `current`, but throws a DebugUserError before the launch. */
   playing(): Playback;
   breakpoints(): Breakpoints;
   launch(given: unknown, done: RunCallback<void>): void;
@@ -39,11 +38,11 @@ export interface Player {
   /** Adds an action at the current time and goes to its first consequence. The answer describes the consequences. */
   inject(action: string, done: RunCallback<string>): void;
   /** Where the session is paused, and why. */
-  readonly standstill: StopInfo | undefined;
+  readonly stopInfo: StopInfo | undefined;
   /** Reports, only once, that the design has changed since the run started. */
   noteTextChange(): void;
   /** Cancels the run that is being computed. */
-  giveUp(): void;
+  cancel(): void;
 }
 
 /** How a player communicates with its session. */
@@ -69,14 +68,14 @@ const savedRunEnds = 'The saved run ends here. From here on the simulation uses 
 
 /** Creates a player without a run. */
 export function createPlayer(host: SessionHost, { send, showsProgress, end }: PlayerListener): Player {
-  const { make, giveUp: cancel } = createRunMaker(host, send, showsProgress);
+  const { make, cancel: cancel } = createRunMaker(host, send, showsProgress);
   const console = createConsole(send);
   let loaded: Loaded | undefined;
   let stopInfo: StopInfo | undefined;
   let isOutdated = false;
 
   const here = (): Loaded => {
-    if (!loaded) throw new UserProblem('The simulation has not been started.');
+    if (!loaded) throw new DebugUserError('The simulation has not been started.');
     return loaded;
   };
   const load = ({ recording, settings }: Launched, step: number): void => {
@@ -106,7 +105,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     },
     playing: () => here().playback,
     breakpoints: () => here().breakpoints,
-    get standstill() {
+    get stopInfo() {
       return stopInfo;
     },
     launch: (given, done) => {
@@ -119,9 +118,9 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     },
     restart: (given, done) => {
       const own = here().playback.settings;
-      const asked = given === undefined ? own : parseLaunch(given);
+      const settings = given === undefined ? own : parseLaunch(given);
       // Restarting a branch starts only this branch, with its own settings.
-      launchedBy(host, make, asked.branchOf === undefined ? asked : own, (launched) => {
+      launchedBy(host, make, settings.branchOf === undefined ? settings : own, (launched) => {
         done(() => {
           load(launched(), 0);
           console.forgetAfter(0);
@@ -158,7 +157,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       make(slices, done, (next) => {
         // A saved run can come from another design or another version of this program. If its events so far differ from
         // those of the new run, what follows would not fit.
-        if (settings.trace !== undefined && sharedSteps(run, next) < step) throw new UserProblem(otherRun);
+        if (settings.trace !== undefined && sharedSteps(run, next) < step) throw new DebugUserError(otherRun);
         const own = injectedEvent(next, action);
         const isNow = own?.time_ms === (event?.time_ms ?? 0);
         const consequence = isNow ? firstConsequence(next, own) : step;
@@ -179,7 +178,7 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       console.write({ text: changedText, category: 'important' });
       send(textChanged(loaded.playback.recording.design.uri));
     },
-    giveUp: cancel,
+    cancel: cancel,
   };
 
   /**
@@ -197,14 +196,14 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     const target = stepTarget(recording, Math.max(step, past), movement, settings.stopAt);
     const hit = breakpoints.nearest(step, direction);
     const isHit = hit !== undefined && (hit.step - target) * direction <= 0;
-    const reached: Hit | undefined = isHit ? hit : undefined;
+    const reached: BreakpointHit | undefined = isHit ? hit : undefined;
     const next = playbackAt(recording, settings, reached?.step ?? target);
     if (direction > 0) console.writeFrom(next, step, breakpoints.logged(step, next.step));
     stand(next, stopInfoAt(next, reached));
   }
 }
 
-const names: Readonly<Record<Wanted['kind'], readonly [reason: StopInfo['reason'], description: string]>> = {
+const names: Readonly<Record<BreakpointRequest['kind'], readonly [reason: StopInfo['reason'], description: string]>> = {
   line: ['breakpoint', 'Paused on breakpoint'],
   function: ['function breakpoint', 'Paused on function breakpoint'],
   data: ['data breakpoint', 'Paused on a changed value'],
@@ -218,7 +217,7 @@ function atEnd({ step, steps, recording }: Playback): string | undefined {
 }
 
 /** Describes why a session has stopped: at a breakpoint, at the end of the run, or after a step. */
-export function stopInfoAt(playback: Playback, hit: Hit | undefined): StopInfo {
+export function stopInfoAt(playback: Playback, hit: BreakpointHit | undefined): StopInfo {
   const { event, step } = playback;
   const first = hit?.bounds[0];
   const text = event?.text;

@@ -1,3 +1,5 @@
+/** Answers what is typed in the debug console: completion, evaluation, and the explanation of a state. */
+
 import { actionForms, wordingsOf } from '../language/schema/actions';
 import { writeName } from '../language/tokens';
 import type { Cluster } from '../model/cluster';
@@ -11,9 +13,9 @@ import { capitalised, formatState } from '../util/text';
 import { kindOf, kindWords, type DeclarationIndex } from './declarations';
 import { evaluate, expressionProperties, formatValue, type ExpressionValue } from './expression/evaluate';
 import { parseExpression, type Expression } from './expression/parse';
-import { UserProblem } from './launch';
+import { DebugUserError } from './launch';
 import type { Playback } from './playback';
-import { describeCandidate, elementSummary, elementVariable, type Lines } from './variables';
+import { describeCandidate, elementSummary, elementVariable, type VariableList } from './variables';
 
 const verbs: ReadonlySet<string> = new Set(actionForms.map(({ pattern }) => pattern.split(' ')[0] ?? ''));
 
@@ -150,7 +152,7 @@ export function completionsOf(
 /** The value of an expression as text, and the rows the user can expand. */
 export interface Evaluation {
   readonly result: string;
-  readonly lines: Lines | undefined;
+  readonly lines: VariableList | undefined;
 }
 
 /**
@@ -169,9 +171,9 @@ interface Evaluated {
 
 function evaluated({ recording, step }: Playback, written: string, subject?: Subject): Evaluated {
   const parsed = parseExpression(written);
-  if ('problem' in parsed) throw new UserProblem(parsed.problem);
+  if ('problem' in parsed) throw new DebugUserError(parsed.problem);
   const found = evaluate(recording.observe(step, subject), parsed.expression);
-  if ('problem' in found) throw new UserProblem(found.problem);
+  if ('problem' in found) throw new DebugUserError(found.problem);
   return { value: found.value, expression: parsed.expression };
 }
 
@@ -183,23 +185,23 @@ function shown(playback: Playback, { value, expression }: Evaluated): Evaluation
   return { result: isName ? summary : formatValue(value), lines: children };
 }
 
-/** Evaluates an expression at the current step. Throws a UserProblem if it is invalid. */
-export function evaluation(playback: Playback, written: string, subject?: Subject): Evaluation {
+/** Evaluates an expression at the current step. Throws a DebugUserError if it is invalid. */
+export function evaluateInConsole(playback: Playback, written: string, subject?: Subject): Evaluation {
   return shown(playback, evaluated(playback, written, subject));
 }
 
 /**
- * Returns the element whose name is under the pointer in the editor. Throws a UserProblem for anything else, such as
+ * Returns the element whose name is under the pointer in the editor. Throws a DebugUserError for anything else, such as
  * keywords, so that no hover appears.
  */
 export function hoveredElement(playback: Playback, written: string): Evaluation {
   const found = evaluated(playback, written);
-  if (found.value.kind !== 'thing') throw new UserProblem(`The design has no element “${written}”.`);
+  if (found.value.kind !== 'thing') throw new DebugUserError(`The design has no element “${written}”.`);
   return shown(playback, found);
 }
 
 /** The line that the question is about, from 0. */
-export interface Pointed {
+export interface SourceLine {
   readonly source: string;
   readonly line: number;
 }
@@ -208,12 +210,12 @@ function subjectNamed({ recording }: Playback, name: string): Subject {
   const match = /^\s*(?:([a-z_]+)\s+)?(?:"([^"]+)"|(.+?))\s*$/.exec(name);
   const plain = recording.declarations.named(name.trim());
   const found = plain ?? recording.declarations.named(match?.[2] ?? match?.[3] ?? '', match?.[1]);
-  if (!found) throw new UserProblem(`The design has no element “${name}”.`);
+  if (!found) throw new DebugUserError(`The design has no element “${name}”.`);
   return found.subject;
 }
 
-function subjectAt({ recording }: Playback, { source, line }: Pointed): Subject | undefined {
-  const spot = recording.design.spotAt(source, line);
+function subjectAt({ recording }: Playback, { source, line }: SourceLine): Subject | undefined {
+  const spot = recording.design.declarationAt(source, line);
   return spot && recording.declarations.at(spot.declaration, spot.offset)?.subject;
 }
 
@@ -238,14 +240,18 @@ function markdown(
  * Explains the current state: returns the chain of causes of the last event that changed the subject, or of the current
  * event if there is no subject, and the nodes that were considered in the last placement decision of that chain.
  */
-export function whyOf(playback: Playback, named: string | undefined, pointed: Pointed | undefined): WhyAnswer {
+export function explainState(
+  playback: Playback,
+  named: string | undefined,
+  pointed: SourceLine | undefined,
+): WhyAnswer {
   const { recording, step, event: present } = playback;
   const subject = named === undefined ? pointed && subjectAt(playback, pointed) : subjectNamed(playback, named);
   const event = subject ? lastOf(playback, subject) : present;
-  const moment = recording.observe(step);
+  const observed = recording.observe(step);
   if (!event) {
     const text = subject
-      ? `${subject.name} has not changed since the start: it is ${elementSummary(moment, subject)}.`
+      ? `${subject.name} has not changed since the start: it is ${elementSummary(observed, subject)}.`
       : 'Nothing has happened yet.';
     return { text, event: null, chain: [], decision: null, candidates: [] };
   }
@@ -258,7 +264,7 @@ export function whyOf(playback: Playback, named: string | undefined, pointed: Po
   }));
   const decision = decided?.text ?? null;
   const head = subject
-    ? `${capitalised(formatState(subject.kind))} ${subject.name} is ${elementSummary(moment, subject)}`
+    ? `${capitalised(formatState(subject.kind))} ${subject.name} is ${elementSummary(observed, subject)}`
     : event.text;
   return {
     text: markdown(head, chain, { decision, candidates }),

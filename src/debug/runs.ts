@@ -1,3 +1,8 @@
+/**
+ * Computes the runs of a debug session in slices: the first from the launch settings, and a new one for each added
+ * action.
+ */
+
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { parseAction } from '../language/parser/parse';
 import type { AtStatement, NumberValue } from '../language/tree';
@@ -10,8 +15,8 @@ import { inputOfScenario, problemsOfInput, type RunInput, type TimedAction } fro
 import type { Run } from '../run/trace';
 import { simulateInSlices, type RunProgress } from '../simulation/simulate';
 import { formatList } from '../util/text';
-import { progressEvents } from './console';
-import { DesignProblem, UserProblem } from './launch';
+import { progressEvents } from './events';
+import { DesignError, DebugUserError } from './launch';
 import { recordingOf, type Recording, type SessionHost, type SimulatedDesign } from './playback';
 
 /** A run that is being computed: yields its progress and returns the run. */
@@ -19,7 +24,7 @@ export type RunSlices = Generator<RunProgress, Run>;
 
 function timeOf(time: NumberValue, written: string): number {
   const ms = durationOf(time);
-  if (ms === undefined) throw new UserProblem(`“${written}” is not a valid time. Enter a time such as “2h”.`);
+  if (ms === undefined) throw new DebugUserError(`“${written}” is not a valid time. Enter a time such as “2h”.`);
   return ms;
 }
 
@@ -30,7 +35,7 @@ const negative = /^\s*(?:at\s+)?(-\d\S*)/;
 function refuseNegative(written: string): void {
   const time = negative.exec(written)?.[1];
   if (time !== undefined)
-    throw new UserProblem(`“${time}” is before the start of the run. The first possible time is 0s.`);
+    throw new DebugUserError(`“${time}” is before the start of the run. The first possible time is 0s.`);
 }
 
 interface Typed {
@@ -44,9 +49,10 @@ function typedAction(written: string): Typed {
   const { statement, problems }: { statement: AtStatement; problems: readonly { message: string }[] } =
     parseAction(written);
   const [problem] = problems;
-  if (problem) throw new UserProblem(`“${written}” cannot be read. ${problem.message}`);
+  if (problem) throw new DebugUserError(`“${written}” cannot be read. ${problem.message}`);
   const { action, time } = statement;
-  if (!action) throw new UserProblem(`“${written}” is not a valid action. Enter an action such as “fail node HostA”.`);
+  if (!action)
+    throw new DebugUserError(`“${written}” is not a valid action. Enter an action such as “fail node HostA”.`);
   const text = written.slice(action.span.start, action.span.end);
   return { action: { phrase: action, text, place: undefined }, time_ms: time && timeOf(time, time.text) };
 }
@@ -54,7 +60,8 @@ function typedAction(written: string): Typed {
 function endOf(until: string): number {
   refuseNegative(until);
   const { time } = parseAction(until).statement;
-  if (time?.text !== until.trim()) throw new UserProblem(`“${until}” is not a valid time. Enter a time such as “2h”.`);
+  if (time?.text !== until.trim())
+    throw new DebugUserError(`“${until}” is not a valid time. Enter a time such as “2h”.`);
   return timeOf(time, until);
 }
 
@@ -62,7 +69,7 @@ function scenarioNamed({ scenarios }: Cluster, name: string): Scenario {
   const found = scenarios.get(name.toLowerCase());
   if (found) return found;
   const known = scenarios.all.map((scenario) => `“${scenario.name}”`);
-  throw new UserProblem(
+  throw new DebugUserError(
     known.length > 0
       ? `The design has no scenario “${name}”. It has ${formatList(known)}.`
       : 'The design has no scenarios.',
@@ -73,7 +80,7 @@ function inputFor(cluster: Cluster, { scenario, faults }: LaunchSettings): RunIn
   if (scenario !== undefined) return inputOfScenario(scenarioNamed(cluster, scenario));
   const [only, ...others] = cluster.scenarios.all;
   if (faults.length === 0 && only && others.length === 0) return inputOfScenario(only);
-  if (faults.length === 0) throw new UserProblem('Set “scenario” or “faults” in the launch configuration.');
+  if (faults.length === 0) throw new DebugUserError('Set “scenario” or “faults” in the launch configuration.');
   const actions = faults
     .map((fault): TimedAction => {
       const { action, time_ms } = typedAction(fault);
@@ -86,25 +93,25 @@ function inputFor(cluster: Cluster, { scenario, faults }: LaunchSettings): RunIn
 
 function refuseProblems(cluster: Cluster, input: RunInput): void {
   const problems = problemsOfInput(cluster, input);
-  if (problems.length > 0) throw new UserProblem(problems.map(({ message }) => message).join(' '));
+  if (problems.length > 0) throw new DebugUserError(problems.map(({ message }) => message).join(' '));
 }
 
 /** Maximum number of errors in the message that refuses a design. */
 const maxErrors = 10;
 
-function refuseInvalid(unclear: readonly string[]): void {
-  if (unclear.length === 0) return;
-  const more = unclear.length - maxErrors;
-  const listed = [...unclear.slice(0, maxErrors), ...(more > 0 ? [`… and ${more} more.`] : [])];
-  throw new DesignProblem(`Fix these errors before you simulate the design:\n${listed.join('\n')}`);
+function refuseInvalid(blockingErrors: readonly string[]): void {
+  if (blockingErrors.length === 0) return;
+  const more = blockingErrors.length - maxErrors;
+  const listed = [...blockingErrors.slice(0, maxErrors), ...(more > 0 ? [`… and ${more} more.`] : [])];
+  throw new DesignError(`Fix these errors before you simulate the design:\n${listed.join('\n')}`);
 }
 
 /**
- * Starts the run that the launch settings describe. Throws a UserProblem if the design has errors or the settings are
+ * Starts the run that the launch settings describe. Throws a DebugUserError if the design has errors or the settings are
  * incomplete.
  */
-export function runOf({ cluster, unclear }: SimulatedDesign, settings: LaunchSettings): RunSlices {
-  refuseInvalid(unclear);
+export function runOf({ cluster, blockingErrors }: SimulatedDesign, settings: LaunchSettings): RunSlices {
+  refuseInvalid(blockingErrors);
   const input = inputFor(cluster, settings);
   refuseProblems(cluster, input);
   const until_ms = settings.until === undefined ? undefined : endOf(settings.until);
@@ -119,17 +126,17 @@ export interface Injected {
 
 /**
  * Starts a new run that has one more action, at the current time or at a later time written before it. Earlier events
- * stay the same. Throws a UserProblem if the action is not possible.
+ * stay the same. Throws a DebugUserError if the action is not possible.
  */
 export function runWith(cluster: Cluster, { input }: Run, written: string, now_ms: number): Injected {
   const typed = typedAction(written.trim());
   const time_ms = typed.time_ms ?? now_ms;
   if (time_ms < now_ms) {
     const [then, now] = [formatDuration(time_ms), formatDuration(now_ms)];
-    throw new UserProblem(`${then} has passed: the simulation is at ${now}. Step back first, or omit the time.`);
+    throw new DebugUserError(`${then} has passed: the simulation is at ${now}. Step back first, or omit the time.`);
   }
   if (input.until_ms !== undefined && time_ms > input.until_ms)
-    throw new UserProblem(`The run ends before that, at ${formatDuration(input.until_ms)}.`);
+    throw new DebugUserError(`The run ends before that, at ${formatDuration(input.until_ms)}.`);
   const action: TimedAction = { ...typed.action, time_ms, apart: true };
   refuseProblems(cluster, { ...input, actions: [action], expectations: [] });
   // A run without a scenario is named after its actions.
@@ -144,12 +151,12 @@ export type RunConsumer = (run: () => Run) => void;
 /** Computes a run in slices, so that it can be canceled. */
 export interface RunWork {
   /**
-   * Starts to compute a run and cancels the previous one. `late` receives the progress after each round except the
+   * Starts to compute a run and cancels the previous one. `onProgress` receives the progress after each round except the
    * last.
    */
-  begin(slices: RunSlices, done: RunConsumer, late: (progress: RunProgress) => void): void;
+  begin(slices: RunSlices, done: RunConsumer, onProgress: (progress: RunProgress) => void): void;
   /** Cancels the current work. Its receiver gets `reason` as the error. */
-  giveUp(reason: Error): void;
+  cancel(reason: Error): void;
 }
 
 /** Number of slices to compute before other requests can run. */
@@ -173,8 +180,8 @@ function takeTurn(slices: RunSlices): Turn {
   }
 }
 
-/** Creates the work queue. `soon` runs a function after other pending requests. */
-export function createWork(soon: (work: () => void) => void): RunWork {
+/** Creates the work queue. `defer` runs a function after other pending requests. */
+export function createRunWork(defer: (work: () => void) => void): RunWork {
   let current: RunConsumer | undefined;
   const cancel = (reason: Error): void => {
     const callback = current;
@@ -184,7 +191,7 @@ export function createWork(soon: (work: () => void) => void): RunWork {
     });
   };
   return {
-    begin: (slices, done, late) => {
+    begin: (slices, done, onProgress) => {
       cancel(new Error('Another run was started.'));
       current = done;
       const turn = (): void => {
@@ -194,13 +201,13 @@ export function createWork(soon: (work: () => void) => void): RunWork {
           current = undefined;
           done(taken.run);
         } else {
-          late(taken.progress);
-          soon(turn);
+          onProgress(taken.progress);
+          defer(turn);
         }
       };
       turn();
     },
-    giveUp: cancel,
+    cancel: cancel,
   };
 }
 
@@ -212,14 +219,14 @@ export interface Launched {
 
 function ofTrace(host: SessionHost, design: SimulatedDesign, trace: string): Recording {
   const saved = host.savedRun?.(trace, design);
-  if (!saved) throw new UserProblem('The saved trace is not open. Open it with “HA Cluster: Open Trace…”.');
+  if (!saved) throw new DebugUserError('The saved trace is not open. Open it with “HA Cluster: Open Trace…”.');
   return recordingOf(design, saved);
 }
 
 /** Returns the run and position of another session, to continue from there independently. */
 function ofBranch(host: SessionHost, settings: LaunchSettings, session: string): Launched {
   const other = host.playbackOf(session);
-  if (!other) throw new UserProblem('The simulation to branch from has ended. Start a new simulation.');
+  if (!other) throw new DebugUserError('The simulation to branch from has ended. Start a new simulation.');
   const { scenario, faults, until, trace } = other.settings;
   const startAt = settings.startAt ?? other.step;
   return {
@@ -230,7 +237,7 @@ function ofBranch(host: SessionHost, settings: LaunchSettings, session: string):
 
 /**
  * Provides the run that the launch settings specify: a new run, a saved one, or that of another session. Throws a
- * UserProblem if this is not possible.
+ * DebugUserError if this is not possible.
  */
 export function launchedBy(
   host: SessionHost,
@@ -244,7 +251,7 @@ export function launchedBy(
     return;
   }
   const design = host.open(settings.program);
-  if (!design) throw new UserProblem('The design is not open. Open it in an editor and start again.');
+  if (!design) throw new DebugUserError('The design is not open. Open it in an editor and start again.');
   if (settings.trace !== undefined) {
     const recording = ofTrace(host, design, settings.trace);
     done(() => ({ recording, settings }));
@@ -261,7 +268,7 @@ export interface RunMaker {
   /** Computes a run, converts it with `use` and passes the result to `done`. */
   readonly make: <T>(slices: RunSlices, done: RunCallback<T>, use: (run: Run) => T) => void;
   /** Cancels the current computation. */
-  readonly giveUp: () => void;
+  readonly cancel: () => void;
 }
 
 /** Also creates the index of the run, which can take a second for a long one. */
@@ -282,8 +289,8 @@ export function createRunMaker(
   send: (event: DebugProtocol.Event) => void,
   showsProgress: () => boolean,
 ): RunMaker {
-  const work = createWork((turn) => {
-    host.soon(turn);
+  const work = createRunWork((turn) => {
+    host.defer(turn);
   });
   let count = 0;
   return {
@@ -304,8 +311,8 @@ export function createRunMaker(
         },
       );
     },
-    giveUp: () => {
-      work.giveUp(new UserProblem('The simulation was canceled.'));
+    cancel: () => {
+      work.cancel(new DebugUserError('The simulation was canceled.'));
     },
   };
 }

@@ -1,11 +1,13 @@
+/** The debug adapter of a simulation. */
+
 import { DebugSession, Event, Handles, Response, TerminatedEvent } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import { DesignProblem, UserProblem } from './launch';
+import { DesignError, DebugUserError } from './launch';
 import type { Playback, SessionHost } from './playback';
 import { createPlayer } from './player';
-import { countingOf, forClient, fromClient, type Offered } from './requests/convert';
+import { numberingOf, forClient, fromClient, type VariableHandles } from './requests/convert';
 import type { DebugAnswer } from './requests/handler';
-import { createAnswers } from './requests/requests';
+import { createRequestHandler } from './requests/requests';
 
 const defect = 'The simulation stopped because of an internal error. For details, run “HA Cluster: Show Log”.';
 
@@ -21,10 +23,10 @@ const showProblems = { url: 'command:workbench.actions.view.problems', urlLabel:
  */
 export class SimulationSession extends DebugSession {
   /** References for the lists of variables at the current step. They become invalid at the next one. */
-  private readonly offered: Offered = new Handles();
+  private readonly offered: VariableHandles = new Handles();
   private ended = false;
   private showsProgress = false;
-  private counting = countingOf({});
+  private counting = numberingOf({});
   private readonly player;
   private readonly answers;
 
@@ -41,12 +43,12 @@ export class SimulationSession extends DebugSession {
       showsProgress: () => this.showsProgress,
       end,
     });
-    this.answers = createAnswers({
+    this.answers = createRequestHandler({
       player: this.player,
       offered: this.offered,
       initialize: (client) => {
         this.showsProgress = client['supportsProgressReporting'] === true;
-        this.counting = countingOf(client);
+        this.counting = numberingOf(client);
       },
       end,
     });
@@ -114,10 +116,10 @@ export class SimulationSession extends DebugSession {
   }
 
   private fail(response: DebugProtocol.Response, error: unknown): void {
-    const known = error instanceof UserProblem;
+    const known = error instanceof DebugUserError;
     if (!known) this.host.report(`The request “${response.command}”`, error);
     const words = known ? error.message : defect;
-    const help = error instanceof DesignProblem ? showProblems : {};
+    const help = error instanceof DesignError ? showProblems : {};
     this.sendErrorResponse(response, {
       id: 1,
       format: '{_words}',
@@ -129,7 +131,7 @@ export class SimulationSession extends DebugSession {
 
   private end(): void {
     if (this.ended) return;
-    this.player.giveUp();
+    this.player.cancel();
     this.ended = true;
     this.host.present(undefined);
     this.sendEvent(new TerminatedEvent());

@@ -1,3 +1,5 @@
+/** Finds the step to which each button of the debugger and of the panel leads. */
+
 import type { Cluster } from '../model/cluster';
 import { findGroup } from '../model/guest-clusters';
 import { phaseStop } from '../presentation/timeline/phases';

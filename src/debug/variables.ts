@@ -1,3 +1,5 @@
+/** The sections and rows of the Variables view. */
+
 import { isBareName, writeName } from '../language/tokens';
 import { formatDuration } from '../model/duration';
 import type { Group, GuestCluster } from '../model/elements';
@@ -5,7 +7,7 @@ import { findGroup } from '../model/guest-clusters';
 import { detailsOf } from '../run/placements';
 import type { Candidate, Change, DetailValue, StateProperty, Subject, SubjectKind, TraceEvent } from '../run/trace';
 import { capitalised, formatState } from '../util/text';
-import { ownerPoint, type DataPoint } from './breakpoints/targets';
+import { ownerTarget, type DataTarget } from './breakpoints/targets';
 import {
   expressionProperties,
   expressionPropertyOf,
@@ -34,9 +36,9 @@ export function pendingEvents(events: readonly TraceEvent[], step: number): read
 }
 
 /** Returns the active timers at a step. */
-export function pendingLines(events: readonly TraceEvent[], step: number): Lines {
+export function timerVariables(events: readonly TraceEvent[], step: number): VariableList {
   const now = events[step - 1]?.time_ms ?? 0;
-  return fewLines(() =>
+  return shortVariableList(() =>
     pendingEvents(events, step).map(({ time_ms, text }) => ({
       name: `in ${formatDuration(time_ms - now)}`,
       value: text,
@@ -49,36 +51,39 @@ interface Named {
 }
 
 /** The lists of elements in the *Cluster* section. Empty lists are not shown. */
-const lists: readonly (readonly [title: string, kind: SubjectKind, all: (moment: ObservedStep) => readonly Named[]])[] =
-  [
-    ['Nodes', 'node', ({ cluster }) => cluster.nodes.all],
-    ['Groups', 'group', ({ cluster }) => cluster.groups.all],
-    ['Disks', 'disk', ({ cluster }) => cluster.disks.all],
-    ['Storages', 'storage', ({ cluster }) => cluster.storages.all],
-    ['Networks', 'network', ({ cluster }) => cluster.networks.all],
-    ['Workloads', 'workload', ({ cluster }) => cluster.workloads.all],
-    ['Guest clusters', 'guest_cluster', ({ cluster }) => cluster.guestClusters.all],
-    ['NLB clusters', 'nlb_cluster', ({ cluster }) => cluster.nlbClusters.all],
-  ];
+const lists: readonly (readonly [
+  title: string,
+  kind: SubjectKind,
+  all: (observed: ObservedStep) => readonly Named[],
+])[] = [
+  ['Nodes', 'node', ({ cluster }) => cluster.nodes.all],
+  ['Groups', 'group', ({ cluster }) => cluster.groups.all],
+  ['Disks', 'disk', ({ cluster }) => cluster.disks.all],
+  ['Storages', 'storage', ({ cluster }) => cluster.storages.all],
+  ['Networks', 'network', ({ cluster }) => cluster.networks.all],
+  ['Workloads', 'workload', ({ cluster }) => cluster.workloads.all],
+  ['Guest clusters', 'guest_cluster', ({ cluster }) => cluster.guestClusters.all],
+  ['NLB clusters', 'nlb_cluster', ({ cluster }) => cluster.nlbClusters.all],
+];
 
-function clusterVariables(moment: ObservedStep): readonly Variable[] {
+function clusterVariables(observed: ObservedStep): readonly Variable[] {
   return lists.flatMap(([name, kind, allOf]) => {
-    const all = allOf(moment);
+    const all = allOf(observed);
     if (all.length === 0) return [];
-    const children = variableLines(all, (one) => elementVariable(moment, { kind, name: one.name }));
+    const children = variableList(all, (one) => elementVariable(observed, { kind, name: one.name }));
     return [{ name, value: String(all.length), children }];
   });
 }
 
-function votesOf(moment: ObservedStep): readonly Variable[] {
-  const { cluster, state } = moment;
+function votesOf(observed: ObservedStep): readonly Variable[] {
+  const { cluster, state } = observed;
   const witness = cluster.quorum?.values.witness?.text;
   const voters: readonly Subject[] = [
     ...cluster.nodes.all.map(({ name }): Subject => ({ kind: 'node', name })),
     ...(witness === undefined ? [] : [{ kind: 'witness', name: witness } as const]),
   ];
   return [
-    ...propertyVariables(moment, { kind: 'cluster', name: cluster.name }),
+    ...propertyVariables(observed, { kind: 'cluster', name: cluster.name }),
     ...voters.flatMap((subject) => {
       const votes = state.get(subject.kind, subject.name, 'votes');
       return votes === null
@@ -101,27 +106,29 @@ function nodeAt(
 }
 
 /** Returns a section for the subject of an event, its group and its node, without duplicates. */
-function sectionsOfEvent(moment: ObservedStep, event: TraceEvent): readonly VariableScope[] {
+function sectionsOfEvent(observed: ObservedStep, event: TraceEvent): readonly VariableScope[] {
   const { subject } = event;
-  const group = groupAt(moment.cluster, subject);
-  const known = [subject, group, nodeAt(moment, event, group)].filter((one) => one !== undefined);
+  const group = groupAt(observed.cluster, subject);
+  const known = [subject, group, nodeAt(observed, event, group)].filter((one) => one !== undefined);
   const byKind = new Map(known.toReversed().map((one) => [one.kind, one]));
   return known
     .filter((one) => byKind.get(one.kind) === one)
     .map((one) => {
-      const { children } = elementVariable(moment, one);
-      return { name: `${capitalised(formatState(one.kind))} ${one.name}`, lines: children ?? noLines };
+      const { children } = elementVariable(observed, one);
+      return { name: `${capitalised(formatState(one.kind))} ${one.name}`, lines: children ?? noVariables };
     });
 }
 
 /** Returns the sections of the Variables view at a step. `event` belongs to the selected stack frame. */
 export function scopesOf(recording: Recording, step: number, event: TraceEvent | undefined): readonly VariableScope[] {
-  const moment = recording.observe(step);
+  const observed = recording.observe(step);
   return [
-    ...(event ? [{ name: 'Current step', lines: stepLines(moment, event) }, ...sectionsOfEvent(moment, event)] : []),
-    { name: 'Cluster', lines: fewLines(() => clusterVariables(moment)) },
-    { name: 'Votes', lines: fewLines(() => votesOf(moment)) },
-    { name: 'Timers', lines: pendingLines(recording.run.events, step), late: true },
+    ...(event
+      ? [{ name: 'Current step', lines: eventVariables(observed, event) }, ...sectionsOfEvent(observed, event)]
+      : []),
+    { name: 'Cluster', lines: shortVariableList(() => clusterVariables(observed)) },
+    { name: 'Votes', lines: shortVariableList(() => votesOf(observed)) },
+    { name: 'Timers', lines: timerVariables(recording.run.events, step), isLazy: true },
   ];
 }
 
@@ -130,8 +137,8 @@ function formatPlain(value: Change['before']): string {
   return typeof value === 'string' ? formatState(value) : String(value);
 }
 
-function changeVariable(moment: ObservedStep, { subject, property, before, after }: Change): Variable {
-  const own = expressionFor(moment, subject);
+function changeVariable(observed: ObservedStep, { subject, property, before, after }: Change): Variable {
+  const own = expressionFor(observed, subject);
   return {
     name: `${formatState(subject.kind)} ${subject.name} ${property}`,
     value: `${formatPlain(before)} → ${formatPlain(after)}`,
@@ -158,13 +165,13 @@ function detailVariable(name: string, value: DetailValue): readonly Variable[] {
   if (value === null) return [];
   if (typeof value !== 'object') return [{ name: formatState(name), value: String(value) }];
   const entries: readonly (string | Candidate)[] = value;
-  return [{ name: formatState(name), value: `${entries.length}`, children: variableLines(entries, listed) }];
+  return [{ name: formatState(name), value: `${entries.length}`, children: variableList(entries, listed) }];
 }
 
 /** Returns the changes and other details of an event. */
-export function stepLines(moment: ObservedStep, event: TraceEvent): ReturnType<typeof fewLines> {
-  return fewLines(() => [
-    ...event.changes.map((change) => changeVariable(moment, change)),
+export function eventVariables(observed: ObservedStep, event: TraceEvent): ReturnType<typeof shortVariableList> {
+  return shortVariableList(() => [
+    ...event.changes.map((change) => changeVariable(observed, change)),
     ...Object.entries(detailsOf(event) ?? {}).flatMap(([name, value]) => detailVariable(name, value)),
   ]);
 }
@@ -178,19 +185,19 @@ export function expressionFor({ declarations }: ObservedStep, { kind, name, clus
   return isFirst ? writeName(name) : `${kind} ${writeName(name)}`;
 }
 
-function pointOf(moment: ObservedStep, subject: Subject, property: string): DataPoint | undefined {
+function pointOf(observed: ObservedStep, subject: Subject, property: string): DataTarget | undefined {
   if (isStateProperty(subject.kind, property)) return { subject, property };
-  return property === 'owner' ? ownerPoint(moment.cluster, subject.name) : undefined;
+  return property === 'owner' ? ownerTarget(observed.cluster, subject.name) : undefined;
 }
 
 /** Returns the properties of an element that have a value, except its name. */
-export function propertyVariables(moment: ObservedStep, subject: Subject): readonly Variable[] {
-  const own = expressionFor(moment, subject);
+export function propertyVariables(observed: ObservedStep, subject: Subject): readonly Variable[] {
+  const own = expressionFor(observed, subject);
   return expressionProperties(subject.kind).flatMap((name) => {
-    const value = name === 'name' ? undefined : expressionPropertyOf(moment, subject, name);
+    const value = name === 'name' ? undefined : expressionPropertyOf(observed, subject, name);
     if (!value || value.kind === 'none') return [];
     const expression = own === undefined ? undefined : `${own}.${name}`;
-    return [{ name, value: formatValue(value), expression, point: pointOf(moment, subject, name) }];
+    return [{ name, value: formatValue(value), expression, point: pointOf(observed, subject, name) }];
   });
 }
 
@@ -208,36 +215,36 @@ export function elementSummary({ state }: ObservedStep, { kind, name, cluster }:
 }
 
 /** Returns the children of an element: the resources of a group, or the nodes and groups of a guest cluster. */
-function insideOf(moment: ObservedStep, { kind, name }: Subject): readonly Variable[] {
-  if (kind === 'group') return resourcesOf(moment, findGroup(moment.cluster, name.toLowerCase()));
-  if (kind === 'guest_cluster') return guestsOf(moment, moment.cluster.guestClusters.get(name.toLowerCase()));
+function insideOf(observed: ObservedStep, { kind, name }: Subject): readonly Variable[] {
+  if (kind === 'group') return resourcesOf(observed, findGroup(observed.cluster, name.toLowerCase()));
+  if (kind === 'guest_cluster') return guestsOf(observed, observed.cluster.guestClusters.get(name.toLowerCase()));
   return [];
 }
 
-function resourcesOf(moment: ObservedStep, group: Group | undefined): readonly Variable[] {
-  return (group?.resources ?? []).map(({ name }) => elementVariable(moment, { kind: 'resource', name }));
+function resourcesOf(observed: ObservedStep, group: Group | undefined): readonly Variable[] {
+  return (group?.resources ?? []).map(({ name }) => elementVariable(observed, { kind: 'resource', name }));
 }
 
-function guestsOf(moment: ObservedStep, guest: GuestCluster | undefined): readonly Variable[] {
+function guestsOf(observed: ObservedStep, guest: GuestCluster | undefined): readonly Variable[] {
   if (!guest) return [];
   const nodes = (guest.values.members ?? []).map(({ name }): Subject => ({ kind: 'node', name, cluster: guest.name }));
   const groups = guest.groups.map(({ name }): Subject => ({ kind: 'group', name }));
-  return [...nodes, ...groups].map((subject) => elementVariable(moment, subject));
+  return [...nodes, ...groups].map((subject) => elementVariable(observed, subject));
 }
 
 /** Returns the row of an element, which the user can expand. */
-export function elementVariable(moment: ObservedStep, subject: Subject): Variable {
+export function elementVariable(observed: ObservedStep, subject: Subject): Variable {
   return {
     name: subject.name,
-    value: elementSummary(moment, subject),
-    expression: expressionFor(moment, subject),
+    value: elementSummary(observed, subject),
+    expression: expressionFor(observed, subject),
     point: { subject, property: undefined },
-    children: fewLines(() => [...propertyVariables(moment, subject), ...insideOf(moment, subject)]),
+    children: shortVariableList(() => [...propertyVariables(observed, subject), ...insideOf(observed, subject)]),
   };
 }
 
 /** A list whose rows are created on request, because lists of a large cluster have thousands of rows. */
-export interface Lines {
+export interface VariableList {
   readonly count: number;
   /** Returns `count` rows, starting at `start`. undefined: all remaining rows. */
   list(start: number, count: number | undefined): readonly Variable[];
@@ -250,30 +257,30 @@ export interface Variable {
   /** The expression that watches the value; undefined if it cannot be watched. */
   readonly expression?: string | undefined;
   /** The target of a data breakpoint on the value. */
-  readonly point?: DataPoint | undefined;
-  readonly children?: Lines | undefined;
+  readonly point?: DataTarget | undefined;
+  readonly children?: VariableList | undefined;
 }
 
-/** A top-level section of the Variables view. `late`: computed only when the user expands it. */
+/** A top-level section of the Variables view. `isLazy`: computed only when the user expands it. */
 export interface VariableScope {
   readonly name: string;
-  readonly lines: Lines;
-  readonly late?: true;
+  readonly lines: VariableList;
+  readonly isLazy?: true;
 }
 
 /** Creates a list with one row for each item. Rows are created when they are shown. */
-export function variableLines<T>(declarations: readonly T[], make: (element: T) => Variable): Lines {
+export function variableList<T>(items: readonly T[], make: (element: T) => Variable): VariableList {
   return {
-    count: declarations.length,
-    list: (start, count) => declarations.slice(start, count === undefined ? undefined : start + count).map(make),
+    count: items.length,
+    list: (start, count) => items.slice(start, count === undefined ? undefined : start + count).map(make),
   };
 }
 
 /** A list without rows. */
-export const noLines: Lines = { count: 0, list: () => [] };
+export const noVariables: VariableList = { count: 0, list: () => [] };
 
 /** Creates a short list. `make` is called once, when the list is first read. */
-export function fewLines(make: () => readonly Variable[]): Lines {
+export function shortVariableList(make: () => readonly Variable[]): VariableList {
   let made: readonly Variable[] | undefined;
   const all = (): readonly Variable[] => (made ??= make());
   return {

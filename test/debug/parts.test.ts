@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { declarationIndexOf, sameAddress, sourceOf } from '../../src/debug/declarations';
+import { declarationIndexOf, normalizeAddress, sourceOf } from '../../src/debug/declarations';
 import { readDesign } from '../../src/model/design';
 import { twoNodes } from '../server/two-nodes-2008';
 import { documentOf } from '../support/design';
@@ -12,7 +12,7 @@ describe('addresses', () => {
     ['untitled:Untitled-1', 'untitled:Untitled-1'],
     ['vscode-vfs://github/o/r/a%20b.hacluster', 'vscode-vfs://github/o/r/a b.hacluster'],
   ])('%s is %s', (one, other) => {
-    expect(sameAddress(one)).toBe(sameAddress(other));
+    expect(normalizeAddress(one)).toBe(normalizeAddress(other));
   });
 
   it.each([
@@ -20,7 +20,7 @@ describe('addresses', () => {
     ['untitled:a', '/a'],
     ['vscode-vfs://github/a', 'file:///github/a'],
   ])('%s is not %s', (one, other) => {
-    expect(sameAddress(one)).not.toBe(sameAddress(other));
+    expect(normalizeAddress(one)).not.toBe(normalizeAddress(other));
   });
 
   it.each([

@@ -27,15 +27,15 @@ function serveSession(): Server {
         cluster: readDesign([document]).cluster,
         documents: [document],
         findings: [],
-        unclear: [],
+        blockingErrors: [],
         locate: (place) => {
           const range = document.rangeOf(place);
           return range && { uri: program, range };
         },
-        spotAt: (_, line) => document.spotAt({ line, character: Number.MAX_SAFE_INTEGER }),
+        declarationAt: (_, line) => document.spotAt({ line, character: Number.MAX_SAFE_INTEGER }),
       }),
       playbackOf: () => undefined,
-      soon: (work) => {
+      defer: (work) => {
         setImmediate(work);
       },
       present: () => undefined,

@@ -1,6 +1,6 @@
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import { sameAddress } from '../../src/debug/declarations';
-import type { Playback, Presentation, SimulatedDesign } from '../../src/debug/playback';
+import { normalizeAddress } from '../../src/debug/declarations';
+import type { Playback, PausedStep, SimulatedDesign } from '../../src/debug/playback';
 import { SimulationSession } from '../../src/debug/session';
 import { createDocument } from '../../src/language/document';
 import { readDesign } from '../../src/model/design';
@@ -44,7 +44,7 @@ interface Events {
 
 /** A debug session and its output. Everything is synchronous, without streams. */
 export interface SessionClient {
-  readonly presented: (Presentation | undefined)[];
+  readonly presented: (PausedStep | undefined)[];
   readonly reported: string[];
   /** Sends a request that may be answered later. */
   send(command: string, given?: object): void;
@@ -80,13 +80,13 @@ function designOf(text: string, version: number, unclear: readonly string[]): Si
     cluster: readDesign([document]).cluster,
     documents: [document],
     findings: [],
-    unclear,
+    blockingErrors: unclear,
     locate: (place) => {
       const range = document.rangeOf(place);
       return range && { uri, range };
     },
-    spotAt: (source, line) =>
-      sameAddress(source) === sameAddress(uri)
+    declarationAt: (source, line) =>
+      normalizeAddress(source) === normalizeAddress(uri)
         ? document.spotAt({ line, character: Number.MAX_SAFE_INTEGER })
         : undefined,
   };
@@ -108,15 +108,15 @@ export function sessionOver(
   textNow: () => string,
   { unclear = [], others = {}, held, saved }: Surroundings = {},
 ): SessionClient {
-  const presented: (Presentation | undefined)[] = [];
+  const presented: (PausedStep | undefined)[] = [];
   const reported: string[] = [];
   let version = 0;
   const session = new SimulationSession({
     open: (program) =>
-      sameAddress(program) === sameAddress(uri) ? designOf(textNow(), (version += 1), unclear) : undefined,
+      normalizeAddress(program) === normalizeAddress(uri) ? designOf(textNow(), (version += 1), unclear) : undefined,
     playbackOf: (other) => others[other]?.(),
     savedRun: () => saved,
-    soon: (work) => {
+    defer: (work) => {
       if (held) held.push(work);
       else work();
     },

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { sameAddress } from '../../src/debug/declarations';
+import { normalizeAddress } from '../../src/debug/declarations';
 import { addressOf, keyOf } from '../../src/server/workspace/includes';
 
 const main = 'C:\\Designs\\Köln 1\\main.hacluster';
@@ -13,8 +13,8 @@ describe('files of Windows', () => {
     ['on a drive', main],
     ['on a share', shared],
   ])('%s have one spelling for path and URI', (_, file) => {
-    expect(sameAddress(file)).toBe(sameAddress(uriOf(file)));
-    expect(sameAddress(file.replaceAll('\\', '/'))).toBe(sameAddress(uriOf(file)));
+    expect(normalizeAddress(file)).toBe(normalizeAddress(uriOf(file)));
+    expect(normalizeAddress(file.replaceAll('\\', '/'))).toBe(normalizeAddress(uriOf(file)));
   });
 
   it.each([

@@ -1,18 +1,20 @@
+/** The breakpoints of a session. Each is looked up in the finished run, as the list of steps at which it stops. */
+
 import { countUpTo } from '../../run/history';
 import type { Subject } from '../../run/trace';
 import { evaluate, formatValue, isTrue } from '../expression/evaluate';
 import { parseExpression } from '../expression/parse';
 import type { Recording } from '../playback';
-import { dataPointOf, describeWatched, filterOf, stepsOf, watchedAt, type Watched } from './targets';
+import { dataTargetOf, describeWatched, filterOf, stepsOf, watchedAt, type WatchTarget } from './targets';
 
 /** A step at which breakpoints stop, and these breakpoints. */
-export interface Hit {
+export interface BreakpointHit {
   readonly step: number;
-  readonly bounds: readonly Bound[];
+  readonly bounds: readonly BoundBreakpoint[];
 }
 
 /** A message of a logpoint, and its step. */
-export interface Logged {
+export interface LoggedMessage {
   readonly step: number;
   readonly text: string;
 }
@@ -20,35 +22,38 @@ export interface Logged {
 /** The breakpoints of a session. They are kept when the run changes. */
 export interface Breakpoints {
   /** Replaces the breakpoints of a group: a file, functions, data or filters. */
-  set(group: string, wanted: readonly Wanted[]): readonly Bound[];
+  set(group: string, request: readonly BreakpointRequest[]): readonly BoundBreakpoint[];
   /** Looks up all breakpoints in another run, and returns them. */
-  bindTo(recording: Recording): readonly Bound[];
+  bindTo(recording: Recording): readonly BoundBreakpoint[];
   /** Returns the nearest stop in one direction. */
-  nearest(from: number, direction: 1 | -1): Hit | undefined;
+  nearest(from: number, direction: 1 | -1): BreakpointHit | undefined;
   /** Returns the messages of logpoints after one step, up to another. */
-  logged(after: number, to: number): readonly Logged[];
+  logged(after: number, to: number): readonly LoggedMessage[];
 }
 
 interface Kept {
   readonly id: number;
-  readonly wanted: Wanted;
+  readonly wanted: BreakpointRequest;
 }
 
 /** Starts without breakpoints. */
 export function createBreakpoints(first: Recording): Breakpoints {
   const groups = new Map<string, readonly Kept[]>();
   let recording = first;
-  let bound = new Map<string, readonly Bound[]>();
+  let bound = new Map<string, readonly BoundBreakpoint[]>();
   let lastId = 0;
 
-  const bindAll = (kept: readonly Kept[]): readonly Bound[] =>
-    kept.map(({ wanted, id }) => bind(recording, wanted, id));
-  const all = (): readonly Bound[] => [...bound.values()].flat();
+  const bindAll = (kept: readonly Kept[]): readonly BoundBreakpoint[] =>
+    kept.map(({ wanted: request, id }) => bind(recording, request, id));
+  const all = (): readonly BoundBreakpoint[] => [...bound.values()].flat();
 
   return {
     set: (group, list) => {
-      const before = new Map((groups.get(group) ?? []).map(({ id, wanted }) => [JSON.stringify(wanted), id]));
-      const kept = list.map((wanted) => ({ wanted, id: before.get(JSON.stringify(wanted)) ?? (lastId += 1) }));
+      const before = new Map((groups.get(group) ?? []).map(({ id, wanted: request }) => [JSON.stringify(request), id]));
+      const kept = list.map((request) => ({
+        wanted: request,
+        id: before.get(JSON.stringify(request)) ?? (lastId += 1),
+      }));
       groups.set(group, kept);
       const now = bindAll(kept);
       bound.set(group, now);
@@ -79,14 +84,14 @@ export function createBreakpoints(first: Recording): Breakpoints {
 }
 
 /** Settings that every kind of breakpoint can have. */
-export interface Refinement {
+export interface BreakpointOptions {
   readonly condition: string | undefined;
   readonly hitCondition: string | undefined;
   readonly logMessage: string | undefined;
 }
 
 /** A breakpoint as requested by the debug client. Lines count from 0. */
-export type Wanted = Refinement &
+export type BreakpointRequest = BreakpointOptions &
   (
     | { readonly kind: 'line'; readonly source: string; readonly line: number }
     | { readonly kind: 'function'; readonly name: string }
@@ -98,9 +103,9 @@ export type Wanted = Refinement &
  * A breakpoint that was looked up in a run: its actual line, the steps at which it stops, or the reason why it cannot
  * stop.
  */
-export interface Bound {
+export interface BoundBreakpoint {
   readonly id: number;
-  readonly kind: Wanted['kind'];
+  readonly kind: BreakpointRequest['kind'];
   /** From 0; undefined if the breakpoint does not belong to a line. */
   readonly line: number | undefined;
   readonly verified: boolean;
@@ -114,7 +119,7 @@ export interface Bound {
 }
 
 interface Aim {
-  readonly watched: Watched | undefined;
+  readonly watched: WatchTarget | undefined;
   readonly line: number | undefined;
   readonly steps: readonly number[];
   readonly describe?: (step: number) => string | undefined;
@@ -122,33 +127,33 @@ interface Aim {
 
 type Aimed = Aim | { readonly problem: string };
 
-function atWatched(recording: Recording, watched: Watched): Aim {
+function atWatched(recording: Recording, watched: WatchTarget): Aim {
   return { watched, line: undefined, steps: stepsOf(recording, watched) };
 }
 
-function aimOf(recording: Recording, wanted: Wanted): Aimed {
-  switch (wanted.kind) {
+function aimOf(recording: Recording, request: BreakpointRequest): Aimed {
+  switch (request.kind) {
     case 'line': {
-      const found = watchedAt(recording, wanted.source, wanted.line);
+      const found = watchedAt(recording, request.source, request.line);
       if (!found) return { problem: 'No element that changes in a simulation is declared here.' };
-      const line = recording.design.locate(found.place)?.range.start.line ?? wanted.line;
+      const line = recording.design.locate(found.place)?.range.start.line ?? request.line;
       return { ...atWatched(recording, found.watched), line };
     }
     case 'function': {
-      const [, kind, quoted, bare] = functionForm.exec(wanted.name) ?? [];
-      const element = recording.declarations.named(quoted ?? bare ?? wanted.name.trim(), kind);
-      if (!element) return { problem: `The design has no element “${wanted.name}”. Enter a name such as group VM2.` };
+      const [, kind, quoted, bare] = functionForm.exec(request.name) ?? [];
+      const element = recording.declarations.named(quoted ?? bare ?? request.name.trim(), kind);
+      if (!element) return { problem: `The design has no element “${request.name}”. Enter a name such as group VM2.` };
       return atWatched(recording, { kind: 'thing', subject: element.subject, property: undefined });
     }
     case 'data': {
-      const point = dataPointOf(wanted.dataId);
+      const point = dataTargetOf(request.dataId);
       if (!point || !recording.declarations.find(point.subject))
         return { problem: 'This element is no longer declared in the design.' };
       return atWatched(recording, { kind: 'thing', ...point });
     }
     case 'filter': {
-      const filter = filterOf(wanted.filter);
-      if (!filter) return { problem: `“${wanted.filter}” is not a known breakpoint filter.` };
+      const filter = filterOf(request.filter);
+      if (!filter) return { problem: `“${request.filter}” is not a known breakpoint filter.` };
       const troubles = filter.find(recording).filter(({ step }) => step > 0);
       const steps = [...new Set(troubles.map(({ step }) => step))].sort((one, other) => one - other);
       const describe = (at: number): string | undefined => {
@@ -162,32 +167,36 @@ function aimOf(recording: Recording, wanted: Wanted): Aimed {
 
 const functionForm = /^\s*(?:([a-z_]+)\s+)?(?:"([^"]+)"|([A-Za-z_][A-Za-z0-9_-]*))\s*$/;
 
-function remark(wanted: Wanted, { watched, line, steps }: Aim, left: readonly number[]): string | undefined {
+function remark(
+  request: BreakpointRequest,
+  { watched, line, steps }: Aim,
+  left: readonly number[],
+): string | undefined {
   const moved =
-    wanted.kind === 'line' && watched && line !== undefined && line !== wanted.line
+    request.kind === 'line' && watched && line !== undefined && line !== request.line
       ? [`Moved to the declaration of ${describeWatched(watched)}.`]
       : [];
   const never =
     left.length > 0 ? [] : [steps.length > 0 ? 'This run does not reach it again.' : 'It does not change in this run.'];
-  const all = [...moved, ...(wanted.kind === 'filter' ? [] : never)];
+  const all = [...moved, ...(request.kind === 'filter' ? [] : never)];
   return all.length > 0 ? all.join(' ') : undefined;
 }
 
 /** Determines what a breakpoint watches, and the steps at which it stops. */
-export function bind(recording: Recording, wanted: Wanted, id: number): Bound {
-  const unbound = (message: string): Bound => ({
+export function bind(recording: Recording, request: BreakpointRequest, id: number): BoundBreakpoint {
+  const unbound = (message: string): BoundBreakpoint => ({
     id,
-    kind: wanted.kind,
-    line: wanted.kind === 'line' ? wanted.line : undefined,
+    kind: request.kind,
+    line: request.kind === 'line' ? request.line : undefined,
     verified: false,
     message,
     steps: [],
     log: undefined,
     describe: () => undefined,
   });
-  const aim = aimOf(recording, wanted);
+  const aim = aimOf(recording, request);
   if ('problem' in aim) return unbound(aim.problem);
-  const { condition, hitCondition, logMessage } = wanted;
+  const { condition, hitCondition, logMessage } = request;
   const subject = aim.watched?.kind === 'thing' ? aim.watched.subject : undefined;
   const sieves: readonly StepFilter[] = [
     ...(condition === undefined ? [] : [conditionFilter(recording, condition, subject)]),
@@ -200,10 +209,10 @@ export function bind(recording: Recording, wanted: Wanted, id: number): Bound {
   }
   return {
     id,
-    kind: wanted.kind,
+    kind: request.kind,
     line: aim.line,
     verified: true,
-    message: remark(wanted, aim, steps),
+    message: remark(request, aim, steps),
     steps,
     log: logMessage === undefined ? undefined : logMessageOf(recording, logMessage, subject),
     describe: aim.describe ?? ((): undefined => undefined),
@@ -211,7 +220,7 @@ export function bind(recording: Recording, wanted: Wanted, id: number): Bound {
 }
 
 /** Returns the nearest step at which a breakpoint stops, in one direction. */
-export function nearestStep({ steps }: Bound, from: number, direction: 1 | -1): number | undefined {
+export function nearestStep({ steps }: BoundBreakpoint, from: number, direction: 1 | -1): number | undefined {
   if (direction > 0) return steps[countUpTo(steps, from)];
   return steps[countUpTo(steps, from - 1) - 1];
 }
@@ -239,14 +248,14 @@ export function conditionFilter(recording: Recording, text: string, subject: Sub
 
 const hitForm = /^\s*(==|=|>=|>|<=|<|%)?\s*(\d+)\s*$/;
 
-const counts: Readonly<Record<string, (hit: number, wanted: number) => boolean>> = {
-  '==': (hit, wanted) => hit === wanted,
-  '=': (hit, wanted) => hit === wanted,
-  '>=': (hit, wanted) => hit >= wanted,
-  '>': (hit, wanted) => hit > wanted,
-  '<=': (hit, wanted) => hit <= wanted,
-  '<': (hit, wanted) => hit < wanted,
-  '%': (hit, wanted) => wanted > 0 && hit % wanted === 0,
+const counts: Readonly<Record<string, (hit: number, request: number) => boolean>> = {
+  '==': (hit, request) => hit === request,
+  '=': (hit, request) => hit === request,
+  '>=': (hit, request) => hit >= request,
+  '>': (hit, request) => hit > request,
+  '<=': (hit, request) => hit <= request,
+  '<': (hit, request) => hit < request,
+  '%': (hit, request) => request > 0 && hit % request === 0,
 };
 
 /**
@@ -257,8 +266,8 @@ export function hitCountFilter(text: string): StepFilter {
   const match = hitForm.exec(text);
   const holds = match && counts[match[1] ?? '=='];
   if (!holds) return { problem: `“${text}” is not a valid hit count. Enter a number such as 3, >= 3 or % 2.` };
-  const wanted = Number(match[2]);
-  return (steps) => steps.filter((_, index) => holds(index + 1, wanted));
+  const request = Number(match[2]);
+  return (steps) => steps.filter((_, index) => holds(index + 1, request));
 }
 
 /** Returns the message of a logpoint at a step. */

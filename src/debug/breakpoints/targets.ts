@@ -1,21 +1,23 @@
+/** What a breakpoint can watch: the element or statement in a line, a property, or a kind of problem. */
+
 import type { Place } from '../../language/declaration';
 import { touches } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
 import { allGroups } from '../../model/guest-clusters';
 import { countWhile } from '../../run/columns';
 import type { StateProperty, Subject, TraceEvent } from '../../run/trace';
-import { headOf, kindOf } from '../declarations';
+import { headerOf, kindOf } from '../declarations';
 import { isStateProperty } from '../expression/evaluate';
 import type { Recording, SimulatedDesign } from '../playback';
 
 /** The target of a data breakpoint: a property of an element, or the whole element. */
-export interface DataPoint {
+export interface DataTarget {
   readonly subject: Subject;
   readonly property: StateProperty | undefined;
 }
 
 /** Returns the id by which the client stores a target, also for later sessions. */
-export function dataIdOf({ subject: { kind, name, cluster }, property }: DataPoint): string {
+export function dataIdOf({ subject: { kind, name, cluster }, property }: DataTarget): string {
   return JSON.stringify([kind, name, property ?? null, cluster ?? null]);
 }
 
@@ -28,7 +30,7 @@ function parsed(id: string): unknown {
 }
 
 /** Parses an id; undefined if it is invalid. */
-export function dataPointOf(id: string): DataPoint | undefined {
+export function dataTargetOf(id: string): DataTarget | undefined {
   const parts = parsed(id);
   if (!Array.isArray(parts)) return undefined;
   const fields: readonly unknown[] = parts;
@@ -43,18 +45,18 @@ export function dataPointOf(id: string): DataPoint | undefined {
 }
 
 /** The owner of a resource is that of its group, so the breakpoint watches the group. */
-export function ownerPoint(cluster: Cluster, resource: string): DataPoint | undefined {
+export function ownerTarget(cluster: Cluster, resource: string): DataTarget | undefined {
   const group = cluster.groups.get(cluster.resources.get(resource.toLowerCase())?.group);
   return group && { subject: { kind: 'group', name: group.name }, property: 'owner' };
 }
 
 /** Describes a target, for example `owner of VM2`. */
-export function describeDataBreakpoint({ subject: { name }, property }: DataPoint): string {
+export function describeDataBreakpoint({ subject: { name }, property }: DataTarget): string {
   return property === undefined ? name : `${property} of ${name}`;
 }
 
 /** A problem at a step. */
-export interface Trouble {
+export interface Problem {
   readonly step: number;
   readonly text: string;
   /** The subject of the problem, used in conditions. */
@@ -65,11 +67,11 @@ interface Filter {
   readonly id: string;
   readonly label: string;
   readonly description: string;
-  readonly find: (recording: Recording) => readonly Trouble[];
+  readonly find: (recording: Recording) => readonly Problem[];
 }
 
 /** Returns the changes of a subject to a state, each with the text of its event. */
-function into({ history, run }: Recording, subject: Subject, state: string): readonly Trouble[] {
+function into({ history, run }: Recording, subject: Subject, state: string): readonly Problem[] {
   return history
     .changesOf(subject, 'state')
     .filter((step) => history.at(step).get(subject.kind, subject.name, 'state', subject.cluster) === state)
@@ -126,12 +128,12 @@ export function filterOf(id: string): Filter | undefined {
 
 /** What a breakpoint in a line watches, and the place to which it moves. */
 export interface WatchedPlace {
-  readonly watched: Watched;
+  readonly watched: WatchTarget;
   readonly place: Place;
 }
 
 function inScenario(design: SimulatedDesign, source: string, line: number): WatchedPlace | undefined {
-  const spot = design.spotAt(source, line);
+  const spot = design.declarationAt(source, line);
   if (!spot) return undefined;
   const { declaration, offset } = spot;
   for (const { declaration: own, statements, block, name } of design.cluster.scenarios.all) {
@@ -155,10 +157,10 @@ function inScenario(design: SimulatedDesign, source: string, line: number): Watc
 export function watchedAt({ design, declarations }: Recording, source: string, line: number): WatchedPlace | undefined {
   const statement = inScenario(design, source, line);
   if (statement) return statement;
-  const spot = design.spotAt(source, line);
+  const spot = design.declarationAt(source, line);
   const found = spot && declarations.at(spot.declaration, spot.offset);
   if (!found) return undefined;
-  return { watched: { kind: 'thing', subject: found.subject, property: undefined }, place: headOf(found) };
+  return { watched: { kind: 'thing', subject: found.subject, property: undefined }, place: headerOf(found) };
 }
 
 /** Returns the lines from `first` to `last` that can have a breakpoint. Lines count from 0. */
@@ -172,7 +174,7 @@ export function breakpointLines(recording: Recording, source: string, first: num
 }
 
 /** What a breakpoint watches. */
-export type Watched =
+export type WatchTarget =
   /** Any change of an element, or of one of its properties. */
   | { readonly kind: 'thing'; readonly subject: Subject; readonly property: StateProperty | undefined }
   /** An action of a scenario. */
@@ -191,7 +193,7 @@ export function stepAtTime(events: readonly TraceEvent[], time_ms: number): numb
   return countWhile(events.length, (place) => (events[place]?.time_ms ?? 0) <= time_ms);
 }
 
-function steps({ run, history, actionPlace }: Recording, watched: Watched): readonly number[] {
+function steps({ run, history, actionPlace }: Recording, watched: WatchTarget): readonly number[] {
   switch (watched.kind) {
     case 'thing':
       return history.changesOf(watched.subject, watched.property);
@@ -209,13 +211,13 @@ function steps({ run, history, actionPlace }: Recording, watched: Watched): read
 }
 
 /** Returns the steps at which the watched event happens, in ascending order. */
-export function stepsOf(recording: Recording, watched: Watched): readonly number[] {
+export function stepsOf(recording: Recording, watched: WatchTarget): readonly number[] {
   const last = recording.run.events.length;
   return steps(recording, watched).filter((step) => step > 0 && step <= last);
 }
 
 /** Describes what is watched, for messages. */
-export function describeWatched(watched: Watched): string {
+export function describeWatched(watched: WatchTarget): string {
   switch (watched.kind) {
     case 'thing': {
       const { kind, name } = watched.subject;

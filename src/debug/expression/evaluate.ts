@@ -1,3 +1,5 @@
+/** Evaluates expressions of the Watch view and of breakpoint conditions, at one step of a run. */
+
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
@@ -22,7 +24,7 @@ function clusterItself({ cluster }: ObservedStep): ExpressionValue {
 }
 
 /** Names with the same meaning in every design. */
-const constants: Readonly<Record<string, (moment: ObservedStep) => ExpressionValue>> = {
+const constants: Readonly<Record<string, (observed: ObservedStep) => ExpressionValue>> = {
   true: () => ({ kind: 'boolean', value: true }),
   false: () => ({ kind: 'boolean', value: false }),
   none: () => ({ kind: 'none' }),
@@ -30,24 +32,24 @@ const constants: Readonly<Record<string, (moment: ObservedStep) => ExpressionVal
   cluster: clusterItself,
 };
 
-function elementNamed(moment: ObservedStep, name: string, of: string | undefined): ExpressionValue | undefined {
-  const { cluster, declarations } = moment;
+function elementNamed(observed: ObservedStep, name: string, of: string | undefined): ExpressionValue | undefined {
+  const { cluster, declarations } = observed;
   const found = declarations.allNamed(name, of).map(({ subject }) => subject);
   if (found.length > 0) return { kind: 'thing', subjects: found };
   const isCluster = (of === undefined || of === 'cluster') && name.toLowerCase() === cluster.name.toLowerCase();
-  return isCluster ? clusterItself(moment) : undefined;
+  return isCluster ? clusterItself(observed) : undefined;
 }
 
 type Name = Extract<Expression, { readonly kind: 'name' }>;
 
-function nameValue(moment: ObservedStep, { of, name, quoted }: Name): Evaluated {
-  const { subject, declarations } = moment;
+function nameValue(observed: ObservedStep, { of, name, quoted }: Name): Evaluated {
+  const { subject, declarations } = observed;
   if (of === undefined && !quoted) {
-    const own = subject && expressionPropertyOf(moment, subject, name);
+    const own = subject && expressionPropertyOf(observed, subject, name);
     if (own) return { value: own };
-    if (Object.hasOwn(constants, name)) return { value: constants[name]?.(moment) ?? { kind: 'none' } };
+    if (Object.hasOwn(constants, name)) return { value: constants[name]?.(observed) ?? { kind: 'none' } };
   }
-  const found = elementNamed(moment, name, of);
+  const found = elementNamed(observed, name, of);
   if (found) return { value: found };
   if (of === undefined && (quoted || isStateWord(name))) return { value: textValue(name) };
   const kind = of === undefined ? 'element' : (kindOf(of) ?? of).replaceAll('_', ' ');
@@ -56,10 +58,10 @@ function nameValue(moment: ObservedStep, { of, name, quoted }: Name): Evaluated 
   return { problem: `The design has no ${kind} “${name}”.${hint}` };
 }
 
-function propertyValue(moment: ObservedStep, subjects: readonly Subject[], property: string): Evaluated {
+function propertyValue(observed: ObservedStep, subjects: readonly Subject[], property: string): Evaluated {
   let first: ExpressionValue | undefined;
   for (const subject of subjects) {
-    const value = expressionPropertyOf(moment, subject, property);
+    const value = expressionPropertyOf(observed, subject, property);
     if (value && value.kind !== 'none') return { value };
     first ??= value;
   }
@@ -98,35 +100,35 @@ function compare(sign: ComparisonOperator, left: ExpressionValue, right: Express
 }
 
 /** Evaluates an expression at a step. Never throws. Only reads the states that the expression refers to. */
-export function evaluate(moment: ObservedStep, expression: Expression): Evaluated {
+export function evaluate(observed: ObservedStep, expression: Expression): Evaluated {
   switch (expression.kind) {
     case 'name':
-      return nameValue(moment, expression);
+      return nameValue(observed, expression);
     case 'number':
       return { value: expression };
     case 'property': {
-      const of = evaluate(moment, expression.of);
+      const of = evaluate(observed, expression.of);
       if ('problem' in of) return of;
-      if (of.value.kind === 'thing') return propertyValue(moment, of.value.subjects, expression.property);
+      if (of.value.kind === 'thing') return propertyValue(observed, of.value.subjects, expression.property);
       if (of.value.kind === 'none') return of;
       return { problem: `“${expression.property}” cannot be read: the value before it has no properties.` };
     }
     case 'compare': {
-      const left = evaluate(moment, expression.left);
+      const left = evaluate(observed, expression.left);
       if ('problem' in left) return left;
-      const right = evaluate(moment, expression.right);
+      const right = evaluate(observed, expression.right);
       return 'problem' in right ? right : compare(expression.sign, left.value, right.value);
     }
     case 'and':
     case 'or': {
-      const left = evaluate(moment, expression.left);
+      const left = evaluate(observed, expression.left);
       if ('problem' in left) return left;
       if (isTrue(left.value) === (expression.kind === 'or')) return boolean(expression.kind === 'or');
-      const right = evaluate(moment, expression.right);
+      const right = evaluate(observed, expression.right);
       return 'problem' in right ? right : boolean(isTrue(right.value));
     }
     case 'not': {
-      const of = evaluate(moment, expression.of);
+      const of = evaluate(observed, expression.of);
       return 'problem' in of ? of : boolean(!isTrue(of.value));
     }
   }
@@ -154,17 +156,17 @@ export const stateProperties: Readonly<Record<SubjectKind, readonly StatePropert
   replica: ['state'],
 };
 
-type Derived = (moment: ObservedStep, subject: Subject) => ExpressionValue | undefined;
+type Derived = (observed: ObservedStep, subject: Subject) => ExpressionValue | undefined;
 
 function groupOf({ cluster }: ObservedStep, name: string): string | undefined {
   return findGroup(cluster, cluster.resources.get(name.toLowerCase())?.group)?.name;
 }
 
 /** A resource has the owner of its group. A virtual machine outside groups runs on its declared host. */
-const ownerOfResource: Derived = (moment, { name }) => {
-  const group = groupOf(moment, name);
-  if (group !== undefined) return valueOf(moment, moment.state.get('group', group, 'owner'));
-  return valueOf(moment, moment.cluster.virtualMachines.get(name.toLowerCase())?.values.host?.name ?? null);
+const ownerOfResource: Derived = (observed, { name }) => {
+  const group = groupOf(observed, name);
+  if (group !== undefined) return valueOf(observed, observed.state.get('group', group, 'owner'));
+  return valueOf(observed, observed.cluster.virtualMachines.get(name.toLowerCase())?.values.host?.name ?? null);
 };
 
 const memoryOfMachine: Derived = ({ cluster }, { name }) => {
@@ -172,8 +174,8 @@ const memoryOfMachine: Derived = ({ cluster }, { name }) => {
   return machine && memoryValue(machineMb(machine) * bytesPerMb);
 };
 
-const groupOfResource: Derived = (moment, { name }) => {
-  const group = groupOf(moment, name);
+const groupOfResource: Derived = (observed, { name }) => {
+  const group = groupOf(observed, name);
   return group === undefined ? undefined : { kind: 'thing', subjects: [{ kind: 'group', name: group }] };
 };
 
@@ -214,17 +216,17 @@ export function isStateProperty(kind: SubjectKind, word: string): word is StateP
 
 /** Returns the value of a property, or undefined if elements of this kind do not have it. */
 export function expressionPropertyOf(
-  moment: ObservedStep,
+  observed: ObservedStep,
   subject: Subject,
   property: string,
 ): ExpressionValue | undefined {
   const { kind, name, cluster } = subject;
   const own = derived[kind];
-  if (own && Object.hasOwn(own, property)) return own[property]?.(moment, subject) ?? { kind: 'none' };
+  if (own && Object.hasOwn(own, property)) return own[property]?.(observed, subject) ?? { kind: 'none' };
   if (property === 'name') return textValue(name);
   if (!isStateProperty(kind, property)) return undefined;
-  const value = moment.state.get(kind, name, property, cluster);
-  return property === 'owner' || property === 'on' ? valueOf(moment, value) : plain(value);
+  const value = observed.state.get(kind, name, property, cluster);
+  return property === 'owner' || property === 'on' ? valueOf(observed, value) : plain(value);
 }
 
 function plain(value: StateValue): ExpressionValue {

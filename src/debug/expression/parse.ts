@@ -1,3 +1,5 @@
+/** Parses expressions of the Watch view and of breakpoint conditions, such as `VM2.owner == HostB`. */
+
 import { expectedStates } from '../../language/schema/actions';
 import { bytesOf, millisecondsOf } from '../../language/schema/units';
 import { kindOf } from '../declarations';
@@ -13,12 +15,12 @@ const comparisons: Readonly<Record<string, ComparisonOperator>> = {
 };
 
 /** Maximum nesting of brackets and `not`. It prevents a stack overflow; real conditions are much simpler. */
-const deepest = 100;
+const maxDepth = 100;
 
 const example = 'VM2.owner == "HostB"';
 
 /** Thrown on a syntax error. {@link parseExpression} always catches it. */
-class Unreadable extends Error {}
+class ExpressionSyntaxError extends Error {}
 
 interface Reader {
   readonly peek: () => ExpressionToken;
@@ -49,8 +51,8 @@ function readerOf(tokens: readonly ExpressionToken[]): Reader {
   };
 }
 
-function expected(what: string, { kind, text }: ExpressionToken): Unreadable {
-  return new Unreadable(`${what} is missing ${kind === 'end' ? 'at the end' : `before “${text}”`}.`);
+function expected(what: string, { kind, text }: ExpressionToken): ExpressionSyntaxError {
+  return new ExpressionSyntaxError(`${what} is missing ${kind === 'end' ? 'at the end' : `before “${text}”`}.`);
 }
 
 function readOr(reader: Reader, depth: number): Expression {
@@ -66,7 +68,7 @@ function readAnd(reader: Reader, depth: number): Expression {
 }
 
 function readNot(reader: Reader, depth: number): Expression {
-  if (depth > deepest) throw new Unreadable('The expression is nested too deeply.');
+  if (depth > maxDepth) throw new ExpressionSyntaxError('The expression is nested too deeply.');
   if (reader.takes('not', '!')) return { kind: 'not', of: readNot(reader, depth + 1) };
   const left = readOperand(reader, depth);
   const { kind, text } = reader.peek();
@@ -150,7 +152,7 @@ export function parseExpression(text: string): ParsedExpression {
     if (rest.kind === 'end') return { expression };
     return { problem: `${cannot}: “${rest.text}” is not expected here. Enter an expression such as ${example}.` };
   } catch (error) {
-    if (error instanceof Unreadable) return { problem: `${cannot}: ${error.message}` };
+    if (error instanceof ExpressionSyntaxError) return { problem: `${cannot}: ${error.message}` };
     throw error;
   }
 }

@@ -1,15 +1,17 @@
+/** Converts between the messages of the Debug Adapter Protocol and our own types. */
+
 import type { Handles } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatTime } from '../../model/duration';
 import { isRecord } from '../../protocol/parse';
 import type { TraceEvent } from '../../run/trace';
-import type { Bound, Refinement } from '../breakpoints/breakpoints';
+import type { BoundBreakpoint, BreakpointOptions } from '../breakpoints/breakpoints';
 import { sourceOf } from '../declarations';
 import type { Recording } from '../playback';
-import type { Lines, Variable } from '../variables';
+import type { VariableList, Variable } from '../variables';
 
 /** The lists that the client can request, by reference number. */
-export type Offered = Handles<Lines>;
+export type VariableHandles = Handles<VariableList>;
 
 /** The arguments of a request, not yet validated. */
 export type RequestFields = Readonly<Record<string, unknown>>;
@@ -39,7 +41,7 @@ export function sourceIn(fields: RequestFields): string {
 }
 
 /** Returns the settings of a breakpoint, apart from its position. */
-export function refinementIn(fields: RequestFields): Refinement {
+export function breakpointOptionsIn(fields: RequestFields): BreakpointOptions {
   return {
     condition: textIn(fields, 'condition'),
     hitCondition: textIn(fields, 'hitCondition'),
@@ -48,7 +50,7 @@ export function refinementIn(fields: RequestFields): Refinement {
 }
 
 /** Converts a breakpoint to the format of the protocol, in which lines count from 1. */
-export function breakpointFor({ id, line, verified, message }: Bound): DebugProtocol.Breakpoint {
+export function breakpointFor({ id, line, verified, message }: BoundBreakpoint): DebugProtocol.Breakpoint {
   return { id, verified, ...(line !== undefined && { line: line + 1 }), ...(message !== undefined && { message }) };
 }
 
@@ -65,21 +67,29 @@ export function frameOf({ locate }: Recording, event: TraceEvent | undefined): D
 }
 
 /** Longer lists are requested in pages. */
-const longestPage = 100;
+const pageSize = 100;
 
 /** Returns the reference with which the client requests a list, and its length if it should be requested in pages. */
-export function offer(
-  offered: Offered,
-  lines: Lines | undefined,
+export function referenceTo(
+  offered: VariableHandles,
+  lines: VariableList | undefined,
 ): Pick<DebugProtocol.Variable, 'variablesReference' | 'indexedVariables' | 'namedVariables'> {
   if (!lines) return { variablesReference: 0 };
-  const size = lines.count > longestPage ? { indexedVariables: lines.count } : {};
+  const size = lines.count > pageSize ? { indexedVariables: lines.count } : {};
   return { variablesReference: offered.create(lines), ...size };
 }
 
 /** Converts a row of the Variables view to the format of the protocol. */
-export function variableFor(offered: Offered, { name, value, expression, children }: Variable): DebugProtocol.Variable {
-  return { name, value, ...offer(offered, children), ...(expression !== undefined && { evaluateName: expression }) };
+export function variableFor(
+  offered: VariableHandles,
+  { name, value, expression, children }: Variable,
+): DebugProtocol.Variable {
+  return {
+    name,
+    value,
+    ...referenceTo(offered, children),
+    ...(expression !== undefined && { evaluateName: expression }),
+  };
 }
 
 /** Returns the requested part of a list. */
@@ -90,7 +100,7 @@ export function page<T>(all: readonly T[], fields: RequestFields, startName: str
 }
 
 /** The numbers that a client uses for the first line and the first column: 0 or 1. */
-export interface Counting {
+export interface ClientNumbering {
   readonly line: number;
   readonly column: number;
   /** The first column in the `start` of a completion. */
@@ -98,14 +108,14 @@ export interface Counting {
 }
 
 /** Reads the numbering from the `initialize` request. The default is 1 (Debug Adapter Protocol, Initialize). */
-export function countingOf(client: Readonly<Record<string, unknown>>): Counting {
+export function numberingOf(client: Readonly<Record<string, unknown>>): ClientNumbering {
   const column = client['columnsStartAt1'] === false ? 0 : 1;
   // VS Code counts columns from 1, but uses `start` as an index.
   const start = client['clientID'] === 'vscode' ? 0 : column;
   return { line: client['linesStartAt1'] === false ? 0 : 1, column, start };
 }
 
-type Fields = Readonly<Record<string, keyof Counting>>;
+type Fields = Readonly<Record<string, keyof ClientNumbering>>;
 
 const received: Fields = { line: 'line', endLine: 'line', column: 'column', endColumn: 'column' };
 
@@ -113,16 +123,16 @@ const received: Fields = { line: 'line', endLine: 'line', column: 'column', endC
 const sent: Fields = { ...received, start: 'start' };
 
 /** Converts the lines and columns in a request, so that they count from 1. */
-export function fromClient(given: unknown, counting: Counting): unknown {
-  return shifted(given, received, { line: 1 - counting.line, column: 1 - counting.column, start: 0 });
+export function fromClient(given: unknown, numbering: ClientNumbering): unknown {
+  return shifted(given, received, { line: 1 - numbering.line, column: 1 - numbering.column, start: 0 });
 }
 
 /** Converts the lines and columns in an answer or event to the numbering of the client. */
-export function forClient(body: unknown, counting: Counting): unknown {
-  return shifted(body, sent, { line: counting.line - 1, column: counting.column - 1, start: counting.start - 1 });
+export function forClient(body: unknown, numbering: ClientNumbering): unknown {
+  return shifted(body, sent, { line: numbering.line - 1, column: numbering.column - 1, start: numbering.start - 1 });
 }
 
-function shifted(value: unknown, fields: Fields, by: Counting): unknown {
+function shifted(value: unknown, fields: Fields, by: ClientNumbering): unknown {
   if (by.line === 0 && by.column === 0 && by.start === 0) return value;
   if (Array.isArray(value)) return value.map((one) => shifted(one, fields, by));
   if (!isRecord(value)) return value;

@@ -1,5 +1,7 @@
+/** The types that all handlers of debug requests share. */
+
 import type { Player } from '../player';
-import type { RequestFields, Offered } from './convert';
+import type { RequestFields, VariableHandles } from './convert';
 
 /** The answer to a request. `then` runs after it was sent. */
 export interface DebugAnswer {
@@ -14,14 +16,14 @@ export type DebugReply = (answer: () => DebugAnswer) => void;
 export interface RequestContext {
   readonly player: Player;
   /** References for the lists of variables at the current step. */
-  readonly offered: Offered;
+  readonly offered: VariableHandles;
   /** Stores the capabilities of the client from the `initialize` request. */
   readonly initialize: (fields: RequestFields) => void;
   readonly end: () => void;
 }
 
-/** Request handlers by command. Those in `inTime` can take longer and answer later. */
+/** Request handlers by command. Those in `deferred` can take longer and answer later. */
 export interface Handlers {
   readonly atOnce?: Readonly<Record<string, (fields: RequestFields) => DebugAnswer>>;
-  readonly inTime?: Readonly<Record<string, (fields: RequestFields, reply: DebugReply) => void>>;
+  readonly deferred?: Readonly<Record<string, (fields: RequestFields, reply: DebugReply) => void>>;
 }

@@ -1,21 +1,29 @@
+/** Handles the debug requests that look at a run: evaluation, call stack, variables and breakpoints. */
+
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { eventOf, type TraceEvent } from '../../run/trace';
-import type { Bound, Wanted } from '../breakpoints/breakpoints';
-import { breakpointLines, dataIdOf, describeDataBreakpoint, ownerPoint, type DataPoint } from '../breakpoints/targets';
+import type { BoundBreakpoint, BreakpointRequest } from '../breakpoints/breakpoints';
+import {
+  breakpointLines,
+  dataIdOf,
+  describeDataBreakpoint,
+  ownerTarget,
+  type DataTarget,
+} from '../breakpoints/targets';
 import { isStateProperty } from '../expression/evaluate';
 import { parseExpression } from '../expression/parse';
-import { UserProblem } from '../launch';
+import { DebugUserError } from '../launch';
 import type { Recording } from '../playback';
-import { completionsOf, evaluation, hoveredElement, isAction, whyOf, type ReplCompletion } from '../repl';
-import { noLines, scopesOf } from '../variables';
+import { completionsOf, evaluateInConsole, hoveredElement, isAction, explainState, type ReplCompletion } from '../repl';
+import { noVariables, scopesOf } from '../variables';
 import {
   breakpointFor,
   frameOf,
   listIn,
   numberIn,
-  offer,
+  referenceTo,
   page,
-  refinementIn,
+  breakpointOptionsIn,
   sourceIn,
   textIn,
   variableFor,
@@ -45,7 +53,7 @@ function evaluate(context: RequestContext, fields: RequestFields, reply: DebugRe
   if (fields['context'] === 'hover') {
     reply(() => {
       const { result, lines } = hoveredElement(player.playing(), written);
-      return { body: { result, ...offer(offered, lines) } };
+      return { body: { result, ...referenceTo(offered, lines) } };
     });
     return;
   }
@@ -53,8 +61,8 @@ function evaluate(context: RequestContext, fields: RequestFields, reply: DebugRe
     const playback = player.playing();
     // In the stack frame of an event, names without an element refer to properties of the event's subject.
     const event = eventOf(playback.recording.run.events, numberIn(fields, 'frameId'));
-    const { result, lines } = evaluation(playback, written, event?.subject);
-    return { body: { result, ...offer(offered, lines) } };
+    const { result, lines } = evaluateInConsole(playback, written, event?.subject);
+    return { body: { result, ...referenceTo(offered, lines) } };
   });
 }
 
@@ -83,16 +91,16 @@ export function replHandlers(context: RequestContext): Handlers {
         const line = fields['line'];
         const source = textIn(fields, 'source');
         const pointed = source !== undefined && typeof line === 'number' ? { source, line } : undefined;
-        return { body: whyOf(player.playing(), textIn(fields, 'subject'), pointed) };
+        return { body: explainState(player.playing(), textIn(fields, 'subject'), pointed) };
       },
     },
-    inTime: {
+    deferred: {
       evaluate: (fields, reply) => {
         evaluate(context, fields, reply);
       },
       inject: (fields, reply) => {
         const action = textIn(fields, 'action');
-        if (action === undefined) throw new UserProblem('Enter an action, such as “fail node HostB”.');
+        if (action === undefined) throw new DebugUserError('Enter an action, such as “fail node HostB”.');
         inject(context, action, reply, (text) => ({ text }));
       },
     },
@@ -100,7 +108,7 @@ export function replHandlers(context: RequestContext): Handlers {
 }
 
 /** Handles the requests for the views of the debugger: call stack and variables. */
-export function showingHandlers({ player, offered }: RequestContext): Handlers {
+export function variableHandlers({ player, offered }: RequestContext): Handlers {
   return {
     atOnce: {
       stackTrace: (fields) => {
@@ -112,15 +120,15 @@ export function showingHandlers({ player, offered }: RequestContext): Handlers {
       scopes: (fields) => {
         const { recording, step } = player.playing();
         const event = eventOf(recording.run.events, numberIn(fields, 'frameId'));
-        const scopes = scopesOf(recording, step, event).map(({ name, lines, late }): DebugProtocol.Scope => {
-          // Do not even count the rows: a late section is only computed when the user expands it.
-          const own = late ? { variablesReference: offered.create(lines) } : offer(offered, lines);
-          return { name, ...own, expensive: late === true };
+        const scopes = scopesOf(recording, step, event).map(({ name, lines, isLazy }): DebugProtocol.Scope => {
+          // Do not even count the rows: a lazy section is only computed when the user expands it.
+          const own = isLazy ? { variablesReference: offered.create(lines) } : referenceTo(offered, lines);
+          return { name, ...own, expensive: isLazy === true };
         });
         return { body: { scopes } };
       },
       variables: (fields) => {
-        const lines = offered.get(numberIn(fields, 'variablesReference'), noLines);
+        const lines = offered.get(numberIn(fields, 'variablesReference'), noVariables);
         const count = numberIn(fields, 'count');
         const shown = lines.list(numberIn(fields, 'start'), count > 0 ? count : undefined);
         return { body: { variables: shown.map((variable) => variableFor(offered, variable)) } };
@@ -129,12 +137,12 @@ export function showingHandlers({ player, offered }: RequestContext): Handlers {
   };
 }
 
-function bodyOf(bound: readonly Bound[]): DebugAnswer {
+function bodyOf(bound: readonly BoundBreakpoint[]): DebugAnswer {
   return { body: { breakpoints: bound.map(breakpointFor) } };
 }
 
 /** Returns the target of a data breakpoint for a watched expression such as `VM2.owner`. */
-function pointNamed({ declarations, design }: Recording, text: string): DataPoint | undefined {
+function dataTargetNamed({ declarations, design }: Recording, text: string): DataTarget | undefined {
   const parsed = parseExpression(text);
   if ('problem' in parsed) return undefined;
   const { expression } = parsed;
@@ -142,53 +150,53 @@ function pointNamed({ declarations, design }: Recording, text: string): DataPoin
   if (of.kind !== 'name') return undefined;
   for (const { subject } of declarations.allNamed(of.name, of.of)) {
     if (property === undefined || isStateProperty(subject.kind, property)) return { subject, property };
-    if (property === 'owner' && subject.kind === 'resource') return ownerPoint(design.cluster, subject.name);
+    if (property === 'owner' && subject.kind === 'resource') return ownerTarget(design.cluster, subject.name);
   }
   return undefined;
 }
 
-function pointIn({ player, offered }: RequestContext, fields: RequestFields): DataPoint | undefined {
+function pointIn({ player, offered }: RequestContext, fields: RequestFields): DataTarget | undefined {
   const name = textIn(fields, 'name') ?? '';
-  const lines = offered.get(numberIn(fields, 'variablesReference'), noLines);
+  const lines = offered.get(numberIn(fields, 'variablesReference'), noVariables);
   const listed = lines.list(0, undefined).find((variable) => variable.name === name);
-  return listed?.point ?? (listed ? undefined : pointNamed(player.playing().recording, name));
+  return listed?.point ?? (listed ? undefined : dataTargetNamed(player.playing().recording, name));
 }
 
-function filtersIn(fields: RequestFields): readonly Wanted[] {
+function filtersIn(fields: RequestFields): readonly BreakpointRequest[] {
   const given = fields['filters'];
   const plain = (Array.isArray(given) ? given : []).filter((one): one is string => typeof one === 'string');
-  const none = refinementIn({});
+  const none = breakpointOptionsIn({});
   return [
-    ...plain.map((filter): Wanted => ({ kind: 'filter', filter, ...none })),
-    ...listIn(fields, 'filterOptions').map((one): Wanted => {
-      return { kind: 'filter', filter: textIn(one, 'filterId') ?? '', ...refinementIn(one) };
+    ...plain.map((filter): BreakpointRequest => ({ kind: 'filter', filter, ...none })),
+    ...listIn(fields, 'filterOptions').map((one): BreakpointRequest => {
+      return { kind: 'filter', filter: textIn(one, 'filterId') ?? '', ...breakpointOptionsIn(one) };
     }),
   ];
 }
 
 /** Handles the requests that set breakpoints. */
-export function breakingHandlers(context: RequestContext): Handlers {
+export function breakpointHandlers(context: RequestContext): Handlers {
   const { player } = context;
-  const set = (group: string, wanted: readonly Wanted[]): DebugAnswer =>
+  const set = (group: string, wanted: readonly BreakpointRequest[]): DebugAnswer =>
     bodyOf(player.breakpoints().set(group, wanted));
   return {
     atOnce: {
       setBreakpoints: (fields) => {
         const source = sourceIn(fields);
-        const wanted = listIn(fields, 'breakpoints').map((one): Wanted => {
-          return { kind: 'line', source, line: numberIn(one, 'line') - 1, ...refinementIn(one) };
+        const wanted = listIn(fields, 'breakpoints').map((one): BreakpointRequest => {
+          return { kind: 'line', source, line: numberIn(one, 'line') - 1, ...breakpointOptionsIn(one) };
         });
         return set(`lines of ${source}`, wanted);
       },
       setFunctionBreakpoints: (fields) => {
-        const wanted = listIn(fields, 'breakpoints').map((one): Wanted => {
-          return { kind: 'function', name: textIn(one, 'name') ?? '', ...refinementIn(one) };
+        const wanted = listIn(fields, 'breakpoints').map((one): BreakpointRequest => {
+          return { kind: 'function', name: textIn(one, 'name') ?? '', ...breakpointOptionsIn(one) };
         });
         return set('functions', wanted);
       },
       setDataBreakpoints: (fields) => {
-        const wanted = listIn(fields, 'breakpoints').map((one): Wanted => {
-          return { kind: 'data', dataId: textIn(one, 'dataId') ?? '', ...refinementIn(one) };
+        const wanted = listIn(fields, 'breakpoints').map((one): BreakpointRequest => {
+          return { kind: 'data', dataId: textIn(one, 'dataId') ?? '', ...breakpointOptionsIn(one) };
         });
         return set('data', wanted);
       },
@@ -205,8 +213,8 @@ export function breakingHandlers(context: RequestContext): Handlers {
         return { body };
       },
       exceptionInfo: () => {
-        const { standstill: stopInfo } = player;
-        if (stopInfo?.reason !== 'exception') throw new UserProblem('The simulation is not paused at a problem.');
+        const { stopInfo: stopInfo } = player;
+        if (stopInfo?.reason !== 'exception') throw new DebugUserError('The simulation is not paused at a problem.');
         const text = stopInfo.text ?? '';
         const [exceptionId = ''] = text.split(': ');
         const body: DebugProtocol.ExceptionInfoResponse['body'] = {

@@ -1,29 +1,33 @@
+/** Dispatches debug requests, and handles those that start, end or move a session. */
+
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { isRecord } from '../../protocol/parse';
 import { clusterThread } from '../../protocol/simulation';
 import { countUpTo } from '../../run/history';
 import { filters, stepsOf, watchedAt } from '../breakpoints/targets';
-import { UserProblem } from '../launch';
+import { DebugUserError } from '../launch';
 import type { Playback } from '../playback';
 import { movements, type Movement } from '../stepping';
 import { frameOf, numberIn, sourceIn, textIn, type RequestFields } from './convert';
 import type { DebugAnswer, DebugReply, Handlers, RequestContext } from './handler';
-import { breakingHandlers, replHandlers, showingHandlers } from './inspect';
+import { breakpointHandlers, replHandlers, variableHandlers } from './inspect';
 
-const families = [lifeHandlers, movingHandlers, breakingHandlers, showingHandlers, replHandlers] as const;
+const families = [lifecycleHandlers, steppingHandlers, breakpointHandlers, variableHandlers, replHandlers] as const;
 
 /** Creates the function that answers all requests. Errors contain the message for the user. */
-export function createAnswers(context: RequestContext): (command: string, given: unknown, reply: DebugReply) => void {
+export function createRequestHandler(
+  context: RequestContext,
+): (command: string, given: unknown, reply: DebugReply) => void {
   const all = families.map((family) => family(context));
   const atOnce = new Map(all.flatMap((handlers) => Object.entries(handlers.atOnce ?? {})));
-  const inTime = new Map(all.flatMap((handlers) => Object.entries(handlers.inTime ?? {})));
+  const inTime = new Map(all.flatMap((handlers) => Object.entries(handlers.deferred ?? {})));
   return (command, given, reply) => {
     const fields = isRecord(given) ? given : {};
     const quick = atOnce.get(command);
     const slow = inTime.get(command);
     if (quick) reply(() => quick(fields));
     else if (slow) slow(fields, reply);
-    else throw new UserProblem(`A simulation does not support the request “${command}”.`);
+    else throw new DebugUserError(`A simulation does not support the request “${command}”.`);
   };
 }
 
@@ -56,7 +60,7 @@ const capabilities: DebugProtocol.Capabilities = {
 };
 
 /** Handles the requests that start, restart and end a session. */
-export function lifeHandlers(context: RequestContext): Handlers {
+export function lifecycleHandlers(context: RequestContext): Handlers {
   const { player, end } = context;
   return {
     atOnce: {
@@ -74,13 +78,13 @@ export function lifeHandlers(context: RequestContext): Handlers {
       }),
       cancel: (fields) => {
         // Only requests with a progress notification can be canceled; the others have been answered already.
-        if (textIn(fields, 'progressId') !== undefined) player.giveUp();
+        if (textIn(fields, 'progressId') !== undefined) player.cancel();
         return {};
       },
       terminate: () => ({ then: end }),
       disconnect: () => ({ then: end }),
     },
-    inTime: {
+    deferred: {
       launch: (fields, reply) => {
         player.launch(fields, (ready) => {
           reply(() => {
@@ -124,11 +128,11 @@ function targetsAt({ recording, step }: Playback, fields: RequestFields): readon
 function stepIn(fields: RequestFields): number {
   const { step } = fields;
   if (typeof step === 'number' && Number.isInteger(step) && step >= 0) return step;
-  throw new UserProblem('“step” must be a number of events.');
+  throw new DebugUserError('“step” must be a number of events.');
 }
 
 /** Handles the requests that move a session to another step. */
-export function movingHandlers({ player }: RequestContext): Handlers {
+export function steppingHandlers({ player }: RequestContext): Handlers {
   const moving =
     (movement: Movement): (() => DebugAnswer) =>
     () => {

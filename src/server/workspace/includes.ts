@@ -1,4 +1,4 @@
-import { sameAddress } from '../../debug/declarations';
+import { normalizeAddress } from '../../debug/declarations';
 import { createDocument, type Document } from '../../language/document';
 import type { FileReader, LoadedText } from './files';
 
@@ -9,7 +9,7 @@ const windowsRooted = /^\/?[a-z]:/i;
  * drive letters. For files on Windows drives and shares, case is ignored.
  */
 export function keyOf(uri: string): string {
-  const address = sameAddress(uri);
+  const address = normalizeAddress(uri);
   const isShare = /^file:\/\/[^/]/i.test(uri);
   return isShare || windowsRooted.test(address) ? address.toLowerCase() : address;
 }

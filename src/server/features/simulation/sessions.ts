@@ -1,6 +1,6 @@
 import { blocksSimulation } from '../../../checks/codes';
-import { sameAddress } from '../../../debug/declarations';
-import type { Presentation, SessionHost, SimulatedDesign } from '../../../debug/playback';
+import { normalizeAddress } from '../../../debug/declarations';
+import type { PausedStep, SessionHost, SimulatedDesign } from '../../../debug/playback';
 import { SimulationSession } from '../../../debug/session';
 import type { Step } from '../../../protocol/diagram';
 import { isRecord } from '../../../protocol/parse';
@@ -15,7 +15,7 @@ export interface RunningSimulation {
   readonly session: string;
   /** Id of the run. Each run of a session has its own. */
   readonly run: string;
-  readonly presentation: Presentation;
+  readonly presentation: PausedStep;
 }
 
 /** Receives the messages of the sessions. */
@@ -63,7 +63,7 @@ function simulatedDesign(workspace: Workspace, open: OpenDesign): SimulatedDesig
     cluster: analysis.design.cluster,
     documents: analysis.design.documents,
     findings: analysis.findings,
-    unclear: invalidParts(open, analysis),
+    blockingErrors: invalidParts(open, analysis),
     locate: (place) => {
       for (const document of [...workspace.files(newest()), ...analysis.design.documents]) {
         const range = document.rangeOf(place);
@@ -71,8 +71,10 @@ function simulatedDesign(workspace: Workspace, open: OpenDesign): SimulatedDesig
       }
       return undefined;
     },
-    spotAt: (source, line) => {
-      const document = workspace.files(newest()).find(({ file }) => sameAddress(source) === sameAddress(file));
+    declarationAt: (source, line) => {
+      const document = workspace
+        .files(newest())
+        .find(({ file }) => normalizeAddress(source) === normalizeAddress(file));
       return document?.spotAt({ line, character: Number.MAX_SAFE_INTEGER });
     },
   };
@@ -95,7 +97,7 @@ function isMessage(
 }
 
 /** The id of a session's first run is that of the session. Later runs have a number added to it. */
-function runIdOf(session: string, before: RunningSimulation | undefined, { run }: Presentation): string {
+function runIdOf(session: string, before: RunningSimulation | undefined, { run }: PausedStep): string {
   if (!before) return session;
   if (before.presentation.run === run) return before.run;
   const number = Number(before.run.slice(session.length + 1)) || 1;
@@ -115,7 +117,7 @@ export function createSimulations(
   const sessions = new Map<string, SimulationSession>();
   const running = new Map<string, RunningSimulation>();
 
-  const present = (session: string, presentation: Presentation | undefined): void => {
+  const present = (session: string, presentation: PausedStep | undefined): void => {
     const before = running.get(session);
     running.delete(session);
     if (presentation) {
@@ -130,12 +132,12 @@ export function createSimulations(
   const begin = (id: string): SimulationSession => {
     const host: SessionHost = {
       open: (program) => {
-        const open = workspace.all().find(({ uri }) => sameAddress(uri) === sameAddress(program));
+        const open = workspace.all().find(({ uri }) => normalizeAddress(uri) === normalizeAddress(program));
         return open && simulatedDesign(workspace, open);
       },
       playbackOf: (other) => sessions.get(other)?.playback,
       savedRun,
-      soon: (work) => {
+      defer: (work) => {
         setTimeout(work);
       },
       present: (presentation) => {

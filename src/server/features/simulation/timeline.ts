@@ -1,4 +1,4 @@
-import type { Presentation, SourceLocation } from '../../../debug/playback';
+import type { PausedStep, SourceLocation } from '../../../debug/playback';
 import type { Place } from '../../../language/declaration';
 import { eventDetails } from '../../../presentation/timeline/event-details';
 import { eventPage, leavesAll, linksInSlices, textsInSlices } from '../../../presentation/timeline/events';
@@ -75,7 +75,7 @@ export function createRuns(simulations: Simulations): Runs {
 }
 
 /** A run and its design. */
-export type RunOfDesign = Pick<Presentation, 'run' | 'design'>;
+export type RunOfDesign = Pick<PausedStep, 'run' | 'design'>;
 
 /** A computation about a run that is done once, in slices, and shared by all callers. undefined if it was canceled. */
 export type RunWork<T> = (shown: RunOfDesign) => Promise<T | undefined>;

@@ -70,7 +70,7 @@ export function createTraces(workspace: Workspace, files: FileReader): Traces {
         expectations: { passed: expectations.filter(({ passed }) => passed).length, all: expectations.length },
       };
     },
-    runOf: (uri, { cluster, unclear }) => {
+    runOf: (uri, { cluster, blockingErrors: unclear }) => {
       const trace = opened.get(keyOf(uri));
       // A design with errors has no initial state.
       return trace && replayedRun(trace, cluster, unclear.length > 0 ? emptyState() : startRun(cluster).initial);
