@@ -8,7 +8,7 @@ import { wholeNumber } from './option-values';
 
 type GraphFormat = GraphCall['format'];
 
-const graphViews: readonly GraphCall['view'][] = ['overview', 'dependencies', 'storage', 'placement'];
+const graphViews: readonly GraphCall['view'][] = ['overview', 'dependencies', 'storage', 'network', 'placement'];
 
 /** In px. A PNG file has twice as many pixels. */
 const defaultImageWidth = 900;

@@ -2,14 +2,16 @@
 
 import type { Declaration, Finding, Place } from '../language/declaration';
 import { touches } from '../language/span';
+import { adaptersOf } from '../model/cabling';
 import type { Cluster } from '../model/cluster';
-import { isConfiguration, isDiskResource, isVirtualMachine, type Group, type VirtualMachine } from '../model/elements';
+import { isAvailabilityGroup, isConfiguration, isDiskResource, isVirtualMachine, type Group, type VirtualMachine } from '../model/elements';
 import { allGroups } from '../model/guest-clusters';
 import { quorumSetup } from '../model/quorum';
 import { groupBy } from '../util/arrays';
+import { storagesOf } from '../model/replicas';
 import type { FindingCount, ViewName } from './diagram';
 import { filesOf } from './files';
-import { ids, machineId, resourceId, roleId, serviceId, servicesOf, soleMachineOf, volumeId } from './ids';
+import { deviceId, ids, machineId, resourceId, roleId, serviceId, servicesOf, soleMachineOf, volumeId } from './ids';
 
 interface Declared {
   readonly name: string;
@@ -64,7 +66,11 @@ export function anchorsOf(
     for (const element of elements) if (wanted(element.declaration)) anchors.push({ id: idOf(element), element });
   };
   const { witness, disk: witnessDisk } = quorumSetup(cluster);
-  if (view !== 'storage') {
+  if (view === 'overview' || view === 'network') {
+    add([...cluster.switches.all, ...cluster.servers.all], (device) => deviceId(cluster, device));
+  }
+  if (view === 'network') add(adaptersOf(cluster), (adapter) => deviceId(cluster, adapter));
+  if (view === 'overview' || view === 'dependencies') {
     add(cluster.settings ? [cluster.settings] : [], () => ids.cluster(cluster.name));
     add(cluster.quorum ? [{ ...cluster.quorum, name: witness ?? '' }] : [], ({ name }) =>
       view === 'overview' && witnessDisk !== undefined ? ids.disk(name) : ids.witness(name),
@@ -78,7 +84,7 @@ export function anchorsOf(
   }
   if (view !== 'dependencies') add(cluster.nodes.all, ({ name }) => ids.node(name));
   add(cluster.storages.all, ({ name }) => ids.storage(name));
-  add(cluster.disks.all, ({ name, key }) => {
+  add(view === 'network' ? [] : cluster.disks.all, ({ name, key }) => {
     const resource = view === 'dependencies' ? cluster.diskResources.get(key) : undefined;
     return resource ? resourceId(resource) : ids.disk(name);
   });
@@ -184,11 +190,16 @@ export function* declaredPlaces(cluster: Cluster): Generator<Declares> {
   for (const kind of ['network', 'site', 'rack', 'node', 'storage', 'workload'] as const) {
     for (const element of cluster[`${kind}s`].all) yield [ids[kind](element.name), placeOf(element)];
   }
+  for (const device of [...cluster.switches.all, ...cluster.servers.all, ...adaptersOf(cluster)])
+    yield [deviceId(cluster, device), placeOf(device)];
+  for (const scenario of cluster.scenarios.all) yield [ids.scenario(scenario.name), placeOf(scenario)];
   for (const service of servicesOf(cluster)) yield [serviceId(service), placeOf(service)];
   for (const disk of cluster.disks.all) {
     yield [ids.disk(disk.name), placeOf(disk)];
     const resource = cluster.diskResources.get(disk.key);
     if (resource) yield [ids.disk(disk.name), placeOf(resource)];
+    for (const { name } of disk.replica ? storagesOf(cluster, disk) : [])
+      yield [ids.replica(disk.name, name), placeOf(disk.replica ?? disk)];
     for (const volume of disk.volumes) yield [volumeId(disk, volume), placeOf(volume)];
   }
   for (const machine of cluster.virtualMachines.all) yield* machinePlaces(cluster, machine);
@@ -196,6 +207,8 @@ export function* declaredPlaces(cluster: Cluster): Generator<Declares> {
     yield [ids.group(group.name), placeOf(group)];
     for (const resource of group.resources) {
       yield [resourceId(resource), placeOf(resource)];
+      for (const replica of isAvailabilityGroup(resource) ? resource.replicas : [])
+        yield [ids.replica(resource.name, cluster.nodes.get(replica.key)?.name ?? replica.name), placeOf(replica)];
       if (isConfiguration(resource) && resource.values.path)
         yield [ids.file(resource.values.path.text), placeOf(resource)];
     }

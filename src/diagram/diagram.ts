@@ -1,14 +1,20 @@
-/** What a diagram is asked for, and the finished diagram. The panel, the command line and the report all use these. */
+/** The options of a diagram, and the finished diagram. The panel, the command line and the report all use these. */
 
 import type { Severity } from '../language/declaration';
 import type { Tree } from './paint/tree';
 
-export type ViewName = 'overview' | 'dependencies' | 'storage';
+export type ViewName = 'overview' | 'dependencies' | 'storage' | 'network';
 
 /** What a shape represents. Each kind has an icon and a name for screen readers. */
 export type ShapeKind =
   | 'cluster'
   | 'network'
+  | 'switch'
+  | 'adapter'
+  | 'server'
+  | 'outside'
+  | 'availability_group'
+  | 'replica'
   | 'workload'
   | 'node'
   | 'storage'
@@ -46,7 +52,7 @@ export interface FindingCount {
   readonly message: string;
 }
 
-/** What the reader has chosen. The same design, state and options always give the same diagram. */
+/** The choices of the reader. The same design, state and options always give the same diagram. */
 export interface DiagramOptions {
   readonly view: ViewName;
   /** In px. The diagram is exactly this wide, including a margin of 16 px on both sides. */
@@ -94,6 +100,8 @@ export interface Shape extends Box {
   readonly toggle: { readonly id: string; readonly unfolded: boolean } | undefined;
   /** Whether the shape matches the search. */
   readonly isMatch: boolean;
+  /** For a role that can be dragged: the ids of the nodes that can take it. */
+  readonly moveTargets: readonly string[] | undefined;
 }
 
 /** An element that needs the selected one. */
@@ -123,8 +131,12 @@ export interface Diagram {
   readonly drawing: Tree;
   /** In reading order, frames before their contents. Empty if the design has nothing to draw. */
   readonly shapes: readonly Shape[];
+  /** The `element` of the selected shapes. A view may show a selected resource as its role. */
+  readonly selected: string | undefined;
   /** The number of elements that match the search, including those that are still merged. */
   readonly matches: number;
+  /** Network view of a design without switches: declarations that would connect its nodes to two. */
+  readonly proposal: string | undefined;
   /** Dependencies view: what needs the selected element. `listed` holds at most 50 of `count`. */
   readonly dependents:
     { readonly name: string; readonly count: number; readonly listed: readonly Dependent[] } | undefined;

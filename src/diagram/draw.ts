@@ -6,6 +6,7 @@ import type { LayoutEngine } from './layout/engine';
 import { paint } from './paint/paint';
 import { dependenciesView } from './views/dependencies';
 import { margins, viewInputOf, type DiagramSource, type View, type ViewInput } from './views/input';
+import { networkView } from './views/network';
 import { overview } from './views/overview';
 import { storageView } from './views/storage';
 
@@ -15,11 +16,13 @@ const views: Readonly<
   overview: ['Overview', overview],
   dependencies: ['Dependencies', dependenciesView],
   storage: ['Storage', storageView],
+  network: ['Network', networkView],
 };
 
 /** No view can be laid out narrower, in px. */
 const minWidth = 280;
 
+/** Draws a view of a design. `engine` is only used by the Dependencies view. */
 export async function drawDiagram(
   source: DiagramSource,
   wanted: DiagramOptions,
@@ -28,7 +31,7 @@ export async function drawDiagram(
   const options = { ...wanted, width: Math.max(minWidth, Math.floor(wanted.width)) };
   const input = viewInputOf(source, options);
   const [name, build] = views[options.view];
-  const { block, sentence, dependents } = await build(input, engine);
+  const { block, sentence, dependents, proposal } = await build(input, engine);
   const canvas: Canvas = { cards: [], lines: [], marks: [] };
   block.place(canvas, margins.side, margins.top);
   const whole = {
@@ -41,6 +44,8 @@ export async function drawDiagram(
     ...whole,
     sentence,
     dependents,
+    proposal,
+    selected: input.selected,
     matches: input.matches.size,
     ...paint(canvas, input, whole),
   };

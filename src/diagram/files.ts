@@ -54,6 +54,7 @@ export interface Root {
   readonly detail: string;
 }
 
+/** Returns the drive, share or volume of a path that is on no declared disk. */
 export function rootOf(found: OffDisk): Root {
   switch (found.kind) {
     case 'share':
@@ -68,6 +69,7 @@ export function rootOf(found: OffDisk): Root {
 /** Where a file is: the key of a declared disk, or else a root. */
 export type FileLocation = string | Root;
 
+/** Returns where a path of a group leads. */
 export function locationOf(cluster: Cluster, path: string, group: string): FileLocation {
   const found = resolveInGroup(cluster, path, group);
   if (found.kind === 'volume') return found.disk.key;
@@ -78,6 +80,7 @@ export interface LocatedFile extends MachineFile {
   readonly location: FileLocation;
 }
 
+/** Returns the files of a virtual machine with their locations. */
 export function locatedFilesOf(cluster: Cluster, machine: VirtualMachine): readonly LocatedFile[] {
   return filesOf(cluster, machine).map((file) => ({
     ...file,
@@ -90,6 +93,7 @@ export function locationKey(location: FileLocation): string {
   return typeof location === 'string' ? location : `\n${location.name}`;
 }
 
+/** Returns each location once. */
 export function distinctLocations(locations: readonly FileLocation[]): readonly FileLocation[] {
   return locations.length < 2 ? locations : [...new Map(locations.map((one) => [locationKey(one), one])).values()];
 }

@@ -5,7 +5,10 @@ import {
   isConfiguration,
   isDiskResource,
   isVirtualMachine,
+  type Adapter,
   type Disk,
+  type Server,
+  type Switch,
   type Group,
   type GuestCluster,
   type NlbCluster,
@@ -14,10 +17,19 @@ import {
   type Volume,
 } from '../model/elements';
 
+/** Builds the id of each kind of element. */
 export const ids = {
   cluster: (name: string) => `cluster:${name}`,
   network: (name: string) => `network:${name}`,
   node: (name: string) => `node:${name}`,
+  switch: (name: string) => `switch:${name}`,
+  server: (name: string) => `server:${name}`,
+  adapter: (node: string, name: string) => `adapter:${node}/${name}`,
+  /** `owner` is a disk or an availability group, and `place` the storage or node that has the copy. */
+  replica: (owner: string, place: string) => `replica:${owner}/${place}`,
+  /** Clients, the witness and servers without a switch. */
+  outside: 'outside:',
+  scenario: (name: string) => `scenario:${name}`,
   site: (name: string) => `site:${name}`,
   rack: (name: string) => `rack:${name}`,
   storage: (name: string) => `storage:${name}`,
@@ -63,6 +75,7 @@ export function machineId(machine: VirtualMachine): string {
   return machine.group === '' ? `virtual_machine:${machine.name}` : ids.resource(machine.name);
 }
 
+/** Returns the id of a resource. */
 export function resourceId(resource: Resource): string {
   return resource.kind === 'virtual_machine' ? machineId(resource) : ids.resource(resource.name);
 }
@@ -79,13 +92,24 @@ export function roleId(group: Group): string {
   return machine ? machineId(machine) : ids.group(group.name);
 }
 
+/** Hardware of the network that can fail. */
+export type Device = Switch | Server | Adapter;
+
+/** Returns the id of a switch, server or adapter. */
+export function deviceId({ nodes }: Cluster, device: Device): string {
+  if (device.kind !== 'adapter') return ids[device.kind](device.name);
+  return ids.adapter(nodes.get(device.node)?.name ?? device.node, device.name);
+}
+
 /** A cluster whose members are virtual machines. */
 export type Service = GuestCluster | NlbCluster;
 
+/** Returns the guest clusters and NLB clusters of a design. */
 export function servicesOf({ guestClusters, nlbClusters }: Cluster): readonly Service[] {
   return [...guestClusters.all, ...nlbClusters.all];
 }
 
+/** Returns the id of a guest cluster or NLB cluster. */
 export function serviceId({ kind, name }: Service): string {
   return kind === 'guest_cluster' ? ids.guestCluster(name) : ids.farm(name);
 }

@@ -79,7 +79,7 @@ export const resourceKinds: Readonly<Record<ResourceKind, ShapeKind>> = {
   generic_service: 'service',
   generic_application: 'application',
   generic_script: 'script',
-  availability_group: 'resource',
+  availability_group: 'availability_group',
   resource: 'resource',
 };
 
@@ -87,6 +87,12 @@ export const resourceKinds: Readonly<Record<ResourceKind, ShapeKind>> = {
 export const kindNames: Readonly<Record<ShapeKind, string>> = {
   cluster: 'Cluster',
   network: 'Network',
+  switch: 'Switch',
+  adapter: 'Adapter',
+  server: 'Server',
+  outside: 'Outside',
+  availability_group: 'Availability group',
+  replica: 'Replica',
   node: 'Node',
   storage: 'Storage',
   disk: 'Disk',

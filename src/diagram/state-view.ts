@@ -1,3 +1,5 @@
+/** Answers who owns an element and which state it has, from a step of a simulation or from the design alone. */
+
 import type { Cluster } from '../model/cluster';
 import {
   isDiskResource,
@@ -7,11 +9,14 @@ import {
   type GuestCluster,
   type NlbCluster,
   type Resource,
+  type Storage,
   type VirtualMachine,
 } from '../model/elements';
 import { shouldRun, startingNode } from '../model/owners';
 import type { ClusterState } from '../run/state';
 import type { SubjectKind } from '../run/trace';
+import { adapterSubject, replicaSubject } from '../run/subjects';
+import type { Device } from './ids';
 
 /**
  * Owners and states of elements: at one step of a simulation or, without one, in the state in which a simulation
@@ -38,6 +43,11 @@ export interface StateView {
   machineState(machine: VirtualMachine): string;
   /** State of a guest cluster or NLB cluster; undefined without a simulation. */
   serviceState(service: GuestCluster | NlbCluster): string | undefined;
+  /** `up` or `down`. */
+  deviceState(device: Device): string;
+  isDeviceDown(device: Device): boolean;
+  /** The storage that the nodes use for a disk: its own, or that of its replica after a failover. */
+  sourceStorageOf(disk: Disk): Storage | undefined;
   nodeState(node: ClusterNode): string;
   groupState(group: Group): string;
   resourceState(resource: Resource): string;
@@ -81,6 +91,11 @@ export function stateViewOf(cluster: Cluster, state: ClusterState | undefined): 
   const nodeState = (node: ClusterNode): string => record.text('node', node.name, 'state') ?? node.values.state;
   const nameOfNode = (key: string | undefined): string | undefined => cluster.nodes.get(key)?.name;
   const lowestUp = (): string | undefined => cluster.nodes.all.find((node) => nodeState(node) === 'up')?.name;
+  const deviceState = (device: Device): string => {
+    const node = device.kind === 'adapter' ? nameOfNode(device.node) : undefined;
+    const { kind, name } = node === undefined ? device : adapterSubject(node, device.name);
+    return record.text(kind, name, 'state') ?? 'up';
+  };
 
   const inside = disksInside(cluster);
 
@@ -157,6 +172,13 @@ export function stateViewOf(cluster: Cluster, state: ClusterState | undefined): 
       return seen === 'starting' || seen === 'cut_off' ? seen : own;
     },
     serviceState: ({ kind, name }) => record.text(kind, name, 'state'),
+    deviceState,
+    isDeviceDown: (device) => deviceState(device) === 'down',
+    sourceStorageOf: (disk) => {
+      const replica = cluster.storages.get(disk.replica?.key);
+      const role = replica && record.text('replica', replicaSubject(disk.name, replica.name).name, 'state');
+      return role === 'primary' ? replica : cluster.storages.get(disk.values.storage?.key);
+    },
     nodeState,
     groupState,
     resourceState,

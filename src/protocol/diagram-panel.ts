@@ -28,8 +28,8 @@ export type ToPanel =
   | { readonly type: 'unreadable'; readonly line: number; readonly message: string }
   /** The diagram could not be drawn. */
   | { readonly type: 'failed'; readonly message: string }
-  /** The editor's cursor is in the declaration of this element. null: in none. */
-  | { readonly type: 'cursor'; readonly id: string | null }
+  /** This element was selected in the text or the side bar. null: none. */
+  | { readonly type: 'selected'; readonly id: string | null }
   | { readonly type: 'details'; readonly id: string; readonly details: ShapeDetailsResult }
   | { readonly type: 'findings'; readonly findings: FindingsView }
   /** The outcomes of single faults in this version of the document. */
@@ -46,12 +46,18 @@ export type FromPanel =
   | { readonly type: 'ready' }
   /** The view, the size, the selection, the search or what is unfolded has changed. */
   | { readonly type: 'options'; readonly options: DiagramOptions }
-  /** Show the declaration of an element. `focus`: also move the keyboard focus there. */
-  | { readonly type: 'reveal'; readonly id: string; readonly focus: boolean }
+  /** The user has selected this element in the page. null: none. */
+  | { readonly type: 'select'; readonly id: string | null }
+  /** Go to the declaration of an element. */
+  | { readonly type: 'reveal'; readonly id: string }
+  /** The role with this id was dropped on the node with this name. */
+  | { readonly type: 'drop'; readonly id: string; readonly node: string }
   /** Explain the state of the element at the current step of the simulation. */
   | { readonly type: 'why'; readonly id: string }
   /** Start a simulation with an action such as `fail node HostA`, which can have a time, or add it to the one that is shown. */
   | { readonly type: 'simulate'; readonly action: string }
+  /** Add the `proposal` of the diagram to the design. */
+  | { readonly type: 'addProposal' }
   /** Apply the quick fix with this title. */
   | { readonly type: 'fix'; readonly uri: string; readonly range: WireRange; readonly title: string }
   /** Open the documentation of a rule. */

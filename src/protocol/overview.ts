@@ -9,8 +9,10 @@ export interface DesignParams {
 }
 
 export interface FindingRow extends ShapeFinding {
-  /** Id of the element that the finding is about; null if it is about none that the Overview shows. */
-  readonly element: string | null;
+  /** Id of the element whose failure shows what the finding warns of; null if there is none. */
+  readonly fails: string | null;
+  /** Whether the Network view lists it first. */
+  readonly isAboutCabling: boolean;
 }
 
 /** The most severe findings of a design, and how many it has. */

@@ -5,7 +5,7 @@ import type { FromPanel, PanelCommand, PanelState, Posted } from './diagram-pane
 import type { SessionAction } from './timeline';
 import type { WireRange } from './files';
 
-const views: readonly ViewName[] = ['overview', 'dependencies', 'storage'];
+const views: readonly ViewName[] = ['overview', 'dependencies', 'storage', 'network'];
 const panelCommands: readonly PanelCommand[] = ['newDesign', 'simulateFailover', 'exportPicture', 'showLog'];
 const sessionActions: readonly SessionAction[] = [
   'nextPhase',
@@ -66,6 +66,7 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
   switch (type) {
     case 'ready':
     case 'retry':
+    case 'addProposal':
     case 'result':
     case 'savings':
     case 'report':
@@ -74,8 +75,13 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
       const options = parseOptions(value['options']);
       return options && { type, options };
     }
+    case 'select':
+      return id === null || typeof id === 'string' ? { type, id } : undefined;
+    case 'drop': {
+      const { node } = value;
+      return typeof id === 'string' && typeof node === 'string' ? { type, id, node } : undefined;
+    }
     case 'reveal':
-      return typeof id === 'string' ? { type, id, focus: value['focus'] === true } : undefined;
     case 'why':
       return typeof id === 'string' ? { type, id } : undefined;
     case 'simulate':

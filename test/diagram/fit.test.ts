@@ -6,6 +6,7 @@ import type { DiagramSource } from '../../src/diagram/views/input';
 import { allGroups } from '../../src/model/guest-clusters';
 import { observedState } from '../../src/run/observed';
 import { clusterOf } from '../support/design';
+import { availabilityGroup, manyAdapters, racks, stretched, switchless, wrongCable } from './cabled-designs';
 import { clusterWith, designs, type ClusterSize } from './designs';
 import { diagramAfter, draw, sourceOf, stepsOf, views } from './draw';
 import { examples, exampleText } from './examples';
@@ -13,6 +14,7 @@ import { fitProblems } from './fit';
 import { fullHosts } from './full-hosts';
 import { guestDisks } from './guest-disks';
 
+const allViews = [...views, 'network'] as const;
 const widths = [460, 540, 1100];
 /** Less is unfolded in a design of more characters, to save time. */
 const large = 100_000;
@@ -34,6 +36,14 @@ const all: readonly (readonly [name: string, text: string])[] = [
   ...examples.map((name) => [name, exampleText(name)] as const),
   ['full hosts', fullHosts],
   ['guest disks', guestDisks],
+  ['a wrong cable', wrongCable],
+  ['direct cables', switchless],
+  ['twelve adapters', manyAdapters],
+  ['64 nodes of four adapters', racks(4, 16)],
+  ['racks of two nodes', racks(5, 2)],
+  [`racks named ${longName}`, racks(2, 2, longName)],
+  ['replicated disks', stretched],
+  ['an availability group', availabilityGroup],
   ...sizes.map((size) => [JSON.stringify(size), clusterWith(size)] as const),
 ];
 
@@ -49,7 +59,7 @@ async function problemsOf(source: DiagramSource, view: Diagram['view'], width: n
 describe('nothing is too wide, overlaps, is shortened or is too small', () => {
   it.each(all)('in %s', async (_, text) => {
     const source = sourceOf(text);
-    for (const view of views)
+    for (const view of allViews)
       for (const width of widths)
         expect(await problemsOf(source, view, width, text.length > large ? 1 : 4)).toEqual([]);
   });
@@ -57,7 +67,7 @@ describe('nothing is too wide, overlaps, is shortened or is too small', () => {
   it.each(all)('in %s after its first node has failed', async (_, text) => {
     const source = stepsOf(text, [`0s fail node "${clusterOf(text).nodes.all[0]?.name ?? ''}"`]).at(-1);
     if (!source) throw new Error('The run has no steps.');
-    for (const view of views)
+    for (const view of allViews)
       for (const width of widths)
         expect(await problemsOf(source, view, width, text.length > large ? 0 : 2)).toEqual([]);
   });

@@ -148,7 +148,7 @@ describe('the report of a design', () => {
 
   it('leads from each figure to its section', () => {
     const report = reported(designOf(2, ['4GB']));
-    const html = htmlReport(report, undefined, '');
+    const html = htmlReport(report, [], '');
     const links = [...html.matchAll(/<a href="#(s\d)">See ([^<]+)</g)];
     expect(links).toHaveLength(4);
     for (const [, id = '', title = ''] of links) expect(html).toContain(`<h2 id="${id}">${id.slice(1)} ${title}</h2>`);
@@ -280,7 +280,7 @@ ${machines.join('\n')}`);
 
   it('does not unroll long tables', () => {
     const memory = Array.from({ length: 201 }, () => '64MB');
-    const one = (design: string): string => htmlReport(reported(design), element('svg', {}), '');
+    const one = (design: string): string => htmlReport(reported(design), [element('svg', {})], '');
     const machines = memory.map(
       (size, index) => `group G${String(index)} { virtual_machine V${String(index)} { memory = ${size} } }`,
     );
@@ -294,7 +294,7 @@ ${machines.join('\n')}`);
     const report = reported(
       designOf(2, ['4GB']).replaceAll('"VM1"', `"${evil}"`).replace('cluster "C"', `cluster "${evil}"`),
     );
-    const html = htmlReport(report, element('svg', {}), 'Made today.');
+    const html = htmlReport(report, [element('svg', {})], 'Made today.');
     expect(html).not.toMatch(/<img|<script|href="(?!#s\d)|src=(?!x onerror)/);
     expect(html).toContain('&lt;img src=x onerror=alert(1)&gt;');
     const markdown = markdownReport(report, 'Made today.');

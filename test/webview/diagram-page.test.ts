@@ -85,7 +85,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     expect(await page.locator('.selection .rows .name').allInnerTexts()).toEqual(
       expect.arrayContaining(['WEB-02', 'SQL-01', 'BUILD-01']),
     );
-    expect(await lastOf(page, 'reveal')).toEqual({ type: 'reveal', id: 'disk:CSV2', focus: false });
+    expect(await lastOf(page, 'select')).toEqual({ type: 'select', id: 'disk:CSV2' });
     await button(page, 'Fail CSV2').click();
     expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: 'fail disk "CSV2"' });
   });
@@ -101,9 +101,41 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     await page.getByText(/Owner: LAB-02/).waitFor();
     expect(await focused(page)).toBe('resource:WEB-02');
     await page.keyboard.press('Control+Enter');
-    expect(await lastOf(page, 'reveal')).toEqual({ type: 'reveal', id: 'resource:WEB-02', focus: true });
+    expect(await lastOf(page, 'reveal')).toEqual({ type: 'reveal', id: 'resource:WEB-02' });
     await page.keyboard.press('Escape');
     await expect.poll(() => page.locator('.selection').count()).toBe(0);
+  });
+
+  it('selects the shape of an element that was selected elsewhere', async () => {
+    const page = await open(lab);
+    await send(page, { type: 'selected', id: 'group:WEB-02' });
+    await page.locator('[data-id="resource:WEB-02"][aria-current="true"]').waitFor();
+    expect(await lastOf(page, 'select')).toBeUndefined();
+  });
+
+  it('gives a shape the context menu of its element', async () => {
+    const page = await open(lab);
+    expect(JSON.parse((await shape(page, 'node:LAB-02').getAttribute('data-vscode-context')) ?? '')).toEqual({
+      uri: 'file:///design.hacluster',
+      element: 'node:LAB-02',
+      haclusterMenu: expect.stringMatching(/^fail drain .* goToText$/) as string,
+      preventDefaultContextMenuItems: true,
+    });
+  });
+
+  it.each([
+    ['node:LAB-03', 'Make LAB-03 the owner', { type: 'drop', id: 'resource:WEB-01', node: 'LAB-03' }],
+    ['node:LAB-02', 'LAB-02 is not a possible owner', undefined],
+    ['storage:Array', 'Drop it on another node', undefined],
+  ])('a role that is dragged to %s says "%s"', async (target, hint, message) => {
+    const page = await open(lab.replace('virtual_machine "WEB-01" {', '$& possible_owners = [LAB-01, LAB-03]'));
+    await shape(page, 'resource:WEB-01').hover();
+    await page.mouse.down();
+    await shape(page, target).hover({ position: { x: 40, y: 14 } });
+    await page.getByText(hint).waitFor();
+    await page.mouse.up();
+    await expect.poll(() => page.locator('.drag').count()).toBe(0);
+    expect(await lastOf(page, 'drop')).toEqual(message);
   });
 
   it('unfolds a merged card for a search, and for a click', async () => {

@@ -1,18 +1,21 @@
-/** Shows the SVG that the server has drawn, and makes its shapes buttons for mouse, keyboard and screen reader. */
+/** Shows the SVG that the server has drawn, and makes its shapes buttons for mouse, keyboard and screen reader. Each has the context menu of its element. */
 
 import { h, type VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Diagram, Shape } from '../../src/diagram/diagram';
 import type { Tree } from '../../src/diagram/paint/tree';
+import { menuContext } from '../../src/protocol/element-menu';
 import { draw } from '../shared/drawing';
 import type { Send } from './host';
 import { shapeAfterKey } from './navigation';
-import type { Action } from './state';
+import { DragFeedback, useRoleDrag } from './RoleDrag';
+import type { Action, Selection } from './state';
 
 function elementOf(id: string): SVGElement | null {
   return document.querySelector<SVGElement>(`.drawing [data-id="${CSS.escape(id)}"]`);
 }
 
+/** Scrolls a shape into view. */
 export function scrollToShape(id: string): void {
   elementOf(id)?.scrollIntoView({ block: 'nearest' });
 }
@@ -38,7 +41,7 @@ function useMotion(diagram: Diagram, step: number | undefined): void {
 }
 
 /** Only one shape is a tab stop; the arrow keys lead to the others. */
-function asButton(tree: Tree, shape: Shape, isTabStop: boolean, selected: string | undefined): Tree {
+function asButton(tree: Tree, shape: Shape, isTabStop: boolean, selected: string | undefined, menu: string | undefined): Tree {
   const { accessibleName, toggle, element, state } = shape;
   const attributes = {
     ...tree.attributes,
@@ -48,22 +51,45 @@ function asButton(tree: Tree, shape: Shape, isTabStop: boolean, selected: string
     'aria-expanded': toggle && String(toggle.unfolded),
     'aria-current': element !== undefined && element === selected ? 'true' : undefined,
     'data-state': state,
+    'data-vscode-context': menu,
+    class: shape.moveTargets && 'movable',
   };
   return { ...tree, attributes };
 }
 
+/** Opens the context menu at the title of a shape. Not every system does that for Shift+F10. */
+function openMenu({ id }: Shape): void {
+  const element = elementOf(id);
+  if (!element) return;
+  const { left, top } = element.getBoundingClientRect();
+  const options = { bubbles: true, cancelable: true, clientX: left + 24, clientY: top + 20 };
+  element.dispatchEvent(new MouseEvent('contextmenu', options));
+}
+
 interface DrawingProps {
+  readonly uri: string;
   readonly diagram: Diagram;
-  readonly selected: string | undefined;
+  readonly selection: Selection | undefined;
   /** The step of the simulation that the diagram shows. */
   readonly step: number | undefined;
   readonly act: (action: Action) => void;
   readonly send: Send;
 }
 
-export function Drawing({ diagram, selected, step, act, send }: DrawingProps): VNode {
-  const { drawing, shapes, title } = diagram;
+/** The diagram, with its selection, context menus and dragging. */
+export function Drawing({ uri, diagram, selection, step, act, send }: DrawingProps): VNode {
+  const { drawing, shapes, title, selected } = diagram;
+  const isSimulating = step !== undefined;
   useMotion(diagram, step);
+  useLayoutEffect(() => {
+    const shape = shapes.find(({ element }) => element !== undefined && element === selected);
+    if (shape && selection?.isPicked === false) scrollToShape(shape.id);
+  }, [selected]);
+  const [drag, press] = useRoleDrag(diagram, ({ element }, node) => {
+    if (element !== undefined) send({ type: 'drop', id: element, node: node.name });
+  });
+  const menuOf = ({ element, kind, state }: Shape): string | undefined =>
+    element === undefined ? undefined : menuContext(uri, { element, kind, state }, isSimulating);
   const [focused, setFocused] = useState<string>();
   const byId = useMemo(() => new Map(shapes.map((shape) => [shape.id, shape])), [shapes]);
   const tabStop = byId.get(focused ?? '') ?? shapes[0];
@@ -72,10 +98,10 @@ export function Drawing({ diagram, selected, step, act, send }: DrawingProps): V
       drawing.children.map((child) => {
         if (typeof child === 'string') return child;
         const shape = byId.get(String(child.attributes['data-id']));
-        if (shape) return draw(asButton(child, shape, shape === tabStop, selected));
+        if (shape) return draw(asButton(child, shape, shape === tabStop, selected, menuOf(shape)));
         return draw({ ...child, attributes: { ...child.attributes, 'aria-hidden': 'true' } });
       }),
-    [drawing, tabStop, selected],
+    [drawing, tabStop],
   );
   const shapeOf = ({ target }: Event): Shape | undefined =>
     target instanceof Element ? byId.get(target.closest('[data-id]')?.getAttribute('data-id') ?? '') : undefined;
@@ -84,10 +110,9 @@ export function Drawing({ diagram, selected, step, act, send }: DrawingProps): V
     if (shape?.toggle) act({ type: 'toggle', id: shape.toggle.id });
     if (shape?.toggle && shape.element === undefined) return;
     act({ type: 'select', id: shape?.element });
-    if (shape?.element !== undefined) send({ type: 'reveal', id: shape.element, focus: false });
   };
   const goToText = (shape: Shape | undefined): void => {
-    if (shape?.element !== undefined) send({ type: 'reveal', id: shape.element, focus: true });
+    if (shape?.element !== undefined) send({ type: 'reveal', id: shape.element });
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const shape = shapeOf(event);
@@ -97,6 +122,7 @@ export function Drawing({ diagram, selected, step, act, send }: DrawingProps): V
     else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) goToText(shape);
     else if (event.key === 'Enter' || event.key === ' ') activate(shape);
     else if (event.key === 'Escape') activate(undefined);
+    else if (event.key === 'F10' && event.shiftKey) openMenu(shape);
     else return;
     event.preventDefault();
   };
@@ -104,14 +130,16 @@ export function Drawing({ diagram, selected, step, act, send }: DrawingProps): V
     'svg',
     {
       ...drawing.attributes,
-      class: 'drawing',
+      class: drag ? 'drawing dragging' : 'drawing',
       role: 'group',
       'aria-label': title,
       onClick: (event: MouseEvent) => activate(shapeOf(event)),
       onDblClick: (event: MouseEvent) => goToText(shapeOf(event)),
+      onPointerDown: (event: PointerEvent) => press(event, shapeOf(event)),
       onKeyDown,
       onKeyUp: (event: KeyboardEvent) => setFocused(shapeOf(event)?.id),
     },
     children,
+    drag && <DragFeedback diagram={diagram} drag={drag} isSimulating={isSimulating} />,
   );
 }

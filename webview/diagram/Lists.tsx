@@ -1,11 +1,11 @@
 /** The lists below a diagram: what happens if one element fails, and the findings with their fixes. */
 
 import type { VNode } from 'preact';
-import type { ShapeKind } from '../../src/diagram/diagram';
+import type { ShapeKind, ViewName } from '../../src/diagram/diagram';
 import type { ShapeFinding } from '../../src/protocol/diagram';
-import type { FindingsView, SingleFaultRow } from '../../src/protocol/overview';
+import type { FindingRow, FindingsView, SingleFaultRow } from '../../src/protocol/overview';
 import { KindIcon } from '../shared/KindIcon';
-import { LinkButton } from '../shared/controls';
+import { Button, LinkButton } from '../shared/controls';
 import { Icon, type IconName } from '../shared/icons';
 import { faultOf } from './faults';
 import type { Send } from './host';
@@ -18,7 +18,7 @@ const outcomeIcons: Readonly<Record<SingleFaultRow['outcome'], IconName>> = {
   notTested: 'information',
 };
 
-const faultKinds: readonly ShapeKind[] = ['node', 'site', 'rack', 'storage', 'disk', 'network', 'witness'];
+const faultKinds: readonly ShapeKind[] = ['node', 'site', 'rack', 'storage', 'disk', 'network', 'witness', 'switch', 'adapter', 'server'];
 
 /** While the design is edited, the rows of the earlier version stay, so that nothing below them jumps. */
 export function SingleFaults({ state, send }: { readonly state: PanelState; readonly send: Send }): VNode | null {
@@ -66,25 +66,33 @@ const severityIcons: Readonly<Record<ShapeFinding['severity'], IconName>> = {
 
 interface FindingProps {
   readonly finding: ShapeFinding;
-  /** The action that shows what the finding says, if there is one. */
-  readonly action?: string | undefined;
+  /** Id of the element whose failure shows what the finding warns of. */
+  readonly fails?: string | null;
   readonly send: Send;
 }
 
-export function Finding({ finding, action, send }: FindingProps): VNode {
+/** A short first sentence, with more after it, is the title of a finding. */
+const titlePattern = /^(.{1,80}?)\. (?=[A-Z])/;
+
+/** A finding with its fix and links. */
+export function Finding({ finding, fails, send }: FindingProps): VNode {
   const { severity, code, message, fix, uri, range } = finding;
+  const [start = '', title] = titlePattern.exec(message) ?? [];
+  const action = typeof fails === 'string' ? faultOf(fails) : undefined;
+  const name = fails?.startsWith('witness:') === true ? 'the Witness' : fails?.slice(fails.indexOf(':') + 1);
   return (
     <li class="finding">
       <Icon name={severityIcons[severity]} />
       <div>
         <p>
           <span class="unseen">{`${severity}: `}</span>
-          {message}
+          {title !== undefined && <b>{title}</b>}
+          {message.slice(start.length)}
         </p>
         <div class="actions">
-          {fix !== null && <LinkButton onClick={() => send({ type: 'fix', uri, range, title: fix })}>{fix}</LinkButton>}
+          {fix !== null && <Button onClick={() => send({ type: 'fix', uri, range, title: fix })}>{fix}</Button>}
           {action !== undefined && (
-            <LinkButton onClick={() => send({ type: 'simulate', action })}>Simulate Its Failure</LinkButton>
+            <LinkButton onClick={() => send({ type: 'simulate', action })}>{`Fail ${name ?? ''}`}</LinkButton>
           )}
           <LinkButton onClick={() => send({ type: 'place', uri, line: range.start.line })}>Go to Text</LinkButton>
           <LinkButton onClick={() => send({ type: 'rule', code })}>Show Rule</LinkButton>
@@ -94,17 +102,25 @@ export function Finding({ finding, action, send }: FindingProps): VNode {
   );
 }
 
-export function Findings({ findings, send }: { readonly findings: FindingsView; readonly send: Send }): VNode | null {
+interface FindingsProps {
+  readonly findings: FindingsView;
+  readonly view: ViewName;
+  readonly send: Send;
+}
+
+/** The most severe findings of the design. */
+export function Findings({ findings, view, send }: FindingsProps): VNode | null {
   const { listed, count } = findings;
   if (count === 0) return null;
+  const rank = ({ isAboutCabling }: FindingRow): number => (view === 'network' && isAboutCabling ? 0 : 1);
   return (
     <section class="findings" aria-label="Findings">
       <ul>
-        {listed.map((finding, index) => {
-          const { code, element } = finding;
-          const action = code === 'design/single-point-of-failure' && element !== null ? faultOf(element) : undefined;
-          return <Finding key={index} finding={finding} action={action} send={send} />;
-        })}
+        {listed
+          .toSorted((one, other) => rank(one) - rank(other))
+          .map((finding, index) => (
+            <Finding key={index} finding={finding} fails={finding.fails} send={send} />
+          ))}
       </ul>
       {count > listed.length && <p class="quiet">{`The Problems view lists ${count - listed.length} more.`}</p>}
     </section>

@@ -3,6 +3,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useErrorBoundary, useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import type { DiagramOptions } from '../../src/protocol/diagram';
+import { menuContext } from '../../src/protocol/element-menu';
 import type { ToPanel } from '../../src/protocol/diagram-panel';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
@@ -40,8 +41,7 @@ function useConnection(host: Host, act: (action: Action) => void): void {
   useLayoutEffect(() => {
     host.listen((message: ToPanel) => {
       if (message.type === 'rasterize') void sendPng(message.svg, host.send);
-      // A click on a shape moves the cursor, which must not take the selection back.
-      else if (message.type !== 'cursor' || !document.hasFocus()) act(message);
+      else act(message);
     });
     host.send({ type: 'ready' });
     window.addEventListener('keydown', (event) => {
@@ -120,9 +120,36 @@ function Empty({ send }: { readonly send: Send }): VNode {
   );
 }
 
+/** The Network view of a design without switches. `proposal` is the text that one click adds. */
+function NoSwitches({ proposal, send }: { readonly proposal: string | undefined; readonly send: Send }): VNode {
+  return (
+    <div class="empty">
+      <h1>The design has no switches or adapters</h1>
+      <p>
+        Its networks count as independent of each other. Declare the cabling to see what fails with a switch, and to find
+        a wrong cable.
+      </p>
+      {proposal !== undefined && (
+        <>
+          <pre>{proposal}</pre>
+          <Button primary onClick={() => send({ type: 'addProposal' })}>
+            Add These Two Switches
+          </Button>
+        </>
+      )}
+      <LinkButton onClick={() => send({ type: 'manual', page: 'language.md#switch' })}>How to Declare Switches</LinkButton>
+    </div>
+  );
+}
+
+/** The whole page. It sends its options to the extension whenever they change. */
 export function Panel({ host }: { readonly host: Host }): VNode {
   const { send } = host;
-  const [state, act] = useReducer(reduce, host.saved, initialState);
+  const [state, dispatch] = useReducer(reduce, host.saved, initialState);
+  const act = (action: Action): void => {
+    dispatch(action);
+    if (action.type === 'select') send({ type: 'select', id: action.id ?? null });
+  };
   const [error, resetError] = useErrorBoundary((thrown: unknown) => {
     send({ type: 'problem', message: thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown) });
   }) as readonly [unknown, () => void];
@@ -149,15 +176,15 @@ export function Panel({ host }: { readonly host: Host }): VNode {
   const drawing =
     diagram &&
     (diagram.shapes.length === 0 ? (
-      <Empty send={send} />
+      diagram.view === 'network' ? <NoSwitches proposal={run ? undefined : diagram.proposal} send={send} /> : <Empty send={send} />
     ) : (
-      <Drawing diagram={diagram} selected={selection?.id} step={run?.moment.step} act={act} send={send} />
+      <Drawing uri={uri} diagram={diagram} selection={selection} step={run?.moment.step} act={act} send={send} />
     ));
   const failure = problem?.type === 'failed' && <Failure message={problem.message} send={send} />;
   const onView = (next: typeof view): void => act({ type: 'view', view: next });
   const onFind = (): void => act({ type: 'search', search: '' });
   return (
-    <div class={layout.isCompact ? 'panel compact' : 'panel'}>
+    <div class={layout.isCompact ? 'panel compact' : 'panel'} data-vscode-context={menuContext(uri, undefined, run !== undefined)}>
       <header class="controls">
         {search === undefined ? (
           <ViewTabs view={view} asList={run !== undefined && !layout.isWide} onView={onView} />
@@ -185,7 +212,7 @@ export function Panel({ host }: { readonly host: Host }): VNode {
             {drawing}
             <SelectionDetails state={state} act={act} send={send} />
             {diagram?.view === 'overview' && diagram.shapes.length > 0 && <SingleFaults state={state} send={send} />}
-            {state.findings && <Findings findings={state.findings} send={send} />}
+            {state.findings && <Findings findings={state.findings} view={view} send={send} />}
           </div>
         </main>
       )}

@@ -46,10 +46,10 @@ interface SelectionProps {
   readonly send: Send;
 }
 
-/** An element that was clicked stays in view at the lower edge. One that follows the cursor only lists what needs it. */
+/** An element that was clicked stays in view at the lower edge. One that was selected elsewhere only lists what needs it. */
 export function SelectionDetails({ state, act, send }: SelectionProps): VNode | null {
   const { selection, diagram, run } = state;
-  const shape = diagram?.shapes.find(({ element }) => element === selection?.id);
+  const shape = diagram?.shapes.find(({ element }) => element !== undefined && element === diagram.selected);
   if (!selection || !diagram || !shape || (!selection.isPicked && !diagram.dependents)) return null;
   const { id, isPicked } = selection;
   const { dependents } = diagram;
@@ -90,7 +90,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
         <LinkButton onClick={() => act({ type: 'view', view: otherView })}>
           {otherView === 'storage' ? 'Show in Storage' : 'Show Dependencies'}
         </LinkButton>
-        <LinkButton onClick={() => send({ type: 'reveal', id, focus: true })}>Go to Text</LinkButton>
+        <LinkButton onClick={() => send({ type: 'reveal', id })}>Go to Text</LinkButton>
       </div>
     </section>
   );

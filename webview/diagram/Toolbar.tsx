@@ -14,6 +14,7 @@ const views: readonly (readonly [view: ViewName, label: string])[] = [
   ['overview', 'Overview'],
   ['dependencies', 'Dependencies'],
   ['storage', 'Storage'],
+  ['network', 'Network'],
 ];
 
 interface ViewTabsProps {
@@ -23,6 +24,7 @@ interface ViewTabsProps {
   readonly onView: (view: ViewName) => void;
 }
 
+/** The choice of the view. */
 export function ViewTabs({ view, asList, onView }: ViewTabsProps): VNode {
   if (asList) {
     return (
@@ -55,6 +57,9 @@ export function ViewTabs({ view, asList, onView }: ViewTabsProps): VNode {
     </nav>
   );
 }
+
+/** A text field has Cut, Copy and Paste instead of the menu of the diagram. */
+const textMenu = JSON.stringify({ preventDefaultContextMenuItems: false, haclusterMenu: '' });
 
 interface SearchFieldProps {
   readonly search: string;
@@ -93,6 +98,7 @@ export function SearchField({ search, diagram, act }: SearchFieldProps): VNode {
         type="text"
         value={search}
         placeholder="Find"
+        data-vscode-context={textMenu}
         aria-label="Find in diagram"
         onInput={({ currentTarget }) => act({ type: 'search', search: currentTarget.value })}
         onKeyDown={onKeyDown}
@@ -107,6 +113,7 @@ export function SearchField({ search, diagram, act }: SearchFieldProps): VNode {
   );
 }
 
+/** The right part of the row of controls outside a simulation. */
 export function DesignControls({ onFind, send }: { readonly onFind: () => void; readonly send: Send }): VNode {
   return (
     <>
@@ -123,7 +130,7 @@ export function DesignControls({ onFind, send }: { readonly onFind: () => void; 
       <Button primary onClick={() => send({ type: 'command', command: 'simulateFailover' })}>
         <span class="with-icon">
           <Icon name="play" size={14} />
-          Simulate…
+          <span class="optional">Simulate…</span>
         </span>
       </Button>
     </>

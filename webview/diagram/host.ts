@@ -2,7 +2,7 @@
 
 import type { About, FromPanel, PanelState, Posted, ToPanel } from '../../src/protocol/diagram-panel';
 import { isRecord, isTexts, parsePanelState } from '../../src/protocol/parse';
-import { connectPage } from '../shared/host';
+import { connectWebview } from '../shared/host';
 
 export type Send = (message: FromPanel) => void;
 
@@ -24,14 +24,9 @@ function parseSaved(value: unknown): Saved | undefined {
   return state && { ...state, unfolded: isTexts(unfolded) ? unfolded : [] };
 }
 
-/** The page trusts its extension. VS Code sends messages of its own, which have no type. */
-function isMessage(data: unknown): data is ToPanel {
-  return isRecord(data) && typeof data['type'] === 'string';
-}
-
 /** Can only be called once, because VS Code provides its interface only once. */
 export function connectHost(): Host {
-  const page = connectPage<ToPanel, Posted>((data) => (isMessage(data) ? data : undefined), undefined);
+  const page = connectWebview<ToPanel, Posted>();
   let about: About = { version: null, run: null };
   /** The element that had the focus when the user asked for a step. */
   let focused: Element | null = null;

@@ -1,3 +1,5 @@
+/** Starts the page of the diagram panel. */
+
 import { h, render } from 'preact';
 import { connectHost } from './host';
 import { Panel } from './Panel';

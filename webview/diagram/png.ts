@@ -1,3 +1,5 @@
+/** Converts an exported diagram to PNG. Only the page has a canvas for that. */
+
 import { scaleFor } from '../../src/diagram/formats/pixels';
 
 /** Converts an SVG file to a PNG file. Rejects if the browser cannot draw it. */

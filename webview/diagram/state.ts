@@ -19,7 +19,7 @@ export interface RunState {
 
 export interface Selection {
   readonly id: string;
-  /** Whether it was selected in the panel. Otherwise it follows the cursor. */
+  /** Whether it was selected in the panel. Otherwise it follows the text or the side bar. */
   readonly isPicked: boolean;
 }
 
@@ -58,6 +58,7 @@ function withAnswer(state: PanelState, run: string, answer: Partial<RunState>): 
   return state.run?.moment.run === run ? { ...state, run: { ...state.run, ...answer } } : state;
 }
 
+/** Returns the state after a message of the extension or an action of the user. */
 export function reduce(state: PanelState, action: Action): PanelState {
   switch (action.type) {
     case 'design':
@@ -66,7 +67,7 @@ export function reduce(state: PanelState, action: Action): PanelState {
       return { ...state, view: action.view };
     case 'select':
       return { ...state, selection: action.id === undefined ? undefined : { id: action.id, isPicked: true } };
-    case 'cursor':
+    case 'selected':
       if (action.id === state.selection?.id) return state;
       return { ...state, selection: action.id === null ? undefined : { id: action.id, isPicked: false } };
     case 'toggle': {

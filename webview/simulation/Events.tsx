@@ -9,7 +9,7 @@ import type { RunState } from '../diagram/state';
 import { FilterField, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { Assumptions, Candidates, Disclosure, Expectations } from './parts';
-import { StateGlyph } from './rows';
+import { StateGlyph } from '../shared/StateGlyph';
 
 /** Events that are listed at once. */
 const pageSize = 100;
@@ -151,6 +151,7 @@ export function EventList({ run, words, first, count, follows, send }: EventList
   );
 }
 
+/** Lists all events of a run, with a filter. */
 export function AllEvents({ run, send }: RunProps): VNode {
   const [words, setWords] = useState('');
   return (

@@ -30,6 +30,7 @@ function classesOf(one: PhaseView, { view: { phases }, phase }: PhasesProps): st
   ].join(' ');
 }
 
+/** The phases in a row below the diagram. */
 export function Stepper(props: PhasesProps & { readonly width: number }): VNode | null {
   const { view, phase, goTo, width } = props;
   if (view.phases.length < 2) return null;

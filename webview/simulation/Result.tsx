@@ -1,4 +1,4 @@
-/** What the last phase adds to its headline and the outages: expectations, and changes that would have helped. */
+/** The end of a simulation, below its headline and outages: the expectations, and changes that would have helped. */
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';

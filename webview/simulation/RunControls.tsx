@@ -18,6 +18,7 @@ interface RunControlsProps {
   readonly send: Send;
 }
 
+/** The right part of the row of controls during a simulation. */
 export function RunControls({ run: { moment, view }, onFind, send }: RunControlsProps): VNode {
   const { step, steps } = moment;
   const [isPlaying, setPlaying] = useState(false);

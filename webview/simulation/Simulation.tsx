@@ -1,4 +1,4 @@
-/** A simulation as a story: a headline, the diagram, the phases with their explanation, and the time line. */
+/** A simulation in the panel: a headline, the diagram, the phases with their explanation, and the time line. */
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
@@ -12,9 +12,10 @@ import { AllEvents } from './Events';
 import { Explanation } from './Explanation';
 import { PhaseList, Stepper } from './Phases';
 import { Result } from './Result';
-import { StateGlyph } from './rows';
+import { StateGlyph } from '../shared/StateGlyph';
 import { Timeline } from './Timeline';
 
+/** How a simulation uses the size of the panel. */
 export interface Layout {
   /** The phases are a list at the right. */
   readonly isWide: boolean;
@@ -25,6 +26,7 @@ export interface Layout {
   readonly diagramHeight: number;
 }
 
+/** Chooses the layout of a simulation for the size of the panel in px. */
 export function layoutOf({ width, height }: { readonly width: number; readonly height: number }): Layout {
   const [isWide, isCompact] = [width >= 900, height < 700];
   const others = isWide ? 260 : isCompact ? 410 : 490;
@@ -45,7 +47,7 @@ function phaseOf({ view, moment }: RunState): PhaseView | undefined {
 export function Headline({ run, send }: { readonly run: RunState; readonly send: Send }): VNode {
   const { step, steps, time_ms, text, outdated } = run.moment;
   const phase = phaseOf(run);
-  const told = phase?.stop === step ? phase : undefined;
+  const reached = phase?.stop === step ? phase : undefined;
   const position = `Event ${step} of ${steps}, at ${formatDuration(time_ms)}`;
   return (
     <>
@@ -59,15 +61,15 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
         </p>
       )}
       <div
-        class={['headline', told ? '' : 'event', step === steps ? 'last' : ''].join(' ')}
+        class={['headline', reached ? '' : 'event', step === steps ? 'last' : ''].join(' ')}
         role="status"
         data-step={step}
       >
-        <StateGlyph state={told?.state} size={20} />
+        <StateGlyph state={reached?.state} size={20} />
         {run.view && (
           <div>
-            <h1>{told?.headline ?? text}</h1>
-            <p>{told?.sentence ?? position}</p>
+            <h1>{reached?.headline ?? text}</h1>
+            <p>{reached?.sentence ?? position}</p>
           </div>
         )}
       </div>
@@ -85,6 +87,7 @@ interface SimulationProps {
   readonly below: ComponentChildren;
 }
 
+/** Arranges the diagram and the parts of a simulation in one column or, if the panel is wide, in two. */
 export function Simulation({ run, layout, send, children, below }: SimulationProps): VNode {
   const { view, moment } = run;
   const { isWide, isCompact, diagramWidth } = layout;
@@ -97,21 +100,21 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
       {showsAll ? 'Hide the Events' : `Show All ${moment.steps} Events`}
     </LinkButton>
   );
-  const told = view && phase && { view, phase, step: moment.step, goTo };
+  const position = view && phase && { view, phase, step: moment.step, goTo };
   const events = showsAll && <AllEvents run={run} send={send} />;
-  const explanation = told && !showsAll && !isResult && (
-    <Explanation key={told.phase.first} run={run} phase={told.phase} send={send} />
+  const explanation = position && !showsAll && !isResult && (
+    <Explanation key={position.phase.first} run={run} phase={position.phase} send={send} />
   );
   const ending = isResult ? <Result run={run} send={send} more={toggleAll} /> : <div class="actions">{toggleAll}</div>;
-  const timeline = told && <Timeline {...told} isResult={isResult} onlyAffected={isCompact && !isWide && !isResult} />;
+  const timeline = position && <Timeline {...position} isResult={isResult} onlyAffected={isCompact && !isWide && !isResult} />;
   return (
     <div class="simulation">
       <main class="scroller" style={{ width: `${diagramWidth}px` }}>
         <div class="content" style={{ width: `${diagramWidth}px` }}>
           {children}
-          {told && !isWide && (
+          {position && !isWide && (
             <>
-              <Stepper {...told} width={diagramWidth} />
+              <Stepper {...position} width={diagramWidth} />
               {explanation}
               {events}
               {timeline}
@@ -122,9 +125,9 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
           {below}
         </div>
       </main>
-      {told && isWide && (
+      {position && isWide && (
         <aside class="scroller" aria-label="Phases">
-          <PhaseList {...told}>{explanation}</PhaseList>
+          <PhaseList {...position}>{explanation}</PhaseList>
           {events}
           {ending}
         </aside>

@@ -83,6 +83,7 @@ interface TimelineProps {
   readonly onlyAffected: boolean;
 }
 
+/** The bars of a run, with a marker at the current step. */
 export function Timeline({ view, step, goTo, isResult, onlyAffected }: TimelineProps): VNode {
   const scale = useRef<HTMLDivElement>(null);
   const { width } = useSeen(scale);

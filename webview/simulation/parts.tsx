@@ -7,7 +7,7 @@ import type { EventDetails } from '../../src/protocol/timeline';
 import type { Send } from '../diagram/host';
 import { LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { StateGlyph } from './rows';
+import { StateGlyph } from '../shared/StateGlyph';
 
 interface DisclosureProps {
   readonly title: string;

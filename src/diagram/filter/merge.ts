@@ -11,6 +11,7 @@ export interface Entry<T> {
   readonly toggle: Shape['toggle'];
 }
 
+/** Decides which elements share a card. */
 export interface MergeRule<T> {
   /** Distinguishes the ids of merged cards from those elsewhere in the diagram. */
   readonly scope: string;
@@ -47,6 +48,7 @@ function entriesOf<T extends { readonly id: string }>(
   return [head, ...[...parts].flatMap(([part, some]) => entriesOf(`${id}/${part}`, some, unfolded))];
 }
 
+/** Returns the cards for elements, in the order of their first members. */
 export function merge<T extends { readonly id: string }>(
   items: readonly T[],
   { options, unfolded, pinned }: ViewInput,

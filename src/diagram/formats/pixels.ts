@@ -1,3 +1,5 @@
+/** The size of a diagram as a PNG file. */
+
 import type { Tree } from '../paint/tree';
 
 /** Width and height in px. */

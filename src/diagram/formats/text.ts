@@ -1,3 +1,5 @@
+/** Writes the graph of a view as Graphviz DOT, Mermaid or JSON. */
+
 import type { Range } from '../../language/span';
 import type { Scene, SceneEdge, SceneNode } from './scene/scene';
 
@@ -15,6 +17,7 @@ function label({ kind, label: name, detail }: SceneNode): string {
 const styles: Readonly<Partial<Record<SceneEdge['kind'], string>>> = {
   reaches: ' [style=dashed]',
   joins: ' [dir=none]',
+  cable: ' [dir=none]',
 };
 
 /**
@@ -22,7 +25,7 @@ const styles: Readonly<Partial<Record<SceneEdge['kind'], string>>> = {
  * Overview.
  */
 function isCluster({ view }: Scene, { parent }: SceneNode, inside: readonly SceneNode[]): boolean {
-  return view === 'dependencies' ? parent === undefined : view === 'overview' && inside.length > 0;
+  return view === 'dependencies' ? parent === undefined : view !== 'storage' && inside.length > 0;
 }
 
 /** Returns the scene as a Graphviz graph. */
@@ -78,6 +81,7 @@ const arrows: Readonly<Record<SceneEdge['kind'], string>> = {
   parent_of: '-->',
   reaches: '-.->',
   joins: '---',
+  cable: '---',
 };
 
 /** Mermaid's defaults for `maxEdges` and `maxTextSize` (Mermaid documentation, MermaidConfig). A diagram itself cannot change them. */

@@ -12,6 +12,7 @@ export interface Point {
   readonly y: number;
 }
 
+/** A card with its place in the diagram. */
 export interface PlacedCard extends Card, Box {
   /** undefined if the marks hold icon, name and state. */
   readonly text: CardText | undefined;
@@ -22,25 +23,30 @@ export interface PlacedCard extends Card, Box {
 /**
  * - `link` is a working connection, `partial` one that only some nodes have, and `broken` one that does not work.
  * - `enforced`, `implied` and `missing` are dependencies.
+ * - `failed` is a cable to something that has failed, `warned` one with a finding, and `proposed` its fix.
  * - `move` leads from where something was to where it is.
  */
-export type LineStyle = 'link' | 'partial' | 'broken' | 'enforced' | 'implied' | 'missing' | 'move';
+export type LineStyle = 'link' | 'partial' | 'broken' | 'enforced' | 'implied' | 'missing' | 'failed' | 'warned' | 'proposed' | 'move';
 
+/** A line through points, with stretches that are horizontal or vertical. */
 export interface Line {
   readonly points: Point[];
   readonly style: LineStyle;
   readonly start?: 'dot' | undefined;
   readonly end?: 'arrow' | undefined;
   readonly emphasis?: Card['emphasis'];
+  /** Each stretch sideways, with the stretches before and after it, is drawn as one curve. */
+  readonly isCurved?: boolean;
 }
 
-/** What has been placed. Cards are in reading order; marks belong to no card. */
+/** Everything that has been placed. Cards are in reading order; marks belong to no card. */
 export interface Canvas {
   readonly cards: PlacedCard[];
   readonly lines: Line[];
   readonly marks: Tree[];
 }
 
+/** A part of a diagram that has a size, and can be placed. */
 export interface Block {
   readonly width: number;
   readonly height: number;
@@ -48,14 +54,26 @@ export interface Block {
   place(canvas: Canvas, x: number, y: number, height?: number): void;
 }
 
+/** An empty block. */
 export function space(width: number, height: number): Block {
   return { width, height, place: () => undefined };
 }
 
+/** A card of a given width, as high as its text. */
 export function cardBlock(card: Card, width: number, marks: readonly Tree[] = []): Block {
   const text = setText(card, width);
   const { height } = text;
   return { width, height, place: (canvas, x, y) => canvas.cards.push({ ...card, x, y, width, height, text, marks }) };
+}
+
+/** A card that grows to the height of its neighbors, with its text in the middle. */
+export function stretchedCard(card: Card, width: number): Block {
+  const own = setText(card, width);
+  const place: Block['place'] = (canvas, x, y, height = own.height) => {
+    const text = { ...own, top: Math.floor((height - own.height) / 2) };
+    canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
+  };
+  return { width, height: own.height, place };
 }
 
 /** A drawing that belongs to no card. */
@@ -63,6 +81,7 @@ export function markBlock(width: number, height: number, draw: (x: number, y: nu
   return { width, height, place: (canvas, x, y) => canvas.marks.push(...draw(x, y)) };
 }
 
+/** Puts a block in the middle of a width. */
 export function centered(block: Block, width: number): Block {
   const shift = Math.floor((width - block.width) / 2);
   return { width, height: block.height, place: (canvas, x, y) => block.place(canvas, x + shift, y) };
@@ -111,6 +130,7 @@ export function flow(blocks: readonly Block[], width: number, gap: number, rowGa
   );
 }
 
+/** Splits items into rows of at most `width`. */
 export function wrapRows<T extends { readonly width: number }>(items: readonly T[], width: number, gap: number): T[][] {
   const rows: T[][] = [];
   let used = Infinity;

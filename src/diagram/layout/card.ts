@@ -7,11 +7,13 @@ import type { Role } from '../paint/theme';
 /**
  * - `frame` (filled) and `outline` hold other cards; `bar` is a network.
  * - `ghost` is the place that something has left; `moved` is its new place.
+ * - `adapter` is a small card at the edge of a node; `adapter-name` is the same without an icon.
  * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
  */
 export type CardStyle =
-  'card' | 'frame' | 'outline' | 'bar' | 'ghost' | 'moved' | 'pill' | 'gate' | 'plain' | 'note' | 'link';
+  'card' | 'frame' | 'outline' | 'bar' | 'ghost' | 'moved' | 'pill' | 'gate' | 'plain' | 'note' | 'link' | 'adapter' | 'adapter-name';
 
+/** The content of a shape, before it has a size and a place. */
 export interface Card {
   readonly id: string;
   readonly element?: string | undefined;
@@ -32,7 +34,8 @@ export interface Card {
   readonly style?: CardStyle | undefined;
   readonly bold?: boolean | undefined;
   readonly toggle?: Shape['toggle'];
-  readonly emphasis?: 'marked' | 'dimmed' | undefined;
+  readonly moveTargets?: Shape['moveTargets'];
+  readonly emphasis?: 'marked' | 'dimmed' | 'warned' | undefined;
 }
 
 /** A line of text in a card; `y` is its baseline. `detail` follows it in the style of details. */
@@ -43,8 +46,11 @@ export interface TextLine extends TextStyle {
   readonly detail?: string | undefined;
 }
 
+/** The wrapped text of a card. */
 export interface CardText {
   readonly x: number;
+  /** Space above the text, if the card is higher than it. */
+  readonly top?: number;
   readonly height: number;
   readonly lines: readonly TextLine[];
 }
@@ -69,9 +75,12 @@ const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number,
   plain: [29, 4, 22],
   note: [27, 2, 22],
   link: [2, 18, 22],
+  adapter: [26, 15, 22],
+  'adapter-name': [6, 15, 22],
 };
 
 function nameStyle({ style = 'card', bold = false }: Card): TextStyle {
+  if (style === 'adapter' || style === 'adapter-name') return { size: 11 };
   if (style === 'pill' || style === 'gate' || style === 'link') return { size: 11, bold: style !== 'link' };
   return { size: 12, bold: bold || style === 'frame' || style === 'outline' || style === 'bar' };
 }
@@ -99,15 +108,15 @@ export function wordWidth(card: Card): number {
 export function setText(card: Card, width: number, reserved = 0): CardText {
   const { name, detail = '', detailPlace = 'auto' } = card;
   const [left, right, oneLine] = metrics[card.style ?? 'card'];
-  const room = width - left - right - reserved;
+  const available = width - left - right - reserved;
   const style = nameStyle(card);
-  const fitsBehind = (text: string): boolean => widthOf(name, style) + detailGap + widthOf(text, detailStyle) <= room;
+  const fitsBehind = (text: string): boolean => widthOf(name, style) + detailGap + widthOf(text, detailStyle) <= available;
   const choices = { auto: [detail], below: [], behind: [detail, detail.split(' · ')[0] ?? ''] }[detailPlace];
   const behind = detail === '' ? undefined : choices.find(fitsBehind);
   const isBelow = detail !== '' && behind === undefined && detailPlace !== 'behind';
   const rows = [
-    ...wrap(name, room, style).map((text) => ({ ...style, text, isDetail: false, detail: behind })),
-    ...(isBelow ? wrap(detail, room, detailStyle) : []).map((text) => ({ ...detailStyle, text, isDetail: true })),
+    ...wrap(name, available, style).map((text) => ({ ...style, text, isDetail: false, detail: behind })),
+    ...(isBelow ? wrap(detail, available, detailStyle) : []).map((text) => ({ ...detailStyle, text, isDetail: true })),
   ];
   const height = rows.length === 1 ? oneLine : oneLine - 2 + (rows.length - 1) * lineHeight;
   const first = (height - (rows.length - 1) * lineHeight) / 2 + 4;

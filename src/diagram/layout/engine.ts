@@ -1,4 +1,4 @@
-/** What the Dependencies view asks of a layout library: the layer of each box, and its place in that layer. */
+/** The only use of elkjs: it chooses the layer of each box of the Dependencies view, and its place in that layer. */
 
 import type { ELK, ElkNode } from 'elkjs/lib/elk.bundled.js';
 
@@ -38,8 +38,6 @@ export function cached(engine: LayoutEngine): LayoutEngine {
     },
   };
 }
-
-/** The only use of elkjs: its layered algorithm, downwards. */
 
 /** All boxes have the same size, and arrows use their middle. */
 const box = { width: 100, height: 20, gap: 10 } as const;

@@ -31,7 +31,7 @@ const trackGap = 7;
 /** Cards are widened to match the others up to this width. */
 const maxEvenWidth = 168;
 const maxShrunkWidth = 240;
-/** What is tried in turn to leave free beside the rows for lines that pass them. */
+/** Widths that are kept free for lines beside the rows. They are tried in turn until the lines fit. */
 const reserves = [0, 16, 40, 72];
 
 /** The engine takes seconds for larger graphs. These are layered by their longest paths, in the order of the file. */
@@ -75,7 +75,7 @@ interface Placed {
   readonly block: GraphBlock;
   readonly width: number;
   /** Where its middle should be, counted from the middle of the graph. */
-  readonly wish: number | undefined;
+  readonly preferredX: number | undefined;
   left: number;
 }
 
@@ -102,9 +102,9 @@ function blocksOf(layer: Layer, even: number, width: number): readonly GraphBloc
   return layer.map(({ node }, index) => others[index] ?? node.blockOf(chosen[index] ?? width));
 }
 
-/** Puts the boxes of a row as near to their wishes as the width and their neighbors allow. */
+/** Puts the boxes of a row as near to their preferred places as the width and their neighbors allow. */
 function spread(row: readonly Placed[], width: number): void {
-  const wanted = row.map(({ wish, width: own }) => (width - own) / 2 + (wish ?? 0));
+  const wanted = row.map(({ preferredX, width: own }) => (width - own) / 2 + (preferredX ?? 0));
   const pushRight = (lefts: readonly number[]): number[] => {
     let free = 0;
     return row.map((box, index) => {
@@ -125,7 +125,7 @@ function spread(row: readonly Placed[], width: number): void {
   let packed = (width - totalWidth(row.map((box) => box.width))) / 2;
   const [one, other] = [pushLeft(pushRight(wanted)), pushRight(pushLeft(wanted))];
   for (const [index, box] of row.entries()) {
-    box.left = Math.floor(box.wish === undefined ? packed : ((one[index] ?? 0) + (other[index] ?? 0)) / 2);
+    box.left = Math.floor(box.preferredX === undefined ? packed : ((one[index] ?? 0) + (other[index] ?? 0)) / 2);
     packed += box.width + gap;
   }
 }
@@ -142,11 +142,11 @@ function rowsOf(layers: readonly Layer[], width: number): readonly (readonly Pla
   return layers.flatMap((layer) => {
     const boxes = blocksOf(layer, even, width).map((block, index): Placed => {
       const { node, column } = layer[index] ?? {};
-      const wish = column === undefined ? undefined : (column - (first + last) / 2) * pitch;
-      return { id: node?.id ?? '', block, width: block.width, wish, left: 0 };
+      const preferredX = column === undefined ? undefined : (column - (first + last) / 2) * pitch;
+      return { id: node?.id ?? '', block, width: block.width, preferredX, left: 0 };
     });
     const wrapped = wrapRows(boxes, width, gap);
-    const rows = wrapped.length > 1 ? wrapped.map((row) => row.map((box) => ({ ...box, wish: undefined }))) : wrapped;
+    const rows = wrapped.length > 1 ? wrapped.map((row) => row.map((box) => ({ ...box, preferredX: undefined }))) : wrapped;
     for (const row of rows) spread(row, width);
     return rows;
   });

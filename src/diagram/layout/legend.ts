@@ -10,13 +10,16 @@ export interface LegendItem {
   readonly text: string;
   /** An arrow of a style, or a drawing around a point. */
   readonly sign?: LineStyle | ((x: number, y: number) => Tree);
+  /** The line has no arrowhead. */
+  readonly isPlain?: boolean;
 }
 
 const signWidth = 24;
 const lineHeight = 16;
 
+/** Lays out the items of a legend side by side, in as many rows as they need. */
 export function legend(items: readonly LegendItem[], width: number): Block {
-  const blocks = items.map(({ text, sign }): Block => {
+  const blocks = items.map(({ text, sign, isPlain }): Block => {
     const left = sign === undefined ? 0 : signWidth + 6;
     const lines = wrap(text, width - left, detailStyle);
     return {
@@ -33,7 +36,7 @@ export function legend(items: readonly LegendItem[], width: number): Block {
               { x: x + signWidth, y },
             ],
             style: sign,
-            end: 'arrow',
+            end: isPlain === true ? undefined : 'arrow',
           });
       },
     };

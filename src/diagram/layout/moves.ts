@@ -15,6 +15,9 @@ const maxGap = 60;
 /** Where arrows that would cover each other run, counted from the middle of a gap. */
 const offsets = [0, -4, 4];
 
+/** Arrows in opposite directions between two nodes run side by side, this far from the middle of their cards. */
+const swapShift = 5;
+
 /** Returns the y of the shortest way sideways that passes above or below the nodes. */
 function laneBetween(start: Point, end: Point, nodes: readonly Box[]): number {
   const between = nodes.filter(({ x, width }) => x < Math.max(start.x, end.x) && x + width > Math.min(start.x, end.x));
@@ -37,11 +40,15 @@ export function moveArrows(
   return moves.map(([{ card: from, node: source }, { card: to, node: target }]): Line => {
     const leavesRight = target.x >= source.x;
     const entersRight = target.x <= source.x;
-    const start = { x: leavesRight ? from.x + from.width : from.x - 1, y: Math.round(from.y + from.height / 2) };
-    const end = { x: entersRight ? to.x + to.width : to.x - 1, y: Math.round(to.y + to.height / 2) };
-    const [out, into] = [beside(source, leavesRight), beside(target, entersRight)];
+    const isSwap = moves.some(([one, other]) => one.node === target && other.node === source);
+    const shift = !isSwap ? 0 : source.x + source.y < target.x + target.y ? -swapShift : swapShift;
+    const middleOf = ({ y, height }: Box): number => Math.round(y + height / 2) + shift;
+    const start = { x: leavesRight ? from.x + from.width : from.x - 1, y: middleOf(from) };
+    const end = { x: entersRight ? to.x + to.width : to.x - 1, y: middleOf(to) };
+    const aside = 2 * Math.sign(shift);
+    const [out, into] = [beside(source, leavesRight) + aside, beside(target, entersRight) + aside];
     const isShared = Math.abs(out - into) < maxGap;
-    const lane = isShared ? end.y : laneBetween({ x: out, y: start.y }, { x: into, y: end.y }, nodes);
+    const lane = isShared ? end.y : laneBetween({ x: out, y: start.y }, { x: into, y: end.y }, nodes) + aside + Math.abs(aside);
     const [top, bottom] = [Math.min(start.y, lane), Math.max(start.y, lane)];
     const isFree = (x: number): boolean =>
       used.every(

@@ -4,7 +4,7 @@ import { detailGap, detailStyle, type CardStyle, type CardText, type TextLine } 
 import type { PlacedCard } from '../layout/blocks';
 import type { FindingCount } from '../diagram';
 import { icon } from './icons';
-import { label, stroke } from './marks';
+import { label, noPathCross, stroke } from './marks';
 import { stateGlyph, stateLook } from './states';
 import { panelInk as ink, type Role } from './theme';
 import { element, type Tree } from './tree';
@@ -27,6 +27,8 @@ const boxes: Readonly<Record<CardStyle, BoxLook>> = {
   plain: { fill: undefined, line: undefined, radius: 4 },
   note: { fill: undefined, line: undefined, radius: 4 },
   link: { fill: undefined, line: undefined, radius: 4 },
+  adapter: { fill: 'card', line: 'card-line', radius: 4 },
+  'adapter-name': { fill: 'card', line: 'card-line', radius: 4 },
 };
 
 /** Whether the card shows where something was. */
@@ -45,6 +47,7 @@ function boxOf(card: PlacedCard): BoxLook {
   if (isInverted(card)) return { ...box, fill: 'muted', line: undefined };
   if (state?.tint && box.line && (card.style !== 'outline' || state.glyph === 'failed'))
     return { ...box, fill: box.fill && state.tint, line: state.role };
+  if (card.emphasis === 'warned') return { ...box, fill: 'pending-tint', line: 'warning' };
   return card.emphasis === 'marked' && box.line ? { ...box, fill: box.fill && 'moved-tint', line: 'accent' } : box;
 }
 
@@ -62,7 +65,7 @@ function paintBox(card: PlacedCard): readonly Tree[] {
     'stroke-dasharray': style === 'ghost' ? '3 3' : undefined,
     'pointer-events': 'all',
   });
-  const isPile = toggle?.unfolded === false && line !== undefined && style !== 'ghost';
+  const isPile = toggle?.unfolded === false && line !== undefined && style !== 'ghost' && card.kind !== 'adapter';
   const inset = radius - 2;
   return isPile ? [stroke(`M${inset} 0q1-2.5 4-2.5H${width - inset - 4}q3 0 4 2.5`, line), box] : [box];
 }
@@ -92,10 +95,17 @@ function chevron(x: number, y: number, isUp: boolean): Tree {
 /** Returns the icon, or the chevron of something that folds. */
 function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { style, toggle, kind, width } = card;
-  if (style === 'gate') return [];
+  if (style === 'gate' || style === 'adapter-name') return [];
   if (style === 'link') return [chevron(width - 9, height / 2, toggle?.unfolded === true)];
   if (toggle && (toggle.unfolded || style === 'plain')) return [chevron(x - 14, height / 2, toggle.unfolded)];
   return [icon(kind, x - 22, height / 2 - 8, isInverted(card) ? 'canvas' : isFormer(card) ? 'muted' : 'text', ink)];
+}
+
+/** An adapter only has a state if it does not work, and only space for a cross. */
+function paintState({ kind, state, width }: PlacedCard, { x, height }: CardText): readonly Tree[] {
+  const look = stateLook(state);
+  if (!look) return [];
+  return [kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, width - x + 8, height / 2 - 7, ink)];
 }
 
 /** Draws the number of findings around `x`, 0: errors in a red disc, warnings in a triangle, notes as a blue "i". */
@@ -111,20 +121,20 @@ function paintBadge({ severity, count }: FindingCount, x: number): Tree {
   return element('g', { transform: `translate(${x} -1)` }, [sign, figure]);
 }
 
-/** What the reader has pointed out, and what the checks have found. */
+/** The selection, the search and the findings, which are drawn over a card. */
 export interface CardMarks {
   readonly findings: FindingCount | undefined;
   readonly isSelected: boolean;
   readonly isMatch: boolean;
 }
 
+/** Paints the box, text, state and badge of a card. */
 export function paintCard(card: PlacedCard, { findings, isSelected, isMatch }: CardMarks): readonly Tree[] {
   const { text, width, height } = card;
   const parts = [...paintBox(card)];
   if (text) {
-    const state = stateLook(card.state);
-    parts.push(...paintIcon(card, text), ...text.lines.map((line) => paintLine(card, text.x, line)));
-    if (state) parts.push(stateGlyph(state, width - text.x + 8, text.height / 2 - 7, ink));
+    const title = [...paintIcon(card, text), ...text.lines.map((line) => paintLine(card, text.x, line)), ...paintState(card, text)];
+    parts.push(...(text.top ? [element('g', { transform: `translate(0 ${text.top})` }, title)] : title));
   }
   parts.push(...card.marks);
   if (isSelected || isMatch) {
@@ -134,6 +144,7 @@ export function paintCard(card: PlacedCard, { findings, isSelected, isMatch }: C
       element('rect', { ...ring, fill: 'none', stroke: ink('accent'), 'stroke-width': 2, 'stroke-dasharray': dashes }),
     );
   }
-  if (findings) parts.push(paintBadge(findings, width - 3));
+  // The corner of an adapter can be that of its node, which may have a badge too.
+  if (findings) parts.push(paintBadge(findings, width - (card.kind === 'adapter' ? 16 : 3)));
   return parts;
 }

@@ -1,3 +1,5 @@
+/** The icon of each kind of element. */
+
 import type { ShapeKind } from '../diagram';
 import { element, type Tree } from './tree';
 import type { Ink, Role } from './theme';
@@ -64,6 +66,12 @@ const icons: Readonly<Record<ShapeKind, readonly Stroke[]>> = {
   workload: script,
   resource: [rect(3, 3, 10, 10, 2), path('M8 6v4M6 8h4')],
   witness: [rect(2, 6.5, 12, 8, 1), path('M5.5 6.5V2h5v4.5M5 9.5h6')],
+  switch: [rect(1, 4.5, 14, 7, 1), path('M4 7.5v1.2M6.7 7.5v1.2M9.3 7.5v1.2M12 7.5v1.2')],
+  adapter: [path('M2.5 3.5h11v7H11v2H5v-2H2.5zM5.5 3.5V6M8 3.5V6M10.5 3.5V6')],
+  server: [rect(4, 1.5, 8, 13, 1), path('M6.2 4.5h3.6M6.2 7h3.6M8 11.8h.01')],
+  outside: [path('M4.5 12.5a3 3 0 0 1-.4-6 4 4 0 0 1 7.7 0 3 3 0 0 1-.3 6z')],
+  availability_group: [platterTop, platterSide, path('M5.6 9.8l1.7 1.7 3.1-3.3')],
+  replica: [rect(5.5, 5.5, 8.5, 8.5, 1), path('M3.5 10.5H3a1 1 0 0 1-1-1V3a1 1 0 0 1 1-1h6.5a1 1 0 0 1 1 1v.5')],
   gate: [],
   site: [path('M8 14.5s4.5-4.4 4.5-8a4.5 4.5 0 0 0-9 0c0 3.6 4.5 8 4.5 8z'), circle(8, 6.5, 1.6)],
   rack: [rect(3, 1.5, 10, 13, 1), path('M3 5h10M3 8.2h10M3 11.4h10M5.2 3.3h.01M5.2 6.6h.01M5.2 9.8h.01')],

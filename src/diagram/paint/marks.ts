@@ -17,11 +17,13 @@ export function label(text: string, x: number, y: number, { color = 'muted', anc
   ]);
 }
 
+/** Draws an SVG path as a line. */
 export function stroke(d: string, color: Role, width = 1): Tree {
   const ends = { 'stroke-linecap': 'round', 'stroke-linejoin': 'round' };
   return element('path', { d, fill: 'none', stroke: ink(color), 'stroke-width': width, ...ends });
 }
 
+/** Draws a filled box with round ends. */
 export function filledBox(x: number, y: number, width: number, height: number, color: Role): Tree {
   return element('rect', { x, y, width, height, rx: Math.min(width, height) / 2, fill: ink(color) });
 }

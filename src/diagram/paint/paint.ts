@@ -27,6 +27,7 @@ function accessibleName(card: PlacedCard, findings: FindingCount | undefined): s
   return [...new Set(parts.filter((part) => part !== undefined && part !== ''))].join(', ');
 }
 
+/** Paints a canvas, and lists its cards as shapes. */
 export function paint(
   canvas: Canvas,
   { options, findings: counts, matches, selected }: ViewInput,
@@ -49,17 +50,18 @@ export function paint(
     }
     const { kind, name, state, toggle, x, y } = card;
     const box = { x, y, width: card.width, height: card.height };
-    const spoken = accessibleName(card, findings);
+    const described = accessibleName(card, findings);
     shapes.push({
       id,
       element: card.element,
       kind,
       name,
-      accessibleName: spoken,
+      accessibleName: described,
       state,
       findings,
       toggle,
       isMatch,
+      moveTargets: card.moveTargets,
       ...box,
     });
     const isSelected = selected !== undefined && card.element === selected && elementsOf(card).length > 0;

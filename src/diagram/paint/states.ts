@@ -1,9 +1,11 @@
+/** The word, color and glyph of each state. */
+
 import type { Ink, Role } from './theme';
 import { element, type Tree } from './tree';
 
 export type GlyphName = 'online' | 'offline' | 'failed' | 'pending' | 'partial' | 'paused' | 'isolated' | 'queued';
 
-/** Appearance of a state. States never differ only by colour. `tint` is the background of cards with a problem. */
+/** Appearance of a state. States never differ only by color. `tint` is the background of cards with a problem. */
 export interface StateLook {
   readonly word: string;
   readonly glyph: GlyphName;
@@ -29,6 +31,10 @@ const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>
   running: ['online', 'running'],
   serving: ['online', 'serving'],
   cut_off: ['isolated', 'cut off from clients'],
+  primary: ['online', 'primary'],
+  secondary: ['online', 'secondary'],
+  outdated: ['partial', 'outdated'],
+  no_link: ['failed', 'no link'],
   offline: ['offline', 'offline'],
   stopped: ['offline', 'stopped'],
   failed: ['failed', 'failed'],
@@ -58,7 +64,7 @@ export function stateLook(state: string | undefined): StateLook | undefined {
 }
 
 /** Glyphs in order of severity, most severe first. */
-const gravity: readonly GlyphName[] = [
+const bySeverity: readonly GlyphName[] = [
   ...(['failed', 'isolated', 'pending', 'partial', 'queued', 'paused', 'offline', 'online'] as const),
 ];
 
@@ -66,12 +72,12 @@ const gravity: readonly GlyphName[] = [
 export function worst(given: readonly (string | undefined)[]): string | undefined {
   const weight = (state: string | undefined): number => {
     const look = stateLook(state);
-    return look ? gravity.indexOf(look.glyph) : gravity.length;
+    return look ? bySeverity.indexOf(look.glyph) : bySeverity.length;
   };
   return given.reduce((one, other) => (weight(other) < weight(one) ? other : one), undefined);
 }
 
-type Drawing = (colour: string, ground: string) => readonly Tree[];
+type Drawing = (color: string, background: string) => readonly Tree[];
 
 const line = (d: string, stroke: string, width: number): Tree =>
   element('path', {
@@ -88,18 +94,18 @@ const ring = (stroke: string, r: number, width: number, dashes?: string): Tree =
 
 /** Glyphs of 14 by 14 px. */
 const glyphs: Readonly<Record<GlyphName, Drawing>> = {
-  online: (colour, ground) => [
-    element('circle', { cx: 7, cy: 7, r: 6, fill: colour }),
-    line('M4.2 7.2l2 2L10 5', ground, 1.6),
+  online: (color, background) => [
+    element('circle', { cx: 7, cy: 7, r: 6, fill: color }),
+    line('M4.2 7.2l2 2L10 5', background, 1.6),
   ],
-  offline: (colour) => [ring(colour, 5.3, 1.4)],
-  failed: (colour, ground) => [
-    filled('M4.5 1h5L13 4.5v5L9.5 13h-5L1 9.5v-5z', colour),
-    line('M4.9 4.9l4.2 4.2M9.1 4.9L4.9 9.1', ground, 1.6),
+  offline: (color) => [ring(color, 5.3, 1.4)],
+  failed: (color, background) => [
+    filled('M4.5 1h5L13 4.5v5L9.5 13h-5L1 9.5v-5z', color),
+    line('M4.9 4.9l4.2 4.2M9.1 4.9L4.9 9.1', background, 1.6),
   ],
-  pending: (colour) => [line('M12.3 7A5.3 5.3 0 1 1 9 2.1', colour, 1.7), filled('M8.4-.2l3.3 2.2-3.2 2.5z', colour)],
-  partial: (colour) => [ring(colour, 5.3, 1.4), filled('M7 1.7a5.3 5.3 0 0 0 0 10.6z', colour)],
-  paused: (colour) => [
+  pending: (color) => [line('M12.3 7A5.3 5.3 0 1 1 9 2.1', color, 1.7), filled('M8.4-.2l3.3 2.2-3.2 2.5z', color)],
+  partial: (color) => [ring(color, 5.3, 1.4), filled('M7 1.7a5.3 5.3 0 0 0 0 10.6z', color)],
+  paused: (color) => [
     element('rect', {
       x: 1.2,
       y: 1.2,
@@ -107,13 +113,13 @@ const glyphs: Readonly<Record<GlyphName, Drawing>> = {
       height: 11.6,
       rx: 2.5,
       fill: 'none',
-      stroke: colour,
+      stroke: color,
       'stroke-width': 1.4,
     }),
-    line('M5.3 4.3v5.4M8.7 4.3v5.4', colour, 1.7),
+    line('M5.3 4.3v5.4M8.7 4.3v5.4', color, 1.7),
   ],
-  isolated: (colour) => [ring(colour, 5.5, 1.5, '2.6 2'), element('circle', { cx: 7, cy: 7, r: 2, fill: colour })],
-  queued: (colour) => [line('M3 1.2h8M3 12.8h8M4 1.2c0 3.4 6 4 6 11.6M10 1.2c0 3.4-6 4-6 11.6', colour, 1.4)],
+  isolated: (color) => [ring(color, 5.5, 1.5, '2.6 2'), element('circle', { cx: 7, cy: 7, r: 2, fill: color })],
+  queued: (color) => [line('M3 1.2h8M3 12.8h8M4 1.2c0 3.4 6 4 6 11.6M10 1.2c0 3.4-6 4-6 11.6', color, 1.4)],
 };
 
 /** Draws the glyph of a state with its top left corner at `x`, `y`. */

@@ -1,3 +1,5 @@
+/** Estimates the width of text, and wraps it. */
+
 /**
  * Widths of characters in hundredths of the font size. Each is the larger one of Segoe UI and Open Sans, so that text
  * fits in both. Text is never measured, because the installed fonts differ between computers.

@@ -1,4 +1,6 @@
-/** Colour roles of a drawing. The style sheet of the panel assigns each a theme colour of the editor. */
+/** The colors and fonts of diagrams. */
+
+/** Color roles of a drawing. The style sheet of the panel assigns each a theme color of the editor. */
 export const roles = [
   'canvas',
   'lane',
@@ -38,7 +40,7 @@ export type Role = (typeof roles)[number];
 export type Theme = Readonly<Record<Role, string>>;
 
 /**
- * Colours of exported images: the built-in light theme of VS Code, with a darker yellow for a contrast of at least 3:1.
+ * Colors of exported images: the built-in light theme of VS Code, with a darker yellow for a contrast of at least 3:1.
  */
 export const lightTheme: Theme = {
   canvas: '#FFFFFF',
@@ -74,7 +76,7 @@ export const lightTheme: Theme = {
   'moved-tint': '#E8F0F8',
 };
 
-/** Returns the colour of a role as a custom property of the panel. */
+/** Returns the color of a role as a custom property of the panel. */
 export type Ink = (role: Role) => string;
 
 export const panelInk: Ink = (role) => `var(--hacd-${role})`;

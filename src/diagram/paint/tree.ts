@@ -1,3 +1,5 @@
+/** SVG as plain data, and as text. */
+
 /** An SVG element as plain data. The panel converts it to DOM elements, the command line to text. */
 export interface Tree {
   readonly tag: string;

@@ -46,6 +46,7 @@ function clusterVertices(input: ViewInput): readonly (readonly Vertex[])[] {
   ];
 }
 
+/** Lays out the cluster above the networks and the quorum that it needs. `canFold`: it may be one line. */
 export function clusterSection(canFold: boolean, input: ViewInput): Block | undefined {
   const { cluster, width, options, pinned } = input;
   if (cluster.nodes.all.length === 0) return undefined;

@@ -67,14 +67,14 @@ function withAccessibleNames(drawn: readonly Drawn[]): readonly Drawn[] {
         ? formatList(names, 'or')
         : `${gate.toLowerCase()}: ${formatList(names)}`;
   };
-  const spoken = (vertex: DrawnVertex): DrawnVertex => {
+  const described = (vertex: DrawnVertex): DrawnVertex => {
     const { card } = vertex;
     const needs = card ? describe(vertex) : '';
     return card && needs !== ''
       ? { ...vertex, card: { ...card, description: line(card.description, `needs ${needs}`) } }
       : vertex;
   };
-  return drawn.map((one) => ({ ...one, vertices: one.vertices.map(spoken) }));
+  return drawn.map((one) => ({ ...one, vertices: one.vertices.map(described) }));
 }
 
 function drawnOf(
@@ -170,6 +170,7 @@ function summarize(drawn: readonly Drawn[], roles: readonly Role[]): View['sente
   return { lead, rest: '; no storage or network is needed by all.' };
 }
 
+/** Builds the Dependencies view. */
 export async function dependenciesView(input: ViewInput, engine: LayoutEngine): Promise<View> {
   const graph = dependencyGraphOf(input.cluster);
   const items = itemsOf(graph, input);

@@ -1,5 +1,5 @@
 /**
- * What needs what, apart from any state. A unit is a role, a cluster of virtual machines, a disk, a storage or a network.
+ * The dependencies of a design, without states. A unit is a role, a cluster of virtual machines, a disk, a storage or a network.
  * The resources inside a role are left to `dependency-vertices.ts`, so that thousands of roles stay cheap.
  */
 
@@ -15,6 +15,7 @@ import {
   type VirtualMachine,
 } from '../../model/elements';
 import { findGroup, membersOf } from '../../model/guest-clusters';
+import { storagesOf } from '../../model/replicas';
 import { networkOfAddress } from '../../model/networks';
 import { neededOf } from '../../model/quorum';
 import type { Dependency } from '../../model/values';
@@ -24,7 +25,7 @@ import { locationOf, locationsOfMachine, type FileLocation, type Root } from '..
 import { ids, machineId, serviceId, servicesOf, type Service } from '../ids';
 import { roleElementsOf } from './roles';
 
-/** What roles share. A root is a drive, share or volume that is on no declared disk. */
+/** An element that roles share. A root is a drive, share or volume that is on no declared disk. */
 type Shared = Disk | Storage | Network | (Root & { readonly kind: 'root' });
 
 export type UnitElement = Group | VirtualMachine | Service | Shared;
@@ -49,6 +50,7 @@ export interface DependencyGraph {
   readonly users: ReadonlyMap<string, readonly Unit[]>;
 }
 
+/** Returns the id of the card or frame of an element. */
 export function unitId(element: UnitElement): string {
   switch (element.kind) {
     case 'group':
@@ -114,14 +116,18 @@ function neededBy(cluster: Cluster, element: UnitElement): readonly UnitElement[
     case 'nlb_cluster':
       return membersOf(cluster, element).map((machine) => cluster.groups.get(machine.group) ?? machine);
     case 'disk':
-      return storageOf(cluster, element);
+      return element.replica?.isAutomatic === true ? storagesOf(cluster, element) : storageOf(cluster, element);
     default:
       return [];
   }
 }
 
-/** Returns how many of its `members` keep a cluster of virtual machines available. Its witness counts as there. */
+/**
+ * Returns how many of its `members` keep a cluster of virtual machines available; its witness counts as present. A disk
+ * with an automatic replica needs one of its two storages.
+ */
 function enoughOf(element: UnitElement, members: number): number | undefined {
+  if (element.kind === 'disk') return members > 1 ? 1 : undefined;
   if (element.kind === 'nlb_cluster') return Math.min(members, element.values.minimum);
   if (element.kind !== 'guest_cluster') return undefined;
   const witness = element.quorum?.values.witness ? 1 : 0;
@@ -165,6 +171,7 @@ function buildGraph(cluster: Cluster): DependencyGraph {
 
 const graphs = new WeakMap<Cluster, DependencyGraph>();
 
+/** Returns the graph of a design. It is cached for the steps of a run. */
 export function dependencyGraphOf(cluster: Cluster): DependencyGraph {
   const graph = graphs.get(cluster) ?? buildGraph(cluster);
   graphs.set(cluster, graph);

@@ -71,10 +71,12 @@ export function mergeItems(
   };
   const storageKey = ({ unit: { needs } }: Item): string =>
     needs.length === 1 ? storageOf(needs[0] ?? '') : [...new Set(needs.map(storageOf))].sort().join(' ');
-  /** Keeps apart roles that different elements need. */
+  /** Keeps apart roles that different elements need. The members of one guest cluster or NLB cluster stay together. */
   const exactKey = (item: Item): string => {
     const hasWorkloads = item.role?.info.machines.some(({ workloads }) => workloads.length > 0) === true;
-    return [needsKey(item), hasWorkloads ? item.id : '', ...(users.get(item.id) ?? []).map(({ id }) => id)].join('/');
+    const dependents = users.get(item.id) ?? [];
+    const isMember = dependents.some(({ enough }) => enough !== undefined);
+    return [isMember ? '' : needsKey(item), hasWorkloads ? item.id : '', ...dependents.map(({ id }) => id)].join('/');
   };
   const keyOf = (item: Item): string => {
     const head = item.role ? undefined : headOf(item, input);
@@ -110,7 +112,7 @@ const nouns: Readonly<Partial<Record<Card['kind'], string>>> = {
 
 function describePlace(roles: readonly [Role, ...Role[]]): string {
   const [{ node, info }] = roles;
-  if (roles.length === 2) return formatRange(roles.map((role) => role.info));
+  if (roles.length <= 3) return formatRange(roles.map((role) => role.info));
   if (info.group?.guestCluster !== undefined) return 'in guest clusters';
   const nodes = new Set(roles.map((role) => role.node));
   return nodes.size === 1 ? `on ${node ?? 'no node'}` : `on ${nodes.size} nodes`;

@@ -1,4 +1,4 @@
-/** What a selection means in the Dependencies view: everything that needs the element, as a list and as a sentence. */
+/** The selection in the Dependencies view: everything that needs the selected element, as a list and as a sentence. */
 
 import { formatCount, formatNumber, formatList } from '../../util/text';
 import { frameOrCardId } from '../anchors';

@@ -3,6 +3,7 @@
 import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isVirtualMachine, type Group, type Resource, type VirtualMachine } from '../../model/elements';
 import type { Dependency } from '../../model/values';
+import { someOf } from '../../util/text';
 import { firstOfEach, ids, machineId, resourceId } from '../ids';
 import { formatRange, kindNames, line, resourceKinds, size, typeName } from '../labels';
 import type { Card } from '../layout/card';
@@ -35,6 +36,8 @@ function resourceDetail(resource: Resource, cluster: Cluster): string {
   if (isVirtualMachine(resource))
     return line('VM', resource.values.memory === undefined ? undefined : size(resource.values.memory));
   if (resource.kind === 'ip_address') return resource.values.address ?? typeName(resource);
+  if (resource.kind === 'availability_group') return `Replicas on ${someOf(resource.replicas.map(({ name }) => name))}`;
+  if (resource.kind === 'file_server' && resource.values.scale_out) return 'Scale-Out File Server';
   if (resource.kind === 'file_share') return resource.values.path?.text ?? typeName(resource);
   if (!isDiskResource(resource)) return typeName(resource) === resource.name ? 'Resource' : typeName(resource);
   const disk = cluster.disks.get(resource.disk.key);

@@ -1,23 +1,23 @@
 /** The cards of the elements that several views show: networks, nodes, storage, disks, quorum and guest clusters. */
 
-import type { ClusterNode, Disk, Network, Storage } from '../../model/elements';
+import type { ClusterNode, Disk, Network, Server, Storage, Switch } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
-import { isConnected } from '../../model/networks';
-import { reaches } from '../../model/owners';
 import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
+import { storagesOf } from '../../model/replicas';
 import { formatCount } from '../../util/text';
 import { ids, serviceId, type Service } from '../ids';
 import type { Card } from '../layout/card';
 import type { ShapeKind } from '../diagram';
 import { line } from '../labels';
 import { steadyCache, type ViewInput } from './input';
-import { roleOf } from './roles';
+import { isDomainController, roleOf, stateDetail } from './roles';
 
 /** The card of a declared element. */
 export function elementCard(id: string, kind: ShapeKind, name: string, state: string | undefined): Card {
   return { id, element: id, kind, name, state };
 }
 
+/** The role of a network, in words. */
 export const networkRoles: Readonly<Record<Network['values']['role'], string>> = {
   none: 'not used',
   cluster: 'cluster only',
@@ -29,12 +29,31 @@ export function networkCard({ name }: Network, input: ViewInput): Card {
   return elementCard(ids.network(name), 'network', name, input.observed('network', name) ?? 'up');
 }
 
+/** Whether a node has a link on a network now. */
 export function isOnNetwork(node: ClusterNode, network: Network, input: ViewInput): boolean {
-  return isConnected(node, network) && !input.isDisconnected(node.key, 'network', network.key);
+  return input.connectivity.hasLink(node, network) && !input.isDisconnected(node.key, 'network', network.key);
 }
 
+/** Whether a node has a working path to a storage now. */
 export function hasPath(node: ClusterNode, storage: Storage | undefined, input: ViewInput): boolean {
-  return reaches(node, storage) && !(storage && input.isDisconnected(node.key, 'storage', storage.key));
+  if (!storage) return true;
+  return input.connectivity.reachesStorage(node, storage) && !input.isDisconnected(node.key, 'storage', storage.key);
+}
+
+/** Whether a node has a path to a disk or to its replica. */
+export function hasPathToCopy(node: ClusterNode, disk: Disk, input: ViewInput): boolean {
+  const storages = storagesOf(input.cluster, disk);
+  return storages.length === 0 || storages.some((storage) => hasPath(node, storage, input));
+}
+
+/** The card of a switch or server. The detail says what has happened to it, or what a server is for. */
+export function deviceCard(device: Switch | Server, { cluster, stateView }: ViewInput): Card {
+  const { kind, name } = device;
+  const state = stateView.deviceState(device);
+  const isWitness = quorumSetup(cluster).witness?.toLowerCase().startsWith(`\\\\${device.key}\\`) === true;
+  const uses = line(isDomainController(cluster, device) ? 'domain controller' : undefined, isWitness ? 'witness' : undefined);
+  const detail = kind === 'server' && uses !== '' ? uses : undefined;
+  return { ...elementCard(ids[kind](name), kind, name, state), detail, ...stateDetail(state) };
 }
 
 const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
@@ -48,7 +67,8 @@ const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
 
 export function storageCard({ name, values }: Storage, input: ViewInput): Card {
   const state = input.observed('storage', name) ?? 'online';
-  return { ...elementCard(ids.storage(name), 'storage', name, state), detail: storageKinds[values.kind] };
+  const site = input.cluster.sites.get(values.site?.key);
+  return { ...elementCard(ids.storage(name), 'storage', name, state), detail: line(storageKinds[values.kind], site?.name) };
 }
 
 /** A disk with its current owner. */
@@ -57,6 +77,8 @@ export interface OwnedDisk {
   readonly name: string;
   readonly kind: 'disk' | 'shared_volume' | 'witness';
   readonly disk: Disk;
+  /** The storage that is its source. */
+  readonly storage: Storage | undefined;
   /** Name of a node, or of a virtual machine if a guest cluster uses the disk. */
   readonly owner: string | undefined;
   /** The owner at the start of the run, if that is another one. */
@@ -64,20 +86,22 @@ export interface OwnedDisk {
   readonly state: string | undefined;
 }
 
+/** Returns a disk with its current owner and state. */
 export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
-  const { cluster, standing, former, invalid } = input;
+  const { cluster, stateView, initialView, invalid } = input;
   const id = ids.disk(disk.name);
   const assigned = input.source.sharedDisks?.get('disk', disk.name, 'owner');
-  const owner = typeof assigned === 'string' ? assigned : standing.ownerOfDisk(disk);
-  const first = former?.ownerOfDisk(disk);
+  const owner = typeof assigned === 'string' ? assigned : stateView.ownerOfDisk(disk);
+  const first = initialView?.ownerOfDisk(disk);
   const isWitness = cluster.quorum?.values.witness?.key === disk.key;
   const hasFailed = isWitness && input.observed('witness', disk.name) === 'failed';
-  const state = hasFailed ? 'failed' : (input.observed('disk', disk.name) ?? standing.diskState(disk));
+  const state = hasFailed ? 'failed' : (input.observed('disk', disk.name) ?? stateView.diskState(disk));
   return {
     id,
     name: disk.name,
     kind: isWitness ? 'witness' : disk.values.shared_volume ? 'shared_volume' : 'disk',
     disk,
+    storage: stateView.sourceStorageOf(disk),
     owner,
     from: owner === undefined || first === owner ? undefined : first,
     state: state === 'online' && invalid.has(id) ? undefined : state,
@@ -86,19 +110,22 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
 
 const mapDisks = steadyCache<OwnedDisk>();
 
+/** Returns all disks with their current owners and states. */
 export function disksOf(input: ViewInput): readonly OwnedDisk[] {
   const { disks, diskResources } = input.cluster;
-  const isSteady = ({ disk: { key }, owner = '' }: OwnedDisk, changing: ReadonlySet<string>): boolean =>
-    ![key, owner.toLowerCase(), diskResources.get(key)?.key, diskResources.get(key)?.group].some((one) =>
+  const isSteady = ({ disk: { key, replica }, owner = '' }: OwnedDisk, changing: ReadonlySet<string>): boolean =>
+ !replica &&     ![key, owner.toLowerCase(), diskResources.get(key)?.key, diskResources.get(key)?.group].some((one) =>
       changing.has(one ?? ''),
     );
   return mapDisks(input, disks.all, (disk) => ownedDisk(disk, input), isSteady);
 }
 
+/** Returns the noun for disks, in the singular. */
 export function diskNoun(disks: readonly OwnedDisk[]): string {
   return disks.every(({ kind }) => kind === 'shared_volume') ? 'shared volume' : 'disk';
 }
 
+/** Returns a text such as "3 shared volumes". */
 export function countDisks(disks: readonly OwnedDisk[]): string {
   return formatCount(disks.length, diskNoun(disks));
 }
@@ -110,6 +137,7 @@ export interface VoteCount {
   readonly hasQuorum: boolean;
 }
 
+/** Returns the current votes of the cluster. */
 export function votesOf({ cluster, source: { state } }: ViewInput): VoteCount {
   if (state) {
     const read = (property: 'present' | 'votes' | 'needed'): number =>

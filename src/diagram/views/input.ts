@@ -1,6 +1,7 @@
-/** What every view is drawn from: the design, its state, its findings and the choices of the reader. */
+/** The input of every view: the design, its state, its findings and the choices of the reader. */
 
 import type { Finding } from '../../language/declaration';
+import { Connectivity } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
@@ -15,6 +16,7 @@ import type { Block } from '../layout/blocks';
 import { stateViewOf, type StateView } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
 
+/** When a node went down, and whether for lack of quorum. */
 export interface NodeStop {
   readonly time_ms: number;
   readonly byQuorum: boolean;
@@ -33,6 +35,7 @@ export interface DiagramRun {
   readonly stops: ReadonlyMap<string, NodeStop>;
 }
 
+/** The design and the state that a diagram shows. */
 export interface DiagramSource {
   readonly cluster: Cluster;
   /** Left out: everything is as the design declares it. */
@@ -43,16 +46,17 @@ export interface DiagramSource {
   readonly findings?: readonly Finding[] | undefined;
 }
 
+/** A source and the options, with what all views derive from them. */
 export interface ViewInput {
   readonly source: DiagramSource;
   readonly cluster: Cluster;
   readonly options: DiagramOptions;
   /** The width without the margins, in px. */
   readonly width: number;
-  readonly standing: StateView;
+  readonly stateView: StateView;
   /** Owners and states at the start and at the end of the run; undefined without a run. */
-  readonly former: StateView | undefined;
-  readonly eventual: StateView | undefined;
+  readonly initialView: StateView | undefined;
+  readonly finalView: StateView | undefined;
   readonly findings: ReadonlyMap<string, FindingCount>;
   /** Ids of the elements with errors. Outside a run such roles and disks are not shown as online: they may not start. */
   readonly invalid: ReadonlySet<string>;
@@ -62,6 +66,8 @@ export interface ViewInput {
   /** Ids that leave their merged cards. */
   readonly pinned: ReadonlySet<string>;
   readonly unfolded: ReadonlySet<string>;
+  /** What the switches and adapters that work connect. */
+  readonly connectivity: Connectivity;
   readonly missingIn: ReturnType<typeof missingDependencies>;
   /** Returns the observed state of an element; undefined if there is no state. */
   observed(kind: SubjectKind, name: string): string | undefined;
@@ -70,7 +76,7 @@ export interface ViewInput {
 }
 
 /** A view that is ready to be placed. */
-export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents'>> {
+export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents' | 'proposal'>> {
   readonly block: Block;
 }
 
@@ -141,6 +147,7 @@ function disconnections(actions: DiagramRun['actions']): ReadonlySet<string> {
   return cut;
 }
 
+/** Prepares a source for a view. */
 export function viewInputOf(source: DiagramSource, options: DiagramOptions): ViewInput {
   const { cluster, state, run, findings = [] } = source;
   const { view } = options;
@@ -153,20 +160,22 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
   }
   const errors = run ? [] : findings.filter(({ severity }) => severity === 'error');
   const cut = disconnections(run?.actions ?? []);
+  const stateView = stateViewOf(cluster, state);
   return {
     source,
     cluster,
     options,
     width: options.width - 2 * margins.side,
-    standing: stateViewOf(cluster, state),
-    former: run && stateViewOf(cluster, run.initial),
-    eventual: run && stateViewOf(cluster, run.final),
+    stateView,
+    initialView: run && stateViewOf(cluster, run.initial),
+    finalView: run && stateViewOf(cluster, run.final),
     findings: findingCounts(cluster, view, findings),
     invalid: new Set(findingCounts(cluster, 'overview', errors).keys()),
     selected,
     matches,
     pinned,
     unfolded: new Set(options.unfolded),
+    connectivity: new Connectivity(cluster, (part) => stateView.isDeviceDown(part)),
     missingIn: missingDependencies(cluster, findings),
     observed: (kind, name) => state && observedState(cluster, state, { kind, name }),
     isDisconnected: (node, kind, key) => cut.size > 0 && cut.has(`${kind}\n${node}\n${key}`),

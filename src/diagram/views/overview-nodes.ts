@@ -16,18 +16,21 @@ import { worst } from '../paint/states';
 import { widthOf } from '../paint/text';
 import { elementCard } from './elements';
 import type { NodeStop, ViewInput } from './input';
-import { ghostCard, ghostOf, isGhost, memoryOf, roleCard, roleKey, stateDetail, type Role } from './roles';
+import { isOnSeveralNodes, secondaryCards } from './replicas';
+import { ghostCard, ghostOf, isGhost, memoryOf, movableRoleCard, roleKey, stateDetail, type Role } from './roles';
 
 /** A node with the roles that are on it, and those that have left it in this run. */
-export interface Host {
+export interface NodeWithRoles {
   readonly id: string;
   readonly name: string;
   readonly node: ClusterNode;
   readonly state: string;
   readonly roles: readonly Role[];
+  /** All roles that are on several nodes, whether or not on this one. */
+  readonly spreadRoles: readonly Role[];
 }
 
-/** What the Overview leaves out to be lower. */
+/** The details that the Overview leaves out to save height. */
 export interface Folding {
   readonly networks?: boolean;
   readonly secondLines?: boolean;
@@ -39,7 +42,7 @@ export interface Folding {
 /** A box that networks and storage are connected to: a node, or a frame that stands for all nodes in it. */
 export interface Terminal {
   readonly id: string;
-  readonly hosts: readonly Host[];
+  readonly hosts: readonly NodeWithRoles[];
 }
 
 export interface NodeArea {
@@ -62,29 +65,38 @@ const maxNodes = { atRest: 24, inRun: 8 } as const;
 const nodesInRange = 8;
 const maxReceivingNodes = 5;
 
-export function hostsOf({ cluster, standing }: ViewInput, roles: readonly Role[]): readonly Host[] {
+/** Returns every node with its roles. */
+export function nodesWithRoles({ cluster, stateView }: ViewInput, roles: readonly Role[]): readonly NodeWithRoles[] {
   const stays = groupBy(roles, ({ node, from }) => from ?? node);
   const arrives = groupBy(
     roles.filter(({ from }) => from !== undefined),
     ({ node }) => node,
   );
+  const spreadRoles = roles.filter(isOnSeveralNodes);
   return cluster.nodes.all.map((node) => {
     const own = (stays.get(node.name) ?? []).map((role) => (role.from === undefined ? role : ghostOf(role)));
-    const all = [...own, ...(arrives.get(node.name) ?? [])];
-    return { id: ids.node(node.name), name: node.name, node, state: standing.nodeState(node), roles: all };
+    // A role that is on several nodes still has a card on the node that it has left.
+    const all = [...own.filter((role) => !isGhost(role) || !isOnSeveralNodes(role)), ...(arrives.get(node.name) ?? [])];
+    return { id: ids.node(node.name), name: node.name, node, state: stateView.nodeState(node), roles: all, spreadRoles };
   });
 }
 
-function mergeHosts(hosts: readonly Host[], input: ViewInput, scope: string): readonly Entry<Host>[] {
+/** Returns the cards of the secondary replicas and scale-out file servers on the nodes of a card. */
+export function secondariesOf({ id, members }: Entry<NodeWithRoles>, input: ViewInput): readonly Card[] {
+  const nodes = members.map(({ node }) => node);
+  return secondaryCards(nodes, members[0].spreadRoles, id, input);
+}
+
+function mergeNodes(hosts: readonly NodeWithRoles[], input: ViewInput, scope: string): readonly Entry<NodeWithRoles>[] {
   const { cluster, source } = input;
   const over = cluster.nodes.all.length > maxNodes[source.run ? 'inRun' : 'atRest'] ? 1 : Infinity;
   if (!source.run) {
-    const keyOf = ({ state, node }: Host): string => `${state}/${Math.floor((node.id - 1) / nodesInRange)}`;
+    const keyOf = ({ state, node }: NodeWithRoles): string => `${state}/${Math.floor((node.id - 1) / nodesInRange)}`;
     return merge(hosts, input, { scope, over, keyOf });
   }
-  const isAffected = ({ roles }: Host): boolean => roles.some((role) => role.isAffected);
+  const isAffected = ({ roles }: NodeWithRoles): boolean => roles.some((role) => role.isAffected);
   const isNamed = hosts.filter((host) => isAffected(host) && host.state === 'up').length <= maxReceivingNodes;
-  const keyOf = (host: Host): string => `${host.state}/${isAffected(host) ? 'affected' : 'others'}`;
+  const keyOf = (host: NodeWithRoles): string => `${host.state}/${isAffected(host) ? 'affected' : 'others'}`;
   return merge(hosts, input, {
     scope,
     over,
@@ -104,7 +116,7 @@ function describeStop(stop: NodeStop | undefined): string | undefined {
 
 /** Returns the line below the name of a node: its state if that is unusual, else its memory. */
 function statusLine(
-  hosts: readonly Host[],
+  hosts: readonly NodeWithRoles[],
   roles: readonly Role[],
   width: number,
   { source }: ViewInput,
@@ -159,7 +171,8 @@ interface Part extends Terminal {
   blockOf(width: number): Block;
 }
 
-export function nodeArea(hosts: readonly Host[], input: ViewInput, folding: Folding): NodeArea {
+/** Lays out the nodes of the Overview. */
+export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, folding: Folding): NodeArea {
   const { cluster, source } = input;
   const hasMachines = cluster.virtualMachines.all.length > 0;
   const innerGap = source.run ? 14 : 8;
@@ -168,7 +181,7 @@ export function nodeArea(hosts: readonly Host[], input: ViewInput, folding: Fold
 
   const cardsOf = (entries: readonly Entry<Role>[], width: number): readonly Card[] =>
     entries.map((entry) => {
-      const card = isGhost(entry.members[0]) ? ghostCard(entry) : roleCard(entry, cluster);
+      const card = isGhost(entry.members[0]) ? ghostCard(entry) : movableRoleCard(entry, input);
       const isMachine = card.kind === 'virtual_machine';
       if (entry.members[0].problem !== undefined) return card;
       if (folding.secondLines === true) return { ...card, detailPlace: 'behind' };
@@ -183,7 +196,9 @@ export function nodeArea(hosts: readonly Host[], input: ViewInput, folding: Fold
       return { ...card, detailPlace: card.detailColor ? 'auto' : 'behind' };
     });
 
-  const nodePart = ({ id, members, toggle }: Entry<Host>): Part => {
+  const nodePart = (entry: Entry<NodeWithRoles>): Part => {
+    const { id, members, toggle } = entry;
+    const secondaries = secondariesOf(entry, input);
     const [{ name, node }] = members;
     const state = worst(members.map((host) => host.state));
     const memory = hasMachines || node.values.memory === undefined ? undefined : size(node.values.memory);
@@ -212,12 +227,13 @@ export function nodeArea(hosts: readonly Host[], input: ViewInput, folding: Fold
       const widest = entries.reduce((most, { members: [{ info }] }) => Math.max(most, nameWidth(info)), minRoleWidth);
       const count = entries.length > maxRolesInColumn ? entries.length : 1;
       const columns = Math.min(fitting, columnsFor(count, inner, Math.min(maxNameWidth, widest), roleGap));
-      const cards = cardsOf(entries, inner / columns);
+      const detailPlace = folding.secondLines === true ? 'behind' : 'below';
+      const cards = [...cardsOf(entries, inner / columns), ...secondaries.map((one): Card => ({ ...one, detailPlace }))];
       const status = hasMachines || state !== 'up' ? statusLine(members, roles, inner, input) : undefined;
       const list = grid(cards, { width: inner, columns, gap: roleGap }, cardBlock);
       return frame({ ...card, description: status?.text }, width, stack([status?.block, list], roleGap));
     };
-    const minWidth = Math.min(maxNameWidth, Math.max(minNodeWidth, nameWidth(card), ...named));
+    const minWidth = Math.min(maxNameWidth, Math.max(minNodeWidth, nameWidth(card), ...named, ...secondaries.map((one) => wordWidth(one) + 2 * padding)));
     return { id, hosts: members, minWidth, blockOf };
   };
 
@@ -244,9 +260,9 @@ export function nodeArea(hosts: readonly Host[], input: ViewInput, folding: Fold
     (node) => cluster.sites.get(siteOf(cluster, node)),
     (node) => cluster.racks.get(node.values.rack?.key),
   ];
-  const partsOf = (some: readonly Host[], depth: number, scope: string): readonly Part[] => {
+  const partsOf = (some: readonly NodeWithRoles[], depth: number, scope: string): readonly Part[] => {
     const zoneOf = zones[depth];
-    if (!zoneOf) return mergeHosts(some, input, scope).map(nodePart);
+    if (!zoneOf) return mergeNodes(some, input, scope).map(nodePart);
     return [...groupBy(some, ({ node }) => zoneOf(node))].flatMap(([zone, members]) => {
       if (!zone) return partsOf(members, depth + 1, scope);
       const id = ids[zone.kind](zone.name);

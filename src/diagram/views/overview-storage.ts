@@ -1,6 +1,8 @@
 /** The bottom of the Overview: storage with its disks, the witness, and the clusters that virtual machines form. */
 
 import type { Storage } from '../../model/elements';
+import { reaches } from '../../model/owners';
+import { siteOf } from '../../model/sites';
 import { quorumSetup, witnessKinds } from '../../model/quorum';
 import { groupBy } from '../../util/arrays';
 import { formatCount, someOf } from '../../util/text';
@@ -15,6 +17,7 @@ import { wrap } from '../paint/text';
 import { countDisks, disksOf, elementCard, hasPath, serviceCard, storageCard, votesOf, type OwnedDisk } from './elements';
 import type { ViewInput } from './input';
 import type { Folding } from './overview-nodes';
+import { diskReplicaCards } from './replicas';
 import { roleCard, roleOf, stateDetail } from './roles';
 
 /** All sizes are in px. */
@@ -50,8 +53,8 @@ function diskCard({ id, members, toggle }: Entry<OwnedDisk>, input: ViewInput): 
 }
 
 /** Says in one line what has happened to the disks of a storage. */
-function newsOf(disks: readonly OwnedDisk[], input: ViewInput): Partial<Card> {
-  const troubled = disks.filter(({ state, disk }) => state !== 'online' && state !== input.former?.diskState(disk));
+function describeChanges(disks: readonly OwnedDisk[], input: ViewInput): Partial<Card> {
+  const troubled = disks.filter(({ state, disk }) => state !== 'online' && state !== input.initialView?.diskState(disk));
   const trouble = stateDetail(worst(troubled.map(({ state }) => state)));
   const nameOf = (some: readonly OwnedDisk[]): string => (some.length === 1 ? formatRange(some) : countDisks(some));
   if (trouble) return { ...trouble, detail: `${nameOf(troubled)} ${trouble.detail}` };
@@ -77,9 +80,12 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
   const guests = cluster.guestClusters.all.filter(({ values }) =>
     values.storage?.some(({ key }) => key === storage.key),
   );
-  const isForGuests = guests.length > 0 && disks.every(({ disk }) => input.standing.guestClusterOf(disk));
-  const cut = isForGuests ? [] : cluster.nodes.all.filter((node) => !hasPath(node, storage, input));
-  const reached = cluster.nodes.all.filter((node) => !cut.includes(node));
+  const isForGuests = guests.length > 0 && disks.every(({ disk }) => input.stateView.guestClusterOf(disk));
+  // The card names the site of a storage, so nodes of other sites are not expected to reach it.
+  const site = storage.values.site?.key;
+  const expected = cluster.nodes.all.filter((node) => site === undefined || siteOf(cluster, node) === site || reaches(node, storage));
+  const cut = isForGuests ? [] : expected.filter((node) => !hasPath(node, storage, input));
+  const reached = expected.filter((node) => !cut.includes(node));
   const names = (nodes: typeof cut): string =>
     someOf(
       nodes.map(({ name }) => name),
@@ -97,18 +103,18 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
     if (folding.storage === true) {
       if (isForGuests && disks.every(({ state }) => state === 'online') && base.state === 'online')
         return space(width, 0);
-      const news = base.state === 'online' && paths === undefined && disks.length > 0 ? newsOf(disks, input) : {};
+      const change = base.state === 'online' && paths === undefined && disks.length > 0 ? describeChanges(disks, input) : {};
       const isImpaired =
-        base.state === 'online' && news.detailColor !== undefined && news.detailColor !== 'accent-text';
+        base.state === 'online' && change.detailColor !== undefined && change.detailColor !== 'accent-text';
       return cardBlock(
-        { ...card, ...news, style: 'card', bold: true, ...(isImpaired && { state: 'partial_online' }) },
+        { ...card, ...change, style: 'card', bold: true, ...(isImpaired && { state: 'partial_online' }) },
         width,
       );
     }
     const keyOf = ({ kind, state, from }: OwnedDisk): string => `${kind}/${state ?? ''}/${String(from !== undefined)}`;
     const over = Math.max(maxCards, 2 * Math.floor(width / minCardWidth));
     const cards = merge(disks, input, { scope: base.id, over, keyOf }).map((entry) => diskCard(entry, input));
-    return frame(card, width, cardGrid(cards, width - 2 * padding));
+    return frame(card, width, cardGrid([...cards, ...diskReplicaCards(storage, input)], width - 2 * padding));
   };
   return { id: base.id, isConnected: !isForGuests, blockOf };
 }
@@ -158,7 +164,7 @@ export function storageArea(
   folding: Folding,
 ): { readonly block: Block; readonly connected: readonly string[] } {
   const { cluster, width } = input;
-  const disks = groupBy(disksOf(input), ({ disk }) => disk.values.storage?.key);
+  const disks = groupBy(disksOf(input), ({ storage }) => storage?.key);
   const all = cluster.storages.all.map((storage) => ({ ...storageCard(storage, input), storage }));
   const keyOf = ({ storage, state }: (typeof all)[number]): string => `${storage.values.kind}/${state ?? ''}`;
   const storages = merge(all, input, { scope: 'storage', over: maxCards, keyOf }).map(
@@ -223,6 +229,7 @@ function serviceBlock(service: Service, width: number, input: ViewInput, folding
   return frame(title, width, cardGrid(roles, width - 2 * padding));
 }
 
+/** Lays out the guest clusters and NLB clusters. */
 export function serviceArea(input: ViewInput, folding: Folding): Block {
   const { cluster, width } = input;
   const all = servicesOf(cluster).map((service) => ({

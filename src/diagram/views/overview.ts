@@ -3,19 +3,22 @@
  * what matters least until it fits the height.
  */
 
+import { adaptersOf } from '../../model/cabling';
 import type { Network } from '../../model/elements';
+import { isConnected } from '../../model/networks';
 import { formatCount, formatNumber } from '../../util/text';
 import type { Box } from '../diagram';
 import { merge, type Entry } from '../filter/merge';
-import { line } from '../labels';
+import { formatRange, line } from '../labels';
+import { deviceId, ids } from '../ids';
 import { cardBlock, cardGrid, frame, padding, stack, type Block, type Canvas, type LineStyle } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { stateLook } from '../paint/states';
-import { isOnNetwork, networkCard, networkRoles } from './elements';
+import { deviceCard, elementCard, isOnNetwork, networkCard, networkRoles } from './elements';
 import { margins, viewInputOf, type View, type ViewInput } from './input';
-import { hostsOf, nodeArea, roleEntries, type Folding, type Host, type Terminal } from './overview-nodes';
+import { nodesWithRoles, nodeArea, roleEntries, type Folding, type NodeWithRoles, type Terminal } from './overview-nodes';
 import { serviceArea, storageArea } from './overview-storage';
-import { roleCard, roleNoun, rolesOf, stateDetail, type Role } from './roles';
+import { movableRoleCard, roleNoun, rolesOf, stateDetail, type Role } from './roles';
 
 /** From the most to the least detailed. */
 const foldings: readonly Folding[] = [
@@ -62,12 +65,11 @@ function networkBar({ id, members, toggle }: Entry<NetworkItem>, input: ViewInpu
 }
 
 /** Returns how a node or frame is connected to a bar; undefined if it is not by design. */
-function linkStyle(networks: readonly NetworkItem[], hosts: readonly Host[], input: ViewInput): LineStyle | undefined {
+function linkStyle(networks: readonly NetworkItem[], hosts: readonly NodeWithRoles[], input: ViewInput): LineStyle | undefined {
   const links = hosts.flatMap((host) =>
     networks.map(({ network, state }) => {
-      const isCut = input.isDisconnected(host.node.key, 'network', network.key);
-      if (!isCut && !isOnNetwork(host.node, network, input)) return 'none';
-      return isCut || state === 'down' || host.state === 'down' ? 'broken' : 'link';
+      if (!isConnected(host.node, network)) return 'none';
+      return !isOnNetwork(host.node, network, input) || state === 'down' || host.state === 'down' ? 'broken' : 'link';
     }),
   );
   if (links.every((one) => one === 'none')) return undefined;
@@ -145,17 +147,46 @@ function drawBus(canvas: Canvas, upper: readonly (Box & { readonly isDown: boole
 }
 
 /** Roles whose owner is unknown, or that have none. */
-function homelessArea(roles: readonly Role[], input: ViewInput, folding: Folding): Block | undefined {
+function unplacedArea(roles: readonly Role[], input: ViewInput, folding: Folding): Block | undefined {
   const names = new Set<string | undefined>(input.cluster.nodes.all.map(({ name }) => name));
-  const homeless = roles.filter(({ node }) => !names.has(node));
-  if (homeless.length === 0) return undefined;
+  const unplaced = roles.filter(({ node }) => !names.has(node));
+  if (unplaced.length === 0) return undefined;
   const id = 'no node';
-  const cards = roleEntries(homeless, input, id, 2, folding).map((entry) => roleCard(entry, input.cluster));
+  const cards = roleEntries(unplaced, input, id, 2, folding).map((entry) => movableRoleCard(entry, input));
   const title: Card = { id, kind: 'lane', name: 'Not on any node', style: 'outline' };
   return frame(title, input.width, cardGrid(cards, input.width - 2 * padding));
 }
 
-function layOut(input: ViewInput, roles: readonly Role[], hosts: readonly Host[], folding: Folding): Block {
+/** Up to this many servers, switches or adapters are named. */
+const maxDevices = 3;
+
+/**
+ * Servers, and the switches and adapters that matter now: those that change in the run, have findings, or are selected.
+ * The Network view shows all.
+ */
+function deviceCards(input: ViewInput): readonly Card[] {
+  const { cluster, source, stateView, findings, pinned } = input;
+  const switches = cluster.switches.all.filter(({ key, name }) => {
+    const id = ids.switch(name);
+    return source.run ? source.run.changing.has(key) || pinned.has(id) : findings.has(id) || pinned.has(id);
+  });
+  const adapters = adaptersOf(cluster)
+    .filter((adapter) => stateView.isDeviceDown(adapter))
+    .map((adapter): Card => {
+      const detail = `on ${cluster.nodes.get(adapter.node)?.name ?? ''}`;
+      return { ...elementCard(deviceId(cluster, adapter), 'adapter', adapter.name, 'failed'), detail, detailColor: 'failed' };
+    });
+  const cards = [...[...cluster.servers.all, ...switches].map((device) => deviceCard(device, input)), ...adapters];
+  const keyOf = ({ kind, state }: Card): string => `${kind}/${state ?? ''}`;
+  return merge(cards, input, { scope: 'devices', over: maxDevices, keyOf }).map(({ id, members, toggle }): Card => {
+    const [first] = members;
+    const { kind, state } = first;
+    const name = kind === 'switch' ? `${members.length} switches` : formatCount(members.length, kind);
+    return toggle ? { id, members, toggle, kind, name, state, detail: formatRange(members), ...stateDetail(state) } : first;
+  });
+}
+
+function layOut(input: ViewInput, roles: readonly Role[], hosts: readonly NodeWithRoles[], folding: Folding): Block {
   const { cluster, width } = input;
   const networks = cluster.networks.all.map((network) => ({ ...networkCard(network, input), network }));
   const over = folding.networks === true ? 1 : maxNetworks;
@@ -174,7 +205,8 @@ function layOut(input: ViewInput, roles: readonly Role[], hosts: readonly Host[]
     isTight ? 11 : 20,
   );
   const connected = stack([upper, storage.block], isTight ? 18 : 30);
-  const whole = stack([connected, homelessArea(roles, input, folding), serviceArea(input, folding)], isTight ? 8 : 14);
+  const devices = cardGrid(deviceCards(input), width);
+  const whole = stack([devices, connected, unplacedArea(roles, input, folding), serviceArea(input, folding)], isTight ? 8 : 14);
   return {
     ...whole,
     place: (canvas, x, y) => {
@@ -197,7 +229,7 @@ function layOut(input: ViewInput, roles: readonly Role[], hosts: readonly Host[]
 }
 
 /** Returns a sentence without a period, such as "285 of 300 VMs run on 12 nodes". */
-function summarize(roles: readonly Role[], hosts: readonly Host[], { cluster }: ViewInput): string {
+function summarize(roles: readonly Role[], hosts: readonly NodeWithRoles[], { cluster }: ViewInput): string {
   const up = hosts.filter(({ state }) => state !== 'down').length;
   const sites = cluster.sites.all.length > 1 ? ` in ${cluster.sites.all.length} sites` : '';
   const nodes = `${up < hosts.length ? `${up} of ` : ''}${formatCount(hosts.length, 'node')}${sites}`;
@@ -211,7 +243,7 @@ function summarize(roles: readonly Role[], hosts: readonly Host[], { cluster }: 
 /** Returns a function that lays out the Overview with a folding. */
 function prepare(input: ViewInput) {
   const roles = rolesOf(input);
-  const hosts = hostsOf(input, roles);
+  const hosts = nodesWithRoles(input, roles);
   return { roles, hosts, layOut: (folding: Folding) => layOut(input, roles, hosts, folding) };
 }
 
@@ -240,6 +272,7 @@ function fit(input: ViewInput, now: ReturnType<typeof prepare>): Block {
     : now.layOut({ ...foldings.at(-1), affectedRoles: true });
 }
 
+/** Builds the Overview. */
 export function overview(input: ViewInput): View {
   const now = prepare(input);
   return { block: fit(input, now), sentence: { lead: summarize(now.roles, now.hosts, input), rest: '' } };

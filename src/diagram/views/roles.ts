@@ -1,9 +1,9 @@
 /** The roles of a design with their nodes and states, and their cards. Virtual machines outside any group count too. */
 
 import type { Cluster } from '../../model/cluster';
-import { isDiskResource, type Group, type Resource, type VirtualMachine } from '../../model/elements';
+import { isAvailabilityGroup, isDiskResource, type Group, type Resource, type VirtualMachine } from '../../model/elements';
 import { machineMb } from '../../model/memory';
-import { machinesOf, shouldRun } from '../../model/owners';
+import { machinesOf, possibleOwners, shouldRun } from '../../model/owners';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { formatCount, formatList, formatNumber } from '../../util/text';
@@ -17,7 +17,7 @@ import type { Role as Color } from '../paint/theme';
 import type { StateView } from '../state-view';
 import { steadyCache, type ViewInput } from './input';
 
-/** What does not change during a run. */
+/** The properties of a role that do not change during a run. */
 export interface RoleInfo {
   readonly id: string;
   readonly kind: ShapeKind;
@@ -31,6 +31,7 @@ export interface RoleInfo {
   readonly mb: number;
 }
 
+/** A role at the current step. */
 export interface Role {
   readonly id: string;
   readonly info: RoleInfo;
@@ -42,13 +43,24 @@ export interface Role {
   readonly from: string | undefined;
   /** Whether its node or state differs from the start of the run, now or at the end. */
   readonly isAffected: boolean;
-  /** What is wrong that the state does not tell. */
+  /** A problem that the state does not show, such as a failed workload. */
   readonly problem: string | undefined;
 }
 
 function kindOf({ resources }: Group): ShapeKind {
+  if (resources.some(isAvailabilityGroup)) return 'availability_group';
   if (resources.some(({ kind }) => kind === 'file_server' || kind === 'file_share')) return 'file_server';
   return resources.some(({ kind }) => kind === 'resource' || kind.startsWith('generic_')) ? 'service' : 'group';
+}
+
+/** Whether a group is a scale-out file server, which serves on every node. */
+export function isScaleOut({ resources }: Group): boolean {
+  return resources.some((resource) => resource.kind === 'file_server' && resource.values.scale_out);
+}
+
+/** Whether the cluster lists a server or virtual machine among its domain controllers. */
+export function isDomainController({ settings }: Cluster, { key }: { readonly key: string }): boolean {
+  return settings?.values.domain_controllers?.some((one) => one.key === key) === true;
 }
 
 const infos = new WeakMap<Group | VirtualMachine, RoleInfo>();
@@ -82,7 +94,7 @@ interface Placement {
 function placementOf(
   cluster: Cluster,
   state: ClusterState | undefined,
-  standing: StateView,
+  stateView: StateView,
   info: RoleInfo,
 ): Placement {
   const {
@@ -91,14 +103,15 @@ function placementOf(
     kind,
     name,
   } = info;
-  const node = group ? standing.ownerOf(group) : machine && standing.hostOf(machine);
+  const node = group ? stateView.ownerOf(group) : machine && stateView.hostOf(machine);
   if (!state) return { node, state: info.isWanted && node !== undefined ? 'online' : 'offline' };
   const subject = { kind: kind === 'virtual_machine' ? kind : 'group', name } as const;
   return { node, state: observedState(cluster, state, subject) ?? 'offline' };
 }
 
 function mayChange({ group, machines }: RoleInfo, node: string | undefined, changing: ReadonlySet<string>): boolean {
-  if (group && (changing.has(group.key) || group.guestCluster !== undefined)) return true;
+  // Clients lose a role without virtual machines with the cables of its node, which changes nothing else.
+  if (group && (machines.length === 0 || changing.has(group.key) || group.guestCluster !== undefined)) return true;
   return (
     machines.some(({ key, workloads }) => changing.has(key) || workloads.some((one) => changing.has(one.key))) ||
     changing.has(node?.toLowerCase() ?? '')
@@ -116,10 +129,10 @@ function problemOf({ isWanted, machines }: RoleInfo, state: string, input: ViewI
 
 /** Returns one role, also of a guest cluster: its nodes are virtual machines. */
 export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role {
-  const { cluster, source, standing, former, eventual, invalid } = input;
+  const { cluster, source, stateView, initialView, finalView, invalid } = input;
   const { run } = source;
   const info = roleInfoOf(element);
-  const now = placementOf(cluster, source.state, standing, info);
+  const now = placementOf(cluster, source.state, stateView, info);
   const state = now.state === 'online' && invalid.has(info.id) ? undefined : now.state;
   const role = {
     id: info.id,
@@ -130,9 +143,9 @@ export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role 
     isAffected: false,
     problem: problemOf(info, now.state, input),
   };
-  if (!run || !former || !eventual || !mayChange(info, now.node, run.changing)) return role;
-  const first = placementOf(cluster, run.initial, former, info);
-  const last = placementOf(cluster, run.final, eventual, info);
+  if (!run || !initialView || !finalView || !mayChange(info, now.node, run.changing)) return role;
+  const first = placementOf(cluster, run.initial, initialView, info);
+  const last = placementOf(cluster, run.final, finalView, info);
   const isAffected =
     role.problem !== undefined || [now, last].some((other) => other.node !== first.node || other.state !== first.state);
   return { ...role, from: now.node === undefined || first.node === now.node ? undefined : first.node, isAffected };
@@ -155,8 +168,9 @@ export function rolesOf(input: ViewInput): readonly Role[] {
   );
 }
 
+/** Returns the state of a resource; undefined if errors in its role leave it open. */
 export function resourceState(resource: Resource, role: Role, input: ViewInput): string | undefined {
-  const state = input.observed('resource', resource.name) ?? input.standing.resourceState(resource);
+  const state = input.observed('resource', resource.name) ?? input.stateView.resourceState(resource);
   return input.invalid.has(role.id) && state === 'online' ? undefined : state;
 }
 
@@ -187,6 +201,7 @@ export function roleKey(role: Role): string {
   return role.from === undefined ? key : `${key}/moved`;
 }
 
+/** Returns "VM" if all roles are virtual machines, else "role". */
 export function roleNoun(roles: readonly Role[]): string {
   return roles.every(({ info }) => info.kind === 'virtual_machine') ? 'VM' : 'role';
 }
@@ -201,6 +216,9 @@ export function stateDetail(
 
 function describe({ group, machines, kind }: RoleInfo, cluster: Cluster): string {
   const bytes = machines.reduce((sum, { values }) => sum + (values.memory ?? 0), 0);
+  if (machines.some((machine) => isDomainController(cluster, machine))) return 'domain controller';
+  if (kind === 'availability_group') return 'primary replica';
+  if (group && isScaleOut(group)) return 'scale-out';
   if (kind === 'virtual_machine') return line(size(bytes), group ? machines[0]?.workloads[0]?.name : 'not clustered');
   if (machines.length > 0) return line(formatCount(machines.length, 'VM'), size(bytes));
   const resources = group?.resources ?? [];
@@ -228,7 +246,7 @@ export function roleCard({ id, members, toggle }: Entry<Role>, cluster: Cluster)
       ? ({ detail: origin, detailColor: 'accent-text' } as const)
       : undefined;
   const problem = first.problem === undefined ? undefined : ({ detail: first.problem, detailColor: 'failed' } as const);
-  const news = problem ?? moved ?? stateDetail(state);
+  const change = problem ?? moved ?? stateDetail(state);
   const common = { id, state, style: hasMoved ? 'moved' : 'card' } as const;
   if (!toggle) {
     const { kind, name } = first.info;
@@ -239,7 +257,7 @@ export function roleCard({ id, members, toggle }: Entry<Role>, cluster: Cluster)
       kind,
       name,
       description,
-      ...(news ?? { detail: describe(first.info, cluster) }),
+      ...(change ?? { detail: describe(first.info, cluster) }),
     };
   }
   const noun = roleNoun(members);
@@ -250,19 +268,31 @@ export function roleCard({ id, members, toggle }: Entry<Role>, cluster: Cluster)
     toggle,
     kind: noun === 'VM' ? 'virtual_machine' : 'group',
     name: formatCount(shown.length, noun),
-    ...(news ?? { detail: off > 0 ? `+ ${formatNumber(off)} off` : undefined }),
+    ...(change ?? { detail: off > 0 ? `+ ${formatNumber(off)} off` : undefined }),
   };
 }
 
-/** Returns the role as it stands on the node that it has left. */
+/** Returns the card of a role on a node. A single clustered role can be dragged to its other possible owners. */
+export function movableRoleCard(entry: Entry<Role>, { cluster, source, stateView }: ViewInput): Card {
+  const card = roleCard(entry, cluster);
+  const [{ info, node: owner }] = entry.members;
+  if (entry.toggle || !info.group) return card;
+  const others = possibleOwners(cluster, info.group).filter(({ name }) => name !== owner);
+  const targets = source.run ? others.filter((node) => stateView.nodeState(node) === 'up') : others;
+  return { ...card, moveTargets: targets.map(({ name }) => ids.node(name)) };
+}
+
+/** Returns the placeholder of a role on the node that it has left. */
 export function ghostOf(role: Role): Role {
   return { ...role, id: ids.left(role.id) };
 }
 
+/** Whether this is the placeholder of a role that has moved. */
 export function isGhost({ id, info }: Role): boolean {
   return id !== info.id;
 }
 
+/** Returns the dashed card of one or several roles that have left a node. */
 export function ghostCard({ id, members, toggle }: Entry<Role>): Card {
   const [{ info, node, state }] = members;
   if (toggle) {

@@ -17,7 +17,7 @@ import { stateLook, worst } from '../paint/states';
 import { widthOf } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
 import { element } from '../paint/tree';
-import { countDisks, hasPath, type OwnedDisk } from './elements';
+import { countDisks, hasPath, hasPathToCopy, type OwnedDisk } from './elements';
 import type { ViewInput } from './input';
 import { ghostCard, ghostOf, isOff, roleCard, roleKey, roleNoun, type Role } from './roles';
 
@@ -26,7 +26,7 @@ export interface Row {
   readonly id: string;
   readonly disks: readonly OwnedDisk[];
   readonly users: readonly Role[];
-  /** undefined if no node has a path to speak of. */
+  /** undefined if the paths of the nodes do not matter, as for a disk of a guest cluster. */
   readonly storage: Storage | undefined;
 }
 
@@ -34,8 +34,8 @@ interface Cell {
   readonly id: string;
   readonly name: string;
   readonly node: ClusterNode;
-  /** `unneeded`: the node has no path, and cannot own the disk either. */
-  readonly path: 'path' | 'none' | 'unneeded' | 'down' | undefined;
+  /** `unneeded`: the node has no path, and cannot own the disk either. `replica`: it has one to the replica. */
+  readonly path: 'path' | 'none' | 'replica' | 'unneeded' | 'down' | undefined;
   readonly owned: readonly OwnedDisk[];
   readonly roles: readonly Role[];
   readonly lostDisks: readonly OwnedDisk[];
@@ -43,7 +43,7 @@ interface Cell {
 }
 
 function cellsOf({ disks, users, storage }: Row, input: ViewInput): readonly Cell[] {
-  const { cluster, standing } = input;
+  const { cluster, stateView } = input;
   const [owned, lostDisks] = [groupBy(disks, ({ owner }) => owner), groupBy(disks, ({ from }) => from)];
   const [roles, lostRoles] = [groupBy(users, ({ node }) => node), groupBy(users, ({ from }) => from)];
   const [only] = disks;
@@ -55,8 +55,9 @@ function cellsOf({ disks, users, storage }: Row, input: ViewInput): readonly Cel
       : cluster.nodes.all;
   const pathOf = (node: ClusterNode): Cell['path'] => {
     if (!storage) return undefined;
-    if (!hasPath(node, storage, input)) return owners.includes(node) ? 'none' : 'unneeded';
-    return standing.nodeState(node) === 'down' ? 'down' : 'path';
+    const hasReplica = disks.length > 0 && disks.every(({ disk }) => hasPathToCopy(node, disk, input));
+    if (!hasPath(node, storage, input)) return hasReplica ? 'replica' : owners.includes(node) ? 'none' : 'unneeded';
+    return stateView.nodeState(node) === 'down' ? 'down' : 'path';
   };
   return cluster.nodes.all.map((node) => ({
     id: ids.node(node.name),
@@ -70,7 +71,7 @@ function cellsOf({ disks, users, storage }: Row, input: ViewInput): readonly Cel
   }));
 }
 
-const pathWords = { path: 'has a path', none: 'no path', unneeded: 'needs no path', down: 'node is down' } as const;
+const pathWords = { path: 'has a path', none: 'no path', replica: 'has the replica', unneeded: 'needs no path', down: 'node is down' } as const;
 
 function pathSign(path: Cell['path'], x: number, y: number) {
   if (path === 'path') return [pathRing(x, y)];

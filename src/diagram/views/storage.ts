@@ -16,8 +16,9 @@ import { stateGlyph, stateLook } from '../paint/states';
 import { widthOf } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
 import { element } from '../paint/tree';
-import { countDisks, diskNoun, disksOf, elementCard, hasPath, storageCard, type OwnedDisk } from './elements';
+import { countDisks, diskNoun, disksOf, elementCard, hasPath, hasPathToCopy, storageCard, type OwnedDisk } from './elements';
 import type { View, ViewInput } from './input';
+import { diskReplicaCards } from './replicas';
 import { roleCard, roleKey, roleNoun, roleOf, rolesOf, stateDetail, type Role } from './roles';
 import { describePaths, listedCells, matrixCells, type Columns, type Row } from './storage-cells';
 import { contentList, contentsOf, countContents, locationsOf, mountPointsOf } from './storage-contents';
@@ -83,11 +84,11 @@ function narrowHead(card: Card, width: number, uprightHeight: number): Block {
 
 /** The nodes above their columns, with lines to the storage below. */
 function columnHeads({ edges, hasNames }: Columns, disks: readonly OwnedDisk[], input: ViewInput): Block {
-  const { cluster, standing } = input;
+  const { cluster, stateView } = input;
   const owned = groupBy(disks, ({ owner }) => owner);
   const gap = hasNames ? 8 : 2;
   const cardOf = (node: ClusterNode): Card => {
-    const state = standing.nodeState(node);
+    const state = stateView.nodeState(node);
     const own = owned.get(node.name) ?? [];
     const detail =
       own.length === 0
@@ -120,7 +121,7 @@ function columnHeads({ edges, hasNames }: Columns, disks: readonly OwnedDisk[], 
       if (!storage || second) return;
       for (const [index, node] of cluster.nodes.all.entries()) {
         const x = left + inset + Math.round(((edges[index] ?? 0) + (edges[index + 1] ?? 0)) / 2);
-        const style = hasPath(node, storage, input) && standing.nodeState(node) !== 'down' ? 'link' : 'broken';
+        const style = hasPath(node, storage, input) && stateView.nodeState(node) !== 'down' ? 'link' : 'broken';
         canvas.lines.push({
           points: [
             { x, y: y + all.height - 1 },
@@ -135,7 +136,7 @@ function columnHeads({ edges, hasNames }: Columns, disks: readonly OwnedDisk[], 
 
 function describeDisk({ disk, kind, owner }: OwnedDisk, usedBytes: number, { input, columns }: Matrix): string {
   const { size: bytes, clustered } = disk.values;
-  const guest = input.standing.guestClusterOf(disk);
+  const guest = input.stateView.guestClusterOf(disk);
   const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', ');
   return line(
     guest
@@ -225,7 +226,7 @@ function diskRow(
   const [first] = members;
   const { disk, kind, name, state } = first;
   const users = [...new Set(members.flatMap((one) => usersOf.get(one.disk.key) ?? []))];
-  const isInGuest = input.standing.guestClusterOf(disk) !== undefined;
+  const isInGuest = input.stateView.guestClusterOf(disk) !== undefined;
   const row: Row = { id, disks: members, users: isInGuest ? [] : users, storage: isInGuest ? undefined : storage };
   if (toggle) {
     const origins = new Set(members.map(({ from }) => from));
@@ -270,18 +271,19 @@ function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[],
     scope: base.id,
     over: input.cluster.disks.all.length > maxRows ? 2 : Infinity,
     keyOf: ({ kind, state, from, disk }) =>
-      `${kind}/${state ?? ''}/${String(from !== undefined)}/${input.standing.guestClusterOf(disk)?.key ?? ''}`,
+      `${kind}/${state ?? ''}/${String(from !== undefined)}/${input.stateView.guestClusterOf(disk)?.key ?? ''}`,
     finer: [({ owner }) => owner ?? ''],
     maxCards: 8,
     keep: isUsedBySelection,
   });
   const rows = entries.map((entry) => diskRow(entry, storage, input.width - 2 * inset, matrix));
+  const replicas = storage ? diskReplicaCards(storage, input) : [];
   const card: Card = {
     ...base,
-    detail: line(base.detail, disks.length === 0 ? 'no disks' : countDisks(disks)),
+    detail: line(base.detail, disks.length > 0 ? countDisks(disks) : replicas.length > 0 ? 'only replicas' : 'no disks'),
     style: 'frame',
   };
-  return frame(card, input.width, stack(rows, rowGap), { inset });
+  return frame(card, input.width, stack([...rows, cardGrid(replicas, input.width - 2 * inset)], rowGap), { inset });
 }
 
 /** Files on local drives, on shares of other servers and on volumes that are not declared. */
@@ -314,7 +316,7 @@ function rootsFrame(roots: readonly Root[], matrix: Matrix): Block | undefined {
 }
 
 function summarize(disks: readonly OwnedDisk[], input: ViewInput): View['sentence'] {
-  const { nodes, storages } = input.cluster;
+  const { nodes } = input.cluster;
   const owned = disks.filter(({ owner }) => nodes.get(owner?.toLowerCase()));
   const owners = [...groupBy(owned, ({ owner }) => owner ?? '')];
   const [first] = owners;
@@ -328,11 +330,13 @@ function summarize(disks: readonly OwnedDisk[], input: ViewInput): View['sentenc
     owners.length <= 2
       ? formatList(owners.map(([owner, some]) => `${owner} owns ${what(some)}`))
       : `${owners.length < nodes.all.length ? `${owners.length} of ` : ''}${nodes.all.length} nodes own ${countDisks(owned)}`;
-  const used = new Set(owned.map(({ disk }) => storages.get(disk.values.storage?.key)));
+  const used = new Set(owned.map(({ storage }) => storage));
   const failed = [...used].find((storage) => storage && input.observed('storage', storage.name) === 'failed');
   if (failed) return { lead, rest: `; ${failed.name} has failed.` };
-  const cut = nodes.all.filter((node) => [...used].some((storage) => !hasPath(node, storage, input)));
+  const cut = nodes.all.filter((node) => owned.some(({ disk }) => !hasPathToCopy(node, disk, input)));
   const [lacking] = cut;
+  if (!lacking && owned.some(({ disk }) => disk.replica))
+    return { lead, rest: '; every node has a path to each disk or its replica.' };
   if (!lacking)
     return {
       lead,
@@ -355,6 +359,7 @@ function legendOf({ columns, users }: Matrix, hasMoves: boolean): readonly Legen
   ];
 }
 
+/** Builds the Storage view. */
 export function storageView(input: ViewInput): View {
   const { cluster, width } = input;
   const guestRoles = cluster.guestClusters.all.flatMap(({ groups }) => groups.map((group) => roleOf(group, input)));
@@ -372,7 +377,7 @@ export function storageView(input: ViewInput): View {
   }
   const disks = disksOf(input);
   const witnessLast = disks.toSorted((one, other) => Number(one.kind === 'witness') - Number(other.kind === 'witness'));
-  const byStorage = groupBy(witnessLast, ({ disk }) => cluster.storages.get(disk.values.storage?.key));
+  const byStorage = groupBy(witnessLast, ({ storage }) => storage);
   const matrix: Matrix = { input, columns: columnsOf(input, roles), users, mountPoints: mountPointsOf(cluster) };
   const storages = [...cluster.storages.all, ...(byStorage.has(undefined) ? [undefined] : [])];
   const frames = storages.map((storage) => storageFrame(storage, byStorage.get(storage) ?? [], matrix));

@@ -99,12 +99,12 @@ function tableTree({ head, numbers, rows, sums = 0 }: ReportTable): Tree {
 function sectionTree(
   { title, lead, tables, list, hasDiagram }: ReportSection,
   number: number,
-  diagram: Tree | undefined,
+  diagrams: readonly Tree[],
 ): Tree {
   return h('section', {}, [
     h('h2', { id: `s${String(number)}` }, [`${String(number)} ${title}`]),
     ...(lead ? [h('p', { class: 'lead' }, [lead])] : []),
-    ...(hasDiagram && diagram ? [h('div', { class: 'picture' }, [diagram])] : []),
+    ...(hasDiagram ? diagrams.map((diagram) => h('div', { class: 'picture' }, [diagram])) : []),
     ...tables.map(tableTree),
     ...(list.length > 0
       ? [
@@ -134,10 +134,10 @@ function figureTree({ value, label, why, section }: ReportFigure, sections: read
 }
 
 /**
- * Writes a report as one HTML page without scripts and links to other files. `diagram` shows the cluster, `origin` says what
+ * Writes a report as one HTML page without scripts and links to other files. `diagrams` show the cluster, `origin` says what
  * the report was made of and when.
  */
-export function htmlReport(report: ReportDocument, diagram: Tree | undefined, origin: string): string {
+export function htmlReport(report: ReportDocument, diagrams: readonly Tree[], origin: string): string {
   const { kind, name, subtitle, isSound, verdict, sentences, figures, sections } = report;
   const body = h('div', { class: 'layout' }, [
     h('nav', { 'aria-label': 'Contents' }, [
@@ -153,7 +153,7 @@ export function htmlReport(report: ReportDocument, diagram: Tree | undefined, or
         { class: 'figures' },
         figures.map((figure) => figureTree(figure, sections)),
       ),
-      ...sections.map((section, index) => sectionTree(section, index + 1, diagram)),
+      ...sections.map((section, index) => sectionTree(section, index + 1, diagrams)),
       h('footer', {}, [origin]),
     ]),
   ]);

@@ -2,10 +2,12 @@ import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { simulationFindings } from '../../analysis/rules/rules';
 import { reportedFailures, type ReportedFailures } from '../../analysis/tolerance/report';
+import type { ViewName } from '../../diagram/diagram';
 import { drawDiagram } from '../../diagram/draw';
 import { imageOf } from '../../diagram/paint/paint';
 import { diagnosticsOf, type FileDiagnostics } from '../../interchange/diagnostics';
 import type { Finding } from '../../language/declaration';
+import { hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { ReportFormat } from '../../protocol/result';
@@ -40,8 +42,8 @@ export function* simulateForReport(
   return { cluster, failures, files: diagnosticsOf(documents, [...found, ...late]) };
 }
 
-/** Width of the Overview on the page, in px. */
-const overviewWidth = 860;
+/** Width of the diagrams on the page, in px. */
+const diagramWidth = 860;
 
 /** Creates the report of a design. */
 export async function writeReport(
@@ -54,6 +56,8 @@ export async function writeReport(
   );
   const report = clusterReport(cluster, failures, diagnostics);
   if (format === 'markdown') return markdownReport(report, origin);
-  const overview = await drawDiagram(sourceAtStart(cluster), { view: 'overview', width: overviewWidth }, layout);
-  return htmlReport(report, imageOf(overview), origin);
+  const source = sourceAtStart(cluster);
+  const views: readonly ViewName[] = hasAdapters(cluster) ? ['overview', 'network'] : ['overview'];
+  const images = views.map(async (view) => imageOf(await drawDiagram(source, { view, width: diagramWidth }, layout)));
+  return htmlReport(report, await Promise.all(images), origin);
 }

@@ -279,5 +279,5 @@ export function resultReport(
     figures,
     sections: sectionsOf(result, savings ?? []),
   };
-  return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, undefined, origin);
+  return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, [], origin);
 }

@@ -1,8 +1,10 @@
 /** Answers the panel's requests for the lists below a diagram. */
 
 import { shapesOfFindings } from '../../diagram/anchors';
+import { deviceId, ids } from '../../diagram/ids';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
+import { miscabled } from '../../model/single-paths';
 import type { Design } from '../../model/design';
 import {
   findingsRequest,
@@ -29,14 +31,19 @@ async function summarizeFindings(workspace: Workspace, { uri }: DesignParams): P
   const { design, findings } = workspace.analyse(open);
   const all = severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity));
   if (all.length === 0) return { listed: [], count: 0 };
-  const elementOf = shapesOfFindings(design.cluster, 'overview');
+  const { cluster } = design;
+  const [inOverview, inNetwork] = [shapesOfFindings(cluster, 'overview'), shapesOfFindings(cluster, 'network')];
+  const switchOf = new Map(miscabled(cluster).map((one) => [deviceId(cluster, one.adapter), ids.switch(one.current.name)]));
   const listed = all.slice(0, maxFindings).flatMap((finding): readonly FindingRow[] => {
     const { severity, code, message, place, fixes } = finding;
     const range = design.documents.map((document) => document.rangeOf(place)).find((found) => found);
     if (!range) return [];
     const plain = fixes.filter(({ snippet }) => snippet !== true);
     const fix = (plain.find(({ preferred }) => preferred) ?? plain[0])?.title ?? null;
-    return [{ severity, code, message, fix, uri: place.declaration.file, range, element: elementOf(finding) ?? null }];
+    const part = inNetwork(finding) ?? '';
+    const isAboutCabling = /^(?:switch|adapter):/.test(part);
+    const fails = code === 'design/single-point-of-failure' ? inOverview(finding) : code.endsWith('/single-path') ? switchOf.get(part) : undefined;
+    return [{ severity, code, message, fix, uri: place.declaration.file, range, fails: fails ?? null, isAboutCabling }];
   });
   return { listed, count: all.length };
 }

@@ -7,6 +7,7 @@ import type { ViewName } from '../../diagram';
 import { firstOfEach } from '../../ids';
 import { stateViewOf } from '../../state-view';
 import { dependenciesScene } from './dependencies';
+import { networkScene } from './network';
 import { overviewScene } from './overview';
 import type { Graph, Scene, SceneInput } from './scene';
 import { storageScene } from './storage';
@@ -15,6 +16,7 @@ const builders: Readonly<Record<ViewName, (input: SceneInput) => Graph>> = {
   overview: overviewScene,
   dependencies: dependenciesScene,
   storage: storageScene,
+  network: networkScene,
 };
 
 /** Returns the elements of a view and their relations at `state`; without it, as the design declares them. */
@@ -24,6 +26,6 @@ export function buildScene(
   state?: ClusterState,
   findings: readonly Finding[] = [],
 ): Scene {
-  const { nodes, edges } = builders[view]({ cluster, standing: stateViewOf(cluster, state), findings });
+  const { nodes, edges } = builders[view]({ cluster, stateView: stateViewOf(cluster, state), findings });
   return { view, title: cluster.name, nodes: firstOfEach(nodes), edges: firstOfEach(edges) };
 }

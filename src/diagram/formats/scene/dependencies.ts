@@ -28,8 +28,8 @@ function particular(cluster: Cluster, resource: Resource): string | undefined {
   }
 }
 
-function groupDetail(group: Group, { standing }: SceneInput): string {
-  const owner = standing.ownerOf(group);
+function groupDetail(group: Group, { stateView }: SceneInput): string {
+  const owner = stateView.ownerOf(group);
   const { failover_threshold: threshold, failover_period: period } = group.values;
   const times = threshold === 1 ? 'once' : `${threshold} times`;
   return line(
@@ -89,7 +89,7 @@ function resourceNode(resource: Resource, group: string, input: SceneInput): Sce
     label: resource.name,
     detail: line(typeName(resource), particular(input.cluster, resource)),
     parent: group,
-    state: input.standing.resourceState(resource),
+    state: input.stateView.resourceState(resource),
   };
 }
 
@@ -115,7 +115,7 @@ function groupsInOrder(cluster: Cluster): readonly Group[] {
 
 /** Creates the dependencies view: a container for each group, with its resources and their dependencies. */
 export function dependenciesScene(input: SceneInput): Graph {
-  const { cluster, standing } = input;
+  const { cluster, stateView } = input;
   const groups = groupsInOrder(cluster);
   const missing = missingDependencies(cluster, input.findings);
   const nodes: SceneNode[] = [];
@@ -128,7 +128,7 @@ export function dependenciesScene(input: SceneInput): Graph {
       label: group.name,
       detail: groupDetail(group, input),
       parent: undefined,
-      state: standing.groupState(group),
+      state: stateView.groupState(group),
     });
     for (const resource of group.resources) nodes.push(resourceNode(resource, id, input));
     for (const resource of group.resources) expressionOf(cluster, resource, id, nodes, edges);

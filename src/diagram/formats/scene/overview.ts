@@ -30,12 +30,12 @@ function isMeantToRun(machine: VirtualMachine, { cluster }: SceneInput): boolean
  * Describes a virtual machine whose node is down: it has no other possible owner that is up, or has not failed over
  * yet.
  */
-function strandedOn(host: string, machine: VirtualMachine, { cluster, standing }: SceneInput): Place {
+function strandedOn(host: string, machine: VirtualMachine, { cluster, stateView }: SceneInput): Place {
   const home = ids.node(host);
   const group = cluster.groups.get(machine.group);
   const owners = group ? possibleOwners(cluster, group) : cluster.nodes.all.filter(({ name }) => name === host);
-  const state = standing.machineState(machine);
-  if (!owners.some((node) => standing.nodeState(node) !== 'down')) {
+  const state = stateView.machineState(machine);
+  if (!owners.some((node) => stateView.nodeState(node) !== 'down')) {
     const names = owners.map(({ name }) => name);
     const repaired = names.length > 0 && names.length <= maxNamed ? formatList(names, 'or') : 'a possible owner';
     return { home, state: 'down', words: `down until ${repaired} is repaired` };
@@ -46,14 +46,14 @@ function strandedOn(host: string, machine: VirtualMachine, { cluster, standing }
 }
 
 function placeOf(machine: VirtualMachine, input: SceneInput): Place {
-  const { cluster, standing } = input;
-  const state = standing.machineState(machine);
-  const running = standing.runsOn(machine);
+  const { cluster, stateView } = input;
+  const state = stateView.machineState(machine);
+  const running = stateView.runsOn(machine);
   if (running !== undefined) return { home: ids.node(running), state };
-  const host = standing.hostOf(machine);
+  const host = stateView.hostOf(machine);
   const node = cluster.nodes.get(host?.toLowerCase());
   if (!node) return { home: containers.noNode, state };
-  if (standing.nodeState(node) === 'down' && isMeantToRun(machine, input)) return strandedOn(node.name, machine, input);
+  if (stateView.nodeState(node) === 'down' && isMeantToRun(machine, input)) return strandedOn(node.name, machine, input);
   if (state === 'queued' || state === 'anti_affinity_conflict') {
     return { home: containers.noRoom, state };
   }
@@ -74,11 +74,11 @@ function serviceWords(service: Service, members: number): string {
 }
 
 /** Says which members run on the same node, and which are not running. */
-function spreadOf(members: readonly VirtualMachine[], standing: StateView): string {
+function spreadOf(members: readonly VirtualMachine[], stateView: StateView): string {
   const byHost = new Map<string, string[]>();
   const nowhere: string[] = [];
   for (const machine of members) {
-    const host = standing.runsOn(machine);
+    const host = stateView.runsOn(machine);
     if (host === undefined) nowhere.push(machine.name);
     else byHost.set(host, [...(byHost.get(host) ?? []), machine.name]);
   }
@@ -118,7 +118,7 @@ function zonesOf(node: ClusterNode, nodesIn: ReadonlyMap<string, number>, input:
   ];
 }
 
-function hostNode(node: ClusterNode, parent: string | undefined, { standing }: SceneInput): SceneNode {
+function hostNode(node: ClusterNode, parent: string | undefined, { stateView }: SceneInput): SceneNode {
   const id = ids.node(node.name);
   const { memory } = node.values;
   const forMachines = size(Math.max(0, nodeMb(node)) * bytesPerMb);
@@ -128,7 +128,7 @@ function hostNode(node: ClusterNode, parent: string | undefined, { standing }: S
     label: node.name,
     detail: memory === undefined ? 'memory is not declared' : `${size(memory)}, ${forMachines} for VMs`,
     parent,
-    state: standing.nodeState(node),
+    state: stateView.nodeState(node),
   };
 }
 
@@ -160,24 +160,24 @@ function serviceState(
   service: Service,
   members: number,
   running: number,
-  { standing }: SceneInput,
+  { stateView }: SceneInput,
 ): string | undefined {
-  const state = standing.serviceState(service);
+  const state = stateView.serviceState(service);
   const isAvailable = state === undefined ? running > 0 : state === 'serving';
   if (running < members) return isAvailable ? 'partial_online' : 'down';
   return state === 'running' ? 'pending' : state;
 }
 
 function serviceNodes(service: Service, input: SceneInput): { readonly node: SceneNode; readonly edges: SceneEdge[] } {
-  const { cluster, standing } = input;
+  const { cluster, stateView } = input;
   const members = membersOf(cluster, service);
-  const running = members.filter((machine) => standing.runsOn(machine) !== undefined).length;
+  const running = members.filter((machine) => stateView.runsOn(machine) !== undefined).length;
   const id = serviceId(service);
   const node: SceneNode = {
     id,
     kind: service.kind,
     label: service.name,
-    detail: `${serviceWords(service, members.length)}: ${spreadOf(members, standing)}`,
+    detail: `${serviceWords(service, members.length)}: ${spreadOf(members, stateView)}`,
     parent: undefined,
     state: serviceState(service, members.length, running, input),
   };

@@ -10,7 +10,7 @@ import type { StateView } from '../../state-view';
 
 export interface SceneInput {
   readonly cluster: Cluster;
-  readonly standing: StateView;
+  readonly stateView: StateView;
   readonly findings: readonly Finding[];
 }
 
@@ -28,7 +28,7 @@ export interface SceneEdge {
   readonly id: string;
   readonly from: string;
   readonly to: string;
-  readonly kind: 'depends_on' | 'owns' | 'holds' | 'stores' | 'parent_of' | 'reaches' | 'joins';
+  readonly kind: 'depends_on' | 'owns' | 'holds' | 'stores' | 'parent_of' | 'reaches' | 'joins' | 'cable';
   /** The path or dependency should exist, but does not. */
   readonly missing?: true;
 }

@@ -23,8 +23,8 @@ function hasSharedOnly(cluster: Cluster): boolean {
 }
 
 /** Returns the id of the container in which a disk is drawn: its owner, or a container for disks without one. */
-export function homeOf(disk: Disk, { cluster, standing }: SceneInput): string {
-  const guest = standing.guestClusterOf(disk);
+export function homeOf(disk: Disk, { cluster, stateView }: SceneInput): string {
+  const guest = stateView.guestClusterOf(disk);
   if (guest) return ids.guestCluster(guest.name);
   if (disk.values.shared_volume) return containers.sharedVolumes;
   if (!disk.values.clustered) {
@@ -32,7 +32,7 @@ export function homeOf(disk: Disk, { cluster, standing }: SceneInput): string {
     const only = nodes?.length === 1 ? cluster.nodes.get(nodes[0]?.key) : undefined;
     return only ? ids.node(only.name) : containers.notClustered;
   }
-  const owner = standing.ownerOfDisk(disk);
+  const owner = stateView.ownerOfDisk(disk);
   if (owner === undefined) return containers.noOwner;
   if (isWitness(disk, cluster)) return hasSharedOnly(cluster) ? containers.witness : ids.node(owner);
   return groupOfDisk(cluster, disk) ? ids.node(owner) : containers.available;
@@ -67,7 +67,7 @@ const containerNodes: readonly SceneNode[] = [
  */
 function ownersOfAvailable(input: SceneInput): string {
   const disks = input.cluster.disks.all.filter((disk) => homeOf(disk, input) === containers.available);
-  const owners = new Set(disks.map((disk) => input.standing.ownerOfDisk(disk)));
+  const owners = new Set(disks.map((disk) => input.stateView.ownerOfDisk(disk)));
   const [owner] = owners;
   return owners.size === 1 && owner !== undefined ? `owned by ${owner}` : 'owned by several nodes';
 }
@@ -94,9 +94,9 @@ function usedWords(usedMb: number, whole: number): string {
 }
 
 /** Returns a node. `usedMb`: memory in use by its virtual machines, in MB. */
-export function nodeNode(node: ClusterNode, usedMb: number, { standing }: SceneInput): SceneNode {
+export function nodeNode(node: ClusterNode, usedMb: number, { stateView }: SceneInput): SceneNode {
   const id = ids.node(node.name);
-  const state = standing.nodeState(node);
+  const state = stateView.nodeState(node);
   const whole = node.values.memory === undefined ? undefined : Math.max(0, nodeMb(node)) * bytesPerMb;
   const detail = state === 'down' || whole === undefined ? state : usedWords(usedMb, whole);
   return { id, kind: 'node', label: node.name, detail, parent: undefined, state };
@@ -133,7 +133,7 @@ function isHolder({ kind }: SceneNode): boolean {
  * of its coordinator or owner.
  */
 function specialNodes(disk: Disk, input: SceneInput, passthrough: boolean): readonly SceneNode[] {
-  const { cluster, standing } = input;
+  const { cluster, stateView } = input;
   const parent = ids.disk(disk.name);
   const bare = { parent, state: undefined } as const;
   const nodes: SceneNode[] = [];
@@ -146,17 +146,17 @@ function specialNodes(disk: Disk, input: SceneInput, passthrough: boolean): read
     const detail = 'no volume on the host';
     nodes.push({ id, kind: 'passthrough', label: 'Pass-through', detail, ...bare });
   }
-  const guest = standing.guestClusterOf(disk);
+  const guest = stateView.guestClusterOf(disk);
   if (guest && guest.quorum?.values.witness?.key === disk.key) {
     const detail = `one vote in ${guest.name}`;
     nodes.push({ id: ids.witness(disk.name), kind: 'witness', label: 'Quorum witness', detail, ...bare });
   }
-  const owner = standing.ownerOfDisk(disk);
+  const owner = stateView.ownerOfDisk(disk);
   if (owner === undefined) return nodes;
   const id = ids.coordinator(disk.name);
   if (guest) {
     const machine = cluster.virtualMachines.get(owner.toLowerCase());
-    const host = machine && standing.runsOn(machine);
+    const host = machine && stateView.runsOn(machine);
     const detail = host === undefined ? 'not running' : `runs on ${host}`;
     nodes.push({ id, kind: 'virtual_machine', label: `${owner} owns it`, detail, ...bare });
   } else if (disk.values.shared_volume) {
@@ -169,8 +169,8 @@ function specialNodes(disk: Disk, input: SceneInput, passthrough: boolean): read
 }
 
 /** Returns the edge from the virtual machine that owns a disk of a guest cluster. */
-function guestEdges(disk: Disk, { cluster, standing }: SceneInput): readonly SceneEdge[] {
-  const owner = cluster.virtualMachines.get(standing.ownerOfDisk(disk)?.toLowerCase());
+function guestEdges(disk: Disk, { cluster, stateView }: SceneInput): readonly SceneEdge[] {
+  const owner = cluster.virtualMachines.get(stateView.ownerOfDisk(disk)?.toLowerCase());
   if (!owner) return [];
   const [from, to] = [machineId(owner), ids.disk(disk.name)];
   return [{ id: `owns:${from}>${to}`, from, to, kind: 'owns' }];
@@ -180,9 +180,9 @@ function guestEdges(disk: Disk, { cluster, standing }: SceneInput): readonly Sce
 const maxNodesWithPaths = 12;
 
 /** Returns the edges to a disk from its owner, and from its possible owners with or without a path. */
-function nodeEdges(disk: Disk, { cluster, standing }: SceneInput): readonly SceneEdge[] {
+function nodeEdges(disk: Disk, { cluster, stateView }: SceneInput): readonly SceneEdge[] {
   const to = ids.disk(disk.name);
-  const owner = standing.ownerOfDisk(disk);
+  const owner = stateView.ownerOfDisk(disk);
   const group = groupOfDisk(cluster, disk);
   const owners = group ? possibleOwners(cluster, group) : cluster.nodes.all;
   const storage = cluster.storages.get(disk.values.storage?.key);
@@ -207,10 +207,10 @@ export function diskNodes(
   passthrough: boolean,
   input: SceneInput,
 ): { readonly nodes: readonly SceneNode[]; readonly edges: readonly SceneEdge[] } {
-  const { standing } = input;
+  const { stateView } = input;
   const id = ids.disk(disk.name);
   const home = homeOf(disk, input);
-  const inside = standing.guestClusterOf(disk) !== undefined;
+  const inside = stateView.guestClusterOf(disk) !== undefined;
   const lun = disk.values.lun === undefined ? undefined : `LUN ${disk.values.lun}`;
   const sizeText = disk.values.size === undefined ? undefined : size(disk.values.size);
   const node: SceneNode = {
@@ -219,7 +219,7 @@ export function diskNodes(
     label: disk.name,
     detail: line(disk.values.storage?.name, lun, sizeText),
     parent: home,
-    state: standing.diskState(disk),
+    state: stateView.diskState(disk),
   };
   const held = [...volumeNodes(disk, home, use, input), ...specialNodes(disk, input, passthrough)];
   const holds = held

@@ -49,7 +49,7 @@ function looseVolume(cluster: Cluster, host: string | undefined, found: OffDisk)
 
 /** Finds the volumes of all files. */
 export function mapFiles(input: SceneInput): FileMap {
-  const { cluster, standing } = input;
+  const { cluster, stateView } = input;
   const rows = new Map<string, SceneNode>();
   const loose = new Map<string, SceneNode>();
   const edges = new Map<string, SceneEdge>();
@@ -62,7 +62,7 @@ export function mapFiles(input: SceneInput): FileMap {
     if (found.kind === 'volume') {
       return { file, volume: volumeId(found.disk, found.volume), home: homeOf(found.disk, input) };
     }
-    const volume = looseVolume(cluster, standing.hostOf(machine), found);
+    const volume = looseVolume(cluster, stateView.hostOf(machine), found);
     if (!loose.has(volume.id)) loose.set(volume.id, volume);
     return { file, volume: volume.id, home: volume.parent ?? containers.noOwner };
   };
@@ -92,7 +92,7 @@ export function mapFiles(input: SceneInput): FileMap {
       parents.set(from, parent);
       edges.set(id, { id, from: parent, to: from, kind: 'parent_of' });
     }
-    const host = standing.hostOf(machine);
+    const host = stateView.hostOf(machine);
     const own = host === undefined ? containers.noOwner : ids.node(host);
     const ofFiles = placed.some(({ home }) => home === own) ? own : placed[0]?.home;
     homes.set(to, ofFiles ?? (machine.passthroughDisks.length > 0 ? own : containers.noFiles));

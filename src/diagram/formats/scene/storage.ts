@@ -13,21 +13,21 @@ import { mapFiles } from './storage-files';
  * Returns the memory in MB that virtual machines use on each node, by the name of the node. It includes the overhead of
  * each, like the rules and the simulation.
  */
-function memoryTaken({ cluster, standing }: SceneInput): ReadonlyMap<string, number> {
+function memoryTaken({ cluster, stateView }: SceneInput): ReadonlyMap<string, number> {
   const taken = new Map<string, number>();
   for (const machine of cluster.virtualMachines.all) {
-    const host = standing.runsOn(machine);
+    const host = stateView.runsOn(machine);
     if (host !== undefined) taken.set(host, (taken.get(host) ?? 0) + machineMb(machine));
   }
   return taken;
 }
 
 /** Returns the guest clusters in `used` as containers for their disks. */
-function guestClusterNodes(used: ReadonlySet<string>, { cluster, standing }: SceneInput): readonly SceneNode[] {
+function guestClusterNodes(used: ReadonlySet<string>, { cluster, stateView }: SceneInput): readonly SceneNode[] {
   return cluster.guestClusters.all.flatMap((guest): readonly SceneNode[] => {
     const id = ids.guestCluster(guest.name);
     const detail = countOf(guest.values.members?.length ?? 0, 'member');
-    const state = standing.serviceState(guest);
+    const state = stateView.serviceState(guest);
     const node = { kind: 'guest_cluster', label: guest.name, detail, parent: undefined } as const;
     return used.has(id) ? [{ id, ...node, state }] : [];
   });
@@ -42,9 +42,9 @@ function purpose(machine: VirtualMachine, { cluster }: SceneInput): string | und
 }
 
 function machineNode(machine: VirtualMachine, home: string, input: SceneInput): SceneNode {
-  const { standing } = input;
+  const { stateView } = input;
   const id = machineId(machine);
-  const host = standing.runsOn(machine);
+  const host = stateView.runsOn(machine);
   const isAway = home === containers.sharedVolumes || home === containers.noFiles;
   const elsewhere = isAway && host !== undefined;
   const memory = machine.values.memory === undefined ? undefined : size(machine.values.memory);
@@ -54,7 +54,7 @@ function machineNode(machine: VirtualMachine, home: string, input: SceneInput): 
     label: machine.name,
     detail: line(memory, elsewhere ? `runs on ${host}` : purpose(machine, input)),
     parent: home,
-    state: standing.machineState(machine),
+    state: stateView.machineState(machine),
   };
 }
 

@@ -1,7 +1,6 @@
 /** What the panel asks of the editor: going to the text, applying a fix, opening a page of the manual. */
 
 import * as vscode from 'vscode';
-import { locateRequest } from '../../../protocol/diagram';
 import type { FromPanel } from '../../../protocol/diagram-panel';
 import type { WireRange } from '../../../protocol/files';
 import { remedyEditRequest, resultReportRequest } from '../../../protocol/result';
@@ -15,6 +14,7 @@ import { messageOf, UserError } from '../../shared/errors';
 import { rulePagesOf } from '../../shared/manual';
 import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
 import type { Services } from '../../shared/services';
+import { locateElement } from './text-selection';
 
 type Action = Extract<FromPanel, { readonly type: 'reveal' | 'why' | 'place' | 'fix' | 'rule' | 'manual' | 'command' }>;
 
@@ -35,6 +35,16 @@ async function applyFix(file: vscode.Uri, range: vscode.Range, title: string): P
   await vscode.workspace.applyEdit(edit);
 }
 
+/** Adds declarations at the end of a design, and shows them. */
+export async function appendText(uri: vscode.Uri, text: string): Promise<void> {
+  const document = await vscode.workspace.openTextDocument(uri);
+  const { range, isEmptyOrWhitespace } = document.lineAt(document.lineCount - 1);
+  const edit = new vscode.WorkspaceEdit();
+  edit.insert(uri, range.end, `${isEmptyOrWhitespace ? '\n' : '\n\n'}${text}\n`);
+  await vscode.workspace.applyEdit(edit);
+  editorOf(uri)?.revealRange(document.lineAt(document.lineCount - 1).range);
+}
+
 /** Performs an action that was requested in the panel, which shows the design `uri`. */
 export async function actOn(
   message: Action,
@@ -42,18 +52,13 @@ export async function actOn(
   { server, extensionUri }: Pick<Services, 'server' | 'extensionUri'>,
 ): Promise<void> {
   switch (message.type) {
-    case 'why': {
-      const found = await server.request(locateRequest, { uri: uri.toString(), id: message.id });
-      if (!found) throw new UserError('This element is no longer declared in the design.');
-      await vscode.commands.executeCommand(commands.why, uri, { source: found.uri, line: found.range.start.line });
-      return;
-    }
+    case 'why':
     case 'reveal': {
-      const found = await server.request(locateRequest, { uri: uri.toString(), id: message.id });
-      if (!found) return;
-      const file = vscode.Uri.parse(found.uri);
-      // Selecting a shape scrolls an editor that is visible, but opens none.
-      if (message.focus || editorOf(file)) await revealRange(file, rangeOf(found.range), !message.focus);
+      const found = await locateElement(server, uri, message.id);
+      if (!found) throw new UserError('This element is no longer declared in the design.');
+      if (message.type === 'reveal') return revealRange(found.uri, found.range);
+      const place = { source: found.uri.toString(), line: found.range.start.line };
+      await vscode.commands.executeCommand(commands.why, uri, place);
       return;
     }
     case 'place':

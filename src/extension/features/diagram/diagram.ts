@@ -3,7 +3,8 @@
 import * as vscode from 'vscode';
 import { designChangedNotification, diagramTextRequest } from '../../../protocol/diagram';
 import { panelType, type PanelState, type ViewName } from '../../../protocol/diagram-panel';
-import { parsePanelState } from '../../../protocol/parse';
+import type { ElementTarget } from '../../../protocol/element-menu';
+import { isRecord, parsePanelState } from '../../../protocol/parse';
 import { stepNotification } from '../../../protocol/simulation';
 import { createDisposables } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
@@ -16,12 +17,19 @@ import { writeWhole } from '../../shared/write';
 import { createResultDocuments, createRunControl } from './actions';
 import type { PanelFeed } from './feed';
 import { createDiagramPanel, type DiagramPanel } from './panel';
+import { connectTextSelection } from './text-selection';
 
 const viewCommands: readonly (readonly [CommandId, string, ViewName])[] = [
   [commands.showPlacement, 'show the overview', 'overview'],
   [commands.showDependencies, 'show the resource dependencies', 'dependencies'],
   [commands.showStorage, 'show the storage ownership', 'storage'],
+  [commands.showNetwork, 'show the network', 'network'],
 ];
+
+/** A command that shows a view also takes an element, which it selects. */
+function isElementTarget(given: unknown): given is ElementTarget {
+  return isRecord(given) && typeof given['uri'] === 'string' && typeof given['element'] === 'string';
+}
 
 /** Whether an editor shows a design itself, and not one side of a comparison. */
 function isDesignEditor({ document }: vscode.TextEditor): boolean {
@@ -32,7 +40,7 @@ function isDesignEditor({ document }: vscode.TextEditor): boolean {
 }
 
 export const registerDiagram: Feature = (services) => {
-  const { designs, extensionUri, log, server } = services;
+  const { designs, extensionUri, log, selection, server } = services;
   const disposables = createDisposables();
   const runs = disposables.add(createRunControl());
   const results = disposables.add(createResultDocuments(services));
@@ -73,7 +81,11 @@ export const registerDiagram: Feature = (services) => {
   const sessions = new Set<string>();
   const listeners = [
     ...viewCommands.map(([id, what, view]) =>
-      registerCommand(log, id, what, (given) => void show(designs.pick(given), view)),
+      registerCommand(log, id, what, (given) => {
+        const uri = designs.pick(isElementTarget(given) ? given.uri : given);
+        if (isElementTarget(given)) selection.select(uri, given.element, 'command');
+        show(uri, view);
+      }),
     ),
     registerCommand(log, commands.exportPicture, 'export the diagram', (given) =>
       exportDiagram(show(designs.pick(given)), server),
@@ -99,9 +111,7 @@ export const registerDiagram: Feature = (services) => {
     vscode.languages.onDidChangeDiagnostics(({ uris }) => {
       for (const uri of uris) feedOf(uri)?.list();
     }),
-    vscode.window.onDidChangeTextEditorSelection(({ textEditor }) => {
-      feedOf(textEditor.document.uri)?.followCursor();
-    }),
+    connectTextSelection(services, () => current()?.view ?? 'overview'),
     server.on(designChangedNotification, ({ uris }) => {
       for (const uri of uris) refresh(vscode.Uri.parse(uri));
     }),

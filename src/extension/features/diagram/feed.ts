@@ -4,7 +4,6 @@ import * as vscode from 'vscode';
 import {
   diagramRequest,
   shapeDetailsRequest,
-  shapeAtRequest,
   type DiagramOptions,
   type DiagramResult,
   type Step,
@@ -20,7 +19,6 @@ import {
   type RunView,
 } from '../../../protocol/timeline';
 import { latestOnly, type Disposable } from '../../shared/async';
-import { editorOf } from '../../shared/designs';
 import { messageOf } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 
@@ -29,12 +27,12 @@ export interface PanelFeed extends Disposable {
   /** Version of the document in the last diagram. */
   readonly version: number | null;
   readonly run: RunFeed;
+  /** The declarations that the last diagram proposes to add. */
+  readonly proposal: string | undefined;
   /** Sends a diagram, and the details of the selected element. */
   draw(): void;
   /** Sends the findings and the outcomes of single faults, once the user has stopped typing. */
   list(): void;
-  /** Sends the element that the cursor is in. */
-  followCursor(): void;
   /** Sends the last diagram and the run again, after the page was reloaded. */
   repeat(): void;
 }
@@ -132,6 +130,9 @@ export function createPanelFeed(
     get version() {
       return last?.version ?? null;
     },
+    get proposal() {
+      return last?.diagram.proposal;
+    },
     run,
     draw,
     list: () => {
@@ -141,13 +142,6 @@ export function createPanelFeed(
         sendSingleFaults();
       }, typingPause_ms);
     },
-    followCursor: request('The element at the cursor', async ({ view }) => {
-      const position = editorOf(uri)?.selection.active;
-      // During a simulation, the debugger moves the cursor.
-      if (!position || run.run !== undefined) return;
-      const { line, character } = position;
-      post({ type: 'cursor', id: await server.request(shapeAtRequest, { uri: address, view, line, character }) });
-    }),
     repeat: () => {
       if (last) post(last);
       run.repeat();

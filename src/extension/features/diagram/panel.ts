@@ -11,13 +11,14 @@ import { guard, UserError } from '../../shared/errors';
 import { pageInPanel } from '../../shared/page-html';
 import { fillPanel } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
-import { actOn, type ResultDocuments, type RunControl } from './actions';
+import { actOn, appendText, type ResultDocuments, type RunControl } from './actions';
 import { createPanelFeed, type PanelFeed } from './feed';
 
 export interface DiagramPanel extends Disposable {
   readonly uri: vscode.Uri;
   readonly active: boolean;
   readonly feed: PanelFeed;
+  readonly view: ViewName;
   /** Turns to a design, if the panel shows another one. */
   follow(uri: vscode.Uri): void;
   /** Makes the panel visible without moving the focus, with a view if one is given. */
@@ -60,7 +61,7 @@ export function createDiagramPanel(
   first: PanelState,
   { runs, results, activity, closed }: PanelOwner,
 ): DiagramPanel {
-  const { extensionUri, log, server } = services;
+  const { extensionUri, log, selection, server } = services;
   const page = pageInPanel<ToPanel>(panel, {
     receive: (value) => void guard(log, 'carry out the action', () => receive(value)),
     activity,
@@ -83,6 +84,16 @@ export function createDiagramPanel(
     }),
   );
 
+  const postSelection = (): void => {
+    const { current } = selection;
+    if (current && sameUri(current.uri, feed.uri)) page.post({ type: 'selected', id: current.element ?? null });
+  };
+  page.add(
+    selection.onDidChange(({ origin }) => {
+      if (origin !== 'diagram') postSelection();
+    }),
+  );
+
   const act = async (message: FromPanel): Promise<void> => {
     const { uri, run } = feed;
     switch (message.type) {
@@ -92,6 +103,7 @@ export function createDiagramPanel(
         page.post({ type: 'design', uri: uri.toString(), view: wantedView });
         wantedView = undefined;
         feed.repeat();
+        postSelection();
         return;
       case 'options': {
         const isOtherView = options?.view !== message.options.view;
@@ -101,6 +113,16 @@ export function createDiagramPanel(
         if (isOtherView) feed.list();
         return;
       }
+      case 'select':
+        selection.select(uri, message.id ?? undefined, 'diagram');
+        return;
+      case 'drop': {
+        const command = run.run === undefined ? commands.changeOwner : commands.moveTo;
+        await vscode.commands.executeCommand(command, { uri: uri.toString(), element: message.id }, message.node);
+        return;
+      }
+      case 'addProposal':
+        return feed.proposal === undefined ? undefined : appendText(uri, feed.proposal);
       case 'retry':
         await server.start();
         feed.draw();
@@ -161,6 +183,9 @@ export function createDiagramPanel(
     get feed() {
       return feed;
     },
+    get view() {
+      return options?.view ?? first.view;
+    },
     follow: (uri) => {
       if (sameUri(uri, feed.uri)) return;
       feed.dispose();
@@ -168,6 +193,7 @@ export function createDiagramPanel(
       options = undefined;
       panel.title = titleOf(uri);
       page.post({ type: 'design', uri: uri.toString() });
+      postSelection();
     },
     reveal: (view) => {
       if (!panel.visible) panel.reveal(columnBeside(feed.uri, panel), true);
@@ -246,7 +272,7 @@ export function outdated(
     if (runRequests.has(type)) return { words: undefined };
     if (runActions.has(type)) return { words: 'The panel now shows another simulation. Repeat the action there.' };
   }
-  if (type === 'fix' && about.version !== current.version) {
+  if ((type === 'fix' || type === 'addProposal') && about.version !== current.version) {
     return { words: 'The design has changed. Check the diagram and try again.' };
   }
   return undefined;

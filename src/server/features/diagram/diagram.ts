@@ -126,7 +126,9 @@ export function createDiagrams(
       const open = workspace.get(uri);
       if (!open) return null;
       const { declaration, offset } = open.document.spotAt({ line, character });
-      return shapeAt(workspace.analyse(open).design.cluster, view, declaration, offset) ?? null;
+      const { cluster } = workspace.analyse(open).design;
+      // The side bar also selects elements that this view does not show.
+      return shapeAt(cluster, view, declaration, offset) ?? shapeAt(cluster, 'overview', declaration, offset) ?? null;
     },
     details: ({ uri, view, id }) => {
       const open = workspace.get(uri);

@@ -2,11 +2,13 @@
 
 import { shapesOfFindings } from '../../../diagram/anchors';
 import type { ViewName } from '../../../diagram/diagram';
-import { parseId } from '../../../diagram/ids';
+import { deviceId, parseId } from '../../../diagram/ids';
 import { stateLook } from '../../../diagram/paint/states';
 import { networkCard, ownedDisk, storageCard } from '../../../diagram/views/elements';
 import { groupOfElement, viewInputOf, type DiagramSource, type ViewInput } from '../../../diagram/views/input';
+import { adapterProblem } from '../../../diagram/views/network-nodes';
 import { resourceState, roleOf } from '../../../diagram/views/roles';
+import { adaptersOf } from '../../../model/cabling';
 import type { ShapeDetailsResult, ShapeFinding } from '../../../protocol/diagram';
 import { factsOf } from '../../lsp/hover';
 import type { Analysis } from '../../workspace/workspace';
@@ -25,11 +27,20 @@ function statusOf(id: string, input: ViewInput): Status | undefined {
   switch (kind) {
     case 'node': {
       const node = cluster.nodes.get(key);
-      return node && { kind, state: input.standing.nodeState(node) };
+      return node && { kind, state: input.stateView.nodeState(node) };
     }
     case 'network': {
       const network = cluster.networks.get(key);
       return network && { kind, state: networkCard(network, input).state };
+    }
+    case 'switch':
+    case 'server': {
+      const device = (kind === 'switch' ? cluster.switches : cluster.servers).get(key);
+      return device && { kind, state: input.stateView.deviceState(device) };
+    }
+    case 'adapter': {
+      const adapter = adaptersOf(cluster).find((one) => deviceId(cluster, one) === id);
+      return adapter && { kind, state: adapterProblem(adapter, input) ?? 'up' };
     }
     case 'storage': {
       const storage = cluster.storages.get(key);

@@ -1,0 +1,102 @@
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../src/checks/check';
+import type { Diagram } from '../../src/diagram/diagram';
+import { toSvgText } from '../../src/diagram/paint/tree';
+import { designOf } from '../support/design';
+import { racks, rightCables, switchless, wrongCable } from './cabled-designs';
+import { contentOf, diagramAfter, diagramOf, sceneOf, shapeOf } from './draw';
+import { exampleText } from './examples';
+
+const view = 'network';
+
+const namesOf = ({ shapes }: Diagram, kind: string) => shapes.filter((one) => one.kind === kind).map(({ name }) => name);
+
+/** Counts the lines of a color, including those in the legend. */
+function linesIn({ drawing }: Diagram, color: string): number {
+  const lines = drawing.children.find((child) => typeof child !== 'string' && child.key === 'lines') ?? '';
+  return typeof lines === 'string' ? 0 : toSvgText(lines).split(`stroke="var(--hacd-${color})"`).length - 1;
+}
+
+describe('the Network view', () => {
+  it('has rows for the outside, switches, nodes, storage switches and storage', async () => {
+    const diagram = await diagramOf(wrongCable, { view });
+    const rows = ['outside:', 'switch:LAN1', 'node:H1', 'switch:SAN1', 'storage:Array'].map((id) => shapeOf(diagram, id).y);
+    expect(rows).toEqual([...new Set(rows)].sort((one, other) => one - other));
+    expect(contentOf(diagram, 'outside:')).toEqual(['DC1: up']);
+    expect(contentOf(diagram, 'node:H2')).toEqual(['NIC1', 'NIC2', 'DC2: online', 'Files: online', 'NIC3', 'NIC4']);
+    expect(shapeOf(diagram, 'storage:Array').accessibleName).toContain('2 paths from each node');
+  });
+
+  it.each([
+    ['a wrong cable', wrongCable, 'H3 depends on LAN1 alone; every other connection has two paths.'],
+    ['right cables', rightCables, 'Every connection has two paths; no single switch or adapter cuts off a node.'],
+    ['one switch', switchless, 'Both nodes depend on Office alone; every other connection has two paths.'],
+    [
+      'one core switch',
+      racks(2, 2).replaceAll('[Core1, Core2]', '[Core1]'),
+      'All 4 nodes depend on Core1 alone; every other connection has two paths.',
+    ],
+    [
+      'a loop of uplinks',
+      rightCables.replace('switch LAN1\nswitch LAN2', 'switch LAN1 { uplinks = [LAN2] }\nswitch LAN2 { uplinks = [LAN1] }'),
+      'All 3 nodes have no path to the clients.',
+    ],
+    ['no switches', exampleText('three-node-lab'), 'The design has no switches or adapters.'],
+  ])('sums up a design with %s', async (_, text, expected) => {
+    const { lead, rest } = (await diagramOf(text, { view })).sentence;
+    expect(lead + rest).toBe(expected);
+  });
+
+  it('colors a wrong cable, and shows its finding on the adapter', async () => {
+    const [wrong, right] = [await diagramOf(wrongCable, { view }), await diagramOf(rightCables, { view })];
+    expect([linesIn(wrong, 'warning'), linesIn(right, 'warning')]).toEqual([2, 0]);
+    expect(shapeOf(wrong, 'adapter:H3/NIC2').findings?.severity).toBe('warning');
+  });
+
+  it.each([
+    [racks(1, 3), 540, ['HV1', 'HV2', 'HV3']],
+    [racks(1, 4), 540, ['4 nodes']],
+    [racks(1, 4), 1100, ['HV1', 'HV2', 'HV3', 'HV4']],
+    [racks(4, 16), 540, ['16 nodes', '16 nodes', '16 nodes', '16 nodes']],
+    [racks(1, 4).replace('NIC2 { switch = ToR1B', 'NIC2 { switch = ToR1A'), 540, ['HV1', '3 nodes']],
+  ])('merges nodes that are cabled alike unless they fit (%#)', async (text, width, expected) => {
+    expect(namesOf(await diagramOf(text, { view, width }), 'node')).toEqual(expected);
+  });
+
+  it('takes the node of a selected adapter out of its merged card', async () => {
+    const diagram = await diagramOf(racks(1, 4), { view, selected: 'adapter:HV2/NIC3' });
+    expect(namesOf(diagram, 'node')).toEqual(['3 nodes', 'HV2']);
+  });
+
+  it('shows a failed switch with its cables, and the adapters without a link', async () => {
+    const diagram = await diagramAfter(wrongCable, ['0s fail switch LAN1'], { view });
+    const withoutLink = diagram.shapes.filter(({ state }) => state === 'no_link').map(({ id }) => id);
+    expect(withoutLink).toEqual(['adapter:H1/NIC1', 'adapter:H2/NIC1', 'adapter:H3/NIC1', 'adapter:H3/NIC2']);
+    expect(shapeOf(diagram, 'switch:LAN1').state).toBe('down');
+    expect(linesIn(diagram, 'failed')).toBe(5);
+  });
+
+  it('shows that both ends of a direct cable lose their link', async () => {
+    const diagram = await diagramAfter(switchless, ['0s fail adapter NIC2 on node A'], { view });
+    expect(['A', 'B'].map((node) => shapeOf(diagram, `adapter:${node}/NIC2`).state)).toEqual(['failed', 'no_link']);
+  });
+
+  it.each(['three-node-lab', 'guests'])('proposes switches for %s that cause no finding', async (name) => {
+    const text = exampleText(name);
+    const { proposal = '' } = await diagramOf(text, { view });
+    const codesOf = (design: string) => checkDesign(designOf(design)).map(({ code }) => code);
+    expect(codesOf(`${text}\n${proposal}`)).toEqual(codesOf(text));
+    expect((await diagramOf(`${text}\n${proposal}`, { view })).sentence.lead).toBe('Every connection has two paths');
+  });
+
+  it('lists every cable once in its graph', () => {
+    expect(sceneOf(switchless, view).edges.map(({ from, to }) => `${from} ${to}`)).toEqual([
+      'outside: switch:Office',
+      'switch:Office server:NAS',
+      'switch:Office adapter:A/NIC1',
+      'adapter:A/NIC2 adapter:B/NIC2',
+      'adapter:A/NIC3 adapter:B/NIC3',
+      'switch:Office adapter:B/NIC1',
+    ]);
+  });
+});

@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { placeOfShape } from '../../src/diagram/anchors';
+import { clusterOf } from '../support/design';
+import { availabilityGroup, stretched, wrongCable } from './cabled-designs';
+import { contentOf, diagramAfter, diagramOf, shapeOf } from './draw';
+
+const view = 'overview';
+
+describe('replicas, servers and switches in the Overview', () => {
+  it.each([
+    ['a source', stretched, [], 'storage:NorthPool', ['CSV1: online', 'CSV2: online']],
+    ['replicas of disks', stretched, [], 'storage:SouthPool', ['CSV1: secondary', 'CSV2: secondary']],
+    ['a disk that has failed over', stretched, ['0s fail site North'], 'storage:SouthPool', ['CSV1: online', 'CSV2: secondary']],
+    ['a primary replica', availabilityGroup, [], 'node:DB1', ['Sales: online']],
+    ['a secondary replica', availabilityGroup, [], 'node:DR', ['Sales: secondary']],
+    ['a new primary', availabilityGroup, ['0s fail node DB1'], 'node:DB2', ['Sales: online']],
+    ['a former primary once', availabilityGroup, ['0s fail node DB1'], 'node:DB1', ['Sales: down']],
+    ['a scale-out file server on every node', wrongCable, [], 'node:H3', ['Files: online']],
+    ['no file server on a failed node', wrongCable, ['0s fail node H3'], 'node:H3', ['Files: offline']],
+  ])('shows %s', async (_, text, actions, id, expected) => {
+    const diagram = await (actions.length > 0 ? diagramAfter(text, actions, { view }) : diagramOf(text, { view }));
+    expect(contentOf(diagram, id)).toEqual(expected);
+  });
+
+  it('shows servers always, and switches and adapters when they fail', async () => {
+    const devicesOf = async (actions: readonly string[]) =>
+      (await diagramAfter(wrongCable, actions, { view })).shapes
+        .filter(({ kind }) => ['server', 'switch', 'adapter'].includes(kind))
+        .map(({ accessibleName }) => accessibleName);
+    expect(await devicesOf(['0s fail node H1'])).toEqual(['Server DC1, up, domain controller']);
+    expect(await devicesOf(['0s fail switch SAN1', '0s fail adapter NIC1 on node H2'])).toEqual([
+      'Server DC1, up, domain controller',
+      'Switch SAN1, down',
+      'Adapter NIC1, failed, on H2',
+    ]);
+  });
+
+  it('lets an availability group be dragged only to its replicas', async () => {
+    const diagram = await diagramOf(availabilityGroup.replace('node DR', 'node Other\nnode DR'), { view });
+    expect(shapeOf(diagram, 'group:Sales').moveTargets).toEqual(['node:DB2', 'node:DR']);
+  });
+
+  it.each([stretched, availabilityGroup, wrongCable])('finds the declaration of every shape (%#)', async (text) => {
+    const diagrams = [await diagramOf(text, { view }), await diagramOf(text, { view: 'network' })];
+    const elements = diagrams.flatMap(({ shapes }) => shapes.flatMap(({ element }) => element ?? []));
+    expect(elements.filter((id) => !placeOfShape(clusterOf(text), id))).toEqual([]);
+  });
+});
+
+describe('a replicated disk', () => {
+  it('is no lack of paths in the Storage view', async () => {
+    const { sentence, shapes } = await diagramOf(stretched, { view: 'storage' });
+    expect(sentence.rest).toBe('; every node has a path to each disk or its replica.');
+    expect(shapes.filter(({ accessibleName }) => accessibleName.includes('no path'))).toEqual([]);
+  });
+
+  it('needs its own storage only if its replica does not take over by itself', async () => {
+    const { dependents } = await diagramOf(stretched, { view: 'dependencies', selected: 'storage:NorthPool' });
+    expect(dependents?.listed.filter(({ kind }) => kind === 'virtual_machine').map(({ name }) => name)).toEqual(['Archive']);
+  });
+});
