@@ -40,7 +40,7 @@ describe('the Dependencies view', () => {
     [twoSubnets, ['resource:APP', 'group:SQL', 'storage:SAN']],
     [guests, ['group:Orders database', 'guest_cluster:SQL-FC', 'resource:SQL-1', 'disk:CSV1']],
   ])('runs downwards, case %#', async (text, chain) => {
-    const diagram = await diagramOf(text, { view });
+    const diagram = await diagramOf(text, { view, unmerged: true });
     const shapes = chain.map((id) => shapeOf(diagram, id));
     expect(
       shapes.slice(1).filter(({ y }, index) => y <= (shapes[index]?.y ?? 0) + (shapes[index]?.height ?? 0)),

@@ -9,6 +9,7 @@ const commands = {
   overview: 'HA Cluster: Show Overview',
   dependencies: 'HA Cluster: Show Resource Dependencies',
   storage: 'HA Cluster: Show Storage Ownership',
+  network: 'HA Cluster: Show Network Diagram',
 };
 
 /**

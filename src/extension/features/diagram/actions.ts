@@ -1,4 +1,4 @@
-/** What the panel asks of the editor: going to the text, applying a fix, opening a page of the manual. */
+/** Carries out the actions of the panel: going to the text, editing it, opening documents and controlling a simulation. */
 
 import * as vscode from 'vscode';
 import type { FromPanel } from '../../../protocol/diagram-panel';
@@ -90,7 +90,7 @@ export interface ResultDocuments {
   dispose(): void;
 }
 
-const over = 'This simulation is over. Run it again to see its result.';
+const endedMessage = 'This simulation is over. Run it again to see its result.';
 
 /** Creates the provider of these documents. */
 export function createResultDocuments({ server, version }: Pick<Services, 'server' | 'version'>): ResultDocuments {
@@ -120,7 +120,7 @@ export function createResultDocuments({ server, version }: Pick<Services, 'serve
   return {
     showSaving: async (uri, run, saving, title) => {
       const files = await server.request(remedyEditRequest, { uri: uri.toString(), run, saving });
-      if (!files) throw new UserError(over);
+      if (!files) throw new UserError(endedMessage);
       await compare(uri, title, files);
     },
     report: async (uri, run) => {
@@ -128,7 +128,7 @@ export function createResultDocuments({ server, version }: Pick<Services, 'serve
       if (!target) return;
       const params = { uri: uri.toString(), run, ...reportOptions(target, version) };
       const text = await server.request(resultReportRequest, params);
-      if (text === null) throw new UserError(over);
+      if (text === null) throw new UserError(endedMessage);
       await saveReportFile(target, text);
     },
     dispose: () => {
@@ -173,9 +173,9 @@ export function createRunControl(): RunControl {
   return {
     goToStep: async (id, step) => {
       const session = sessionOf(id);
-      const isOnItsWay = wanted.has(session.id);
+      const isPending = wanted.has(session.id);
       wanted.set(session.id, step);
-      if (isOnItsWay) return;
+      if (isPending) return;
       try {
         for (let next = wanted.get(session.id); next !== undefined;) {
           await session.customRequest('goToStep', { step: next });

@@ -31,6 +31,11 @@ function isElementTarget(given: unknown): given is ElementTarget {
   return isRecord(given) && typeof given['uri'] === 'string' && typeof given['element'] === 'string';
 }
 
+/** A simulation starts on the Overview, unless it is a branch of another or the panel shows the cables. */
+function keepsView(feed: PanelFeed | undefined): boolean {
+  return feed?.run.run !== undefined || (feed?.diagram?.view === 'network' && feed.diagram.shapes.length > 0);
+}
+
 /** Whether an editor shows a design itself, and not one side of a comparison. */
 function isDesignEditor({ document }: vscode.TextEditor): boolean {
   const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
@@ -117,9 +122,7 @@ export const registerDiagram: Feature = (services) => {
     }),
     server.on(stepNotification, ({ uri, session, moment }) => {
       const design = vscode.Uri.parse(uri);
-      // A simulation starts on the Overview. A branch of it stays on the view that the user has chosen.
-      if (moment && !sessions.has(session))
-        show(design, feedOf(design)?.run.run === undefined ? 'overview' : undefined);
+      if (moment && !sessions.has(session)) show(design, keepsView(feedOf(design)) ? undefined : 'overview');
       if (moment) sessions.add(session);
       else sessions.delete(session);
       // The panel may show another file of the same design. The server knows whether the run belongs to it.

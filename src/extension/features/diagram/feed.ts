@@ -1,9 +1,10 @@
-/** Sends the page what it shows of one design. Of each kind of request, only one is running at a time. */
+/** Fetches the diagram, the lists and the simulation of one design for the page. Only one request of each kind runs at a time. */
 
 import * as vscode from 'vscode';
 import {
   diagramRequest,
   shapeDetailsRequest,
+  type Diagram,
   type DiagramOptions,
   type DiagramResult,
   type Step,
@@ -27,8 +28,8 @@ export interface PanelFeed extends Disposable {
   /** Version of the document in the last diagram. */
   readonly version: number | null;
   readonly run: RunFeed;
-  /** The declarations that the last diagram proposes to add. */
-  readonly proposal: string | undefined;
+  /** The last diagram that was sent. */
+  readonly diagram: Diagram | undefined;
   /** Sends a diagram, and the details of the selected element. */
   draw(): void;
   /** Sends the findings and the outcomes of single faults, once the user has stopped typing. */
@@ -130,8 +131,8 @@ export function createPanelFeed(
     get version() {
       return last?.version ?? null;
     },
-    get proposal() {
-      return last?.diagram.proposal;
+    get diagram() {
+      return last?.diagram;
     },
     run,
     draw,
@@ -153,7 +154,7 @@ export function createPanelFeed(
   };
 }
 
-type Question = Extract<RunFromPanel, { readonly type: 'events' | 'event' | 'result' | 'savings' }>;
+type PageRequest = Extract<RunFromPanel, { readonly type: 'events' | 'event' | 'result' | 'savings' }>;
 
 /** Sends a panel the data of a running simulation: the run once, and the answers to requests. */
 export interface RunFeed {
@@ -166,7 +167,7 @@ export interface RunFeed {
   /** Sends the run again, after the page was reloaded. */
   repeat(): void;
   /** Answers a request, unless the run has ended in the meantime. */
-  answer(question: Question): Promise<void>;
+  answer(request: PageRequest): Promise<void>;
 }
 
 /** Creates the feed of one panel. `post` sends a message to its page. */
@@ -175,20 +176,20 @@ export function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: 
   let moment: Step | undefined;
   let view: RunView | undefined;
   /** Id of the run that was requested last. */
-  let asked: string | undefined;
+  let requested: string | undefined;
 
   const postView = (): void => {
     if (view) post({ type: 'run', run: view });
   };
   const fetchView = async (run: string): Promise<void> => {
-    asked = run;
+    requested = run;
     try {
       const found = await server.request(runRequest, { uri: address, run });
-      if (asked !== run || !found) return;
+      if (requested !== run || !found) return;
       view = found;
       postView();
     } catch (error) {
-      asked = undefined;
+      requested = undefined;
       log.error(`The run ${run} of ${address}:`, error instanceof Error ? error : String(error));
     }
   };
@@ -204,27 +205,27 @@ export function createRunFeed({ log, server }: Services, uri: vscode.Uri, post: 
       moment = next;
       if (!next) {
         view = undefined;
-        asked = undefined;
+        requested = undefined;
         return;
       }
-      if (asked !== next.run) void fetchView(next.run);
+      if (requested !== next.run) void fetchView(next.run);
     },
     repeat: postView,
-    answer: async (question) => {
+    answer: async (request) => {
       const run = moment?.run;
       if (run === undefined) return;
-      if (question.type === 'events') {
-        const { words, first, count } = question;
+      if (request.type === 'events') {
+        const { words, first, count } = request;
         const page = await server.request(runEventsRequest, { uri: address, run, words, first, count });
         if (page) post({ type: 'events', page });
-      } else if (question.type === 'result') {
+      } else if (request.type === 'result') {
         const result = await server.request(resultRequest, { uri: address, run });
         if (result) post({ type: 'result', result });
-      } else if (question.type === 'savings') {
+      } else if (request.type === 'savings') {
         const savings = await server.request(remediesRequest, { uri: address, run });
         if (savings) post({ type: 'savings', run, savings });
       } else {
-        const details = await server.request(runEventRequest, { uri: address, run, step: question.step });
+        const details = await server.request(runEventRequest, { uri: address, run, step: request.step });
         if (details) post({ type: 'event', details });
       }
     },

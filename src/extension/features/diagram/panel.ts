@@ -19,7 +19,7 @@ export interface DiagramPanel extends Disposable {
   readonly active: boolean;
   readonly feed: PanelFeed;
   readonly view: ViewName;
-  /** Turns to a design, if the panel shows another one. */
+  /** Shows another design. */
   follow(uri: vscode.Uri): void;
   /** Makes the panel visible without moving the focus, with a view if one is given. */
   reveal(view: ViewName | undefined): void;
@@ -79,7 +79,7 @@ export function createDiagramPanel(
     createPanelFeed(services, uri, () => (page.loaded ? options : undefined), page.post);
   let feed = feedOf(vscode.Uri.parse(first.uri));
   const keyboard = page.add(
-    createKeyboardKeeper(() => {
+    createFocusKeeper(() => {
       page.post({ type: 'keyboard' });
     }),
   );
@@ -122,7 +122,7 @@ export function createDiagramPanel(
         return;
       }
       case 'addProposal':
-        return feed.proposal === undefined ? undefined : appendText(uri, feed.proposal);
+        return feed.diagram?.proposal === undefined ? undefined : appendText(uri, feed.diagram.proposal);
       case 'retry':
         await server.start();
         feed.draw();
@@ -165,10 +165,10 @@ export function createDiagramPanel(
       return;
     }
     const { message, about } = posted;
-    const late = outdated(message, about, { version: feed.version, run: feed.run.run ?? null });
-    if (late?.words !== undefined) void vscode.window.showInformationMessage(late.words);
-    if (late) return;
-    keyboard.asked(message);
+    const stale = outdated(message, about, { version: feed.version, run: feed.run.run ?? null });
+    if (stale?.notice !== undefined) void vscode.window.showInformationMessage(stale.notice);
+    if (stale) return;
+    keyboard.onMessage(message);
     await act(message);
   };
   fillPanel(panel, extensionUri, titleOf(feed.uri), 'panel', {});
@@ -218,9 +218,9 @@ export function createDiagramPanel(
 }
 
 /** Detects when the debugger moves the focus away from a panel. */
-export interface KeyboardKeeper extends Disposable {
+interface FocusKeeper extends Disposable {
   /** Call this for each message from the panel. */
-  asked(message: FromPanel): void;
+  onMessage(message: FromPanel): void;
 }
 
 function isStep(message: FromPanel): boolean {
@@ -228,21 +228,21 @@ function isStep(message: FromPanel): boolean {
 }
 
 /**
- * Calls `giveBack` when the debugger shows the line of a step that the panel has requested. By default, the editor then
+ * Calls `restoreFocus` when the debugger shows the line of a step that the panel has requested. By default, the editor then
  * takes the focus, so that the next key would not reach the panel. This ends when the user clicks into the editor.
  */
-export function createKeyboardKeeper(giveBack: () => void): KeyboardKeeper {
+function createFocusKeeper(restoreFocus: () => void): FocusKeeper {
   let keeps = false;
   const listening = [
     vscode.debug.onDidChangeActiveStackItem((item) => {
-      if (keeps && item instanceof vscode.DebugStackFrame) giveBack();
+      if (keeps && item instanceof vscode.DebugStackFrame) restoreFocus();
     }),
     vscode.window.onDidChangeTextEditorSelection(({ kind }) => {
       if (kind === vscode.TextEditorSelectionChangeKind.Mouse) keeps = false;
     }),
   ];
   return {
-    asked: (message) => {
+    onMessage: (message) => {
       if (isStep(message)) keeps = true;
     },
     dispose: () => {
@@ -256,24 +256,24 @@ type MessageType = FromPanel['type'];
 /** Requests that the page sends by itself, and repeats after it has received the other run. */
 const runRequests: ReadonlySet<MessageType> = new Set(['events', 'event', 'result', 'savings']);
 
-/** What the user does with a run. */
+/** Actions of the user on a run. */
 const runActions: ReadonlySet<MessageType> = new Set(['goToStep', 'session', 'showSaving', 'report']);
 
 /**
  * Checks whether a message is about another run or version than the current one; undefined if it is not. Other
- * messages refer to elements by name, which are looked up again. `words` is the message for the user, if one is needed.
+ * messages refer to elements by name, which are looked up again. `notice` is the message for the user, if one is needed.
  */
 export function outdated(
   { type }: FromPanel,
   about: About,
   current: About,
-): { readonly words: string | undefined } | undefined {
+): { readonly notice: string | undefined } | undefined {
   if (about.run !== current.run) {
-    if (runRequests.has(type)) return { words: undefined };
-    if (runActions.has(type)) return { words: 'The panel now shows another simulation. Repeat the action there.' };
+    if (runRequests.has(type)) return { notice: undefined };
+    if (runActions.has(type)) return { notice: 'The panel now shows another simulation. Repeat the action there.' };
   }
   if ((type === 'fix' || type === 'addProposal') && about.version !== current.version) {
-    return { words: 'The design has changed. Check the diagram and try again.' };
+    return { notice: 'The design has changed. Check the diagram and try again.' };
   }
   return undefined;
 }

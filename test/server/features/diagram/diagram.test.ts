@@ -124,7 +124,7 @@ describe('shapes and the text', () => {
     ['storage', 'lun     = 2', 'disk:LUN2'],
     ['storage', 'node "HostB"', 'node:HostB'],
     ['dependencies', 'configuration = "VM2', 'resource:VM2'],
-    ['dependencies', 'node "HostB"', null],
+    ['dependencies', 'node "HostB"', 'node:HostB'],
   ] as const)('in the view of %s, the cursor at %s is in %s', async (view, text, id) => {
     client = await startClient();
     client.open(uri, twoNodes);
