@@ -58,9 +58,7 @@ export const bundles = [
   { entryPoints: ['src/cli/png.ts'], outfile: 'dist/png.js', ...node, loader: { '.wasm': 'binary', '.ttf': 'binary' } },
   { entryPoints: ['elkjs/lib/elk.bundled.js'], outfile: 'dist/elk.js', ...node, plugins: [elkInside] },
   { entryPoints: ['webview/diagram/main.ts'], outfile: 'dist/webview/panel.js', ...browser, format: 'iife' },
-  { entryPoints: ['webview/moves/main.ts'], outfile: 'dist/webview/moves.js', ...browser, format: 'iife' },
-  { entryPoints: ['webview/tolerance/main.ts'], outfile: 'dist/webview/tolerance.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/interchange/main.ts'], outfile: 'dist/webview/interchange.js', ...browser, format: 'iife' },
-  { entryPoints: ['webview/planning/main.ts'], outfile: 'dist/webview/plans.js', ...browser, format: 'iife' },
+  { entryPoints: ['webview/planning/main.ts'], outfile: 'dist/webview/planning.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/branch/main.ts'], outfile: 'dist/webview/branch.js', ...browser, format: 'iife' },
 ];

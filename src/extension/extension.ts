@@ -2,24 +2,27 @@
 
 import * as vscode from 'vscode';
 import { registerBranch } from './features/branch';
+import { capacityPlan } from './features/capacity';
 import { registerCollector } from './features/collector';
 import { registerDiagram } from './features/diagram/diagram';
 import { registerHighAvailability } from './features/high-availability';
 import { registerInlineState } from './features/inline-state';
 import { registerInterchange } from './features/interchange/interchange';
+import { maintenancePlan } from './features/maintenance';
 import { registerRulePages } from './features/manual';
-import { registerMoves } from './features/moves';
+import { movesPage } from './features/moves';
 import { registerDesigns } from './features/new-design/new-design';
-import { registerCapacity, registerMaintenance } from './features/plans/plans';
 import { registerReports } from './features/report';
 import { registerSimulation } from './features/simulation/simulation';
 import { registerTesting } from './features/testing/testing';
-import { registerTolerance } from './features/tolerance';
+import { tolerancePage } from './features/tolerance';
 import { registerTraces } from './features/trace';
 import { createDesignServer, type CreateClient } from './shared/client';
 import { createDesigns, isDesign } from './shared/designs';
 import { guard } from './shared/errors';
 import { rulePagesOf } from './shared/manual';
+import { planPage } from './shared/plan-page';
+import { planningFeature } from './shared/planning-tab';
 import { ElementSelection } from './shared/selection';
 import type { Feature } from './shared/services';
 
@@ -32,13 +35,15 @@ const features: readonly Feature[] = [
   registerTesting,
   registerInlineState,
   registerTraces,
-  registerMoves,
-  registerTolerance,
+  planningFeature({
+    tolerance: tolerancePage,
+    moves: movesPage,
+    capacity: planPage(capacityPlan),
+    maintenance: planPage(maintenancePlan),
+  }),
   registerBranch,
   registerReports,
   registerInterchange,
-  registerCapacity,
-  registerMaintenance,
   registerCollector,
 ];
 

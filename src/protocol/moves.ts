@@ -5,6 +5,7 @@
  */
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { OutdatedParams, StopParams, Refusal } from './jobs';
+import type { PlaceMessage } from './pages';
 
 /** Result of a move: the group starts on the node, is already there, is not allowed there, or fails to start. */
 export type MoveTone = 'starts' | 'here' | 'barred' | 'fails';
@@ -118,17 +119,12 @@ export type ToMovesPage =
 
 /** Messages from the page of the table. */
 export type FromMovesPage =
-  | { readonly type: 'ready' }
   | { readonly type: 'stop' }
   | { readonly type: 'again' }
   | { readonly type: 'details'; readonly row: number; readonly column: number }
   /** Simulate the move of a cell step by step. */
   | { readonly type: 'simulate'; readonly row: number; readonly column: number }
-  | { readonly type: 'place'; readonly uri: string; readonly line: number }
-  | { readonly type: 'problem'; readonly message: string };
-
-/** Type of the webview panels with such a table. */
-export const movesPanelType = 'hacluster.moves';
+  | PlaceMessage;
 
 /** Starts to simulate the move of every group to every node. */
 export const verifyMovesRequest = new RequestType<VerifyMovesParams, VerifyMovesResult, void>('hacluster/verifyMoves');

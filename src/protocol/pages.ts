@@ -36,3 +36,28 @@ export interface Explained {
   readonly text: string;
   readonly why: string;
 }
+
+/** The pages in the planning tab of a design. */
+export const planningPageNames = ['tolerance', 'moves', 'capacity', 'maintenance'] as const;
+export type PlanningPageName = (typeof planningPageNames)[number];
+
+/** The views that the head of the planning tab offers, in its order, and the page that shows each. */
+export const planningViews = {
+  tolerance: { label: 'Tolerance', page: 'tolerance' },
+  singlePoints: { label: 'Single Points', page: 'tolerance' },
+  availability: { label: 'Availability', page: 'tolerance' },
+  moves: { label: 'Moves', page: 'moves' },
+  capacity: { label: 'Capacity', page: 'capacity' },
+  maintenance: { label: 'Maintenance', page: 'maintenance' },
+} as const satisfies Record<string, { label: string; page: PlanningPageName }>;
+export type PlanningView = keyof typeof planningViews;
+
+/** Selects a view of the planning tab, or carries a message of one of its pages. */
+type PlanningMessage<Inner> =
+  | { readonly type: 'view'; readonly view: PlanningView }
+  | { readonly type: 'page'; readonly page: PlanningPageName; readonly message: Inner };
+export type ToPlanningTab = PlanningMessage<PageMessage>;
+export type FromPlanningTab = PlanningMessage<unknown>;
+
+/** Type of the webview panel of the planning tab. */
+export const planningPanelType = 'hacluster.planning';

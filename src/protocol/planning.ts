@@ -26,6 +26,7 @@ export type PlanRequestResult = PlanResult | Refused | null;
 /** The progress of a long calculation. */
 export interface PlanProgressParams {
   readonly uri: string;
+  readonly part: PlanPart;
   readonly done: number;
   readonly total: number;
 }
@@ -33,6 +34,7 @@ export interface PlanProgressParams {
 /** The answers that are no longer needed. */
 export interface StopPlanParams {
   readonly uri: string;
+  readonly parts: readonly PlanPart[];
 }
 
 /** A button of either page. */
@@ -68,14 +70,10 @@ export type ToPlanPage =
 
 /** Messages from either page. */
 export type FromPlanPage =
-  | { readonly type: 'ready' }
   | { readonly type: 'change'; readonly values: PlanValues }
   | { readonly type: 'stop' | 'again' }
   /** `host`: only the plan for this host. */
   | { readonly type: 'act'; readonly action: PlanAction; readonly host?: string };
-
-/** Types of the webview panels. */
-export const planPanelTypes = { capacity: 'hacluster.capacity', maintenance: 'hacluster.maintenance' } as const;
 
 /** Plans capacity or maintenance. */
 export const planRequest = new RequestType<PlanParams, PlanRequestResult, void>('hacluster/plan');

@@ -4,19 +4,20 @@
  */
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { OutdatedParams, StopParams, Refusal } from './jobs';
+import type { PlaceMessage } from './pages';
 
 /** Elements that can fail, as `hacluster verify --kinds` names them. */
 export type FailingKind = 'node' | 'disk' | 'storage' | 'network' | 'witness' | 'site' | 'rack';
 
-/** What is simulated. */
+/** The failures to simulate. */
 export interface ToleranceChoice {
   /** Most failures at the same time: 1 to 3. */
   readonly failures: number;
-  /** Undefined: all kinds of which the design has no more than some hundred elements. */
-  readonly kinds: readonly FailingKind[] | undefined;
+  /** Names of {@link FailingKind}. Undefined: all kinds of which the design has no more than some hundred elements. */
+  readonly kinds: readonly string[] | undefined;
 }
 
-/** What a failure does to services: they come back, stay down with their node by design, wait for a node, or stay down. */
+/** The effect of a failure on services: they come back, stay down with their node by design, wait for a node, or stay down. */
 export type ToleranceTone = 'restarts' | 'unprotected' | 'waits' | 'down';
 
 export interface ToleranceCell {
@@ -29,11 +30,11 @@ export interface ToleranceCell {
   readonly sentence: string;
 }
 
-/** Services with the same fate. */
+/** Services with the same outcome. */
 export interface ToleranceColumn {
   /** Stays the same while the table is filled. */
   readonly id: string;
-  /** How many they are. */
+  /** Their number. */
   readonly services: number;
   readonly name: string;
   readonly detail: string;
@@ -52,32 +53,48 @@ export interface ToleranceRow {
   readonly cells: readonly ToleranceCell[];
 }
 
-/** A line of a list beside the table. */
+/** A single point of failure, or the downtime of a role. */
 export interface ToleranceFact {
   readonly name: string;
   readonly text: string;
   /** Length of its bar, from 0 to 1; null: none. */
   readonly share: number | null;
-  /** Why it is so, in sentences. */
+  /** The reasons, in sentences. */
   readonly causes: readonly string[];
+  /** The cell of the table that simulates it; null if there is none. */
+  readonly cell: ToleranceCellAt | null;
 }
 
-/** All that the page shows of a verification. */
+/** The sentence that opens a view. `state` is that of its glyph. */
+export interface ToleranceVerdict {
+  readonly state: string;
+  readonly title: string;
+  readonly detail: string;
+}
+
+/** The view of the single points of failure, or of the expected downtimes. */
+export interface ToleranceList {
+  readonly verdict: ToleranceVerdict;
+  readonly facts: readonly ToleranceFact[];
+  readonly notes: readonly string[];
+}
+
+/** The results of a verification so far. */
 export interface ToleranceTable {
   readonly id: number;
   readonly cluster: string;
   readonly failures: number;
   /** Kinds of elements in the design, and whether they are simulated. */
   readonly kinds: readonly { readonly kind: FailingKind; readonly count: number; readonly isChosen: boolean }[];
-  readonly verdict: { readonly state: string; readonly title: string; readonly text: string };
+  readonly verdict: ToleranceVerdict;
   readonly done: number;
   readonly total: number;
   readonly isWorking: boolean;
   readonly columns: readonly ToleranceColumn[];
   readonly rows: readonly ToleranceRow[];
-  readonly singlePoints: readonly ToleranceFact[];
-  readonly downtimes: { readonly facts: readonly ToleranceFact[]; readonly note: string };
-  /** What the table leaves out. */
+  readonly singlePoints: ToleranceList;
+  readonly downtimes: ToleranceList;
+  /** Sentences about results that the table combines or leaves out. */
   readonly notes: readonly string[];
 }
 
@@ -106,7 +123,7 @@ export interface ToleranceDetails {
   /** `HV-01 fails: ERP1 waits for memory` */
   readonly title: string;
   readonly sentences: readonly string[];
-  /** What the outage consists of: events, and their time since it began, `4:10`. */
+  /** The events of the outage, and their time since it began, `4:10`. */
   readonly steps: readonly { readonly time: string; readonly text: string }[];
   /** Actions that simulate it, with their times, and a name for that simulation. */
   readonly actions: readonly string[];
@@ -137,16 +154,11 @@ export type ToTolerancePage =
 
 /** Messages from the page. */
 export type FromTolerancePage =
-  | { readonly type: 'ready' }
-  | { readonly type: 'stop' }
+  | { readonly type: 'stop' | 'again' }
   | ({ readonly type: 'verify' } & ToleranceChoice)
   | { readonly type: 'find'; readonly words: string }
   | ({ readonly type: 'details' | 'simulate' | 'save' } & ToleranceCellAt)
-  | { readonly type: 'place'; readonly uri: string; readonly line: number }
-  | { readonly type: 'problem'; readonly message: string };
-
-/** Type of the webview panels with this page. */
-export const tolerancePanelType = 'hacluster.tolerance';
+  | PlaceMessage;
 
 /** Starts to simulate combinations of faults. */
 export const verifyToleranceRequest = new RequestType<VerifyToleranceParams, VerifyToleranceResult, void>(

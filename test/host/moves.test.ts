@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { branchPanelType } from '../../src/protocol/branch';
-import { movesPanelType } from '../../src/protocol/moves';
+import { planningPanelType } from '../../src/protocol/pages';
 import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
 import { tabsOf } from './support/pictures';
@@ -18,19 +18,19 @@ describe('verifying moves', () => {
     const { document } = await showFile('moves.hacluster', twoNodes);
     await vscode.commands.executeCommand('hacluster.verifyMoves', document.uri);
     const [tab] = await until('the table', () =>
-      tabsOf(movesPanelType).length > 0 ? tabsOf(movesPanelType) : undefined,
+      tabsOf(planningPanelType).length > 0 ? tabsOf(planningPanelType) : undefined,
     );
-    assert.equal(tab?.label, 'Moves: moves.hacluster');
+    assert.equal(tab?.label, 'Planning: moves.hacluster');
     assert.equal(vscode.window.activeTextEditor?.document.uri.toString(), document.uri.toString());
     await vscode.commands.executeCommand('hacluster.verifyMoves', document.uri);
-    assert.equal(tabsOf(movesPanelType).length, 1);
+    assert.equal(tabsOf(planningPanelType).length, 1);
   });
 
   it('is offered for a design that no editor shows', async () => {
     const { document } = await showFile('moves.hacluster', twoNodes);
     await vscode.commands.executeCommand('workbench.action.closeActiveEditor');
     await vscode.commands.executeCommand('hacluster.verifyMoves', document.uri);
-    await until('the table', () => tabsOf(movesPanelType).length === 1);
+    await until('the table', () => tabsOf(planningPanelType).length === 1);
   });
 });
 

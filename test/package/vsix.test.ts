@@ -49,7 +49,7 @@ describe('the VSIX', () => {
     'dist/job-worker.js',
     'dist/elk.js',
     'dist/webview/panel.js',
-    'dist/webview/moves.js',
+    'dist/webview/planning.js',
     'dist/webview/branch.js',
     'media/Get-HaClusterDesign.ps1',
   ])('holds %s, which the extension loads by itself', (file) => {

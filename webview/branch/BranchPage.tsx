@@ -1,3 +1,4 @@
+/** The page *Side by Side*: a simulation and its branch at the same time, and how they differ. */
 import type { VNode } from 'preact';
 import type { ComparedRun, Difference, FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
 import { formatDuration } from '../../src/diagram/labels';
@@ -5,6 +6,7 @@ import { usePageState, type PageHost } from '../shared/host';
 import { StateGlyph } from '../shared/StateGlyph';
 import { LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
+import { VerdictLine, figure, type PageVerdict } from '../shared/parts';
 import { Outages } from './Outages';
 
 type Side = 'own' | 'other';
@@ -53,15 +55,15 @@ function RunHead({ side, name, run, isOver, send }: HeadProps): VNode {
       <p class="quiet">{`${formatDuration(moment.time_ms)}, event ${moment.step} of ${moment.steps}`}</p>
       <p class="text">{moment.text}</p>
       {!isOver && (
-        <div class="ways">
+        <div class="run-links">
           {isThere ? (
             <span class="quiet">Current event</span>
           ) : (
             <LinkButton onClick={() => send({ type: 'goToStep', run: side, step: moment.step })}>
-              Go to event
+              Go to Event
             </LinkButton>
           )}
-          <LinkButton onClick={() => send({ type: 'injectFault', run: side })}>Inject fault…</LinkButton>
+          <LinkButton onClick={() => send({ type: 'injectFault', run: side })}>Inject Fault…</LinkButton>
         </div>
       )}
     </section>
@@ -91,11 +93,12 @@ function Head({ what, names }: { readonly what: string; readonly names: Names })
   );
 }
 
-function forkText({ fork }: Difference): string {
-  if (!fork) return 'Both runs are identical.';
-  if (fork.step === 0) return 'The runs differ from the start.';
-  const events = fork.step === 1 ? 'the first event' : `the first ${fork.step.toLocaleString('en')} events`;
-  return `Both share ${events}; they differ from ${formatDuration(fork.time_ms)}.`;
+function branchVerdict({ fork }: Difference): PageVerdict {
+  const state = 'information';
+  if (!fork) return { state, title: 'Both runs are identical', detail: '' };
+  if (fork.step === 0) return { state, title: 'The runs differ from the start', detail: '' };
+  const events = fork.step === 1 ? 'the first event' : `the first ${figure(fork.step)} events`;
+  return { state, title: `The runs differ from ${formatDuration(fork.time_ms)}`, detail: `Both share ${events}.` };
 }
 
 function States({ difference, names }: { readonly difference: Difference; readonly names: Names }): VNode {
@@ -103,7 +106,7 @@ function States({ difference, names }: { readonly difference: Difference; readon
   const count = rows.length + unlisted;
   if (count === 0) {
     return (
-      <p class="quiet">{`At ${formatDuration(time_ms)} all ${same.toLocaleString('en')} nodes and groups are the same in both.`}</p>
+      <p class="quiet">{`At ${formatDuration(time_ms)} all ${same.toLocaleString('en')} nodes and roles are the same in both.`}</p>
     );
   }
   const rest = `${same.toLocaleString('en')} ${same === 1 ? 'other is' : 'others are'} the same in both${unlisted > 0 ? `; ${unlisted.toLocaleString('en')} more differ` : ''}.`;
@@ -111,12 +114,12 @@ function States({ difference, names }: { readonly difference: Difference; readon
     <>
       <table class="sides">
         <Columns />
-        <Head what="Node or group" names={names} />
+        <Head what="Node or role" names={names} />
         <tbody>
           {rows.map(({ kind, name, own, other }) => (
             <tr key={`${kind} ${name}`}>
-              <th scope="row" title={`${kind} ${name}`}>
-                {name} <span class="quiet">{kind}</span>
+              <th scope="row" title={name}>
+                {name} <span class="quiet">{kind === 'group' ? 'role' : kind}</span>
               </th>
               {[own, other].map(({ state, text }, index) => (
                 <td key={index}>
@@ -163,17 +166,17 @@ function Comparison({ shown, send }: { readonly shown: Shown; readonly send: Sen
   const { fork, outages, time_ms } = difference;
   return (
     <main class="pair" tabIndex={0} aria-label="Two runs side by side">
+      <VerdictLine verdict={branchVerdict(difference)} />
       <div class="sides heads">
-        <p>{forkText(difference)}</p>
         <RunHead side="own" name={names.own} run={difference.own} isOver={isOver} send={send} />
         <RunHead side="other" name={names.other} run={difference.other} isOver={isOver} send={send} />
       </div>
       {!fork ? (
         <div class="alike">
-          <p>Inject a fault or move a group in one run to compare the results.</p>
+          <p>Inject a fault or move a role in one run to compare the results.</p>
           {!isOver && (
             <LinkButton onClick={() => send({ type: 'injectFault', run: 'other' })}>
-              Inject fault into the branch…
+              Inject Fault into the Branch…
             </LinkButton>
           )}
         </div>
@@ -209,7 +212,8 @@ export function BranchPage({ host }: { readonly host: PageHost<ToBranchPage, Fro
   return (
     <div class="panel">
       <div class="toolbar" role="toolbar" aria-label="Side by side">
-        <h1>{difference ? `${difference.cluster}: two runs at ${formatDuration(difference.time_ms)}` : 'Two runs'}</h1>
+        <h1>Side by Side</h1>
+        <span class="subtitle">{difference && `${difference.cluster} at ${formatDuration(difference.time_ms)}`}</span>
       </div>
       {(ended ?? failed) !== undefined && (
         <div class="message" role="status">

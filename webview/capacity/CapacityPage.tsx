@@ -1,12 +1,14 @@
+/** The page *Capacity*: how many more virtual machines fit, and which nodes they need. */
 import type { VNode, ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { CapacityHosts, CapacityMore, CapacityReplaced } from '../../src/protocol/capacity';
 import type { PlanAnswer, PlanReason } from '../../src/protocol/pages';
 import type { PlanAction, PlanValues } from '../../src/protocol/planning';
 import { Button, LinkButton } from '../shared/controls';
-import { figure, Notice } from '../shared/parts';
+import { figure } from '../shared/parts';
 import { usePlan, type PlanHost } from '../shared/plan-state';
-import { Amount, Choice, ExplainedRow, Work, Why } from '../shared/planning';
+import { Amount, Choice, ExplainedRow, PlanPage, Why } from '../shared/planning';
+import './capacity.css';
 
 /** Sizes of virtual machines and servers on the sliders, and the most that can be typed, GB. */
 const sizes = {
@@ -239,31 +241,16 @@ function Hosts({ part, values, change }: PartProps & { readonly part: CapacityHo
 /** How many more virtual machines fit, and how many nodes they need. */
 export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
   const [shown, change] = usePlan(host);
-  const { answers, isWorking, isStopped, refused, values = {} } = shown;
+  const { answers, values = {} } = shown;
   const { more, replaced, hosts } = answers;
   const parts: PartProps = { values, change, act: (action) => host.send({ type: 'act', action }) };
   return (
-    <div class="panel" aria-busy={isWorking}>
-      <div class="toolbar" role="toolbar" aria-label="Capacity">
-        <h1>Capacity</h1>
-        <span class="subtitle">{more?.about}</span>
-        <span class="space" />
-        <Work shown={shown} host={host} />
-      </div>
-      <main>
-        {refused !== undefined && <Notice>{refused}</Notice>}
-        {refused === undefined && !more && (
-          <Notice>{isStopped ? 'Stopped before the end.' : 'Simulating the loss of each node…'}</Notice>
-        )}
-        {refused === undefined && (
-          <div class="sheet questions">
-            {more && <More part={more} {...parts} />}
-            {replaced && <Replaced part={replaced} {...parts} />}
-            {hosts && <Hosts part={hosts} {...parts} />}
-          </div>
-        )}
-      </main>
-    </div>
+    <PlanPage host={host} shown={shown} verdict={more?.verdict} waiting="Simulating the loss of each node…">
+      {more && <More part={more} {...parts} />}
+      {replaced && <Replaced part={replaced} {...parts} />}
+      {hosts && <Hosts part={hosts} {...parts} />}
+      <p class="quiet">{more?.about}</p>
+    </PlanPage>
   );
 }
 

@@ -1,3 +1,4 @@
+/** The page *Compare*: how a design differs from a real cluster or another design. */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import {
@@ -9,7 +10,8 @@ import {
 } from '../../src/protocol/interchange';
 import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { figure, Notice, useContent, VerdictLine, type PageProps, type Send } from '../shared/parts';
+import { figure, Notice, VerdictLine } from '../shared/parts';
+import { useContent, type PageProps, type Send } from './content';
 import { StateGlyph } from '../shared/StateGlyph';
 
 interface PartProps {
@@ -211,7 +213,7 @@ function Settings({ comparison, send }: PartProps): VNode {
       {state.length > 0 && (
         <>
           <h3 class="moment">
-            At the moment <span>where groups are now, not how they are set</span>
+            At the moment <span>where roles are now, not how they are set</span>
           </h3>
           <Rows groups={state} comparison={comparison} send={send} />
         </>
@@ -228,8 +230,8 @@ export function ComparePage(props: PageProps): VNode {
   return (
     <div class="panel" aria-busy={isWorking}>
       <div class="toolbar" role="toolbar" aria-label="Compare">
-        <h1>{comparison?.cluster ?? 'Compare'}</h1>
-        <span class="subtitle">{content && `compared with ${content.file}`}</span>
+        <h1>Compare</h1>
+        <span class="subtitle">{content && `${content.comparison.cluster} with ${content.file}`}</span>
         {comparison && comparison.others.length > 1 && (
           <select
             aria-label="Cluster in the files"
@@ -275,7 +277,7 @@ export function ComparePage(props: PageProps): VNode {
             <Failures comparison={comparison} send={send} />
             <Settings comparison={comparison} send={send} />
             {comparison.isImport && (
-              <p class="quiet">What the files do not contain is as in the design when failures are simulated.</p>
+              <p class="quiet">Settings that the files do not contain are simulated as in the design.</p>
             )}
           </div>
         )}

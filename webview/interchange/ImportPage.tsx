@@ -3,7 +3,8 @@ import { useRef, useState } from 'preact/hooks';
 import type { ImportChoices, ImportReview } from '../../src/protocol/interchange';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { figure, Notice, useContent, VerdictLine, type PageProps, type Send } from '../shared/parts';
+import { figure, Notice, VerdictLine } from '../shared/parts';
+import { useContent, type PageProps, type Send } from './content';
 import { Preview, type ShownLine } from './Preview';
 import { Choice, Hosts, NewCluster } from './choices';
 

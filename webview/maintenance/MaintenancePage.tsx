@@ -1,18 +1,20 @@
+/** The page *Maintenance*: the order in which the nodes are drained and updated, and the effects on their roles. */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../src/protocol/maintenance';
 import type { PlanAction, PlanValues } from '../../src/protocol/planning';
 import { Field } from '../shared/Field';
-import { Button, IconButton, LinkButton, ToolButton } from '../shared/controls';
+import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { Notice, VerdictLine, figure } from '../shared/parts';
-import { usePlan } from '../shared/plan-state';
-import { Amount, Explanation, Why, Work } from '../shared/planning';
+import { figure } from '../shared/parts';
+import { Amount, Explanation, PlanPage, Why } from '../shared/planning';
+import { usePlan, type PlanHost } from '../shared/plan-state';
+import './maintenance.css';
 
-/** Most that can be typed: a week, and Gbit/s. */
-const most = { minutes: 10_080, speed: 1000 } as const;
+/** The largest values of the fields: a week, and a speed in Gbit/s. */
+const max = { minutes: 10_080, speed: 1000 } as const;
 
-/** Does something with the plan, or with that for one host only. */
+/** Performs an action with the whole plan, or with the plan for one node. */
 type Act = (action: PlanAction, host?: string) => void;
 
 interface PartProps {
@@ -39,7 +41,7 @@ function Fields({ plan, values, change }: PartProps): VNode {
         label="Updates and restart of a node"
         unit="min"
         value={values.updateMinutes ?? plan.updateMinutes}
-        most={most.minutes}
+        most={max.minutes}
         onChange={(updateMinutes) => change({ updateMinutes })}
       />
       {plan.speed !== null && (
@@ -47,7 +49,7 @@ function Fields({ plan, values, change }: PartProps): VNode {
           label="Network for live migrations"
           unit="Gbit/s"
           value={values.speed ?? plan.speed}
-          most={most.speed}
+          most={max.speed}
           onChange={(speed) => change({ speed })}
         />
       )}
@@ -72,7 +74,7 @@ const phases = [
 /** A label of a time further right than this share of the line would be cut off. */
 const lastTick = 0.94;
 
-/** Hosts that a long plan shows at first. */
+/** Nodes that a long plan shows at first. */
 const maxSteps = 12;
 
 interface LengthProps {
@@ -81,19 +83,19 @@ interface LengthProps {
   readonly setWhole: (isWhole: boolean) => void;
 }
 
-/** Shows the other hosts of a long plan, or hides them. */
+/** Shows the other nodes of a long plan, or hides them. */
 function Length({ count, isWhole, setWhole }: LengthProps): VNode | null {
   if (count <= maxSteps) return null;
   return (
     <p>
       <LinkButton onClick={() => setWhole(!isWhole)}>
-        {isWhole ? `Show only the first ${maxSteps} nodes` : `Show all ${count} nodes`}
+        {isWhole ? `Show the First ${maxSteps} Nodes` : `Show All ${count} Nodes`}
       </LinkButton>
     </p>
   );
 }
 
-/** When each host is drained, updated and used again. The steps below say the same in words. */
+/** Shows when each node is drained, updated and used again. The steps below say the same in words. */
 function TimeLine({ steps, ticks, shown }: MaintenanceView & { readonly shown: number }): VNode {
   const all = Math.max(1, steps.at(-1)?.to_ms ?? 0);
   return (
@@ -139,7 +141,7 @@ function TimeLine({ steps, ticks, shown }: MaintenanceView & { readonly shown: n
   );
 }
 
-/** What has to be off during a step, and why; nothing if the list is empty. */
+/** Lists the roles that have to be off during a step, with the reason. */
 function Off({ label, list, why }: { label: string; list: NameList; why: string }): VNode | null {
   if (list.names.length === 0) return null;
   const more = list.others > 0 ? [`${figure(list.others)} more`] : [];
@@ -280,9 +282,19 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
   const shown = isWhole ? order.length : maxSteps;
   const length = <Length count={order.length} isWhole={isWhole} setWhole={setWhole} />;
   return (
-    <div class="sheet">
-      <VerdictLine verdict={plan.verdict} />
+    <>
       {plan.why && <Why why={plan.why} />}
+      <div class="actions">
+        <Button primary onClick={() => act('stepThroughPlan')}>
+          Step Through
+        </Button>
+        <Button title="Add the plan to the design as a scenario" onClick={() => act('addScenario')}>
+          Add Scenario
+        </Button>
+        <Button title="Save the commands as a PowerShell checklist" onClick={() => act('saveChecklist')}>
+          Save Checklist…
+        </Button>
+      </div>
       <Fields plan={plan} values={values} change={change} />
       <TimeLine {...plan} shown={shown} />
       {length}
@@ -295,7 +307,7 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
       {plan.left.length > 0 && (
         <p>
           {`Left out: ${plan.left.join(', ')}. `}
-          <LinkButton onClick={() => change({ order: [...order, ...plan.left] })}>Plan all nodes</LinkButton>
+          <LinkButton onClick={() => change({ order: [...order, ...plan.left] })}>Plan All Nodes</LinkButton>
         </p>
       )}
       <ol class="steps">
@@ -305,51 +317,20 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
       </ol>
       {length}
       <Interrupted {...plan} act={act} />
-    </div>
+      <p class="quiet">{plan.about}</p>
+    </>
   );
 }
 
-/** Updates of all hosts: in which order, what moves where, what is interrupted, and when there is no reserve. */
-export function MaintenancePage({ host }: { readonly host: Parameters<typeof usePlan>[0] }): VNode {
+/** Shows the plan for the values that the user has chosen. */
+export function MaintenancePage({ host }: { readonly host: PlanHost }): VNode {
   const [shown, change] = usePlan(host);
-  const { answers, isWorking, isStopped, refused, values = {} } = shown;
+  const { answers, values = {} } = shown;
   const plan = answers.maintenance;
-  const act: Act = (action, only) => host.send({ type: 'act', action, ...(only !== undefined && { host: only }) });
-  const isReady = plan !== undefined && refused === undefined;
+  const act: Act = (action, node) => host.send({ type: 'act', action, ...(node !== undefined && { host: node }) });
   return (
-    <div class="panel" aria-busy={isWorking}>
-      <div class="toolbar" role="toolbar" aria-label="Maintenance">
-        <h1>Maintenance</h1>
-        <span class="subtitle">{plan?.about}</span>
-        <span class="space" />
-        <Work shown={shown} host={host} />
-        <ToolButton
-          title="Save the commands as a PowerShell checklist"
-          icon={<Icon name="export" />}
-          disabled={!isReady}
-          onClick={() => act('saveChecklist')}
-        >
-          Save Checklist
-        </ToolButton>
-        <ToolButton
-          title="Add the plan to the design as a scenario"
-          icon={<Icon name="zoomIn" />}
-          disabled={!isReady}
-          onClick={() => act('addScenario')}
-        >
-          Add Scenario
-        </ToolButton>
-        <Button primary disabled={!isReady} onClick={() => act('stepThroughPlan')}>
-          Step Through
-        </Button>
-      </div>
-      <main>
-        {refused !== undefined && <Notice>{refused}</Notice>}
-        {refused === undefined && !plan && (
-          <Notice>{isStopped ? 'Stopped before the end.' : 'Simulating the maintenance of each node…'}</Notice>
-        )}
-        {isReady && <Plan plan={plan} values={values} change={change} act={act} />}
-      </main>
-    </div>
+    <PlanPage host={host} shown={shown} verdict={plan?.verdict} waiting="Simulating the maintenance of each node…">
+      {plan && <Plan plan={plan} values={values} change={change} act={act} />}
+    </PlanPage>
   );
 }

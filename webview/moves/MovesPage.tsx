@@ -1,22 +1,24 @@
+/** The page *Moves*: whether each role starts on each node. */
 import type { VNode } from 'preact';
-import { useCallback, useEffect, useMemo, useReducer } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import type { FromMovesPage, MoveVerdict, ToMovesPage } from '../../src/protocol/moves';
-import { Grid, Links, Outdated, Refused, type CellAt, type GridCell, type GridProps } from '../shared/Grid';
-import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
-import type { PageHost } from '../shared/host';
+import { Button, FilterField, LinkButton } from '../shared/controls';
+import { Grid, type CellAt, type GridCell, type GridProps } from '../shared/Grid';
+import { usePageState, type PageHost } from '../shared/host';
 import { Icon } from '../shared/icons';
+import { DeclarationLinks, NotVerified, Outdated, VerdictLine, WorkStatus, figure } from '../shared/parts';
 import { StateGlyph } from '../shared/StateGlyph';
 import {
   coverageOf,
-  figure,
+  movesVerdict,
   nothingShown,
   reduceMoves,
   rowsShown,
   verdictAt,
-  verdictOf,
   type MovesAction,
   type MovesShown,
 } from './state';
+import './moves.css';
 
 type Send = (message: FromMovesPage) => void;
 
@@ -25,62 +27,28 @@ interface PartProps {
   readonly send: Send;
 }
 
-function ToolBar({ state, send, act }: PartProps & { readonly act: (action: MovesAction) => void }): VNode {
-  const { table, work, progress, onlyFailed, words } = state;
-  const isWorking = work === 'working' && table !== undefined;
-  const rows = figure(progress?.failedRows ?? 0);
+interface FilterProps {
+  readonly state: MovesShown;
+  readonly act: (action: MovesAction) => void;
+}
+
+function Filters({ state: { progress, onlyFailed, words }, act }: FilterProps): VNode {
   return (
-    <div class="toolbar" role="toolbar" aria-label="Moves">
-      <h1>{table ? `Moves of ${table.cluster}` : 'Moves'}</h1>
-      <span class="subtitle">
-        {table && `${figure(table.rows.length)} groups, ${figure(table.nodes.length)} nodes, each move from the start`}
-      </span>
-      <span class="space" />
+    <div class="options">
       <div class="views" role="group" aria-label="Rows">
         <button type="button" aria-pressed={!onlyFailed} onClick={() => act({ type: 'onlyFailed', only: false })}>
           All
         </button>
         <button type="button" aria-pressed={onlyFailed} onClick={() => act({ type: 'onlyFailed', only: true })}>
-          {`With a failure: ${rows}`}
+          {`With a failure: ${figure(progress?.failedRows ?? 0)}`}
         </button>
       </div>
       <FilterField
         value={words}
-        placeholder="Find group or VM"
+        placeholder="Find by name"
         onInput={(text) => act({ type: 'find', words: text })}
         icon={<Icon name="find" size={14} />}
       />
-      {isWorking ? (
-        <ToolButton title="Stop the verification" icon={<Icon name="stop" />} onClick={() => send({ type: 'stop' })}>
-          Stop
-        </ToolButton>
-      ) : (
-        <ToolButton
-          title="Verify the moves of the current design"
-          icon={<Icon name="again" />}
-          onClick={() => send({ type: 'again' })}
-        >
-          Verify again
-        </ToolButton>
-      )}
-    </div>
-  );
-}
-
-function Progress({ progress, work }: MovesShown): VNode | null {
-  if (!progress || work !== 'working') return null;
-  const { done, total } = progress;
-  return <progress aria-label="Verified moves" value={done} max={Math.max(1, total)} />;
-}
-
-function RowStatus({ state }: Pick<PartProps, 'state'>): VNode {
-  const { state: glyph, text } = verdictOf(state);
-  return (
-    <div class="standing">
-      <StateGlyph state={glyph} size={16} />
-      <p>{text}</p>
-      <span class="space" />
-      <Progress {...state} />
     </div>
   );
 }
@@ -91,7 +59,7 @@ function Mark({ tone }: Pick<MoveVerdict, 'tone'>): VNode | null {
   return <StateGlyph state={tone === 'fails' ? 'failed' : 'online'} />;
 }
 
-/** The verdict on a move, or that it has not come yet. */
+/** Returns the cell for the result of a move, or a placeholder until it arrives. */
 function cellOf(verdict: MoveVerdict | undefined): GridCell {
   if (verdict) {
     const content = (
@@ -112,7 +80,7 @@ function cellOf(verdict: MoveVerdict | undefined): GridCell {
 }
 
 /** Widths of the columns, px. */
-const size = { column: 112, name: 232, narrowName: 148, head: 32 } as const;
+const size = { column: 104, name: 232, narrowName: 148, head: 32 } as const;
 
 /** The details of the selected cell. */
 function Details({ state, send }: PartProps): VNode {
@@ -137,25 +105,25 @@ function Details({ state, send }: PartProps): VNode {
       };
   return (
     <section class="details" aria-label="Selected cell" aria-live="polite">
-      <div class="told">
+      <div class="explanation">
         <h2>{title}</h2>
         <p>{sentence}</p>
-        <Links links={links} goTo={(place) => send({ type: 'place', ...place })} />
+        <DeclarationLinks links={links} goTo={(place) => send({ type: 'place', ...place })} />
       </div>
       {action !== null && (
         <Button primary onClick={() => send({ type: 'simulate', ...selected })} title={action}>
-          Step through this move
+          Step Through
         </Button>
       )}
     </section>
   );
 }
 
-function Nothing({ state, act }: { readonly state: MovesShown; readonly act: (action: MovesAction) => void }): VNode {
+function Nothing({ state, act }: FilterProps): VNode {
   const { words, onlyFailed, table } = state;
   const hasRows = (table?.rows.length ?? 0) > 0;
   const text = !hasRows
-    ? 'No group has a virtual machine that should run.'
+    ? 'No role has a virtual machine that should run.'
     : words.trim() !== ''
       ? `No match for “${words}”.`
       : 'All verified moves succeed.';
@@ -169,21 +137,17 @@ function Nothing({ state, act }: { readonly state: MovesShown; readonly act: (ac
             if (onlyFailed) act({ type: 'onlyFailed', only: false });
           }}
         >
-          Show all
+          Show All
         </LinkButton>
       )}
     </div>
   );
 }
 
-/** The page of *Verify Moves*: whether each group starts on each node, and why it does not. */
+/** Shows the verdict, the table of moves, and the reason for the selected cell. */
 export function MovesPage({ host }: { readonly host: PageHost<ToMovesPage, FromMovesPage> }): VNode {
-  const [state, act] = useReducer(reduceMoves, nothingShown);
-  const send = useCallback((message: FromMovesPage): void => host.send(message), [host]);
-  useEffect(() => {
-    host.listen(act);
-    host.send({ type: 'ready' });
-  }, [host]);
+  const [state, act] = usePageState(host, reduceMoves, nothingShown);
+  const { send } = host;
   const { table, rows, onlyFailed, words, refused, failed, outdated } = state;
   const shown = useMemo(() => rowsShown(state), [table, words, onlyFailed, onlyFailed ? rows : undefined]);
   const nodes = useMemo(() => (table?.nodes ?? []).map((name) => ({ name })), [table]);
@@ -210,24 +174,29 @@ export function MovesPage({ host }: { readonly host: PageHost<ToMovesPage, FromM
     return { title: `${group}, ${detail}`, content };
   };
 
+  const again = (): void => send({ type: 'again' });
+
   return (
-    <div class="panel">
-      <ToolBar state={state} send={send} act={act} />
-      {outdated && (
-        <Outdated
-          text="The design has changed since these moves were verified."
-          again={() => send({ type: 'again' })}
-        />
-      )}
-      {refused.length > 0 ? (
-        <Refused title="The moves cannot be verified yet" problems={refused} goTo={goTo} />
-      ) : failed === undefined ? (
+    <>
+      <WorkStatus
+        work="verification"
+        isWorking={state.work === 'working' && table !== undefined}
+        progress={state.progress}
+        onStop={() => send({ type: 'stop' })}
+        onAgain={again}
+      />
+      {outdated && <Outdated onAgain={again} />}
+      {refused.length > 0 || failed !== undefined ? (
+        <NotVerified refused={refused} failed={failed} goTo={goTo} />
+      ) : (
         <>
-          <RowStatus state={state} />
-          <main>
+          <VerdictLine verdict={movesVerdict(state)} />
+          <Filters state={state} act={act} />
+          <main class="moves">
             <Grid
-              label="Moves: a row for each group, a column for each node"
-              corner="Group"
+              id="move"
+              label="Moves: a row for each role, a column for each node"
+              corner="Role"
               size={size}
               lines={shown}
               columns={nodes}
@@ -247,12 +216,7 @@ export function MovesPage({ host }: { readonly host: PageHost<ToMovesPage, FromM
             <span class="keys">Arrow keys cell · F next failure · Enter step through</span>
           </div>
         </>
-      ) : (
-        <main class="refused">
-          <h2>Could not verify the moves</h2>
-          <p>{failed}</p>
-        </main>
       )}
-    </div>
+    </>
   );
 }

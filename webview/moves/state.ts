@@ -1,3 +1,4 @@
+/** The state of the page of moves, and the sentences about its progress. */
 import type { Refusal } from '../../src/protocol/jobs';
 import {
   verdictLetter,
@@ -10,39 +11,41 @@ import {
   type ToMovesPage,
 } from '../../src/protocol/moves';
 import type { CellAt } from '../shared/Grid';
+import { figure, type PageVerdict } from '../shared/parts';
 
-/** All that the page shows. */
+/** The results, and the selection and filters of the user. */
 export interface MovesShown {
   readonly table: MoveTable | undefined;
-  /** Letters of the rows that have come. */
+  /** The rows that have arrived, with one letter for each cell. */
   readonly rows: readonly string[];
   readonly progress: MoveProgress | undefined;
   readonly work: MovesTriedParams['state'];
-  /** What must be corrected before moves can be simulated; empty if nothing must. */
+  /** Errors in the design that prevent the simulation. */
   readonly refused: readonly Refusal[];
   readonly failed: string | undefined;
   readonly outdated: boolean;
   readonly selected: CellAt | undefined;
   readonly details: (CellAt & { readonly details: MoveDetails }) | undefined;
-  /** Only rows with a move that leads to nothing. */
+  /** Shows only rows with a move that fails. */
   readonly onlyFailed: boolean;
   readonly words: string;
 }
 
+/** A message from the extension, or an action of the user. */
 export type MovesAction =
   | ToMovesPage
   | { readonly type: 'select'; readonly cell: CellAt }
   | { readonly type: 'onlyFailed'; readonly only: boolean }
   | { readonly type: 'find'; readonly words: string };
 
-/** The page before its table has come. */
+/** The state before the table arrives. */
 export const nothingShown: MovesShown = {
   ...{ table: undefined, rows: [], progress: undefined, work: 'working' },
   ...{ refused: [], failed: undefined, outdated: false },
   ...{ selected: undefined, details: undefined, onlyFailed: false, words: '' },
 };
 
-/** What the page shows after an action. */
+/** Returns the state after an action. */
 export function reduceMoves(state: MovesShown, action: MovesAction): MovesShown {
   switch (action.type) {
     case 'table': {
@@ -73,7 +76,7 @@ export function reduceMoves(state: MovesShown, action: MovesAction): MovesShown 
   }
 }
 
-/** The verdict on a cell; undefined where it has not come yet. */
+/** Returns the result of a cell; undefined if it has not arrived yet. */
 export function verdictAt({ table, rows }: Pick<MovesShown, 'table' | 'rows'>, at: CellAt): MoveVerdict | undefined {
   const place = verdictPlace(rows[at.row] ?? '', at.column);
   return place === undefined ? undefined : table?.verdicts[place];
@@ -99,49 +102,33 @@ export function rowsShown({ table, rows, onlyFailed, words }: MovesShown): reado
   return left;
 }
 
-/** A number as it is read: `8,000`. */
-export function figure(value: number): string {
-  return value.toLocaleString('en');
-}
-
 function counted(count: number, one: string, many: string): string {
   return `${figure(count)} ${count === 1 ? one : many}`;
 }
 
-/** The progress in a sentence, and the state whose symbol is shown with it. */
-export interface Verdict {
-  readonly state: string;
-  readonly text: string;
-}
-
-/** What has failed so far. */
-function failures({ failed, done, failedRows }: MoveProgress, groups: number): string {
-  const some = `${figure(failedRows)} of ${counted(groups, 'group', 'groups')}`;
-  const verb = failedRows === 1 ? 'does' : 'do';
-  return `${some} ${verb} not start on every node that can host ${failedRows === 1 ? 'it' : 'them'}: ${figure(failed)} of ${counted(done, 'move', 'moves')}.`;
-}
-
-/** What the moves come to so far. */
-export function verdictOf({ progress, work, table }: MovesShown): Verdict {
-  if (!progress) return { state: 'queued', text: 'Reading the design…' };
-  const { done, total, failed } = progress;
-  const failing = failures(progress, table?.rows.length ?? 0);
-  if (typeof work === 'object') return { state: 'failed', text: `Could not verify the moves: ${work.problem}` };
-  if (work === 'working') {
-    const found = failed === 0 ? '' : ` ${failing}`;
-    return { state: 'queued', text: `Verifying moves: ${figure(done)} of ${figure(total)}.${found}` };
-  }
-  if (work === 'stopped') {
-    const found = failed === 0 ? 'All of them succeed.' : failing;
-    return { state: 'paused', text: `Stopped after ${figure(done)} of ${counted(total, 'move', 'moves')}. ${found}` };
-  }
+/** Returns the verdict for the moves that have been verified so far. */
+export function movesVerdict({ progress, work, table }: MovesShown): PageVerdict {
+  if (!progress) return { state: 'queued', title: 'Reading the design…', detail: '' };
+  if (typeof work === 'object') return { state: 'failed', title: 'Could not verify the moves', detail: work.problem };
+  const { done, total, failed, failedRows } = progress;
+  const roles = counted(table?.rows.length ?? 0, 'role', 'roles');
+  const verified = `${figure(done)} of ${counted(total, 'move', 'moves')} verified.`;
+  const detail = `${verified} ${failed === 0 ? 'All of them succeed.' : `${counted(failed, 'move fails', 'moves fail')}.`}`;
+  if (work === 'working')
+    return { state: 'queued', title: 'Verifying moves…', detail: failed === 0 ? verified : detail };
+  if (work === 'stopped') return { state: 'paused', title: 'Stopped before the end', detail };
   if (total === 0)
-    return { state: 'offline', text: 'There is no move to verify: no group has another possible owner.' };
-  if (failed > 0) return { state: 'failed', text: failing };
-  return { state: 'online', text: 'Every group starts on every node that can host it.' };
+    return { state: 'offline', title: 'No move to verify', detail: 'No role has another possible owner.' };
+  if (failed === 0) return { state: 'online', title: 'Every role starts on each of its possible owners', detail };
+  const verb = failedRows === 1 ? 'does' : 'do';
+  return {
+    state: 'failed',
+    title: `${figure(failedRows)} of ${roles} ${verb} not start on every possible owner`,
+    detail,
+  };
 }
 
-/** What was run and what was not, in sentences. */
+/** Returns sentences about the moves that were simulated and those that were left out. */
 export function coverageOf({ progress, rows, table }: MovesShown): readonly string[] {
   if (!progress || !table) return [];
   const { done, run } = progress;
@@ -150,7 +137,7 @@ export function coverageOf({ progress, rows, table }: MovesShown): readonly stri
   const barred = table.verdicts.findIndex(({ tone }) => tone === 'barred');
   const left = [
     ...(rows.some((row) => row.includes(verdictLetter(barred))) ? ['nodes that are not possible owners'] : []),
-    ...(table.idle > 0 ? [`${counted(table.idle, 'group', 'groups')} without a virtual machine that should run`] : []),
+    ...(table.idle > 0 ? [`${counted(table.idle, 'role', 'roles')} without a virtual machine that should run`] : []),
   ];
   return [
     `${counted(run, 'move was', 'moves were')} simulated${alike > 0 ? `; ${figure(alike)} more ${isOrAre} equivalent to one of these` : ''}.`,

@@ -1,14 +1,13 @@
+/** A table of results that draws only its visible cells, and its keyboard navigation. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Refusal } from '../../src/protocol/jobs';
-import { LinkButton } from './controls';
-import { Icon } from './icons';
 import { useSeen } from './measure';
+import './grid.css';
 
-/** In px, as grid.css has them; rows and columns that are drawn beyond what can be seen. */
+/** Height of a row and width of a narrow table in px, as in grid.css; number of rows and columns drawn outside the view. */
 const sizes = { row: 32, narrow: 640, beyond: 4 } as const;
 
-/** What is in a cell. */
+/** The content and style of a cell. */
 export interface GridCell {
   /** Class of the cell. */
   readonly tone: string;
@@ -17,6 +16,8 @@ export interface GridCell {
 }
 
 export interface GridProps {
+  /** Prefix of the ids of the cells, which is unique in the document. */
+  readonly id: string;
   /** Name of the table, and of its first column. */
   readonly label: string;
   readonly corner: ComponentChildren;
@@ -30,7 +31,7 @@ export interface GridProps {
   readonly selected: CellAt | undefined;
   readonly isFailure: (cell: CellAt) => boolean;
   readonly onSelect: (cell: CellAt) => void;
-  /** Steps through what a cell is about. */
+  /** Called for a double click or Enter on a cell. */
   readonly onOpen: (cell: CellAt) => void;
 }
 
@@ -39,29 +40,30 @@ interface Span {
   readonly last: number;
 }
 
-/** The rows or columns that can be seen, with some more on both sides. */
-function spanOf(start: number, room: number, size: number, count: number): Span {
+/** Returns the visible rows or columns, with some more on both sides. */
+function spanOf(start: number, length: number, size: number, count: number): Span {
   const first = Math.max(0, Math.floor(start / size) - sizes.beyond);
-  return { first: Math.min(first, count), last: Math.min(count, Math.ceil((start + room) / size) + sizes.beyond) };
+  return { first: Math.min(first, count), last: Math.min(count, Math.ceil((start + length) / size) + sizes.beyond) };
 }
 
 function indices({ first, last }: Span): readonly number[] {
   return Array.from({ length: Math.max(0, last - first) }, (_, offset) => first + offset);
 }
 
-function cellId({ row, column }: CellAt): string {
-  return `cell-${row}-${column}`;
+function cellId(table: string, { row, column }: CellAt): string {
+  return `${table}-${row}-${column}`;
 }
 
 interface CellProps extends GridCell {
+  readonly id: string;
   readonly at: CellAt;
   readonly selected: boolean;
 }
 
-function Cell({ at, tone, title, content, selected }: CellProps): VNode {
+function Cell({ id, at, tone, title, content, selected }: CellProps): VNode {
   return (
     <td
-      id={cellId(at)}
+      id={id}
       class={tone}
       title={title}
       aria-colindex={at.column + 2}
@@ -85,7 +87,7 @@ function cellIn(target: EventTarget | null): CellAt | undefined {
   return { row: Number(cell.dataset['row']), column: Number(cell.dataset['column']) };
 }
 
-/** A table of results, as far as it can be seen. */
+/** Draws the visible part of a table. The heads of rows and columns stay in view. */
 export function Grid(props: GridProps): VNode {
   const { label, corner, size, lines, columns: heads, headOf, cellOf, selected, isFailure, onSelect, onOpen } = props;
   const scroller = useRef<HTMLDivElement>(null);
@@ -138,7 +140,7 @@ export function Grid(props: GridProps): VNode {
         aria-label={label}
         aria-rowcount={lines.length + 1}
         aria-colcount={heads.length + 1}
-        aria-activedescendant={isDrawn ? cellId(selected) : undefined}
+        aria-activedescendant={isDrawn ? cellId(props.id, selected) : undefined}
         style={{ width: `${width}px` }}
         onKeyDown={keys}
         onClick={(event) => act(event, onSelect)}
@@ -200,6 +202,7 @@ export function Grid(props: GridProps): VNode {
                   <Cell
                     key={column}
                     {...cellOf({ row, column })}
+                    id={cellId(props.id, { row, column })}
                     at={{ row, column }}
                     selected={selected?.row === row && selected.column === column}
                   />
@@ -217,7 +220,7 @@ export function Grid(props: GridProps): VNode {
   );
 }
 
-/** A cell, by its positions in the table as it came. */
+/** The position of a cell in the unfiltered table. */
 export interface CellAt {
   readonly row: number;
   readonly column: number;
@@ -229,7 +232,7 @@ export interface ModifierKeys {
   readonly shift: boolean;
 }
 
-/** What keys move through. */
+/** The cells that the keyboard can select. */
 export interface GridCells {
   /** Rows that are shown, in their order. */
   readonly rows: readonly number[];
@@ -238,7 +241,7 @@ export interface GridCells {
   readonly isFailure: (cell: CellAt) => boolean;
 }
 
-/** Rows that Page Up and Page Down go by. */
+/** Number of rows that Page Up and Page Down skip. */
 const page = 20;
 
 const steps: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
@@ -268,7 +271,7 @@ function nextFailure({ rows, columns, isFailure }: GridCells, from: CellAt, by: 
   return undefined;
 }
 
-/** Where a key leads to; undefined for a key that leads nowhere. */
+/** Returns the cell that a key selects; undefined for any other key. */
 export function cellAfter(cells: GridCells, key: string, held: ModifierKeys): CellAt | undefined {
   const { rows, columns, selected, isFailure } = cells;
   if (rows.length === 0 || columns === 0) return undefined;
@@ -283,65 +286,4 @@ export function cellAfter(cells: GridCells, key: string, held: ModifierKeys): Ce
   const [down, right] = held.ctrl && step[0] === 0 ? [step[1], step[1]] : step;
   const place = within(Math.max(0, rows.indexOf(from.row)) + down, rows.length);
   return { row: rows[place] ?? 0, column: within(from.column + right, columns) };
-}
-
-/** Goes to a line of a design. */
-export type GoTo = (place: { readonly uri: string; readonly line: number }) => void;
-
-/** Declarations of what a cell is about. */
-export function Links({
-  links,
-  goTo,
-}: {
-  readonly links: readonly { readonly label: string; readonly uri: string; readonly line: number }[];
-  readonly goTo: GoTo;
-}): VNode {
-  return (
-    <ul class="links">
-      {links.map(({ label, uri, line }) => (
-        <li key={label}>
-          <LinkButton onClick={() => goTo({ uri, line })}>{`${label}, line ${line + 1}`}</LinkButton>
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-/** What has to be fixed before a design can be verified. */
-export function Refused({
-  title,
-  problems,
-  goTo,
-}: {
-  readonly title: string;
-  readonly problems: readonly Refusal[];
-  readonly goTo: GoTo;
-}): VNode {
-  return (
-    <main class="refused">
-      <h2>{title}</h2>
-      <p>Fix these errors first, then verify again.</p>
-      <ul>
-        {problems.map(({ message, place }, index) => (
-          <li key={index}>
-            <Icon name="error" />
-            <span>{message}</span>
-            {place && <LinkButton onClick={() => goTo(place)}>{`line ${place.line + 1}`}</LinkButton>}
-          </li>
-        ))}
-      </ul>
-    </main>
-  );
-}
-
-/** Says that a result is of an earlier text. */
-export function Outdated({ text, again }: { readonly text: string; readonly again: () => void }): VNode {
-  return (
-    <div class="message" role="status">
-      <Icon name="warning" />
-      <span>{text}</span>
-      <span class="space" />
-      <LinkButton onClick={again}>Verify again</LinkButton>
-    </div>
-  );
 }

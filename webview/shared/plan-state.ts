@@ -1,27 +1,29 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+/** The state of the capacity and maintenance pages: the values of the user, and the answers that follow. */
+import { useRef } from 'preact/hooks';
 import type { FromPlanPage, PlanPart, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/planning';
-import type { WebviewHost } from './host';
+import { usePageState, type PageHost } from './host';
 
-export type PlanHost = WebviewHost<ToPlanPage, FromPlanPage>;
+/** The connection of either page to the extension. */
+export type PlanHost = PageHost<ToPlanPage, FromPlanPage>;
 
 /** The newest answer to each part of a page. */
 export type Answers = { readonly [P in PlanPart]?: Extract<PlanResult, { readonly part: P }> };
 
-/** What a planning page shows. */
+/** The answers of a page, and the state of their calculation. */
 export interface PlanShown {
   readonly answers: Answers;
   /** Newer answers are on their way. */
   readonly isWorking: boolean;
-  /** How far a long calculation has come. */
+  /** The progress of a long calculation. */
   readonly progress: { readonly done: number; readonly total: number } | undefined;
   /** Whether the user has stopped it. */
   readonly isStopped: boolean;
   readonly refused: string | undefined;
-  /** What the user has chosen; undefined before the first message from the extension. */
+  /** The values of the user; undefined before the first message from the extension. */
   readonly values: PlanValues | undefined;
 }
 
-export const nothingPlanned: PlanShown = {
+const nothingPlanned: PlanShown = {
   answers: {},
   isWorking: true,
   progress: undefined,
@@ -30,9 +32,10 @@ export const nothingPlanned: PlanShown = {
   values: undefined,
 };
 
-/** What the page shows after a message. */
-export function reducePlan(shown: PlanShown, message: ToPlanPage): PlanShown {
+function reducePlan(shown: PlanShown, message: ToPlanPage | Extract<FromPlanPage, { type: 'change' }>): PlanShown {
   switch (message.type) {
+    case 'change':
+      return { ...shown, values: message.values };
     case 'working':
       // Values on the page are newer than those that come back.
       return {
@@ -58,24 +61,17 @@ export function reducePlan(shown: PlanShown, message: ToPlanPage): PlanShown {
 }
 
 /** How long to wait after a change before it is sent, ms. */
-const pause = 150;
+const sendDelay_ms = 150;
 
-/** The state of a planning page, and a function that changes its values. */
+/** Returns the state of a page, and a function that changes its values. */
 export function usePlan(host: PlanHost): readonly [PlanShown, (values: PlanValues) => void] {
-  const [shown, setShown] = useState(nothingPlanned);
+  const [shown, dispatch] = usePageState(host, reducePlan, nothingPlanned);
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
-  useEffect(() => {
-    host.listen((message) => {
-      setShown((before) => reducePlan(before, message));
-    });
-    host.send({ type: 'ready' });
-  }, [host]);
   const change = (changed: PlanValues): void => {
     const values = { ...shown.values, ...changed };
-    setShown((before) => ({ ...before, values }));
-    host.keep({ uri: document.body.dataset['uri'] ?? '', values });
+    dispatch({ type: 'change', values });
     clearTimeout(timer.current);
-    timer.current = setTimeout(() => host.send({ type: 'change', values }), pause);
+    timer.current = setTimeout(() => host.send({ type: 'change', values }), sendDelay_ms);
   };
   return [shown, change];
 }

@@ -1,42 +1,57 @@
+/** The frame, fields and explained figures of the capacity and maintenance pages. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Explained, PlanReason } from '../../src/protocol/pages';
 import { Field } from './Field';
-import { ToolButton } from './controls';
 import { Icon } from './icons';
 import type { PlanHost, PlanShown } from './plan-state';
+import { VerdictLine, WorkStatus, type PageVerdict } from './parts';
+import './planning.css';
 
-interface WorkProps {
-  readonly shown: PlanShown;
+interface PlanPageProps {
   readonly host: PlanHost;
+  readonly shown: PlanShown;
+  /** The sentence that opens the page; undefined until it has been calculated. */
+  readonly verdict: PageVerdict | undefined;
+  /** The text that is shown until then. */
+  readonly waiting: string;
+  readonly children: ComponentChildren;
 }
 
-/** What is being calculated, and a button to stop it if it takes long. */
-export function Work({ shown: { isWorking, progress, isStopped }, host }: WorkProps): VNode | null {
-  if (isStopped) {
-    return (
-      <ToolButton
-        title="Calculate the answers again"
-        icon={<Icon name="again" />}
-        onClick={() => host.send({ type: 'again' })}
-      >
-        Calculate
-      </ToolButton>
-    );
-  }
-  if (!isWorking) return null;
-  if (!progress) return <span class="subtitle working">Calculating…</span>;
+/** Shows the progress, the verdict, and below it the content of a page. */
+export function PlanPage({ host, shown, verdict, waiting, children }: PlanPageProps): VNode {
+  const { isWorking, isStopped, progress, refused } = shown;
+  const isReady = refused === undefined && verdict !== undefined;
+  const placeholder =
+    refused === undefined
+      ? { state: isStopped ? 'paused' : 'queued', title: isStopped ? 'Stopped before the end' : waiting, detail: '' }
+      : { state: 'pending', title: 'The design cannot be planned yet', detail: refused };
   return (
     <>
-      <span class="subtitle">Calculating…</span>
-      <progress aria-label="Calculated" value={progress.done} max={progress.total} />
-      <ToolButton title="Stop the calculation" icon={<Icon name="stop" />} onClick={() => host.send({ type: 'stop' })}>
-        Stop
-      </ToolButton>
+      <WorkStatus
+        work="calculation"
+        isWorking={isWorking}
+        progress={progress}
+        onStop={() => host.send({ type: 'stop' })}
+        onAgain={() => host.send({ type: 'again' })}
+      />
+      {isReady && isStopped && (
+        <div class="message" role="status">
+          <Icon name="warning" />
+          <span>The calculation was stopped, so these answers may be outdated.</span>
+        </div>
+      )}
+      <main aria-busy={isWorking}>
+        <div class="sheet">
+          <VerdictLine verdict={isReady ? verdict : placeholder} />
+          {isReady && children}
+        </div>
+      </main>
     </>
   );
 }
 
+/** Explains why an answer is not better. */
 export function Why({ why }: { readonly why: PlanReason }): VNode {
   return (
     <p class="why">
@@ -48,7 +63,7 @@ export function Why({ why }: { readonly why: PlanReason }): VNode {
   );
 }
 
-/** A figure that says why when it is selected. */
+/** A figure that shows its explanation when it is selected. */
 export function Explanation({ text, why }: Explained): VNode {
   return (
     <details class="asked">
@@ -66,7 +81,7 @@ interface RowProps {
   readonly class?: string | undefined;
 }
 
-/** A row of a table that ends with a figure, and says why below when the figure is selected. */
+/** A row of a table that ends with a figure, and shows its explanation when the figure is selected. */
 export function ExplainedRow({ children, figure, columns, ...look }: RowProps): VNode {
   const [isOpen, setOpen] = useState(false);
   return (
@@ -108,7 +123,7 @@ interface AmountProps {
   readonly steps?: readonly number[];
 }
 
-/** A number with its unit. What is being typed stays as it is until it is a number that can be used. */
+/** A number with its unit. `onChange` is only called for valid numbers, and other text stays in the field. */
 export function Amount({ label, unit, value, most, onChange, steps }: AmountProps): VNode {
   const [text, setText] = useState(String(value));
   useEffect(() => {

@@ -1,3 +1,4 @@
+/** The state of the page of failure tolerance. */
 import type {
   ToTolerancePage,
   ToleranceCell,
@@ -9,7 +10,7 @@ import type {
 import type { Refusal } from '../../src/protocol/jobs';
 import type { CellAt } from '../shared/Grid';
 
-/** All that the page shows. */
+/** The results, and the selection and search of the user. */
 export interface ToleranceShown {
   readonly table: ToleranceTable | undefined;
   readonly refused: readonly Refusal[];
@@ -20,12 +21,13 @@ export interface ToleranceShown {
   readonly words: string;
 }
 
+/** A message from the extension, or an action of the user. */
 export type ToleranceAction =
   | ToTolerancePage
   | { readonly type: 'select'; readonly cell: ToleranceCellAt }
   | { readonly type: 'find'; readonly words: string };
 
-/** The page before its table has come. */
+/** The state before the first table arrives. */
 export const nothingShown: ToleranceShown = {
   ...{ table: undefined, refused: [], failed: undefined, outdated: false },
   ...{ selected: undefined, details: undefined, words: '' },
@@ -40,7 +42,7 @@ export function isFailure(cell: ToleranceCell | undefined): boolean {
   return cell?.tone === 'down' || cell?.tone === 'waits';
 }
 
-/** The worst cell of the first failure that keeps something down: what the user will ask about. */
+/** Returns the first cell with a role that stays down. It is selected when the work ends. */
 function firstProblem({ rows, columns }: ToleranceTable): ToleranceCellAt | undefined {
   const row = rows.find(({ cells }) => cells.some(isFailure));
   const cell = row?.cells.find(isFailure);
@@ -48,7 +50,7 @@ function firstProblem({ rows, columns }: ToleranceTable): ToleranceCellAt | unde
   return row && column && { row: row.id, column: column.id };
 }
 
-/** What the page shows after an action. */
+/** Returns the state after an action. */
 export function reduceTolerance(state: ToleranceShown, action: ToleranceAction): ToleranceShown {
   switch (action.type) {
     case 'table': {
@@ -81,12 +83,12 @@ export function reduceTolerance(state: ToleranceShown, action: ToleranceAction):
   }
 }
 
-/** Positions of the rows, with the heading of each part of the table before its first one. */
+/** Returns the indexes of the rows, with a heading before each section. */
 export function linesOf(rows: readonly ToleranceRow[]): readonly (number | string)[] {
   return rows.flatMap(({ section }, index) => (section === rows[index - 1]?.section ? [index] : [section, index]));
 }
 
-/** A cell by its position; undefined for services that the failure does not affect. */
+/** Returns a cell; undefined if the failure does not affect the roles of its column. */
 export function cellAt({ rows }: ToleranceTable, { row, column }: CellAt): ToleranceCell | undefined {
   return rows[row]?.cells.find((cell) => cell.column === column);
 }

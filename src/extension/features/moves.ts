@@ -1,41 +1,25 @@
+/** *Verify Moves*: moves each role to each of its possible owners, and shows the results in a table. */
 import * as vscode from 'vscode';
 import {
-  moveDetailsRequest,
   stopMovesNotification,
-  verifyMovesRequest,
-  movesOutdatedNotification,
   movesTriedNotification,
-  movesPanelType,
+  movesOutdatedNotification,
+  verifyMovesRequest,
+  moveDetailsRequest,
   type FromMovesPage,
+  type MoveDetails,
   type MovesTriedParams,
-  type MoveTable,
   type ToMovesPage,
 } from '../../protocol/moves';
-import { isPosition, isRecord } from '../../protocol/parse';
+import { isPosition } from '../../protocol/parse';
 import { commands } from '../shared/commands';
-import { revealLine } from '../shared/designs';
-import { guard, messageOf, UserError } from '../shared/errors';
-import { fileNameOf } from '../shared/files';
-import { pageInPanel } from '../shared/page-html';
-import { designPageIn, fillPanel, registerDesignPages, type DesignPage, type PageOwner } from '../shared/page-panel';
-import type { Feature, Services } from '../shared/services';
+import { UserError, guard, messageOf } from '../shared/errors';
+import { parsePlace, placeHandler, type PageParser } from '../shared/page-panel';
+import type { PlanningPage } from '../shared/planning-tab';
 
-/** *Verify Moves*: moves each group to each of its possible owners, and shows the results in a table beside the editor. */
-export const registerMoves: Feature = (services) =>
-  registerDesignPages(services, {
-    type: movesPanelType,
-    title: 'Moves',
-    command: commands.verifyMoves,
-    what: 'verify the moves',
-    create: (panel, uri, owner) => createMovesPanel(services, panel, uri, owner),
-  });
-
-/** The message a page sent, or undefined for anything that is none. */
-export function parseFromMoves(value: unknown): FromMovesPage | undefined {
-  if (!isRecord(value)) return undefined;
-  const { type, row, column, uri, line, message } = value;
+const parseFromMoves: PageParser<FromMovesPage> = (message) => {
+  const { type, row, column } = message;
   switch (type) {
-    case 'ready':
     case 'stop':
     case 'again':
       return { type };
@@ -43,138 +27,97 @@ export function parseFromMoves(value: unknown): FromMovesPage | undefined {
     case 'simulate':
       return isPosition(row) && isPosition(column) ? { type, row, column } : undefined;
     case 'place':
-      return typeof uri === 'string' && isPosition(line) ? { type, uri, line } : undefined;
-    case 'problem':
-      return typeof message === 'string' ? { type, message } : undefined;
+      return parsePlace(message);
     default:
       return undefined;
   }
-}
+};
 
-/** What a reloaded page needs: the table, its results, and whether the text has changed since. */
-interface Kept {
-  first: ToMovesPage | undefined;
-  rows: string[];
-  last: MovesTriedParams | undefined;
-  outdated: boolean;
-}
+const stopTask = 'stop the verification of moves';
 
-/** Fills a webview panel, a new one or one that VS Code has brought back. */
-export function createMovesPanel(
-  { extensionUri, log, server }: Services,
-  panel: vscode.WebviewPanel,
-  uri: vscode.Uri,
-  owner: PageOwner,
-): DesignPage {
-  const address = uri.toString();
-  let isClosed = false;
-  let table: MoveTable | undefined;
-  let kept: Kept = { first: undefined, rows: [], last: undefined, outdated: false };
+/** The table of moves. The server fills it row by row. */
+export const movesPage: PlanningPage<ToMovesPage> = ({ log, server }, { uri, channel }) => {
+  /** Identifies the table on the server. */
+  let id: number | undefined;
+  /** The empty table, or the reason why there is none. */
+  let first: ToMovesPage | undefined;
+  /** All rows so far. */
+  let tried: MovesTriedParams | undefined;
+  let isOutdated = false;
 
-  const page = pageInPanel<ToMovesPage>(panel, {
-    receive: (value) => {
-      const message = parseFromMoves(value);
-      if (message) receive(message);
-      else log.warn('The page of moves sent an unknown message.');
-    },
-    activity: owner.activity,
-    closed: () => {
-      isClosed = true;
-      void guard(log, 'stop the verification of moves', () => stop(true));
-      owner.closed();
-    },
-  });
-  const { post } = page;
-  const repeat = (): void => {
-    const { first, rows, last, outdated } = kept;
-    if (first) post(first);
-    if (last) post({ ...last, type: 'tried', first: 0, rows });
-    if (outdated) post({ type: 'outdated' });
-  };
   const begin = (message: ToMovesPage): void => {
-    kept = { first: message, rows: [], last: undefined, outdated: false };
-    post(message);
+    [first, tried, isOutdated] = [message, undefined, false];
+    channel.post(message);
   };
-  const stop = async (forget: boolean): Promise<void> => {
-    if (table) await server.notify(stopMovesNotification, { id: table.id, forget });
+  const stop = async (table: number | undefined, forget: boolean): Promise<void> => {
+    if (table !== undefined) await server.notify(stopMovesNotification, { id: table, forget });
   };
-  const verify = async (): Promise<void> => {
-    void guard(log, 'stop the verification of moves', () => stop(true));
-    table = undefined;
+  const update = async (): Promise<void> => {
+    void guard(log, stopTask, () => stop(id, true));
+    id = undefined;
     try {
       await vscode.workspace.openTextDocument(uri);
-      const result = await server.request(verifyMovesRequest, { uri: address });
+      const result = await server.request(verifyMovesRequest, { uri: uri.toString() });
       if (result.kind === 'unknown') throw new Error('The design cannot be opened.');
-      if (result.kind === 'table') table = result.table;
-      // Closed meanwhile: nobody looks at what would be tried.
-      if (isClosed) await stop(true);
-      else begin(result.kind === 'table' ? { type: 'table', table: result.table } : { ...result, type: 'refused' });
+      if (result.kind === 'refused') return begin({ type: 'refused', problems: result.problems });
+      ({ id } = result.table);
+      if (channel.isClosed) await stop(id, true);
+      else begin({ type: 'table', table: result.table });
     } catch (error) {
-      log.error(`Moves of ${address}:`, error instanceof Error ? error : String(error));
+      log.error(`Moves of ${uri.toString()}:`, error instanceof Error ? error : String(error));
       begin({ type: 'failed', message: messageOf(error) });
     }
   };
-  const tell = async (row: number, column: number): Promise<void> => {
-    const details = table && (await server.request(moveDetailsRequest, { id: table.id, row, column }));
-    if (details) post({ type: 'details', row, column, details });
-  };
-  const simulate = async (row: number, column: number): Promise<void> => {
-    const details = table && (await server.request(moveDetailsRequest, { id: table.id, row, column }));
-    if (!details) throw new UserError('This table is outdated. Verify the moves again first.');
-    if (details.action === null) return;
-    await vscode.commands.executeCommand(commands.simulateFailover, uri, [details.action]);
-  };
-  const receive = (message: FromMovesPage): void => {
-    switch (message.type) {
-      case 'ready':
-        page.noteReady();
-        repeat();
-        return;
-      case 'again':
-        void verify();
-        return;
-      case 'stop':
-        void guard(log, 'stop the verification of moves', () => stop(false));
-        return;
-      case 'details':
-        void guard(log, 'load the details of the move', () => tell(message.row, message.column));
-        return;
-      case 'simulate':
-        void guard(log, 'step through the move', () => simulate(message.row, message.column));
-        return;
-      case 'place': {
-        const { uri: file, line } = message;
-        void guard(log, 'go to the declaration', () => revealLine(vscode.Uri.parse(file), line));
-        return;
-      }
-      case 'problem':
-        log.error(`The moves of ${address}: ${message.message}`);
-    }
-  };
+  const detailsOf = async (row: number, column: number): Promise<MoveDetails | null> =>
+    id === undefined ? null : server.request(moveDetailsRequest, { id, row, column });
 
-  page.add(
+  channel.replay(() => [
+    ...(first ? [first] : []),
+    ...(tried ? [{ ...tried, type: 'tried' } as const] : []),
+    ...(isOutdated ? [{ type: 'outdated' } as const] : []),
+  ]);
+  channel.handle(parseFromMoves, {
+    again: { task: 'verify the moves', run: update },
+    stop: { task: stopTask, run: () => stop(id, false) },
+    details: {
+      task: 'load the details of the move',
+      run: async ({ row, column }) => {
+        const details = await detailsOf(row, column);
+        if (details) channel.post({ type: 'details', row, column, details });
+      },
+    },
+    simulate: {
+      task: 'step through the move',
+      run: async ({ row, column }) => {
+        const details = await detailsOf(row, column);
+        if (!details) throw new UserError('This table is outdated. Verify the moves again first.');
+        if (details.action !== null)
+          await vscode.commands.executeCommand(commands.simulateFailover, uri, [details.action]);
+      },
+    },
+    place: placeHandler,
+  });
+  channel.add({ dispose: () => guard(log, stopTask, () => stop(id, true)) });
+  channel.add(
     server.on(movesTriedNotification, (params) => {
-      if (params.id !== table?.id) return;
-      kept.rows.push(...params.rows);
-      kept.last = params;
-      post({ ...params, type: 'tried' });
+      if (params.id !== id) return;
+      tried = { ...params, first: 0, rows: [...(tried?.rows ?? []), ...params.rows] };
+      channel.post({ ...params, type: 'tried' });
     }),
   );
-  page.add(
-    server.on(movesOutdatedNotification, ({ id }) => {
-      if (id !== table?.id) return;
-      kept.outdated = true;
-      post({ type: 'outdated' });
+  channel.add(
+    server.on(movesOutdatedNotification, (params) => {
+      if (params.id !== id) return;
+      isOutdated = true;
+      channel.post({ type: 'outdated' });
     }),
   );
-  page.add(
+  channel.add(
     server.onStopped(() => {
-      if (table && (kept.last?.state ?? 'working') === 'working') {
-        begin({ type: 'failed', message: 'The language server has stopped.' });
-      }
-      table = undefined;
+      const isWorking = id !== undefined && (tried?.state ?? 'working') === 'working';
+      if (isWorking) begin({ type: 'failed', message: 'The language server has stopped.' });
+      id = undefined;
     }),
   );
-  fillPanel(panel, extensionUri, `Moves: ${fileNameOf(uri)}`, 'moves', { uri: address });
-  return designPageIn(panel, uri, verify);
-}
+  return { update, isCurrent: () => id !== undefined && !isOutdated };
+};

@@ -1,79 +1,43 @@
+/** *Verify Failure Tolerance*: simulates each failure. The same results give the single points of failure and the availability. */
 import * as vscode from 'vscode';
-import { isPosition, isRecord, isTexts } from '../../protocol/parse';
+import { isPosition, isTexts } from '../../protocol/parse';
 import {
-  toleranceDetailsRequest,
-  toleranceChangedNotification,
-  verifyToleranceRequest,
   stopToleranceNotification,
-  findToleranceNotification,
+  toleranceDetailsRequest,
   toleranceOutdatedNotification,
-  tolerancePanelType,
-  type FailingKind,
+  toleranceChangedNotification,
+  findToleranceNotification,
+  verifyToleranceRequest,
   type FromTolerancePage,
+  type ToTolerancePage,
   type ToleranceCellAt,
   type ToleranceChoice,
   type ToleranceDetails,
-  type ToTolerancePage,
 } from '../../protocol/tolerance';
-import { createDisposables } from '../shared/async';
-import { commands, registerCommand } from '../shared/commands';
+import { commands } from '../shared/commands';
 import { revealLine } from '../shared/designs';
-import { guard, messageOf, UserError } from '../shared/errors';
-import { fileNameOf } from '../shared/files';
-import { pageInPanel } from '../shared/page-html';
-import { designPageIn, fillPanel, registerDesignPages, type DesignPage, type PageOwner } from '../shared/page-panel';
-import type { Feature, Services } from '../shared/services';
-
-/** Other questions that the page answers, under the names that users search the palette for. */
-const questions = [commands.findSinglePoints, commands.estimateAvailability];
-
-/** *Verify Failure Tolerance…*: simulates each failure, and shows in a table beside the editor what it does to each virtual machine. */
-export const registerTolerance: Feature = (services) => {
-  const disposables = createDisposables();
-  const what = 'verify the failure tolerance';
-  disposables.add(
-    registerDesignPages(services, {
-      command: commands.verifyTolerance,
-      what,
-      type: tolerancePanelType,
-      title: 'Failure Tolerance',
-      create: (panel, uri, owner, kept) => createTolerancePanel(services, panel, uri, owner, parseChoice(kept)),
-    }),
-  );
-  const open = async (given: unknown): Promise<void> => {
-    await vscode.commands.executeCommand(commands.verifyTolerance, given);
-  };
-  for (const command of questions) disposables.add(registerCommand(services.log, command, what, open));
-  return disposables;
-};
-
-const kinds: Readonly<Record<FailingKind, true>> = {
-  ...{ node: true, disk: true, storage: true, network: true },
-  ...{ witness: true, site: true, rack: true },
-};
-
-function isKind(word: string): word is FailingKind {
-  return Object.hasOwn(kinds, word);
-}
+import { UserError, guard, messageOf } from '../shared/errors';
+import { parsePlace, placeHandler, type PageParser } from '../shared/page-panel';
+import type { PlanningPage } from '../shared/planning-tab';
 
 const maxFailures = 3;
 
-/** What is to be simulated, from a message or from what a page has kept; single failures for anything else. */
-export function parseChoice({ failures, kinds: chosen }: Readonly<Record<string, unknown>>): ToleranceChoice {
-  const count = isPosition(failures) ? Math.min(maxFailures, Math.max(1, failures)) : 1;
-  return { failures: count, kinds: isTexts(chosen) ? chosen.filter(isKind) : undefined };
+/** Returns what to simulate, from a message or from saved state. The server ignores kinds that it does not know. */
+function parseChoice({ failures, kinds }: Readonly<Record<string, unknown>>): ToleranceChoice {
+  return {
+    failures: isPosition(failures) ? Math.min(maxFailures, Math.max(1, failures)) : 1,
+    kinds: isTexts(kinds) ? kinds : undefined,
+  };
 }
 
-/** The message that a page sent; undefined for anything else. */
-export function parseFromTolerance(value: unknown): FromTolerancePage | undefined {
-  if (!isRecord(value)) return undefined;
-  const { type, row, column, words, uri, line, message } = value;
+const parseFromTolerance: PageParser<FromTolerancePage> = (message) => {
+  const { type, row, column, words } = message;
   switch (type) {
-    case 'ready':
     case 'stop':
+    case 'again':
       return { type };
     case 'verify':
-      return { type, ...parseChoice(value) };
+      return { type, ...parseChoice(message) };
     case 'find':
       return typeof words === 'string' ? { type, words } : undefined;
     case 'details':
@@ -81,13 +45,11 @@ export function parseFromTolerance(value: unknown): FromTolerancePage | undefine
     case 'save':
       return typeof row === 'string' && typeof column === 'string' ? { type, row, column } : undefined;
     case 'place':
-      return typeof uri === 'string' && isPosition(line) ? { type, uri, line } : undefined;
-    case 'problem':
-      return typeof message === 'string' ? { type, message } : undefined;
+      return parsePlace(message);
     default:
       return undefined;
   }
-}
+};
 
 /** Adds a scenario to the end of a design, where the user can see and undo it. */
 async function appendScenario(uri: vscode.Uri, scenario: string): Promise<void> {
@@ -96,139 +58,110 @@ async function appendScenario(uri: vscode.Uri, scenario: string): Promise<void> 
   const edit = new vscode.WorkspaceEdit();
   edit.insert(uri, end, `${end.character === 0 ? '\n' : '\n\n'}${scenario}`);
   if (!(await vscode.workspace.applyEdit(edit))) throw new UserError('The design cannot be changed.');
-  const line = document.lineCount - scenario.split('\n').length;
-  await revealLine(uri, line);
+  await revealLine(uri, document.lineCount - scenario.split('\n').length);
 }
 
-/** Fills a webview panel, a new one or one that VS Code has restored, with the failure tolerance of a design. */
-export function createTolerancePanel(
-  { extensionUri, log, server }: Services,
-  panel: vscode.WebviewPanel,
-  uri: vscode.Uri,
-  owner: PageOwner,
-  firstChoice: ToleranceChoice,
-): DesignPage {
-  const address = uri.toString();
-  let isClosed = false;
-  let choice = firstChoice;
-  /** Number of the verification that is shown. */
+const verifyTask = 'verify the failure tolerance';
+const stopTask = 'stop the verification';
+
+/** The table of failures. The server sends it again and again while it is filled. */
+export const tolerancePage: PlanningPage<ToTolerancePage> = ({ log, server }, { uri, channel, saved }) => {
+  let choice = parseChoice(saved);
+  /** Identifies the table on the server. */
   let id: number | undefined;
-  /** For a page that is loaded again. */
+  /** The table, or the reason why there is none. */
   let last: ToTolerancePage | undefined;
   let isOutdated = false;
 
-  const page = pageInPanel<ToTolerancePage>(panel, {
-    receive: (value) => {
-      const message = parseFromTolerance(value);
-      if (message) receive(message);
-      else log.warn('The page of the failure tolerance sent an unknown message.');
-    },
-    activity: owner.activity,
-    closed: () => {
-      isClosed = true;
-      void guard(log, 'stop the verification', () => stop(true));
-      owner.closed();
-    },
-  });
   const show = (message: ToTolerancePage): void => {
     last = message;
-    page.post(message);
+    channel.post(message);
   };
-  const stop = async (forget: boolean): Promise<void> => {
-    if (id !== undefined) await server.notify(stopToleranceNotification, { id, forget });
+  const stop = async (table: number | undefined, forget: boolean): Promise<void> => {
+    if (table !== undefined) await server.notify(stopToleranceNotification, { id: table, forget });
   };
-  const verify = async (): Promise<void> => {
-    void guard(log, 'stop the verification', () => stop(true));
+  const update = async (): Promise<void> => {
+    void guard(log, stopTask, () => stop(id, true));
     id = undefined;
     isOutdated = false;
     try {
       await vscode.workspace.openTextDocument(uri);
-      const result = await server.request(verifyToleranceRequest, { uri: address, ...choice });
+      const result = await server.request(verifyToleranceRequest, { uri: uri.toString(), ...choice });
       if (result.kind === 'unknown') throw new Error('The design cannot be opened.');
-      if (result.kind === 'table') ({ id } = result.table);
-      // Closed meanwhile: nobody looks at the result.
-      if (isClosed) await stop(true);
-      else show(result.kind === 'table' ? { type: 'table', table: result.table } : { ...result, type: 'refused' });
+      if (result.kind === 'refused') return show({ type: 'refused', problems: result.problems });
+      ({ id } = result.table);
+      if (channel.isClosed) await stop(id, true);
+      else show({ type: 'table', table: result.table });
     } catch (error) {
-      log.error(`Failure tolerance of ${address}:`, error instanceof Error ? error : String(error));
+      log.error(`Failure tolerance of ${uri.toString()}:`, error instanceof Error ? error : String(error));
       show({ type: 'failed', message: messageOf(error) });
     }
   };
-  const look = async ({ row, column }: ToleranceCellAt): Promise<ToleranceDetails | null> =>
+  const detailsOf = async ({ row, column }: ToleranceCellAt): Promise<ToleranceDetails | null> =>
     id === undefined ? null : server.request(toleranceDetailsRequest, { id, row, column });
-  const detailsOf = async (cell: ToleranceCellAt): Promise<ToleranceDetails> => {
-    const details = await look(cell);
+  const requireDetails = async (cell: ToleranceCellAt): Promise<ToleranceDetails> => {
+    const details = await detailsOf(cell);
     if (!details) throw new UserError('This table is outdated. Verify again first.');
     return details;
   };
-  const receive = (message: FromTolerancePage): void => {
-    switch (message.type) {
-      case 'ready':
-        page.noteReady();
-        if (last) page.post(last);
-        if (isOutdated) page.post({ type: 'outdated' });
-        return;
-      case 'verify':
-        choice = message;
-        void verify();
-        return;
-      case 'stop':
-        void guard(log, 'stop the verification', () => stop(false));
-        return;
-      case 'find': {
-        const { words } = message;
-        void guard(log, 'find a name', async () => {
-          if (id !== undefined) await server.notify(findToleranceNotification, { id, words });
-        });
-        return;
-      }
-      case 'details': {
-        const { row, column } = message;
-        void guard(log, 'explain the failure', async () => {
-          const details = await look(message);
-          if (details) page.post({ type: 'details', row, column, details });
-        });
-        return;
-      }
-      case 'simulate':
-        void guard(log, 'step through the failure', async () => {
-          const { actions, name } = await detailsOf(message);
-          if (actions.length > 0) await vscode.commands.executeCommand(commands.simulateFailover, uri, actions, name);
-        });
-        return;
-      case 'save':
-        void guard(log, 'save the scenario', async () => appendScenario(uri, (await detailsOf(message)).scenario));
-        return;
-      case 'place': {
-        const { uri: file, line } = message;
-        void guard(log, 'go to the declaration', () => revealLine(vscode.Uri.parse(file), line));
-        return;
-      }
-      case 'problem':
-        log.error(`The failure tolerance of ${address}: ${message.message}`);
-    }
-  };
 
-  page.add(
+  channel.replay(() => [...(last ? [last] : []), ...(isOutdated ? [{ type: 'outdated' } as const] : [])]);
+  channel.handle(parseFromTolerance, {
+    again: { task: verifyTask, run: update },
+    verify: {
+      task: verifyTask,
+      run: ({ failures, kinds }) => {
+        choice = { failures, kinds };
+        channel.keep(choice);
+        return update();
+      },
+    },
+    stop: { task: stopTask, run: () => stop(id, false) },
+    find: {
+      task: 'find a name',
+      run: async ({ words }) => {
+        if (id !== undefined) await server.notify(findToleranceNotification, { id, words });
+      },
+    },
+    details: {
+      task: 'explain the failure',
+      run: async ({ row, column }) => {
+        const details = await detailsOf({ row, column });
+        if (details) channel.post({ type: 'details', row, column, details });
+      },
+    },
+    simulate: {
+      task: 'step through the failure',
+      run: async (cell) => {
+        const { actions, name } = await requireDetails(cell);
+        if (actions.length > 0) await vscode.commands.executeCommand(commands.simulateFailover, uri, actions, name);
+      },
+    },
+    save: {
+      task: 'save the scenario',
+      run: async (cell) => appendScenario(uri, (await requireDetails(cell)).scenario),
+    },
+    place: placeHandler,
+  });
+  channel.add({ dispose: () => guard(log, stopTask, () => stop(id, true)) });
+  channel.add(
     server.on(toleranceChangedNotification, ({ table }) => {
       if (table.id === id) show({ type: 'table', table });
     }),
   );
-  page.add(
+  channel.add(
     server.on(toleranceOutdatedNotification, (params) => {
       if (params.id !== id) return;
       isOutdated = true;
-      page.post({ type: 'outdated' });
+      channel.post({ type: 'outdated' });
     }),
   );
-  page.add(
+  channel.add(
     server.onStopped(() => {
-      if (last?.type === 'table' && last.table.isWorking) {
-        show({ type: 'failed', message: 'The language server has stopped.' });
-      }
+      const isWorking = last?.type === 'table' && last.table.isWorking;
+      if (isWorking) show({ type: 'failed', message: 'The language server has stopped.' });
       id = undefined;
     }),
   );
-  fillPanel(panel, extensionUri, `Failure Tolerance: ${fileNameOf(uri)}`, 'tolerance', { uri: address });
-  return designPageIn(panel, uri, verify);
-}
+  return { update, isCurrent: () => id !== undefined && !isOutdated };
+};

@@ -4,8 +4,7 @@ import * as vscode from 'vscode';
 import type { KeepMessage, PageMessage, PlaceMessage } from '../../protocol/pages';
 import { isPosition, isRecord } from '../../protocol/parse';
 import { createDisposables, type Disposable } from './async';
-import { registerCommand, type CommandId } from './commands';
-import { revealLine, sameUri, type DesignPanel } from './designs';
+import { revealLine } from './designs';
 import { guard } from './errors';
 import { pageInPanel, type PanelPage } from './page-html';
 import type { Services } from './services';
@@ -61,7 +60,7 @@ function pageIcon(extensionUri: vscode.Uri): { readonly light: vscode.Uri; reado
  */
 const emptyStyle = "'sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU='";
 
-type PageBundle = 'panel' | 'moves' | 'tolerance' | 'branch' | 'interchange' | 'plans';
+type PageBundle = 'panel' | 'planning' | 'branch' | 'interchange';
 
 /**
  * Returns the HTML of a page. `bundle` is its only script, which is allowed by a nonce. The page can only load files
@@ -109,102 +108,6 @@ export function fillPanel(
   panel.iconPath = pageIcon(extensionUri);
   panel.webview.options = pageOptions(extensionUri);
   panel.webview.html = pageOf(panel.webview, extensionUri, bundle, data);
-}
-
-/** A page about a design, shown next to its text. */
-export interface DesignPage extends DesignPanel, Disposable {
-  /** Brings the page to the front and updates its answers for the current text. */
-  renew(): void;
-}
-
-/** Returns the page of a design in its panel. `update` renews its answers. */
-export function designPageIn(panel: vscode.WebviewPanel, uri: vscode.Uri, update: () => Promise<void>): DesignPage {
-  return {
-    uri,
-    get active() {
-      return panel.active;
-    },
-    renew: () => {
-      panel.reveal(undefined, true);
-      void update();
-    },
-    dispose: () => {
-      panel.dispose();
-    },
-  };
-}
-
-/** Callbacks for user activity in a page, and for closing it. */
-export interface PageOwner {
-  readonly activity: () => void;
-  readonly closed: () => void;
-}
-
-/** A type of page. Each design has at most one page of a type. VS Code restores it when the window is reopened. */
-export interface PageKind {
-  /** Type of its panels. */
-  readonly type: string;
-  readonly title: string;
-  readonly command: CommandId;
-  /** Description of the command for an error message. */
-  readonly what: string;
-  /** Creates the page in a panel. `kept` is the saved state of a restored page. */
-  readonly create: (
-    panel: vscode.WebviewPanel,
-    uri: vscode.Uri,
-    owner: PageOwner,
-    kept: Readonly<Record<string, unknown>>,
-  ) => DesignPage;
-}
-
-/** Registers the command that opens pages of this type, and restores them when VS Code starts. */
-export function registerDesignPages({ designs, extensionUri, log }: Services, kind: PageKind): Disposable {
-  const disposables = createDisposables();
-  const pages = new Set<DesignPage>();
-  const activity = designs.follow(pages);
-  const adopt = (panel: vscode.WebviewPanel, uri: vscode.Uri, kept: Readonly<Record<string, unknown>>): void => {
-    const page = kind.create(panel, uri, { activity, closed: () => pages.delete(page) }, kept);
-    pages.add(page);
-    page.renew();
-  };
-  const open = (uri: vscode.Uri): void => {
-    const place = { viewColumn: columnOfPages(), preserveFocus: true };
-    adopt(vscode.window.createWebviewPanel(kind.type, kind.title, place, pageOptions(extensionUri)), uri, {});
-  };
-  const of = (uri: vscode.Uri): DesignPage | undefined => [...pages].find((page) => sameUri(page.uri, uri));
-  disposables.add({
-    dispose: () => {
-      for (const page of [...pages]) page.dispose();
-    },
-  });
-  disposables.add(
-    registerCommand(log, kind.command, kind.what, (given) => {
-      const uri = designs.pick(given);
-      const page = of(uri);
-      if (page) page.renew();
-      else open(uri);
-    }),
-  );
-  disposables.add(
-    designs.onSaved(({ from, to }) => {
-      const page = of(from);
-      if (!page) return;
-      open(to);
-      page.dispose();
-    }),
-  );
-  disposables.add(
-    vscode.window.registerWebviewPanelSerializer(kind.type, {
-      deserializeWebviewPanel: (panel, state: unknown) => {
-        const kept = isRecord(state) ? state : {};
-        const { uri } = kept;
-        if (typeof uri === 'string' && uri !== '') adopt(panel, vscode.Uri.parse(uri), kept);
-        else panel.dispose();
-        return Promise.resolve();
-      },
-    }),
-  );
-  return disposables;
 }
 
 /** How a page reacts to each type of message. `task` completes the sentence "Could not …". */

@@ -1,24 +1,20 @@
-/** The table of failure tolerance: a row for each fault, a column for each service, and the lists beside it. */
+/** The table of failure tolerance: a row for each fault, a column for each service. */
 import type { Fault } from '../../analysis/failures/faults';
-import { reasons } from '../../analysis/failures/reasons';
 import type { Service } from '../../analysis/failures/services';
 import { includesAll } from '../../analysis/failures/untested';
-import { servicesDown, type Effect, type EffectsPlan, type FailureEffects } from '../../analysis/tolerance/effects';
-import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
-import { formatDuration } from '../../model/duration';
+import type { Effect, EffectsPlan, FailureEffects } from '../../analysis/tolerance/effects';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import type {
   ToleranceCell,
   ToleranceColumn,
-  ToleranceFact,
   ToleranceRow,
   ToleranceTable,
   ToleranceTone,
 } from '../../protocol/tolerance';
-import { capitalised, formatCount, formatNumber } from '../../util/text';
-import { describeContribution } from '../availability';
+import { capitalised, formatNumber } from '../../util/text';
 import { afterSettling, formatServiceCount, serviceNouns } from '../verdict';
 import { groupTable, toneOf, type Grouping } from './grouping';
+import { downtimeList, singlePointList, singlePointsIn } from './lists';
 import {
   describeEffect,
   faultsIn,
@@ -29,8 +25,7 @@ import {
   type ToleranceResults,
 } from './verdict';
 
-/** Most rows of the table, and most entries of the lists beside it. */
-const maxShown = { rows: 500, facts: 8, names: 3, causes: 8 } as const;
+const maxRows = 500;
 
 const sections: Readonly<Record<Fault['kind'], string>> = {
   node: 'Nodes',
@@ -74,7 +69,7 @@ function rowsOf(results: ToleranceResults, { rows, columns }: Grouping): readonl
   const { plan } = results;
   const columnOf = new Map(columns.flatMap((column, position) => column.map((service) => [service, position])));
   const untested = untestedIn(results);
-  return rows.slice(0, maxShown.rows).map((alike) => {
+  return rows.slice(0, maxRows).map((alike) => {
     // Of failures that are alike, the one that affects most is shown.
     const first = alike.reduce((one, other) => (other.effects.length > one.effects.length ? other : one));
     const byColumn = new Map<number, Effect[]>();
@@ -143,95 +138,14 @@ function searched(results: ToleranceResults): {
   return { found: reduced.filter(({ effects }) => effects.length > 0), services: named };
 }
 
-/** A single point of failure, and its effects on the services that it keeps down. */
-interface Point {
-  readonly fault: Fault;
-  readonly lost: readonly Effect[];
-}
-
-function pointsIn({ cluster, plan, found }: ToleranceResults): readonly Point[] {
-  const downAnyway = new Set(found.filter(({ faults }) => faults.length === 0).flatMap(servicesDown));
-  const singles = found.flatMap((failure) => {
-    const [fault, ...others] = faultsIn(plan, failure);
-    if (!fault || others.length > 0) return [];
-    return [
-      { fault, lost: failure.effects.filter(({ outcome, service }) => outcome === 'down' && !downAnyway.has(service)) },
-    ];
-  });
-  return singlePointsAmong(cluster, singles).toSorted((one, other) => other.lost.length - one.lost.length);
-}
-
-function pointFacts(plan: EffectsPlan, points: readonly Point[]): readonly ToleranceFact[] {
-  const facts = points.slice(0, maxShown.facts).map(({ fault, lost }): ToleranceFact => {
-    const services = servicesAt(
-      plan,
-      lost.map(({ service }) => service),
-    );
-    const count = formatServiceCount(services, 'VM');
-    const names = services.length > maxShown.names ? count : services.map(({ name }) => name).join(', ');
-    const why = lost[0]?.why;
-    return {
-      name: fault.name,
-      text: services.length === plan.services.length && services.length > 1 ? `all ${count}` : names,
-      share: null,
-      causes: why ? [`After its loss, ${services[0]?.name ?? ''} is down: ${reasons[why]}.`] : [],
-    };
-  });
-  const [next] = points.slice(maxShown.facts);
-  if (!next) return facts;
-  const most = servicesAt(
-    plan,
-    next.lost.map(({ service }) => service),
-  );
-  const rest = {
-    name: `${formatNumber(points.length - maxShown.facts)} more`,
-    text: `${formatServiceCount(most, 'VM')} ${most.length === 1 ? 'each' : 'at most'}`,
-    share: null,
-    causes: ['The table has a row for each, or for those with the same result.'],
-  };
-  return [...facts, rest];
-}
-
-/** Returns a downtime in whole minutes, or in seconds if it is short. */
-function formatDowntime(ms: number): string {
-  const unit = ms < 60_000 ? 1000 : 60_000;
-  return formatDuration(Math.round(ms / unit) * unit);
-}
-
-const downtimeNotes = {
-  'no mtbf': 'Add mtbf (mean time between failures) to nodes, disks, storages or networks to calculate it.',
-  'too many combinations': 'There are too many elements with mtbf for an estimate here. Run hacluster availability.',
-  working: 'Calculated after the failures.',
-  done: 'From mtbf and mttr of the elements. Failures are independent, at most two at the same time.',
-} as const;
-
-function downtimeFacts({ downtimes, state }: ToleranceResults): ToleranceTable['downtimes'] {
-  if (downtimes === undefined)
-    return { facts: [], note: state === 'working' ? downtimeNotes.working : 'Not calculated.' };
-  if (typeof downtimes === 'string') return { facts: [], note: downtimeNotes[downtimes] };
-  const longest = Math.max(1, downtimes[0]?.downtime_ms ?? 0);
-  const facts = downtimes.slice(0, maxShown.facts).map(({ subject, downtime_ms, contributions }) => ({
-    name: subject.name,
-    text: formatDowntime(downtime_ms),
-    share: downtime_ms / longest,
-    causes: [
-      ...contributions.slice(0, maxShown.causes).map(describeContribution),
-      ...(contributions.length > maxShown.causes
-        ? [formatCount(contributions.length - maxShown.causes, 'more cause')]
-        : []),
-    ],
-  }));
-  return { facts, note: downtimeNotes.done };
-}
-
 function notesOf({ plan, words }: ToleranceResults, { rows, columns }: Grouping): readonly string[] {
   const isMerged = [...columns, ...rows].some(({ length }) => length > 1);
   return [
     ...(isMerged && words.trim() === ''
-      ? ['Services with the same outcome share a column. Search for a name to see its own.']
+      ? ['Roles with the same outcome share a column. Search for a name to see its own.']
       : []),
-    ...(rows.length > maxShown.rows
-      ? [`The first ${maxShown.rows} of ${formatNumber(rows.length)} rows are shown. Search for a name to see others.`]
+    ...(rows.length > maxRows
+      ? [`The first ${maxRows} of ${formatNumber(rows.length)} rows are shown. Search for a name to see others.`]
       : []),
     ...plan.alone.map((kind) => `${capitalised(pluralOfKind(kind))} only fail alone: there are too many combinations.`),
   ];
@@ -249,7 +163,11 @@ export function toleranceTable(
       .map(({ kind }) => kind)
       .join('+');
   const grouping = groupTable(shown.found, kindOf, shown.services);
-  const points = pointsIn(results);
+  const points = singlePointsIn(results);
+  const verdict = toleranceVerdict(
+    results,
+    points.map(({ fault }) => fault),
+  );
   const sectionOf = ({ section }: ToleranceRow): number => sectionOrder.indexOf(section);
   const table = {
     id,
@@ -258,15 +176,12 @@ export function toleranceTable(
     kinds,
     done,
     total: plan.total,
-    verdict: toleranceVerdict(
-      results,
-      points.map(({ fault }) => fault),
-    ),
+    verdict,
     isWorking: state === 'working',
     columns: grouping.columns.map((column) => columnOf(plan, column)),
     rows: rowsOf(results, grouping).toSorted((one, other) => sectionOf(one) - sectionOf(other)),
-    singlePoints: pointFacts(plan, points),
-    downtimes: downtimeFacts(results),
+    singlePoints: singlePointList(results, grouping, points, verdict),
+    downtimes: downtimeList(results, verdict),
     notes: notesOf(results, grouping),
   };
   return { table, grouping };

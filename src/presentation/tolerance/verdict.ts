@@ -129,13 +129,15 @@ function describeFailing({ plan, found }: ToleranceResults, failing: readonly Fa
 /** Returns the verdict, with what it is based on and what it leaves out. `points` are the single points of failure. */
 export function toleranceVerdict(results: ToleranceResults, points: readonly Fault[]): ToleranceTable['verdict'] {
   const { cluster, plan, found, failures, done, state } = results;
-  if (typeof state === 'object') return { state: 'failed', title: 'Could not verify the design', text: state.problem };
+  if (typeof state === 'object')
+    return { state: 'failed', title: 'Could not verify the design', detail: state.problem };
   if (plan.services.length === 0)
-    return { state: 'offline', title: 'Nothing to lose', text: 'The design runs no virtual machine or role.' };
-  if (plan.total === 0) return { state: 'offline', title: 'Nothing can fail', text: 'Select other kinds of elements.' };
+    return { state: 'offline', title: 'Nothing to lose', detail: 'The design runs no virtual machine or role.' };
+  if (plan.total === 0)
+    return { state: 'offline', title: 'Nothing can fail', detail: 'Select other kinds of elements.' };
   const failing = found.filter((one) => servicesDown(one).length > 0);
   const exempt = plan.faults.some(({ kind }) => kind === 'node') && failing.length > 0 ? exemptServices(cluster) : [];
-  const text = [
+  const detail = [
     ...(plan.faults.some(({ kind }) => kind === 'site') ? describeMissingSites(cluster) : []),
     `${formatNumber(done)} of ${formatCount(plan.total, failures === 1 ? 'failure' : 'combination')} simulated.`,
     ...(failing.length === 0 ? describeLongest(results) : describeFailing(results, failing)),
@@ -146,9 +148,9 @@ export function toleranceVerdict(results: ToleranceResults, points: readonly Fau
       : []),
     ...untestedIn(results).map(describeUntested),
   ].join(' ');
-  if (state === 'working' && done < plan.total) return { state: 'queued', title: 'Simulating failures…', text };
-  if (state === 'stopped' && done < plan.total) return { state: 'paused', title: 'Stopped before the end', text };
-  return { state: failing.length === 0 ? 'online' : 'failed', title: describeTitle(results, failing, points), text };
+  if (state === 'working' && done < plan.total) return { state: 'queued', title: 'Simulating failures…', detail };
+  if (state === 'stopped' && done < plan.total) return { state: 'paused', title: 'Stopped before the end', detail };
+  return { state: failing.length === 0 ? 'online' : 'failed', title: describeTitle(results, failing, points), detail };
 }
 
 const endings: Readonly<Record<ToleranceTone, readonly [one: string, many: string]>> = {

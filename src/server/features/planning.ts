@@ -26,7 +26,7 @@ import { planOutdated, type PlanActionContext, type PlanWork } from './planner';
 interface Plans {
   plan(params: PlanParams): Promise<PlanRequestResult>;
   act(params: PlanActionParams): Promise<PlanActionResult>;
-  /** Ends the calculations for a design. */
+  /** Ends the calculations for a page. */
   stop(params: StopPlanParams): void;
 }
 
@@ -82,13 +82,13 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
   };
 
   /** Reports the progress of some work, unless it ends soon. */
-  const reporting = function* <T>(uri: string, work: PlanWork<T>): Generator<undefined, T, undefined> {
+  const reporting = function* <T>({ uri, part }: PlanParams, work: PlanWork<T>): Generator<undefined, T, undefined> {
     let last_ms = performance.now();
     for (let next = work.next(); ; next = work.next()) {
       if (next.done) return next.value;
       if (performance.now() - last_ms > progressPause_ms) {
         last_ms = performance.now();
-        report({ uri, done: next.value.done, total: next.value.total });
+        report({ uri, part, done: next.value.done, total: next.value.total });
       }
       yield;
     }
@@ -101,14 +101,14 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
       const analysis = await read(params.uri);
       if ('refused' in analysis) return analysis;
       const result = await inSlices(
-        () => reporting(params.uri, answerTo(plannersOf(analysis), params)),
+        () => reporting(params, answerTo(plannersOf(analysis), params)),
         () => newest.get(key) === params,
       );
       if (newest.get(key) === params) newest.delete(key);
       return result ?? null;
     },
-    stop: ({ uri }) => {
-      for (const [key, params] of newest) if (params.uri === uri) newest.delete(key);
+    stop: ({ uri, parts }) => {
+      for (const part of parts) newest.delete(`${part} ${uri}`);
     },
     act: async ({ uri, action, values }) => {
       const analysis = await read(uri);

@@ -91,13 +91,16 @@ describe('the table of failures', () => {
       'Tied disk: Tied down',
     ]);
     expect(table.verdict.title).toBe('Does not survive the loss of HV-01');
-    expect(table.singlePoints.map(({ name, text }) => `${name}: ${text}`)).toEqual(['SAN: all 4 VMs', 'HV-01: Big']);
-    expect(table.singlePoints.map(({ causes }) => causes.join(' '))).toEqual([
-      expect.stringMatching(/^After its loss, .* is down: a necessary disk or file is unavailable\.$/),
-      'After its loss, Big is down: no node has enough free memory.',
+    expect(table.singlePoints.facts.map(({ name, text }) => `${name}: ${text}`)).toEqual([
+      'SAN: all 4 VMs down',
+      'HV-01: Big down',
+    ]);
+    expect(table.singlePoints.facts.map(({ causes }) => causes.join(' '))).toEqual([
+      expect.stringMatching(/^After the loss of storage SAN, .* is down: a necessary disk or file is unavailable\.$/),
+      'After the loss of node HV-01, Big is down: no node has enough free memory.',
     ]);
     expect(table.downtimes.facts.map(({ name }) => name)).toContain('Big');
-    expect(table.verdict.text).toContain('Not protected, and down with its own node: Tied.');
+    expect(table.verdict.detail).toContain('Not protected, and down with its own node: Tied.');
   });
 
   it('explains a cell: reason, memory, declarations and the smallest sets', async () => {

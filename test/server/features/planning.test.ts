@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Design } from '../../../src/model/design';
 import { runToEnd } from '../../../src/util/slices';
-import { parseFromPlan } from '../../../src/extension/features/plans/messages';
 import type { PlanAction, PlanActionResult, PlanValues } from '../../../src/protocol/planning';
 import { planAction } from '../../../src/server/features/planning';
 import { CapacityPlanner } from '../../../src/server/features/capacity';
@@ -146,28 +145,5 @@ describe('what a page can do with its answer', () => {
     expect('refused' in result ? JSON.stringify(result.refused).slice(1, -1) : JSON.stringify(result)).toMatch(
       expected,
     );
-  });
-});
-
-describe('messages of the planning pages', () => {
-  it.each([
-    [{ type: 'ready' }, { type: 'ready' }],
-    [
-      { type: 'act', action: 'addMachines' },
-      { type: 'act', action: 'addMachines' },
-    ],
-    [{ type: 'act', action: 'toString' }, undefined],
-    [{ type: 'stop', values: {} }, { type: 'stop' }],
-    [
-      { type: 'act', action: 'stepThroughPlan', host: 'A' },
-      { type: 'act', action: 'stepThroughPlan', host: 'A' },
-    ],
-    [
-      { type: 'change', values: { vmMemory: 8, failures: -1, host: 3, order: ['A'], start: '9 o’clock', more: 1 } },
-      { type: 'change', values: { vmMemory: 8, order: ['A'] } },
-    ],
-    [null, undefined],
-  ])('%j', (message, expected) => {
-    expect(parseFromPlan(message)).toEqual(expected);
   });
 });

@@ -1,0 +1,23 @@
+/** *Plan Maintenance*: drains and updates all nodes, one after the other. */
+import type { MaintenanceValues } from '../../protocol/maintenance';
+import { isTexts } from '../../protocol/parse';
+import { numbersWithin, type PlanPageOptions } from '../shared/plan-page';
+
+/** Updates of up to a week, and a speed in Gbit/s. */
+const limits = { updateMinutes: [1, 10_080], speed: [1 / 1000, 1000] } as const;
+
+const timeOfDay = /^\d\d:\d\d$/;
+
+/** The answer, buttons and values of the maintenance page. */
+export const maintenancePlan: PlanPageOptions = {
+  parts: ['maintenance'],
+  actions: ['stepThroughPlan', 'raisePriority', 'addScenario', 'saveChecklist'],
+  parseValues: (values): MaintenanceValues => {
+    const { order, start } = values;
+    return {
+      ...numbersWithin(values, limits),
+      ...(isTexts(order) && { order }),
+      ...(typeof start === 'string' && timeOfDay.test(start) && { start }),
+    };
+  },
+};

@@ -1,0 +1,175 @@
+/** The logic that the pages of capacity and maintenance share: their answers follow the values on the page and the design. */
+import * as vscode from 'vscode';
+import { designChangedNotification } from '../../protocol/diagram';
+import { isRecord } from '../../protocol/parse';
+import {
+  planActionRequest,
+  stopPlanNotification,
+  planRequest,
+  planProgressNotification,
+  type FromPlanPage,
+  type PlanAction,
+  type PlanActionResult,
+  type PlanPart,
+  type PlanValues,
+  type ToPlanPage,
+} from '../../protocol/planning';
+import { languageId } from '../../protocol/server';
+import { commands } from './commands';
+import { applyFiles, revealLine, sameUri } from './designs';
+import { UserError, guard, messageOf } from './errors';
+import type { PageParser } from './page-panel';
+import type { PlanningPage } from './planning-tab';
+import { saveBeside } from './save';
+
+/** How long to wait after an edit of the design, ms. */
+const editDelay_ms = 400;
+
+/** What differs between the pages. */
+export interface PlanPageOptions {
+  /** The answers that the page requests from the server, in this order. */
+  readonly parts: readonly PlanPart[];
+  readonly actions: readonly PlanAction[];
+  /** Returns the values that are valid, from a message or from saved state. */
+  readonly parseValues: (values: Readonly<Record<string, unknown>>) => PlanValues;
+}
+
+/** Returns the named numbers of `values` that are within their limits. */
+export function numbersWithin<Name extends string>(
+  values: Readonly<Record<string, unknown>>,
+  limits: Readonly<Record<Name, readonly [min: number, max: number]>>,
+): Partial<Record<Name, number>> {
+  const valid = Object.entries<readonly [number, number]>(limits).flatMap(([name, [min, max]]) => {
+    const value = values[name];
+    return typeof value === 'number' && value >= min && value <= max ? [[name, value] as const] : [];
+  });
+  return Object.fromEntries(valid) as Partial<Record<Name, number>>;
+}
+
+/** Returns the parser for the messages of a page. */
+export function planParser({ actions, parseValues }: PlanPageOptions): PageParser<FromPlanPage> {
+  return ({ type, values, action: name, host }) => {
+    if (type === 'stop' || type === 'again') return { type };
+    if (type === 'change') return { type, values: parseValues(isRecord(values) ? values : {}) };
+    const action = actions.find((one) => one === name);
+    return type === 'act' && action ? { type, action, ...(typeof host === 'string' && { host }) } : undefined;
+  };
+}
+
+/** Edits the design, saves a file or starts a simulation, as the server has answered. */
+async function performAction(uri: vscode.Uri, result: PlanActionResult): Promise<void> {
+  if ('refused' in result) throw new UserError(result.refused);
+  switch (result.kind) {
+    case 'edit': {
+      for (const file of result.files) await vscode.workspace.openTextDocument(vscode.Uri.parse(file.uri));
+      if (!(await applyFiles(result.files))) throw new UserError('The design has changed. Try again.');
+      const [file] = result.files;
+      const edit = file?.edits[0];
+      if (!file || !edit) return;
+      return revealLine(vscode.Uri.parse(file.uri), edit.range.start.line + edit.newText.search(/[^\n]/));
+    }
+    case 'save':
+      await saveBeside(uri, result, result.text);
+      return;
+    case 'simulate': {
+      const { name, text, actions } = result;
+      const design =
+        text === null ? uri : (await vscode.workspace.openTextDocument({ language: languageId, content: text })).uri;
+      await vscode.commands.executeCommand(commands.simulateFailover, design, actions, name);
+    }
+  }
+}
+
+/** Returns a page that calculates a plan. After an edit it only calculates again while the tab shows it. */
+export function planPage(options: PlanPageOptions): PlanningPage<ToPlanPage> {
+  const { parts, parseValues } = options;
+  return ({ log, server }, { uri, channel, saved, isShown }) => {
+    const address = uri.toString();
+    let values = parseValues(isRecord(saved['values']) ? saved['values'] : {});
+    /** The newest answer for each part. It stays on the page until the next one arrives. */
+    const answers = new Map<PlanPart, ToPlanPage>();
+    /** How the last calculation has ended; undefined while it runs. */
+    let end: ToPlanPage | undefined;
+    let newest = 0;
+    let isCurrent = false;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+
+    const finish = (message: ToPlanPage): void => {
+      end = message;
+      channel.post(message);
+    };
+    const update = async (): Promise<void> => {
+      clearTimeout(timer);
+      const own = (newest += 1);
+      end = undefined;
+      isCurrent = true;
+      channel.post({ type: 'working', values });
+      try {
+        await vscode.workspace.openTextDocument(uri);
+        for (const part of parts) {
+          const answer = await server.request(planRequest, { uri: address, part, values });
+          if (own !== newest) return;
+          if (answer === null) continue;
+          if ('refused' in answer) return finish({ type: 'refused', message: answer.refused });
+          answers.set(part, { type: 'answer', answer });
+          channel.post({ type: 'answer', answer });
+        }
+        finish({ type: 'done' });
+      } catch (error) {
+        if (own !== newest) return;
+        log.error(`The plan for ${address}:`, error instanceof Error ? error : String(error));
+        isCurrent = false;
+        finish({ type: 'refused', message: messageOf(error) });
+      }
+    };
+    const noteEdit = (): void => {
+      isCurrent = false;
+      clearTimeout(timer);
+      if (isShown()) timer = setTimeout(() => void update(), editDelay_ms);
+    };
+    const stop = async (): Promise<void> => {
+      clearTimeout(timer);
+      newest += 1;
+      finish({ type: 'stopped' });
+      await server.notify(stopPlanNotification, { uri: address, parts });
+    };
+
+    channel.replay(() => [{ type: 'working', values }, ...answers.values(), ...(end ? [end] : [])]);
+    channel.handle(planParser(options), {
+      change: {
+        task: 'calculate the plan',
+        run: (message) => {
+          ({ values } = message);
+          channel.keep({ values });
+          return update();
+        },
+      },
+      again: { task: 'calculate the plan', run: update },
+      stop: { task: 'stop the calculation', run: stop },
+      act: {
+        task: 'use the plan',
+        run: async ({ action, host }) => {
+          const params = { uri: address, action, values: host === undefined ? values : { ...values, order: [host] } };
+          await performAction(uri, await server.request(planActionRequest, params));
+        },
+      },
+    });
+    channel.add({ dispose: () => guard(log, 'stop the calculation', stop) });
+    channel.add(
+      vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+        if (contentChanges.length > 0 && sameUri(document.uri, uri)) noteEdit();
+      }),
+    );
+    channel.add(
+      server.on(designChangedNotification, ({ uris }) => {
+        if (uris.some((one) => sameUri(vscode.Uri.parse(one), uri))) noteEdit();
+      }),
+    );
+    channel.add(
+      server.on(planProgressNotification, ({ uri: design, part, done, total }) => {
+        if (design === address && parts.includes(part)) channel.post({ type: 'progress', done, total });
+      }),
+    );
+    return { update, isCurrent: () => isCurrent };
+  };
+}

@@ -1,0 +1,247 @@
+/** The one tab that holds the planning pages of a design: failure tolerance, moves, capacity and maintenance. */
+import * as vscode from 'vscode';
+import {
+  planningPageNames,
+  planningPanelType,
+  planningViews,
+  type FromPlanningTab,
+  type PageMessage,
+  type PlanningPageName,
+  type PlanningView,
+  type ToPlanningTab,
+} from '../../protocol/pages';
+import { isRecord } from '../../protocol/parse';
+import { createDisposables } from './async';
+import { commands, registerCommand, type CommandId } from './commands';
+import { sameUri } from './designs';
+import { fileNameOf } from './files';
+import { PageChannel, PagePanel, besideEditor, type PagePanelOptions, type PageParser } from './page-panel';
+import type { Feature, Services } from './services';
+
+type SavedState = Readonly<Record<string, unknown>>;
+
+/** What a planning page gets from its tab. */
+export interface PlanningContext<To extends PageMessage> {
+  readonly uri: vscode.Uri;
+  readonly channel: Pick<PageChannel<To>, 'post' | 'keep' | 'replay' | 'handle' | 'add' | 'isClosed'>;
+  /** The state that the page has kept earlier. It has not been validated. */
+  readonly saved: SavedState;
+  /** Checks whether the tab shows this page and not one of the others. */
+  readonly isShown: () => boolean;
+}
+
+/** The calculation behind a planning page. */
+export interface PlanningCalculation {
+  /** Calculates the results for the current design. Errors are shown on the page. */
+  update(): Promise<void>;
+  /** Checks whether the results belong to the current design. If not, switching to the page updates them. */
+  isCurrent(): boolean;
+}
+
+/** Starts a planning page, when it is shown for the first time. */
+export type PlanningPage<To extends PageMessage = PageMessage> = (
+  services: Services,
+  context: PlanningContext<To>,
+) => PlanningCalculation;
+
+type PlanningPages = Readonly<Record<PlanningPageName, PlanningPage>>;
+
+/** The command that opens each view. `task` completes the sentence "Could not …". */
+const viewCommands: Readonly<Record<PlanningView, { readonly command: CommandId; readonly task: string }>> = {
+  tolerance: { command: commands.verifyTolerance, task: 'verify the failure tolerance' },
+  singlePoints: { command: commands.findSinglePoints, task: 'find the single points of failure' },
+  availability: { command: commands.estimateAvailability, task: 'estimate the availability' },
+  moves: { command: commands.verifyMoves, task: 'verify the moves' },
+  capacity: { command: commands.planCapacity, task: 'plan the capacity' },
+  maintenance: { command: commands.planMaintenance, task: 'plan the maintenance' },
+};
+
+function isView(value: unknown): value is PlanningView {
+  return typeof value === 'string' && Object.hasOwn(planningViews, value);
+}
+
+/** The state of a tab that survives a restart of VS Code. */
+export interface PlanningState {
+  readonly uri: string;
+  readonly view: PlanningView;
+  /** The saved state of each page, by its name. */
+  readonly pages: SavedState;
+}
+
+/**
+ * Validates the saved state of a tab. In version 0.2.0 each page had its own type of panel and saved only its own
+ * state; `page` names the page of such a panel.
+ */
+export function parsePlanningState(state: unknown, page?: PlanningPageName): PlanningState | undefined {
+  if (!isRecord(state)) return undefined;
+  const { uri, view, pages } = state;
+  if (typeof uri !== 'string' || uri === '') return undefined;
+  if (isView(view) && isRecord(pages)) return { uri, view, pages };
+  return page && { uri, view: page, pages: { [page]: state } };
+}
+
+const parseFromTab: PageParser<FromPlanningTab> = ({ type, view, page: name, message }) => {
+  const page = planningPageNames.find((one) => one === name);
+  if (type === 'page' && page) return { type, page, message };
+  return type === 'view' && isView(view) ? { type, view } : undefined;
+};
+
+/** The channel of one page within the tab. */
+class InnerChannel extends PageChannel<PageMessage> {
+  constructor(
+    log: vscode.LogOutputChannel,
+    readonly post: (message: PageMessage) => void,
+    readonly keep: (state: object) => void,
+  ) {
+    super(log);
+  }
+}
+
+interface StartedPage {
+  readonly channel: InnerChannel;
+  readonly calculation: PlanningCalculation;
+}
+
+class PlanningTab extends PagePanel<ToPlanningTab> {
+  readonly uri: vscode.Uri;
+  readonly #services: Services;
+  readonly #pages: PlanningPages;
+  readonly #started = new Map<PlanningPageName, StartedPage>();
+  #state: PlanningState;
+
+  constructor(
+    services: Services,
+    pages: PlanningPages,
+    state: PlanningState,
+    options: Pick<PagePanelOptions, 'panel' | 'onActivity'>,
+  ) {
+    const uri = vscode.Uri.parse(state.uri);
+    super(services, { ...options, bundle: 'planning', title: `Planning: ${fileNameOf(uri)}` });
+    this.uri = uri;
+    this.#services = services;
+    this.#pages = pages;
+    this.#state = state;
+    this.replay(() => [{ type: 'view', view: this.#state.view }]);
+    this.handle(parseFromTab, {
+      view: {
+        task: 'show the page',
+        run: async ({ view }) => {
+          const calculation = this.#select(view);
+          if (!calculation.isCurrent()) await calculation.update();
+        },
+      },
+      page: { task: 'answer the page', run: ({ page, message }) => this.#started.get(page)?.channel.receive(message) },
+    });
+  }
+
+  get state(): PlanningState {
+    return this.#state;
+  }
+
+  /** Shows a view, and calculates its results again. */
+  show(view: PlanningView): void {
+    const calculation = this.#select(view);
+    this.post({ type: 'view', view });
+    void calculation.update();
+  }
+
+  /** Takes over the saved state of pages that this tab has no state for. */
+  merge({ pages }: PlanningState): void {
+    this.#save({ pages: { ...pages, ...this.#state.pages } });
+  }
+
+  #save(changes: Partial<PlanningState>): void {
+    this.#state = { ...this.#state, ...changes };
+    this.keep(this.#state);
+  }
+
+  #select(view: PlanningView): PlanningCalculation {
+    this.#save({ view });
+    const { page } = planningViews[view];
+    return (this.#started.get(page) ?? this.#start(page)).calculation;
+  }
+
+  #start(page: PlanningPageName): StartedPage {
+    const channel = new InnerChannel(
+      this.#services.log,
+      (message) => this.post({ type: 'page', page, message }),
+      (state) => this.#save({ pages: { ...this.#state.pages, [page]: state } }),
+    );
+    const saved = this.#state.pages[page];
+    const calculation = this.#pages[page](this.#services, {
+      uri: this.uri,
+      channel: this.add(channel),
+      saved: isRecord(saved) ? saved : {},
+      isShown: () => planningViews[this.#state.view].page === page,
+    });
+    this.#started.set(page, { channel, calculation });
+    return { channel, calculation };
+  }
+}
+
+/** Returns the feature that registers the commands of the planning pages, and restores their tabs after a restart. */
+export function planningFeature(pages: PlanningPages): Feature {
+  return (services) => {
+    const { designs, log } = services;
+    const disposables = createDisposables();
+    const tabs = new Set<PlanningTab>();
+    const onActivity = designs.follow(tabs);
+    const tabOf = (uri: vscode.Uri): PlanningTab | undefined => [...tabs].find((tab) => sameUri(tab.uri, uri));
+    const open = (state: PlanningState, panel: PagePanelOptions['panel'] = besideEditor(planningPanelType)): void => {
+      const tab = new PlanningTab(services, pages, state, { panel, onActivity });
+      tabs.add(tab);
+      tab.add({ dispose: () => tabs.delete(tab) });
+      tab.show(state.view);
+    };
+    const show = (uri: vscode.Uri, view: PlanningView): void => {
+      const tab = tabOf(uri);
+      if (!tab) return open({ uri: uri.toString(), view, pages: {} });
+      tab.show(view);
+      tab.reveal();
+    };
+    const restore = (panel: vscode.WebviewPanel, state: PlanningState | undefined): void => {
+      const tab = state && tabOf(vscode.Uri.parse(state.uri));
+      if (state && !tab) return open(state, panel);
+      panel.dispose();
+      if (!state || !tab) return;
+      tab.merge(state);
+      show(tab.uri, state.view);
+    };
+
+    disposables.add({
+      dispose: () => {
+        for (const tab of [...tabs]) tab.dispose();
+      },
+    });
+    for (const view of Object.keys(viewCommands).filter(isView)) {
+      const { command, task } = viewCommands[view];
+      disposables.add(registerCommand(log, command, task, (given) => show(designs.pick(given), view)));
+    }
+    for (const page of [undefined, ...planningPageNames]) {
+      disposables.add(
+        vscode.window.registerWebviewPanelSerializer(page ? `hacluster.${page}` : planningPanelType, {
+          deserializeWebviewPanel: (panel, state: unknown) => {
+            restore(panel, parsePlanningState(state, page));
+            return Promise.resolve();
+          },
+        }),
+      );
+    }
+    disposables.add(
+      designs.onSaved(({ from, to }) => {
+        const tab = tabOf(from);
+        if (!tab) return;
+        tabOf(to)?.dispose();
+        open({ ...tab.state, uri: to.toString() });
+        tab.dispose();
+      }),
+    );
+    // Updating the pages of a discarded design would open an empty one with its name.
+    disposables.add(
+      vscode.workspace.onDidCloseTextDocument(({ isUntitled, uri }) => {
+        if (isUntitled) tabOf(uri)?.dispose();
+      }),
+    );
+    return disposables;
+  };
+}

@@ -1,0 +1,36 @@
+/** The state that the pages *Import* and *Compare* share. */
+import type { FromInterchangePage, ToInterchangePage } from '../../src/protocol/interchange';
+import { usePageState, type PageHost } from '../shared/host';
+
+/** The properties of both pages. */
+export interface PageProps {
+  readonly host: PageHost<ToInterchangePage, FromInterchangePage>;
+}
+
+/** Sends a message to the extension. */
+export type Send = (message: FromInterchangePage) => void;
+
+/** The last content of a page, and the events since it arrived. */
+export interface Shown<T> {
+  readonly content: T | undefined;
+  readonly isWorking: boolean;
+  readonly isOutdated: boolean;
+  readonly refused: string | undefined;
+}
+
+const loading: Shown<never> = { content: undefined, isWorking: true, isOutdated: false, refused: undefined };
+
+/** Follows the messages of the extension. `type` is that of the message with the content. */
+export function useContent<T extends 'review' | 'comparison'>(
+  { host }: PageProps,
+  type: T,
+): Shown<Extract<ToInterchangePage, { readonly type: T }>> {
+  type Content = Extract<ToInterchangePage, { readonly type: T }>;
+  const reduce = (before: Shown<Content>, message: ToInterchangePage): Shown<Content> => {
+    if (message.type === 'working') return { ...before, isWorking: true };
+    if (message.type === 'outdated') return { ...before, isOutdated: before.content !== undefined };
+    if (message.type === 'refused') return { ...before, isWorking: false, refused: message.message };
+    return message.type === type ? { ...loading, content: message as Content, isWorking: false } : before;
+  };
+  return usePageState(host, reduce, loading)[0];
+}

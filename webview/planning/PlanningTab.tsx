@@ -1,0 +1,87 @@
+/** The tab with the planning pages of a design. A page stays loaded while another is shown, and so keeps its state. */
+import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
+import {
+  planningViews,
+  type FromPlanningTab,
+  type PageMessage,
+  type PlanningPageName,
+  type PlanningView,
+  type ToPlanningTab,
+} from '../../src/protocol/pages';
+import { CapacityPage } from '../capacity/CapacityPage';
+import { MaintenancePage } from '../maintenance/MaintenancePage';
+import { MovesPage } from '../moves/MovesPage';
+import { usePageState, type PageHost } from '../shared/host';
+import { Tabs } from '../shared/Tabs';
+import { TolerancePage } from '../tolerance/TolerancePage';
+import './planning.css';
+
+export type TabHost = PageHost<ToPlanningTab, FromPlanningTab>;
+
+const labels = Object.entries(planningViews).map(([view, { label }]) => [view as PlanningView, label] as const);
+
+interface TabState {
+  readonly view: PlanningView | undefined;
+  /** The pages that have been shown. */
+  readonly pages: readonly PlanningPageName[];
+}
+
+function reduceTab(state: TabState, message: ToPlanningTab): TabState {
+  if (message.type !== 'view') return state;
+  const { view } = message;
+  return { view, pages: [...new Set([...state.pages, planningViews[view].page])] };
+}
+
+/** Returns the host of one page, whose messages travel inside those of the tab. */
+function innerHost<To extends PageMessage, From>(host: TabHost, page: PlanningPageName): PageHost<To, From> {
+  return {
+    send: (message) => host.send({ type: 'page', page, message }),
+    listen: (receive) =>
+      host.listen((outer) => {
+        if (outer.type === 'page' && outer.page === page) receive(outer.message as To);
+      }),
+  };
+}
+
+interface PageProps {
+  readonly host: TabHost;
+  readonly page: PlanningPageName;
+  readonly view: PlanningView;
+}
+
+function Page({ host: tab, page, view }: PageProps): VNode {
+  const host = useMemo(() => innerHost<never, unknown>(tab, page), [tab, page]);
+  switch (page) {
+    case 'tolerance':
+      return <TolerancePage host={host} view={view} />;
+    case 'moves':
+      return <MovesPage host={host} />;
+    case 'capacity':
+      return <CapacityPage host={host} />;
+    case 'maintenance':
+      return <MaintenancePage host={host} />;
+  }
+}
+
+/** Shows the view that the user or a command has selected. */
+export function PlanningTab({ host }: { readonly host: TabHost }): VNode | null {
+  const [{ view, pages }, dispatch] = usePageState(host, reduceTab, { view: undefined, pages: [] });
+  if (!view) return null;
+  const select = (next: PlanningView): void => {
+    host.send({ type: 'view', view: next });
+    dispatch({ type: 'view', view: next });
+  };
+  return (
+    <div class="panel planning">
+      <div class="toolbar">
+        <Tabs label="Planning pages" tabs={labels} selected={view} onSelect={select} />
+      </div>
+      {pages.map((page) => (
+        <div key={page} class="page" hidden={page !== planningViews[view].page}>
+          <Page host={host} page={page} view={view} />
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+/** The views *Single Points* and *Availability*: a verdict, and the list that it follows from. */
+import type { VNode } from 'preact';
+import type { ToleranceFact, ToleranceList } from '../../src/protocol/tolerance';
+import { LinkButton } from '../shared/controls';
+import { VerdictLine } from '../shared/parts';
+import { FailingKinds, type TableProps } from './Options';
+
+/** Entries that show their causes at first. */
+const maxOpen = 3;
+
+interface FactProps extends Pick<TableProps, 'send'> {
+  readonly fact: ToleranceFact;
+  readonly isOpen: boolean;
+}
+
+function Fact({ fact: { name, text, share, causes, cell }, isOpen, send }: FactProps): VNode {
+  return (
+    <details open={isOpen}>
+      <summary>
+        <b>{name}</b>
+        {share !== null && (
+          <span class="bar" aria-hidden="true">
+            <span style={{ width: `${Math.round(share * 100)}%` }} />
+          </span>
+        )}
+        <span>{text}</span>
+      </summary>
+      <ul>
+        {causes.map((cause) => (
+          <li key={cause}>{cause}</li>
+        ))}
+        {cell && (
+          <li>
+            <LinkButton onClick={() => send({ type: 'simulate', ...cell })}>Step Through</LinkButton>
+          </li>
+        )}
+      </ul>
+    </details>
+  );
+}
+
+/** Each entry of the list can be opened to see its causes. */
+export function FactList({ list, table, send }: TableProps & { readonly list: ToleranceList }): VNode {
+  return (
+    <main>
+      <div class="sheet narrow">
+        <VerdictLine verdict={list.verdict} />
+        <FailingKinds table={table} send={send} />
+        <div class="facts">
+          {list.facts.map((fact, index) => (
+            <Fact key={`${index} ${fact.name}`} fact={fact} isOpen={index < maxOpen} send={send} />
+          ))}
+        </div>
+        {list.notes.map((note) => (
+          <p key={note} class="quiet">
+            {note}
+          </p>
+        ))}
+      </div>
+    </main>
+  );
+}
