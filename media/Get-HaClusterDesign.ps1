@@ -118,7 +118,7 @@ $readNode = {
             Name = $vm.Name; Id = [string] $vm.Id; ComputerName = $env:COMPUTERNAME; State = [string] $vm.State
             IsClustered = [bool] $vm.IsClustered; Generation = $vm.Generation; ProcessorCount = $vm.ProcessorCount
             MemoryStartup = $vm.MemoryStartup; DynamicMemoryEnabled = [bool] $vm.DynamicMemoryEnabled
-            MemoryMinimum = $vm.MemoryMinimum; MemoryMaximum = $vm.MemoryMaximum
+            MemoryMinimum = $vm.MemoryMinimum; MemoryMaximum = $vm.MemoryMaximum; MemoryAssigned = $vm.MemoryAssigned
             ConfigurationLocation = $vm.ConfigurationLocation; AutomaticStopAction = [string] $vm.AutomaticStopAction
             AutomaticCriticalErrorActionTimeout = $vm.AutomaticCriticalErrorActionTimeout
             CompatibilityForMigrationEnabled = $compatible["$($vm.Id)"]
@@ -129,8 +129,33 @@ $readNode = {
                 ForEach-Object { [ordered] @{ Path = $_.Path } })
         })
     }
-    $switches = @(if ($hasHyperV) {
-        Read-Part 'Get-VMSwitch' { Get-VMSwitch } | ForEach-Object { [ordered] @{ Name = $_.Name; SwitchType = [string] $_.SwitchType } }
+    $vmSwitches = @(if ($hasHyperV) { Read-Part 'Get-VMSwitch' { Get-VMSwitch } })
+    $switches = @($vmSwitches | ForEach-Object { [ordered] @{ Name = $_.Name; SwitchType = [string] $_.SwitchType } })
+    # Each physical adapter with the addresses that it carries: its own, and those of the team and the virtual switch above it.
+    function Read-Adapter {
+        $all = @(Get-NetAdapter)
+        $addresses = @(Get-NetIPAddress)
+        $teams = @(if (Get-Command Get-NetLbfoTeam -ErrorAction SilentlyContinue) { Get-NetLbfoTeam })
+        $virtual = @(if ($vmSwitches) { Get-VMNetworkAdapter -ManagementOS })
+        foreach ($adapter in $all | Where-Object { $_.HardwareInterface } | Sort-Object Name) {
+            $team = $teams | Where-Object { $_.Members -contains $adapter.Name } | Select-Object -First 1
+            $above = @($adapter) + @($all | Where-Object { $team.TeamNics -contains $_.Name })
+            # A switch with an embedded team has several descriptions.
+            $vmSwitch = $vmSwitches | Where-Object {
+                $descriptions = @($_.NetAdapterInterfaceDescriptions) + $_.NetAdapterInterfaceDescription
+                $above | Where-Object { $descriptions -contains $_.InterfaceDescription }
+            } | Select-Object -First 1
+            $ids = @($virtual | Where-Object { $vmSwitch -and $_.SwitchName -eq $vmSwitch.Name } | ForEach-Object { $_.DeviceId })
+            $indexes = @($above + @($all | Where-Object { $ids -contains $_.DeviceID }) | ForEach-Object { $_.InterfaceIndex })
+            [ordered] @{
+                Adapter = $adapter.Name; Team = $team.Name; SwitchName = $vmSwitch.Name
+                Address = @($addresses | Where-Object { $indexes -contains $_.InterfaceIndex } | ForEach-Object { [string] $_.IPAddress })
+            }
+        }
+    }
+    # Windows Server 2008 R2 has no cmdlets for adapters.
+    $adapters = @(if ((Get-Command Get-NetAdapter -ErrorAction SilentlyContinue) -and (Get-Command Get-NetIPAddress -ErrorAction SilentlyContinue)) {
+        Read-Part 'Get-NetAdapter' { Read-Adapter }
     })
     $volumes = @(Read-Part 'Get-Volume' { Get-Volume } | Where-Object { $_.DriveLetter -and [string] $_.DriveType -eq 'Fixed' } |
         ForEach-Object { [ordered] @{ Path = "$($_.DriveLetter):\"; Size = $_.Size } })
@@ -142,7 +167,7 @@ $readNode = {
         Host = [ordered] @{
             MemoryCapacity = $memory; LogicalProcessorCount = $processors
             ProcessorManufacturer = $processor.Manufacturer; OsBuild = $system.BuildNumber
-            Switches = $switches; LocalVolumes = $volumes; Features = $features; Updates = $updates
+            Switches = $switches; Adapters = $adapters; LocalVolumes = $volumes; Features = $features; Updates = $updates
         }
         Disks = $disks; Warnings = @($warnings)
     })
@@ -185,7 +210,7 @@ $number = '^(\d+|\{?[0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}\}?)$'
 # The beginning of new names by field.
 $named = @{
     Node = 'HV'; OwnerNode = 'HV'; ComputerName = 'HV'; Computer = 'HV'; PreferredOwners = 'HV'; PossibleOwners = 'HV'; OwnerGroup = 'Group'; Groups = 'Group'; StartsAfter = 'Group'; Network = 'Network'
-    Domain = 'Domain'; Location = 'Place'; ParentName = 'Place'; PreferredSite = 'Place'; FaultDomain = 'Place'; SwitchName = 'Switch'
+    Domain = 'Domain'; Location = 'Place'; ParentName = 'Place'; PreferredSite = 'Place'; FaultDomain = 'Place'; SwitchName = 'Switch'; Adapter = 'Adapter'; Team = 'Team'
     AntiAffinityClassNames = 'Class'; QuorumResource = 'Resource'; Resource = 'Resource'; AccountName = 'Account'; ShareName = 'Share'; ServiceName = 'Service'
     CommandLine = 'Command'; UniqueId = 'Disk'; Text = 'Message'; What = 'Command'
 }
@@ -373,7 +398,7 @@ if ($Rename) {
 }
 $computer = if ($Rename) { Get-NewName $env:COMPUTERNAME 'HV' } else { $env:COMPUTERNAME }
 $head = [ordered] @{
-    At = [DateTime]::UtcNow.ToString('yyyy-MM-ddTHH:mm:ssZ', [cultureinfo]::InvariantCulture); Script = 'Get-HaClusterDesign.ps1'; ScriptVersion = '1.1.0'
+    At = [DateTime]::UtcNow.ToString('yyyy-MM-ddTHH:mm:ssZ', [cultureinfo]::InvariantCulture); Script = 'Get-HaClusterDesign.ps1'; ScriptVersion = '1.2.0'
     PowerShell = [string] $PSVersionTable.PSVersion; Computer = $computer; Culture = (Get-Culture).Name; Renamed = [bool] $Rename
 }
 

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { legacyEncoding } from '../language/file-problems';
 import { lostBytes } from '../language/tokens';
-import { fileLimits } from '../util/limits';
+import { describeTooLarge, fileLimits } from '../util/limits';
 
 /** The encoding of a file. `hasMark`: it begins with a byte order mark. */
 export interface Encoding {
@@ -22,7 +22,7 @@ export interface DecodedText {
 export type Decoded = DecodedText | { readonly refused: string };
 
 /** Reason for refusing files that are too large for a design. */
-export const tooLarge = `it is larger than ${fileLimits.shown}, the size limit (${fileLimits.why}).`;
+export const tooLarge = describeTooLarge(fileLimits);
 
 /** Reason for refusing pipes and devices. */
 export const notAFile = 'it is not a regular file: name a .hacluster file.';

@@ -5,10 +5,10 @@ import { lineStartsOf } from './span';
 export const legacyEncoding = 'Windows-1252';
 
 /**
- * Control characters except tabs and line breaks. Texts do not contain them. Those after ASCII are letters in legacy
- * encodings.
+ * Control characters except tabs, line breaks and the escape character, which text copied from a terminal has. Those after ASCII are letters in
+ * legacy encodings.
  */
-const controlCharacters = /[^\t-\r -~\u0080-\uFFFF]+/g;
+const controlCharacters = new RegExp(`[^\\t-\\r${String.fromCharCode(0x1b)} -~\\u0080-\\uFFFF]+`, 'g');
 
 /**
  * Minimum number of control characters in a binary file, absolute and relative to its length. Files with fewer are

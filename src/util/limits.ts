@@ -2,12 +2,39 @@
 
 const megabyte = 1024 ** 2;
 
-/** Maximum size of a design or a saved trace, and the reason for it. */
-export const fileLimits = {
+/** The maximum size of a file. `why` tells the user what fits. */
+export interface SizeLimit {
+  readonly bytes: number;
+  readonly shown: string;
+  readonly why: string;
+}
+
+/** The limit for a design. */
+export const fileLimits: SizeLimit = {
   bytes: 32 * megabyte,
   shown: '32 MB',
   why: 'a design of 8,000 virtual machines takes 5 MB',
-} as const;
+};
+
+/** The limit for a saved trace. */
+export const traceLimits: SizeLimit = {
+  bytes: 256 * megabyte,
+  shown: '256 MB',
+  why: '100,000 events take about 40 MB',
+};
+
+/** Returns the limit for a file that the editor reads. */
+export function sizeLimitOf(uri: string): SizeLimit {
+  return /\.hatrace$/i.test(uri) ? traceLimits : fileLimits;
+}
+
+/** Says why a file is refused, after "cannot read FILE:". */
+export function describeTooLarge({ shown, why }: SizeLimit): string {
+  return `it is larger than ${shown}, the size limit (${why}).`;
+}
+
+/** The maximum number of actions in a scenario. */
+export const maxScenarioActions = 10_000;
 
 /** The limits of an import. An export of 8,000 virtual machines takes about 40 MB. */
 export const importLimits = {

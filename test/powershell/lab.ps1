@@ -3,7 +3,7 @@ $ErrorActionPreference = 'Stop'
 $env:PSModulePath = "$PSScriptRoot/modules$([IO.Path]::PathSeparator)$env:PSModulePath"
 # With another calendar (2569 for 2026), so that dates and numbers in files are tested to be the same everywhere.
 [cultureinfo]::CurrentCulture = 'th-TH'
-Import-Module FailoverClusters, Hyper-V, Storage
+Import-Module FailoverClusters, Hyper-V, NetAdapter, Storage
 
 function New-Lab($Hardware) {
     $lab = @{ Hosts = @{}; Vhds = @{}; Cluster = $null; QuorumType = 'Majority'; Witness = $null; Questions = 0 }

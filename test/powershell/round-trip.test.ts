@@ -93,6 +93,7 @@ const windowsWords = new RegExp(
 const newMachines = `
 cluster C { version = "2022"  quorum { model = node_and_cloud_majority  witness = "account" } }
 network LAN { subnet = "10.0.0.0/24" }
+network Heartbeat { subnet = "10.0.1.0/24" }
 node A { memory = 64GB  local_volumes = ["C:", "D:"]  virtual_switches = [LAN] }
 node B { memory = 64GB  virtual_switches = [LAN] }
 storage SAN { kind = iscsi }
@@ -188,6 +189,18 @@ describe.runIf(isInstalled)('in PowerShell', () => {
     expect(differences.filter(({ setting }) => setting === 'lun')).toEqual([]);
     const { Collected } = JSON.parse(read(name, 'collected.json')) as { readonly Collected: { readonly At: string } };
     expect(Collected.At).toMatch(/^20\d\d-/);
+  });
+
+  it('the collector finds the networks of each physical adapter, through teams and virtual switches', () => {
+    const { drafts } = imported(read('new machines', 'collected.json'));
+    expect(
+      drafts.find(({ keyword }) => keyword === 'node')?.notes?.filter((note) => note.startsWith('adapter "')),
+    ).toEqual([
+      'adapter "NIC1" { switch = SWITCH  networks = [LAN] }  # virtual switch LAN',
+      'adapter "NIC2" { switch = SWITCH  networks = [LAN] }  # virtual switch LAN',
+      'adapter "NIC3" { switch = SWITCH  networks = [Heartbeat] }  # team Team1',
+      'adapter "NIC4" { switch = SWITCH  networks = [Heartbeat] }  # team Team1',
+    ]);
   });
 
   it.each(random)('the fixes of a comparison make the cluster as designed: %s', (name, text) => {

@@ -7,6 +7,7 @@ import {
   type OpenedTrace,
   type OpenTraceResult,
 } from '../../protocol/simulation';
+import { traceLimits } from '../../util/limits';
 import { createDisposables } from '../shared/async';
 import type { DesignServer } from '../shared/client';
 import { commands, registerCommand } from '../shared/commands';
@@ -48,12 +49,17 @@ async function saveTrace({ server, version }: Services, uri: vscode.Uri, given: 
     madeBy: `HA Cluster Designer ${version}`,
   });
   if (!saved) throw new UserError('No simulation of this design is running. Start one with Simulate Failover.');
+  const bytes = new TextEncoder().encode(saved.text);
+  if (bytes.length > traceLimits.bytes)
+    throw new UserError(
+      `The trace would be larger than ${traceLimits.shown}, the size limit. Simulate fewer actions, or a shorter time.`,
+    );
   const beside = defaultTarget(uri, saved.name);
   const target =
     given instanceof vscode.Uri
       ? given
       : await vscode.window.showSaveDialog({ filters, ...(beside && { defaultUri: beside }) });
-  if (target) await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(saved.text));
+  if (target) await writeWhole(vscode.workspace.fs, target, bytes);
 }
 
 async function pickTrace(given: unknown): Promise<vscode.Uri | undefined> {

@@ -9,7 +9,7 @@ import {
   type ReadFileParams,
   type ReadFileResult,
 } from '../../protocol/files';
-import { fileLimits } from '../../util/limits';
+import { describeTooLarge, sizeLimitOf } from '../../util/limits';
 import type { Disposable } from './async';
 import { messageOf } from './errors';
 
@@ -30,7 +30,8 @@ async function readFile({ uri }: ReadFileParams): Promise<ReadFileResult> {
   const file = vscode.Uri.parse(uri);
   try {
     const { size } = await vscode.workspace.fs.stat(file);
-    if (size > fileLimits.bytes) return { missing: `it is larger than ${fileLimits.shown}, the size limit.` };
+    const limit = sizeLimitOf(uri);
+    if (size > limit.bytes) return { missing: describeTooLarge(limit) };
     return { text: await vscode.workspace.decode(await vscode.workspace.fs.readFile(file), { uri: file }) };
   } catch (error) {
     const code = error instanceof vscode.FileSystemError ? error.code : '';

@@ -38,10 +38,14 @@ export interface Draft {
 /** Characters without a shape. The language does not allow them in names. */
 const invisible = /[\u200B\u200E\u200F\u202A-\u202E\u2060-\u2064\uFEFF]/g;
 
-/** A name or text of the input on one line, without control characters. */
+/** The colors of a terminal, which text that was copied from one can contain. */
+const colorCodes = /\p{Cc}\[[\d;]*m/gu;
+
+/** Returns a name or text of the input on one line, without control characters. */
 export function plainText(text: string): string {
   return text
     .replace(invisible, '')
+    .replace(colorCodes, '')
     .replace(/[\p{Cc}\u2028\u2029]+/gu, ' ')
     .trim();
 }

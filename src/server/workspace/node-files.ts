@@ -1,9 +1,9 @@
 import { open, readdir, stat, type FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { decode, notAFile, reasonOf, tooLarge } from '../../io/text-files';
+import { decode, notAFile, reasonOf } from '../../io/text-files';
 import { legacyEncoding } from '../../language/file-problems';
-import { fileLimits } from '../../util/limits';
+import { describeTooLarge, sizeLimitOf } from '../../util/limits';
 import { designExtension, searchLimits, type FileReader, type FileText } from './files';
 
 /** Folders without designs but often with many files. */
@@ -16,10 +16,10 @@ function isFileAddress(uri: string): boolean {
 /**
  * Reads an open file, up to one byte more than is allowed. A file can grow while it is read, and a device has no end.
  */
-async function bytesOf(file: FileHandle): Promise<Uint8Array> {
+async function bytesOf(file: FileHandle, maxBytes: number): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   let length = 0;
-  for await (const chunk of file.createReadStream({ end: fileLimits.bytes, autoClose: false })) {
+  for await (const chunk of file.createReadStream({ end: maxBytes, autoClose: false })) {
     if (!(chunk instanceof Uint8Array)) continue;
     chunks.push(chunk);
     length += chunk.length;
@@ -33,10 +33,11 @@ async function readFile(uri: string): Promise<FileText> {
   const status = await stat(name);
   if (status.isDirectory()) return { missing: 'it is a directory: name a .hacluster file in it.' };
   if (!status.isFile()) return { missing: notAFile };
-  if (status.size > fileLimits.bytes) return { missing: tooLarge };
+  const limit = sizeLimitOf(uri);
+  if (status.size > limit.bytes) return { missing: describeTooLarge(limit) };
   const file = await open(name);
   try {
-    const decoded = decode(await bytesOf(file));
+    const decoded = decode(await bytesOf(file, limit.bytes), limit.bytes);
     if ('refused' in decoded) return { missing: decoded.refused };
     const { text, encoding } = decoded;
     return encoding.name === legacyEncoding ? { text, isLegacy: true } : { text };

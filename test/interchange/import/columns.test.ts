@@ -171,6 +171,16 @@ describe('a table of virtual machines', () => {
     expect(() => importCsv(text)).toThrow(message);
   });
 
+  it.each([
+    ['an accent of its own', 'Bu\u0308cher', 'B\u00FCcher'],
+    ['the colors of a terminal', '\u001B[32mSQL\u001B[0m'.repeat(5), 'SQL'.repeat(5)],
+    ['a line break', '"SQL\nold"', 'SQL old'],
+  ])('cleans a name with %s', (_, cell, name) => {
+    const result = importCsv(`Name,RAM GB,State\n${cell},4,off`);
+    expect(result.text).toContain(`group "${name}"`);
+    expect(reportOf(result)).toContain(`does not count: ${name}.`);
+  });
+
   it.each(['n/a', '-80', '1.2.2024', '80-100'])('names the column with the cell %s, which is not a size', (cell) => {
     const result = importCsv(`Name,RAM GB,Disk 1 size (In GB)\nA,4,${cell}\nB,4,50`);
     expect(result.totals.storage).toBe(51_200);

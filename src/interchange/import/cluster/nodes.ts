@@ -1,4 +1,5 @@
-import type { Draft } from '../draft';
+import { plainText, writeName, type Draft } from '../draft';
+import { writeString } from '../../../language/tokens';
 import { entryOf, flagOf, namesOf, numberOf, recordsOf, textOf, wordOf, type Fields } from '../read/record';
 import type { Report } from '../remark';
 import { hasFailed, nodeKey, type ClusterRecords } from './records';
@@ -45,6 +46,30 @@ function networksByNode(records: ClusterRecords): ReadonlyMap<string, readonly s
     found.set(nodeKey(node), known);
   }
   return found;
+}
+
+/**
+ * Returns the physical adapters of a node as comments, ready to use. They cannot be blocks, because no node knows the switch at the other end of a
+ * cable, and an adapter without `switch` is a direct cable.
+ */
+function adapterNotes(node: Fields, records: ClusterRecords): readonly string[] {
+  const name = textOf(node, 'Name') ?? '';
+  const interfaces = records
+    .all('NetworkInterfaces')
+    .filter((one) => nodeKey(textOf(one, 'Node') ?? '') === nodeKey(name));
+  return recordsOf(node, 'Adapters').flatMap((adapter) => {
+    const label = textOf(adapter, 'Adapter') ?? '';
+    const addresses = namesOf(adapter, 'Address');
+    const own = interfaces.filter((one) => addresses.includes(textOf(one, 'Address') ?? ''));
+    const networks = [...new Set(own.flatMap((one) => textOf(one, 'Network') ?? []))];
+    const [team, virtualSwitch] = [textOf(adapter, 'Team'), textOf(adapter, 'SwitchName')];
+    const above = [
+      ...(team === undefined ? [] : [`team ${team}`]),
+      ...(virtualSwitch === undefined ? [] : [`virtual switch ${virtualSwitch}`]),
+    ].join(', ');
+    if (networks.length === 0) return above === '' ? [] : `${label} (${above}) is in no cluster network.`;
+    return `adapter ${writeString(plainText(label))} { switch = SWITCH  networks = [${networks.map(writeName).join(', ')}] }${above && `  # ${above}`}`;
+  });
 }
 
 const faultDomainTypes = { 1000: 'site', 2000: 'rack', 3000: 'chassis', 4000: 'node' } as const;
@@ -188,10 +213,18 @@ export function nodeBlocks(records: ClusterRecords, report: Report): readonly Dr
           `Memory and processors of ${list} are not in the input${reason}. Get-CimInstance Win32_ComputerSystem on these nodes returns them.`,
       );
     }
+    const adapters = adapterNotes(node, records);
+    if (adapters.length > 0)
+      report.collect(
+        'missing',
+        label,
+        (list) =>
+          `The switches of ${list} are not in the input, so their adapters are comments. To simulate cables and switches, declare each switch, put its name in place of SWITCH, and remove the #.`,
+      );
     return {
       keyword: 'node',
       label,
-      notes: memory === undefined ? ['memory, processors: not in the input'] : [],
+      notes: [...(memory === undefined ? ['memory, processors: not in the input'] : []), ...adapters],
       values: {
         memory,
         processors: numberOf(node, 'LogicalProcessorCount'),

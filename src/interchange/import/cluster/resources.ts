@@ -1,4 +1,5 @@
 import type { BlockName } from '../../../language/schema/schema';
+import { availabilityGroupType } from '../../../model/replicas';
 import { writeName, type Draft, type DraftValue } from '../draft';
 import { hasSecret } from '../read/json';
 import { entryOf, flagOf, isFields, namesOf, numberOf, textOf, wordOf, type Fields } from '../read/record';
@@ -135,9 +136,20 @@ export function resourceBlock(
       [name, name === 'command_line' ? commandLineOf(resource, report) : textOf(parameters, parameter)] as const,
   );
   const expression = textOf(resource, 'DependencyExpression');
+  const label = textOf(resource, 'Name') ?? type;
+  // Only SQL Server knows the replicas. The owners in the cluster are a snapshot of those that can take over automatically.
+  const isAvailabilityGroup = type.toLowerCase() === availabilityGroupType.toLowerCase();
+  if (isAvailabilityGroup)
+    report.collect(
+      'missing',
+      label,
+      (names) =>
+        `The replicas of availability group ${names} are not in the input: it fails over like any resource, among its present owners. To simulate replicas, change it to an availability_group block with a replica for each node, and remove the owners.`,
+    );
   return {
     keyword,
-    label: textOf(resource, 'Name') ?? type,
+    label,
+    notes: isAvailabilityGroup ? ['replicas: not in the input'] : [],
     values: {
       ...(keyword === 'resource' && { type }),
       ...Object.fromEntries(own),

@@ -161,7 +161,10 @@ function numberOf(cell: Cell, field: Field, { decimal, unit }: NumberFormat): nu
 }
 
 function textOf(cell: Cell): string {
-  return String(cell ?? '').trim();
+  // A Mac can write an accent as a character of its own.
+  return String(cell ?? '')
+    .trim()
+    .normalize();
 }
 
 /** Reads the rows of a sheet, and reports which columns it takes and how. */

@@ -54,7 +54,11 @@ function Set-VMProcessor {
 function Get-VMHost { if ($global:Lab.LacksHyperV) { throw 'Hyper-V is not installed.' } else { $global:Lab.Hosts[$env:COMPUTERNAME] } }
 function Get-VMSwitch {
     param([string] $ComputerName = $env:COMPUTERNAME)
-    $global:Lab.Hosts[$ComputerName].Switches | ForEach-Object { [pscustomobject] @{ Name = $_; SwitchType = 'External' } }
+    $names = @($global:Lab.Hosts[$ComputerName].Switches)
+    foreach ($name in $names) {
+        # The first switch has an embedded team: see the module NetAdapter.
+        [pscustomobject] @{ Name = $name; SwitchType = 'External'; NetAdapterInterfaceDescriptions = @(if ($name -ceq $names[0]) { 'Card NIC1', 'Card NIC2' }) }
+    }
 }
 function New-VMSwitch {
     param([string] $ComputerName, [string] $Name, [string] $NetAdapterName)
@@ -99,7 +103,8 @@ function Move-VMStorage {
     }
 }
 function Get-VMNetworkAdapter {
-    param([Parameter(ValueFromPipeline)] $VM)
+    param([Parameter(ValueFromPipeline)] $VM, [switch] $ManagementOS)
+    if ($ManagementOS) { return [pscustomobject] @{ SwitchName = @($global:Lab.Hosts[$env:COMPUTERNAME].Switches)[0]; DeviceId = '{vEthernet}' } }
     $VM.Switches | ForEach-Object { [pscustomobject] @{ Name = 'Network Adapter'; SwitchName = $_; ClusterMonitored = $VM.ClusterMonitored; VM = $VM } }
 }
 function Set-VMNetworkAdapter {
