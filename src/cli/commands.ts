@@ -1,9 +1,11 @@
+/** Finds the command for a call and runs it. */
+
 import { defect, describeCall, refusal, Unusable, type Call, type CommandOutcome, type OnProgress } from './call';
 import { withNotes } from './io/notes';
 import { matchingFiles } from './io/read';
 import { visible } from './output';
 
-/** Loads the command of a call and runs it. What is not needed is not loaded. */
+/** Loads only the command that is called, so that the program starts quickly. */
 async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): Promise<CommandOutcome> {
   switch (call.command) {
     case 'schema':
@@ -39,7 +41,7 @@ async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): 
   }
 }
 
-/** Runs a command. The one boundary of the command line: whatever goes wrong becomes one line and a status. */
+/** Runs a command. This is the error boundary of the command line: every error becomes one line and an exit status. */
 export async function runCall(
   call: Call,
   stdin: Uint8Array,
@@ -53,7 +55,7 @@ export async function runCall(
       return error instanceof Unusable ? refusal(error.message) : defect(error, describeCall(call));
     }
   };
-  // What is noted of files are findings, which a check lists.
+  // `check` prints no notes about files, because it reports the same as findings.
   const outcome = await (call.command === 'check' ? run() : withNotes(run));
   const { stdout, stderr, isFileText } = outcome;
   return { ...outcome, stdout: isFileText ? stdout : visible(stdout), stderr: visible(stderr) };

@@ -1,15 +1,16 @@
+/** Parses the values of command-line options. Each function throws `InvalidArgumentError` for an invalid one. */
+
 import { InvalidArgumentError } from 'commander';
 import { faultKinds, isFaultKind, type FaultKind } from '../analysis/failures/fault-kinds';
 import { bytesOf, knownUnit, millisecondsOf } from '../language/schema/units';
 import type { CapacityCall } from './call';
 
-/** Reads a whole number. Like the other functions for options, it throws `InvalidArgumentError` for anything else. */
 export function wholeNumber(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Expected a whole number, for example 10.');
   return Number(text);
 }
 
-/** Simulated time in ms. */
+/** Parses a duration and returns ms. */
 export function duration(text: string): number {
   const parts = /^(\d{1,9}(?:\.\d+)?)([A-Za-z]+)$/.exec(text);
   const factor = millisecondsOf(parts?.[2] ?? '');
@@ -17,7 +18,7 @@ export function duration(text: string): number {
   return Math.round(Number(parts?.[1]) * factor);
 }
 
-/** Bytes. Inventories and hardware offers also write `768 GiB`. */
+/** Parses a size and returns bytes. Inventories and hardware offers also write `768 GiB`. */
 export function parseSize(text: string): number {
   const parts = /^(\d{1,9}(?:\.\d+)?) ?([A-Za-z]+)$/.exec(text);
   const factor = bytesOf(knownUnit(parts?.[2] ?? '') ?? '');
@@ -25,7 +26,7 @@ export function parseSize(text: string): number {
   return Math.round(Number(parts?.[1]) * factor);
 }
 
-/** Bytes of a size that is not nothing. */
+/** Parses a size above zero and returns bytes. */
 export function memory(text: string): number {
   const bytes = parseSize(text);
   if (bytes === 0) throw new InvalidArgumentError('Expected more than nothing, for example 16GB.');
@@ -45,19 +46,19 @@ export function parseList(text: string, before: readonly string[] = []): readonl
   return [...before, text];
 }
 
-/** Names separated by commas. */
+/** Parses names that are separated by commas. */
 export function parseNames(text: string): readonly string[] {
   return text.split(',').map((name) => name.trim());
 }
 
-/** `HV-03=512GB`. */
+/** Parses a node and its memory: `HV-03=512GB`. */
 export function hostAndMemory(text: string): CapacityCall['replace'] {
   const at = text.lastIndexOf('=');
   if (at < 1) throw new InvalidArgumentError('Expected a host and its new memory, for example HV-03=512GB.');
   return { host: text.slice(0, at).trim(), memory: memory(text.slice(at + 1).trim()) };
 }
 
-/** Most nodes that a failover cluster can have. */
+/** The maximum number of nodes in a failover cluster. */
 const maxHosts = 64;
 
 export function hostCount(text: string): number {

@@ -1,3 +1,5 @@
+/** Makes text safe for a terminal, so that names from a file cannot move the cursor or hide other text. */
+
 /**
  * Characters that a terminal obeys instead of showing them: control characters, which move the cursor and start escape sequences, and those that
  * change the direction of writing, so that a text reads as another one (Unicode standard, sections 23.1 and 23.2; Unicode TR 36, 2.6).
@@ -5,29 +7,29 @@
  */
 const obeyed = /\r(?!\n)|[^\P{Cc}\t\n\r]|[\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069]/gu;
 
-/** In JSON, where control characters below the space are escaped anyway. */
+/** The characters that `JSON.stringify` does not escape. */
 const unescaped = /[\u007F-\u009F\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069]/g;
 
-/** Pictures of the control characters below the space, in their order, and of the delete character. */
-const [firstPicture, pictureOfDelete] = [0x2400, '\u2421'];
+/** The Unicode symbols for control characters: the first of a consecutive block, and the one for delete. */
+const [firstSymbol, deleteSymbol] = [0x2400, '\u2421'];
 
-function pictureOf(character: string): string {
+function symbolOf(character: string): string {
   const code = character.charCodeAt(0);
-  if (code < 0x20) return String.fromCharCode(firstPicture + code);
-  return code === 0x7f ? pictureOfDelete : '\uFFFD';
+  if (code < 0x20) return String.fromCharCode(firstSymbol + code);
+  return code === 0x7f ? deleteSymbol : '\uFFFD';
 }
 
-/** A text as it may be written to a terminal, whatever a file, a path or a message holds. */
+/** Replaces control characters by visible symbols. Line breaks stay. */
 export function visible(text: string): string {
-  return text.replace(obeyed, pictureOf);
+  return text.replace(obeyed, symbolOf);
 }
 
-/** The same for a name within a line. */
+/** Like `visible`, but also replaces line breaks. */
 export function visibleInLine(text: string): string {
-  return visible(text).replace(/[\r\n]/g, pictureOf);
+  return visible(text).replace(/[\r\n]/g, symbolOf);
 }
 
-/** A JSON document with the same values that may be written to a terminal. */
+/** Escapes control characters in a JSON document without changing its values. */
 export function escapedJson(json: string): string {
   return json.replace(unescaped, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

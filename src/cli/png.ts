@@ -1,3 +1,5 @@
+/** Converts a diagram to PNG without a browser. It is a bundle of its own, because renderer and fonts are large. */
+
 import regular from '@expo-google-fonts/open-sans/400Regular/OpenSans_400Regular.ttf';
 import semiBold from '@expo-google-fonts/open-sans/600SemiBold/OpenSans_600SemiBold.ttf';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
@@ -17,8 +19,8 @@ export function hasUnknownLetters(text: string): boolean {
 let ready: Promise<void> | undefined;
 
 /**
- * An SVG that stands alone as the bytes of a PNG file with `scale` pixels for each px. Letters are Open Sans, whatever the system has: the
- * same picture everywhere. Nothing that the drawing names is loaded.
+ * Renders an SVG with `scale` pixels for each px. It uses the bundled Open Sans, so the image is the same on every
+ * computer, and loads nothing.
  */
 export async function toPng(svg: string, scale: number): Promise<Uint8Array> {
   ready ??= initWasm(renderer);

@@ -1,3 +1,5 @@
+/** The worker thread of the `hacluster` command. It runs one call. */
+
 import { parentPort, workerData } from 'node:worker_threads';
 import { runCall } from './commands';
 import { isWork, type WorkerMessage } from './worker-messages';

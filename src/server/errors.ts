@@ -1,3 +1,5 @@
+/** Logs internal errors of the language server, and keeps them from ending it. */
+
 import { ErrorCodes, ResponseError } from 'vscode-languageserver';
 
 /** Receives the internal errors of the server. */

@@ -1,3 +1,5 @@
+/** Start and end of the connection to an editor, and watching the files of its workspace. */
+
 import {
   DidChangeWatchedFilesNotification,
   ErrorCodes,
@@ -12,13 +14,13 @@ import { traceOf } from './errors';
 import { addressOf } from './workspace/includes';
 import type { Workspace } from './workspace/workspace';
 
-/** Why a request is refused, as its parameters when it is passed on to `refusedMethod`. */
+/** The error for a refused request. It is passed to `refusedMethod` as its parameters. */
 interface Refusal {
   readonly code: number;
   readonly message: string;
 }
 
-/** Method that a refused request gets instead of its own. */
+/** Refused requests are redirected to this method, whose handler answers with the error. */
 const refusedMethod = 'hacluster/refused';
 
 type Phase = 'new' | 'initialized' | 'shut down';

@@ -1,3 +1,5 @@
+/** Helpers for arrays, and for finding the difference between two versions of an immutable array. */
+
 /**
  * Works like `flatMap`, but is several times faster if `find` returns an empty list for most items: a new list is only
  * created when there are two results to combine.
@@ -43,8 +45,8 @@ export function unique<T>(all: readonly T[], key: (one: T) => unknown): T[] {
 }
 
 /**
- * Copies a row to an array of exactly its length. Arrays that grew with `push` or `filter` reserve memory for sixteen more entries, which is a
- * sixth of the memory of a large design.
+ * Copies an array to one of exactly its length. Arrays that grew with `push` or `filter` reserve memory for sixteen
+ * more entries, which is a sixth of the memory of a large design.
  */
 export function fitted<T>(row: readonly T[]): readonly T[] {
   return row.length === 0 ? none : row.slice();
@@ -70,7 +72,7 @@ function originOf(row: readonly unknown[]): Origin {
   return known;
 }
 
-/** Returns a row in which `fresh` replaces `dropped` entries from `start` on, and records the difference. */
+/** Like `toSpliced`, but records the difference, so that `changedBetween` finds it without a search. */
 export function spliced<T>(row: readonly T[], start: number, dropped: number, fresh: readonly T[]): readonly T[] {
   const result = row.slice(0, start).concat(fresh, row.slice(start + dropped));
   origins.set(result, { self: {}, from: originOf(row).self, start, dropped, added: fresh.length });
@@ -118,12 +120,12 @@ export function withoutKept<T>({ start, old, fresh }: Changed<T>): Changed<T> {
 
 const places = new WeakMap<object, number>();
 
-/** How far from its last position an entry is searched before the whole row is searched. */
+/** How far from its last position an entry is searched before the whole array is searched. */
 const near = 8;
 
 /**
- * Returns the position of an entry in a row, or undefined. The last position is stored with the entry, because most entries stay there or move
- * only a few places. An entry occurs once in a row.
+ * Like `indexOf` for an array without repeated entries, but quick: it starts at the entry's last known position.
+ * undefined if it is missing.
  */
 export function indexInList<T extends object>(row: readonly T[], entry: T): number | undefined {
   const known = places.get(entry);
@@ -141,7 +143,6 @@ function remember(entry: object, place: number): number {
   if (places.get(entry) !== place) places.set(entry, place);
   return place;
 }
-
 
 /** Groups items by a key. Keys and items keep the order in which they first occur. */
 export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, [T, ...T[]]> {

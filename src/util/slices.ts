@@ -1,11 +1,10 @@
-/**
- * Completes work that is divided into slices, without interruption, and returns its result. `tell` is called with the
- * value of each slice.
- */
-export function runToEnd<S, T>(work: Iterator<S, T>, tell?: (slice: S) => void): T {
+/** Long work is written as a generator that yields between slices, so that a caller can pause or cancel it. */
+
+/** Runs all slices without a pause and returns the result. `onProgress` receives the value of each slice. */
+export function runToEnd<S, T>(work: Iterator<S, T>, onProgress?: (slice: S) => void): T {
   for (;;) {
     const slice = work.next();
     if (slice.done === true) return slice.value;
-    tell?.(slice.value);
+    onProgress?.(slice.value);
   }
 }

@@ -1,3 +1,5 @@
+/** Helpers for messages: plurals, lists, numbers, and the nearest correct spelling. */
+
 /**
  * Returns the number of edits between two words, ignoring case: inserted, deleted, replaced and swapped characters
  * (optimal string alignment distance). The result is at most `limit` + 1.

@@ -1,3 +1,5 @@
+/** `hacluster availability` and `hacluster cutsets`: how often services are down, and which faults cause it. */
+
 import {
   availabilityAssumptions as assumptions,
   expectAvailability,

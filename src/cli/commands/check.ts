@@ -1,3 +1,5 @@
+/** `hacluster check`: prints the findings of designs as text, JSON or SARIF. */
+
 import { simulationFindings } from '../../analysis/rules/rules';
 import { knownCodes } from '../../checks/codes';
 import texts from '../../checks/rule-pages.json';
@@ -18,16 +20,15 @@ function print(report: CheckReport, format: CheckCall['format']): string {
   return json(format === 'json' ? report : toSarif(report, version, sarifRules()));
 }
 
-/** What is found in each file, with the findings that take runs of the simulation. */
-function withLateFindings({ design, findings, files }: LoadedDesign): readonly FileDiagnostics[] {
+/** Returns the findings of each file, including those that need simulations. */
+function withSimulationFindings({ design, findings, files }: LoadedDesign): readonly FileDiagnostics[] {
   const late = runToEnd(simulationFindings(design, findings));
   return late.length === 0 ? files : diagnosticsOf(design.documents, [...findings, ...late]);
 }
 
-/** `hacluster check`: all findings of each file. */
 export function check({ files, format, maxWarnings }: CheckCall, stdin: Uint8Array): CommandOutcome {
   const sources = files.map((file) => readSource(file, stdin));
-  const report = checkReport(sources.flatMap((source) => withLateFindings(checkSource(source))));
+  const report = checkReport(sources.flatMap((source) => withSimulationFindings(checkSource(source))));
   const tooMany = maxWarnings !== undefined && report.counts.warning > maxWarnings;
   const hints = sources.flatMap(({ name }) => importHint(name) ?? []);
   const stderr = hints.map((hint) => `hacluster: ${hint}\n`).join('');

@@ -1,3 +1,7 @@
+/**
+ * Helpers that several commands share: reading names and actions from options, progress, and parts of the JSON output.
+ */
+
 import type { UntestedFaults } from '../../analysis/failures/untested';
 import type { Progress } from '../../analysis/progress';
 import type { Diagnostic } from '../../interchange/diagnostics';
@@ -55,7 +59,7 @@ export function refuseProblems(cluster: Cluster, input: RunInput, file: string):
   if (problem) throw new Unusable(`${file} cannot be simulated: ${problem.message}`);
 }
 
-/** A word from the command line. */
+/** Wraps text from the command line like a word of a design. */
 function typed(text: string): Word {
   return { text, span: { start: 0, end: 0 }, quoted: true };
 }
@@ -102,7 +106,7 @@ export function notRun(
   return answer(lines.join('\n'), false);
 }
 
-/** Number of progress messages for a whole task. */
+/** How many progress messages a task sends at most. */
 const messages = 200;
 
 /** Completes a long task and reports its progress, for example `12 of 80 moves tested`. */
@@ -114,8 +118,6 @@ export function runWithProgress<T>(work: Generator<Progress, T, undefined>, what
     reported = share;
   });
 }
-
-/** Parts of the JSON output that several commands share. */
 
 interface Named {
   readonly kind: string;

@@ -1,3 +1,5 @@
+/** `hacluster compare`: compares a design with a cluster or another design. */
+
 import path from 'node:path';
 import {
   consequencesOf,
@@ -124,7 +126,7 @@ function valueText(value: ShownValue): string {
   return typeof value === 'object' ? value.join(', ') : String(value);
 }
 
-/** The element that a line is about. Names that repeat, such as those of drives, are given with the element around them. */
+/** Names the element of a difference. Names that can repeat, such as those of drives, come with their parent. */
 function elementText({ subject, part }: Difference): string {
   if (!part) return subject.kind === 'cluster' ? 'the cluster' : subject.name;
   if (part.name === '') return subject.kind === 'cluster' ? `the ${part.kind}` : `the ${part.kind} of ${subject.name}`;
@@ -140,7 +142,7 @@ function namesText(all: readonly string[]): string {
   return someOf([...new Set(all)], maxShown.names);
 }
 
-/** One line for all elements that differ in the same way. */
+/** Returns one line for all elements that differ in the same way. */
 function linesOf(differences: readonly Difference[]): readonly string[] {
   const lines = new Map<string, { readonly names: string[]; readonly say: (names: string) => string }>();
   for (const one of differences) {
@@ -161,7 +163,7 @@ function linesOf(differences: readonly Difference[]): readonly string[] {
     : texts;
 }
 
-/** Formats a comparison: consequences first, then the settings by verdict, then what is only different at the moment. */
+/** Formats a comparison: consequences first, then the settings by verdict, then differences of the current state. */
 export function compareText(
   files: readonly string[],
   sides: readonly [ComparedSide, ComparedSide],

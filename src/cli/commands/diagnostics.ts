@@ -1,8 +1,10 @@
+/** Formats findings for the terminal, in the form that compilers use. */
+
 import type { Diagnostic, FileDiagnostics, Location, SeverityCounts } from '../../interchange/diagnostics';
 import { countOf } from '../../util/text';
 import { visibleInLine } from '../output';
 
-/** `file:line:column`, from 1. */
+/** Returns `file:line:column`, counted from 1. */
 function placeOf({ file, range }: Location): string {
   return `${visibleInLine(file)}:${range.start.line + 1}:${range.start.character + 1}`;
 }
@@ -15,12 +17,12 @@ function linesOf(listed: string, diagnostic: Diagnostic): readonly string[] {
   ];
 }
 
-/** Diagnostics of a file for people and for tools that read compilers' output: one line each, related places below. */
+/** Returns one line for each finding of a file, with its related places below it. */
 export function diagnosticLines({ file, diagnostics }: FileDiagnostics): readonly string[] {
   return diagnostics.flatMap((diagnostic) => linesOf(file, diagnostic));
 }
 
-/** `1 error, 2 warnings`; what there is none of is left out. */
+/** Returns a summary such as `1 error, 2 warnings`. Counts of zero are left out. */
 export function countsLine({ error, warning, info, hint }: SeverityCounts, files: number): string {
   const counted = [
     { count: error, words: countOf(error, 'error') },

@@ -1,3 +1,5 @@
+/** `hacluster export` and `hacluster report`: write a design as PowerShell, JSON or a report. */
+
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { designToJson } from '../../interchange/export/design';
 import { buildScript } from '../../interchange/export/powershell/script';
@@ -9,7 +11,7 @@ import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput, type Loa
 import { version } from '../version';
 import { notRun, runWithProgress } from './common';
 
-/** Errors that make the meaning of a design unclear. Missing values are left out of the export. */
+/** Returns the errors that prevent an export. A missing value does not: it is left out. */
 function errorsBeforeExport(checked: LoadedDesign): readonly Diagnostic[] {
   const errors = errorsBeforeRun(checked);
   if (checked.design.cluster.settings === undefined) return errors;
@@ -31,7 +33,6 @@ async function contentOf(checked: LoadedDesign, to: ExportCall['to'], onProgress
   return { content: text, stderr: lines.length > 0 ? `Not in the script:\n${lines.join('')}` : '' };
 }
 
-/** `hacluster export`: the design in a form that other programs, or people without this one, read. */
 export async function exportCommand(
   { file, to, output }: ExportCall,
   stdin: Uint8Array,

@@ -1,3 +1,5 @@
+/** `hacluster fix`: applies the preferred fixes of findings. */
+
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import { fixAll, type AppliedFix } from '../../checks/fix';
 import { rules } from '../../checks/rules';

@@ -1,3 +1,5 @@
+/** `hacluster format`: rewrites designs in the standard layout. */
+
 import { createDocument } from '../../language/document';
 import { format as formatDocument } from '../../language/format/format';
 import { countOf } from '../../util/text';
@@ -18,14 +20,14 @@ function formatSource(source: SourceFile): Formatted {
 }
 
 /** Texts of the output for each mode. */
-const sayings = {
+const messages = {
   check: { one: 'needs formatting', sum: 'to format' },
   write: { one: 'formatted', sum: 'formatted' },
 } as const;
 
 function listOf(all: readonly Formatted[], mode: 'check' | 'write'): string {
   const changed = all.filter((one) => one.changed);
-  const { one, sum } = sayings[mode];
+  const { one, sum } = messages[mode];
   const lines = changed.map(({ source }) => `${visibleInLine(source.name)}: ${one}`);
   return [...lines, `${countOf(changed.length, 'file')} ${sum}, ${all.length - changed.length} unchanged.`, ''].join(
     '\n',

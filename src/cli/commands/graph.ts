@@ -1,3 +1,5 @@
+/** `hacluster graph`: writes a diagram as an image or as data. */
+
 import { declaredPlaces } from '../../diagram/anchors';
 import type { ViewName } from '../../diagram/diagram';
 import { drawDiagram } from '../../diagram/draw';
@@ -18,7 +20,7 @@ import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput } from '.
 import { inputOfActions, refuseProblems } from './common';
 import { diagnosticLines } from './diagnostics';
 
-/** The input of `--after`; undefined without one. */
+/** Returns the run that `--after` describes; undefined without that option. */
 function inputOf({ after, file }: GraphCall, { cluster }: Design): RunInput | undefined {
   if (after.length === 0) return undefined;
   const input = inputOfActions(after, '--after');

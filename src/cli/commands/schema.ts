@@ -1,7 +1,8 @@
+/** `hacluster schema`: describes the language, as data for other tools or as text. */
+
 import { schemaToJson, schemaToText } from '../../interchange/schema';
 import { answer, json, type CommandOutcome, type SchemaCall } from '../call';
 
-/** `hacluster schema`: the language as data for other tools, or as text. */
 export function schema({ format }: SchemaCall): CommandOutcome {
   return answer(format === 'json' ? json(schemaToJson()) : schemaToText(), true);
 }

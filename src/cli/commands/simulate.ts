@@ -1,3 +1,5 @@
+/** `hacluster simulate`: prints one run as text or as JSON. */
+
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import { runToJson } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
@@ -13,7 +15,7 @@ import { diagnosticLines } from './diagnostics';
 
 const usage = 'Use --scenario NAME or --at "0s fail node NAME"';
 
-/** The input the call asks for; the names in it are looked up in the design. */
+/** Returns the scenario or the actions of the call, after checking their names against the design. */
 function inputOf({ scenario, at, file }: SimulateCall, cluster: Cluster): RunInput {
   if (scenario !== undefined) return inputOfName(cluster, scenario, file);
   const input = inputOfActions(at, '--at');
@@ -27,7 +29,6 @@ function refused(call: SimulateCall, name: string, input: RunInput, errors: read
   return answer(lines.join('\n'), false);
 }
 
-/** `hacluster simulate`: one run, as a time line or as data. */
 export function simulate(call: SimulateCall, stdin: Uint8Array): CommandOutcome {
   const { scenario, at, format, until, seed, file } = call;
   if (scenario === undefined && at.length === 0)

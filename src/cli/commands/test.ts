@@ -1,3 +1,5 @@
+/** `hacluster test`: runs the scenarios of designs and checks their expectations. */
+
 import { tryScenario } from '../../analysis/scenarios';
 import { locatorOf } from '../../interchange/diagnostics';
 import {
@@ -40,16 +42,13 @@ const printers: Readonly<Record<TestCall['format'], (report: TestReport, times: 
   junit: toJunit,
 };
 
-/** One line for all scenarios that could not be run. */
+/** Returns one line that names all scenarios that could not be run. */
 function reportRefused(refused: readonly RefusedScenario[]): string {
   const all = refused.map(({ name, file, message }) => `scenario '${name}' in ${file} cannot be simulated: ${message}`);
   return all.join(' ');
 }
 
-/**
- * `hacluster test`: runs every scenario of each file and checks its expectations. If a scenario cannot be run, the others still are, and the exit
- * status is that of an invalid call.
- */
+/** If a scenario cannot be run, the others still are, and the exit status is that of an invalid call. */
 export function test({ files, format }: TestCall, stdin: Uint8Array): CommandOutcome {
   const sources = files.map((file) => readSource(file, stdin));
   const times = new Map<ScenarioResult, number>();
@@ -81,7 +80,7 @@ function fileLines({ file, scenarios, errors = [], refused = [] }: FileResult): 
   return [...scenarios.flatMap(scenarioLines), ...refused.flatMap(refusedLines)];
 }
 
-/** A test report for people: a line for each scenario, below a failed one what did not hold; the last line counts. */
+/** Formats a test report: a line for each scenario, its failed expectations below it, and the totals at the end. */
 export function testText({ files, passed, failed }: TestReport): string {
   const refused = files.reduce((sum, file) => sum + (file.refused?.length ?? 0), 0);
   const sum = `${countOf(passed, 'scenario')} passed, ${failed} failed${refused > 0 ? `, ${refused} not run` : ''}.`;

@@ -1,3 +1,5 @@
+/** `hacluster verify`: lists the combinations of faults that a design does not survive, and the moves that fail. */
+
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
 import { reserveOf } from '../../analysis/tolerance/reserve';
@@ -47,7 +49,6 @@ function verificationJson(
   };
 }
 
-/** `hacluster verify`: lists the combinations of faults that the design does not survive, and the moves that fail. */
 export function verify(call: VerifyCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;

@@ -1,15 +1,17 @@
+/** Collects notes for standard error, such as a file's old encoding, from any depth of a command. */
+
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { statuses, type CommandOutcome } from '../call';
 
-/** What is noted during a call, wherever in it. */
+/** The notes of the running command. */
 const storage = new AsyncLocalStorage<Set<string>>();
 
-/** Prints notes beside the answer, each of them once. */
+/** Adds a note. Each is printed once. */
 export function addNote(text: string): void {
   storage.getStore()?.add(text);
 }
 
-/** Runs a command and adds what it has noted to its outcome: a line each, but one line altogether where the call cannot be used. */
+/** Runs a command and adds its notes to the outcome, one in each line. For an invalid call they share its one line. */
 export async function withNotes(run: () => Promise<CommandOutcome>): Promise<CommandOutcome> {
   const notes = new Set<string>();
   const outcome = await storage.run(notes, run);

@@ -1,3 +1,5 @@
+/** Writes files so that an error or a crash never damages what the user had. */
+
 import { createHash, randomUUID } from 'node:crypto';
 import {
   accessSync,
@@ -27,7 +29,7 @@ import path from 'node:path';
 import { codeOf, reasonOf } from '../../io/text-files';
 import { refusal, Unusable, type CommandOutcome, type NewContent } from '../call';
 
-/** New content that is ready to take effect: everything that is likely to fail, for example because the disk is full, is done. */
+/** New content that is on the disk but has not replaced the old yet. The steps that are likely to fail are done. */
 interface Prepared {
   readonly file: string;
   readonly finish: () => void;
@@ -89,13 +91,13 @@ function prepare({ file, bytes, like = file }: NewContent, warn: (text: string) 
       overwrite('it has several names (hard links)');
     });
   }
-  const own = besideStart(target);
+  const own = temporaryPrefix(target);
   const beside = `${own}${randomUUID()}.tmp`;
   const discard = (): void => {
     rmSync(beside, { force: true });
   };
   try {
-    writeBeside(beside, bytes, statSync(like, { throwIfNoEntry: false }));
+    writeTemporary(beside, bytes, statSync(like, { throwIfNoEntry: false }));
   } catch (error) {
     discard();
     if (!status || !isRefusal(error)) throw error;
@@ -129,7 +131,7 @@ function openDescriptor(file: string): number | undefined {
   return link === undefined ? undefined : openDescriptor(path.resolve(path.dirname(name), link));
 }
 
-/** The file that a name stands for, behind symbolic links; the last one may lead to a file that is not there yet. */
+/** Follows symbolic links. The file at their end need not exist yet. */
 function targetOf(file: string): string {
   try {
     return realpathSync(file);
@@ -150,21 +152,21 @@ function linkOf(file: string): string | undefined {
   }
 }
 
-/** A file that is protected against writing must not be replaced either, which only takes the right to change its folder. */
+/** Refuses a read-only file. The system would allow replacing it, since that only needs access to its folder. */
 function refuseReadOnly(file: string): void {
   closeSync(openSync(file, 'r+'));
 }
 
-/** How the files begin that new content of a file is written to first, beside it. Each file has its own. */
-function besideStart(file: string): string {
+/** Returns the prefix of the temporary files that are written next to a file. */
+function temporaryPrefix(file: string): string {
   const name = createHash('sha256').update(path.basename(file)).digest('hex').slice(0, 16);
   return path.join(path.dirname(file), `.hacluster-${name}-`);
 }
 
-/** No write takes so long. In ms. */
+/** A temporary file that is older than this many ms belongs to no running write. */
 const leftoverAge = 60_000;
 
-/** Removes what earlier writes of a file left beside it because they were killed. */
+/** Removes temporary files that a killed program has left behind. */
 function removeLeftovers(start: string): void {
   const folder = path.dirname(start);
   try {
@@ -179,8 +181,8 @@ function removeLeftovers(start: string): void {
   }
 }
 
-/** Writes a new file with the rights of the old one. */
-function writeBeside(file: string, bytes: Uint8Array, old: Stats | undefined): void {
+/** Writes a temporary file with the permissions of the old one. */
+function writeTemporary(file: string, bytes: Uint8Array, old: Stats | undefined): void {
   const handle = openSync(file, 'wx', old ? 0o600 : 0o666);
   try {
     writeAll(handle, bytes, 0);
@@ -246,7 +248,7 @@ function writeAll(handle: number, bytes: Uint8Array, position: number): void {
   for (let at = 0; at < bytes.length;) at += writeSync(handle, bytes, at, bytes.length - at, position + at);
 }
 
-/** Whether the system does not allow something that may be done in another way. */
+/** Whether an error means missing permission, so that another method of writing may work. */
 function isRefusal(error: unknown): boolean {
   return ['EACCES', 'EPERM', 'EROFS', 'EBUSY'].includes(codeOf(error) ?? '');
 }

@@ -1,3 +1,5 @@
+/** Runs elkjs on its own thread, so that a large layout does not delay other requests. */
+
 import { Worker } from 'node:worker_threads';
 import { cached, type LayoutEngine, type LayoutGraph, type Position } from '../../diagram/layout/engine';
 

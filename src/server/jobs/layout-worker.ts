@@ -1,3 +1,5 @@
+/** The worker thread of `layout-thread.ts`. It lays out one graph for each message. */
+
 import { parentPort } from 'node:worker_threads';
 import { elkEngine } from '../../diagram/layout/engine';
 import type { LayoutRequest, LayoutResponse } from './layout-thread';

@@ -1,3 +1,5 @@
+/** Schedules work in the server's own thread: in slices, in order, or only for the newest request. */
+
 /**
  * Runs work in slices, so that other requests can run in between. Resolves to its result; undefined if `isWanted`
  * returned false in the meantime. Rejects if a slice throws.

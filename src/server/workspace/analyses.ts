@@ -1,3 +1,5 @@
+/** Reads and checks each version of a design once, reusing what an edit has not changed. */
+
 import type { Slices } from '../../checks/check';
 import { createChecker, type Checker } from '../../checks/incremental/checker';
 import type { Finding } from '../../language/declaration';
@@ -18,7 +20,7 @@ export interface Analysis {
 }
 
 /** Kept from one version of a design to the next, so that only the edited parts are read and checked again. */
-interface Memory {
+interface AnalysisCache {
   readonly reader: DesignReader;
   readonly checker: Checker;
   last: { readonly gathered: Gathered; readonly analysis: Analysis; readonly check: Check } | undefined;
@@ -64,16 +66,16 @@ export function lazyAnalysis(
 
 /** Starts without any analysed design. */
 export function createAnalyses(): Analyses {
-  const memories = new Map<string, Memory>();
+  const memories = new Map<string, AnalysisCache>();
   let lastId = 0;
 
-  const memoryOf = (key: string): Memory => {
+  const memoryOf = (key: string): AnalysisCache => {
     const memory = memories.get(key) ?? { reader: createDesignReader(), checker: createChecker(), last: undefined };
     memories.set(key, memory);
     return memory;
   };
 
-  const lastOf = (gathered: Gathered): NonNullable<Memory['last']> => {
+  const lastOf = (gathered: Gathered): NonNullable<AnalysisCache['last']> => {
     const memory = memoryOf(keyOf(gathered.documents[0]?.file ?? ''));
     const { reader, checker, last } = memory;
     if (last && isSame(last.gathered, gathered)) return last;
@@ -109,7 +111,7 @@ export interface Check {
    */
   finished(): Promise<void> | undefined;
   /** Runs one slice. Returns whether there is more to do. */
-  goOn(): boolean;
+  runSlice(): boolean;
 }
 
 /** Duration of a slice in ms. Short enough for completion and hover to be answered without a noticeable delay. */
@@ -126,9 +128,9 @@ export function createCheck(slices: Slices, before: Check | undefined, prepare: 
   let outcome: Outcome | undefined;
   let waiting: Promise<void> | undefined;
 
-  const goOn = (): boolean => {
+  const runSlice = (): boolean => {
     if (outcome) return false;
-    if (ahead?.goOn() === true) return true;
+    if (ahead?.runSlice() === true) return true;
     ahead = undefined;
     try {
       const { done, value } = slices.next();
@@ -139,15 +141,15 @@ export function createCheck(slices: Slices, before: Check | undefined, prepare: 
     return !outcome;
   };
   return {
-    goOn,
+    runSlice,
     findings: () => {
-      while (goOn());
+      while (runSlice());
       if (!outcome || 'error' in outcome) throw outcome?.error;
       return outcome.findings;
     },
     finished: () => {
       if (outcome) return undefined;
-      return (waiting ??= inTurns(goOn).then(() => {
+      return (waiting ??= inTurns(runSlice).then(() => {
         // Callers that wait for the findings run first.
         later(() => void inTurns(prepare));
       }));
@@ -156,11 +158,11 @@ export function createCheck(slices: Slices, before: Check | undefined, prepare: 
 }
 
 /** Calls a function in slices until it returns false. Other requests can run in between. */
-function inTurns(goOn: () => boolean): Promise<void> {
+function inTurns(runSlice: () => boolean): Promise<void> {
   return new Promise((resolve) => {
     const turn = (): void => {
       const end = performance.now() + slice_ms;
-      while (goOn()) {
+      while (runSlice()) {
         if (performance.now() < end) continue;
         later(turn);
         return;

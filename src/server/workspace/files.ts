@@ -1,3 +1,5 @@
+/** Reads files that are not open in the editor. */
+
 import type { Connection } from 'vscode-languageserver';
 import { findFilesRequest, readFileRequest, type FindFilesParams } from '../../protocol/files';
 import { traceOf } from '../errors';

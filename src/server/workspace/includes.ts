@@ -1,3 +1,5 @@
+/** Finds and caches the files of designs that span several files. */
+
 import { normalizeAddress } from '../../debug/declarations';
 import { createDocument, type Document } from '../../language/document';
 import type { FileReader, LoadedText } from './files';

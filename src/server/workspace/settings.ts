@@ -1,3 +1,5 @@
+/** Reads the user's setting `hacluster.rules`, which changes the severities of findings. */
+
 import { DidChangeConfigurationNotification, type ClientCapabilities, type Connection } from 'vscode-languageserver';
 import { blocksSimulation, isCode, nearestCode } from '../../checks/codes';
 import type { SeveritySetting } from '../../checks/suppressions';

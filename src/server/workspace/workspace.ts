@@ -1,3 +1,5 @@
+/** Tracks the files that are open in the editor, and the designs that they belong to. */
+
 import { TextDocuments, type TextDocumentContentChangeEvent } from 'vscode-languageserver';
 import { blocksSimulation } from '../../checks/codes';
 import { createDocument, type Document } from '../../language/document';
