@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import * as prettier from 'prettier';
 import { bundles } from './lib/bundles.mjs';
-import { elkBesideBundle, elkInside } from './lib/elk.mjs';
+import { elkBesideBundle, elkInside } from './lib/split-bundles.mjs';
 import { ensureInstalled } from './lib/install.mjs';
 import { PlainError } from './lib/plain-error.mjs';
 import { inProject, root } from './lib/project.mjs';

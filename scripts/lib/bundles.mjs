@@ -1,6 +1,5 @@
 // All bundles of the project, with their entry points, output files and platforms.
-import { besideBundle } from './beside.mjs';
-import { elkBesideBundle, elkInside } from './elk.mjs';
+import { besideBundle, elkBesideBundle, elkInside } from './split-bundles.mjs';
 
 /** @typedef {import('esbuild').BuildOptions} BuildOptions */
 

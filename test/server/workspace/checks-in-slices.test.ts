@@ -32,7 +32,7 @@ describe('the check of a version', () => {
   it('goes on to its end at once where somebody cannot wait', () => {
     const done: string[] = [];
     const check = createCheck(slices('a', 3, done), undefined, nothingToPrepare);
-    check.goOn();
+    check.runSlice();
     expect(done).toEqual(['a 0']);
     expect(check.findings()).toBe(none);
     expect(done).toEqual(['a 0', 'a 1', 'a 2']);
@@ -41,7 +41,7 @@ describe('the check of a version', () => {
   it('waits for that of the version before, whoever asks for either', () => {
     const done: string[] = [];
     const first = createCheck(slices('a', 2, done), undefined, nothingToPrepare);
-    first.goOn();
+    first.runSlice();
     const second = createCheck(slices('b', 1, done), first, nothingToPrepare);
     second.findings();
     expect(done).toEqual(['a 0', 'a 1', 'b 0']);
