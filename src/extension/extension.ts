@@ -13,6 +13,7 @@ import { registerRulePages } from './features/manual';
 import { movesPage } from './features/moves';
 import { registerDesigns } from './features/new-design/new-design';
 import { registerReports } from './features/report';
+import { registerSideBar } from './features/side-bar/side-bar';
 import { registerSimulation } from './features/simulation/simulation';
 import { registerTesting } from './features/testing/testing';
 import { tolerancePage } from './features/tolerance';
@@ -31,6 +32,7 @@ const features: readonly Feature[] = [
   registerRulePages,
   registerDiagram,
   registerSimulation,
+  registerSideBar,
   registerHighAvailability,
   registerTesting,
   registerInlineState,

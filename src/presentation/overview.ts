@@ -5,7 +5,9 @@ import { FailureSimulator } from '../analysis/failures/simulator';
 import { listSingleFaults, type SingleFaults } from '../analysis/tolerance/single-faults';
 import type { Cluster } from '../model/cluster';
 import type { SingleFaultsView } from '../protocol/overview';
+import type { VerdictRow } from '../protocol/side-bar';
 import { formatList, someOf } from '../util/text';
+import { failureVerdicts } from './side-bar/verdicts';
 import { presentSingleFaults } from './tolerance/single-faults';
 import { describeMissingSites } from './verdict';
 
@@ -19,10 +21,19 @@ function notesOf(cluster: Cluster, { results, redundant, skipped }: SingleFaults
   ];
 }
 
+/** The same runs answer the Overview and the side bar, so the two cannot disagree. */
+export interface SingleFaultsAnswers {
+  readonly overview: SingleFaultsView;
+  readonly sideBar: readonly VerdictRow[];
+}
+
 /** The background job: simulates each single fault. */
-export function* simulateSingleFaults(cluster: Cluster): Generator<unknown, SingleFaultsView, undefined> {
+export function* simulateSingleFaults(cluster: Cluster): Generator<unknown, SingleFaultsAnswers, undefined> {
   const found = yield* listSingleFaults(new FailureSimulator(cluster), faultKinds);
   const { verdict, rows } = presentSingleFaults(cluster, found);
   const labeled = rows.map((row) => (row.faults.length > 1 ? { ...row, label: `Any of ${row.label}` } : row));
-  return { verdict: `The cluster ${verdict.text}.`, rows: labeled, notes: notesOf(cluster, found) };
+  return {
+    overview: { verdict: `The cluster ${verdict.text}.`, rows: labeled, notes: notesOf(cluster, found) },
+    sideBar: failureVerdicts(cluster, found),
+  };
 }

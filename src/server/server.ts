@@ -20,6 +20,7 @@ import { registerOverview } from './features/overview';
 import { registerReport } from './features/report';
 import { registerResult } from './features/result';
 import { registerScenarios } from './features/scenarios/scenarios';
+import { registerSideBar } from './features/side-bar/side-bar';
 import { registerSimulation } from './features/simulation/simulation';
 import { registerTolerance } from './features/tolerance';
 import type { JobRunner } from './jobs/runner';
@@ -112,7 +113,7 @@ export function serve(connection: Connection, { layout, createRunner, files }: S
   registerResult(context, simulations);
   registerBranch(context, simulations);
   registerInlineState(context, simulations);
-  registerOverview(context);
+  registerSideBar(context, simulations, registerOverview(context));
   registerMoves(context);
   registerTolerance(context);
   registerPlans(context);

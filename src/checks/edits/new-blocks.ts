@@ -2,7 +2,7 @@
 
 import type { Edit } from '../../language/declaration';
 import { endOfLine } from '../../language/span';
-import { writeName, writeString } from '../../language/tokens';
+import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Design } from '../../model/design';
 import { endWithComments } from './groups';
 import { innerIndentation } from './text';
@@ -26,9 +26,11 @@ interface Style {
 function styleOf(neighbor: BlockAt | undefined, block: NewBlock): Style {
   const isShort = block.keyword !== 'group';
   if (!neighbor) return { quotesLabels: false, isOneLine: isShort, indentation: '  ' };
+  const { label } = neighbor.block;
   const isAlike = neighbor.block.keyword.text === block.keyword;
   return {
-    quotesLabels: neighbor.block.label?.quoted === true,
+    // Quotes that a name needs say nothing about the style.
+    quotesLabels: label?.quoted === true && isBareName(label.text),
     isOneLine: isAlike ? isOneLine(neighbor.declaration.text, neighbor.block.span) : isShort,
     indentation: innerIndentation(neighbor),
   };

@@ -6,13 +6,13 @@ import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { miscabled } from '../../model/single-paths';
 import type { Design } from '../../model/design';
+import type { SingleFaultsAnswers } from '../../presentation/overview';
 import {
   findingsRequest,
   singleFaultsRequest,
   type DesignParams,
   type FindingRow,
   type FindingsView,
-  type SingleFaultsView,
 } from '../../protocol/overview';
 import type { ServerContext } from '../requests';
 import { problemOf, type Workspace } from '../workspace/workspace';
@@ -52,12 +52,15 @@ async function summarizeFindings(workspace: Workspace, { uri }: DesignParams): P
 interface SingleFaultsJob {
   readonly cluster: Cluster;
   readonly uri: string;
-  readonly faults: Promise<SingleFaultsView | 'canceled'>;
+  readonly faults: Promise<SingleFaultsAnswers | 'canceled'>;
   readonly controller: AbortController;
 }
 
+/** Simulates the single faults of a design, or joins the job that already does. Undefined if it is canceled. */
+export type SingleFaultsOf = (uri: string, design: Design) => Promise<SingleFaultsAnswers | undefined>;
+
 /** Single faults are simulated for one design at a time. An edit cancels the job; its answer is null then. */
-export function registerOverview({ requests, workspace, createRunner, onShutdown }: ServerContext): void {
+export function registerOverview({ requests, workspace, createRunner, onShutdown }: ServerContext): SingleFaultsOf {
   let job: SingleFaultsJob | undefined;
   const cancel = (): void => {
     job?.controller.abort();
@@ -68,6 +71,11 @@ export function registerOverview({ requests, workspace, createRunner, onShutdown
     const controller = new AbortController();
     const faults = createRunner().runOnce('singleFaults', { design }, { signal: controller.signal });
     return { cluster: design.cluster, uri, faults, controller };
+  };
+  const singleFaultsOf: SingleFaultsOf = async (uri, design) => {
+    if (job?.cluster !== design.cluster) job = start(uri, design);
+    const faults = await job.faults;
+    return faults === 'canceled' ? undefined : faults;
   };
   workspace.onDidChange(({ uri, cause, others }) => {
     const isText = cause === 'edit' || cause === 'disk' || cause === 'close';
@@ -85,8 +93,8 @@ export function registerOverview({ requests, workspace, createRunner, onShutdown
     const analysis = workspace.analyse(open);
     const problem = problemOf(analysis);
     if (problem !== undefined) return { version, faults: { verdict: '', rows: [], notes: [problem] } };
-    if (job?.cluster !== analysis.design.cluster) job = start(uri, analysis.design);
-    const faults = await job.faults;
-    return faults === 'canceled' ? null : { version, faults };
+    const faults = await singleFaultsOf(uri, analysis.design);
+    return faults ? { version, faults: faults.overview } : null;
   });
+  return singleFaultsOf;
 }

@@ -75,13 +75,14 @@ export const registerSimulation: Feature = (services) => {
     const scenario = typeof name === 'string' ? name : await pickScenario(uri, server);
     if (scenario !== undefined) await start(uri, scenario, { scenario }, isRunOnly(how));
   };
-  const moveGroup: Command = async (uri, group) => {
-    const action = await pickMove(uri, server, group);
-    if (action === undefined) return;
+  /** Adds an action to the running simulation, or starts one with it. */
+  const performAction: Command = async (uri, action) => {
+    if (typeof action !== 'string') return;
     const session = await sessions.of(uri);
     if (session) await ask(session, 'inject', { action });
     else await start(uri, capitalised(action), { faults: [`0s ${action}`] });
   };
+  const moveGroup: Command = async (uri, group) => performAction(uri, await pickMove(uri, server, group));
   const injectFault: Command = async (uri, id) => {
     const session = await sessions.pick(uri, id);
     for (const action of (await pickInjected(uri, server, session.id)) ?? []) await ask(session, 'inject', { action });
@@ -95,6 +96,7 @@ export const registerSimulation: Feature = (services) => {
     [commands.simulateFailover, 'simulate the failover', simulateFailover],
     [commands.runScenario, 'run the scenario', runScenario],
     [commands.moveGroup, 'move the group', moveGroup],
+    [commands.performAction, 'simulate the action', performAction],
     [commands.injectFault, 'inject the fault', injectFault],
     [commands.branchHere, 'branch the simulation', branchHere],
     [commands.stepForward, 'step forward', step('next')],

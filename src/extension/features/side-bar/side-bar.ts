@@ -1,0 +1,60 @@
+/** Registers the side bar and its commands, and keeps its tree on the design in front and on the step of a simulation. */
+
+import * as vscode from 'vscode';
+import { designChangedNotification } from '../../../protocol/diagram';
+import { sideBarChangedNotification } from '../../../protocol/side-bar';
+import { stepNotification } from '../../../protocol/simulation';
+import { createDisposables } from '../../shared/async';
+import { isDesign, sameUri } from '../../shared/designs';
+import type { Feature } from '../../shared/services';
+import { registerMenu } from './menu';
+import { SideBarTree } from './tree';
+
+/** Time without a keystroke after which the tree is updated, in ms. Each update starts the verdicts again. */
+const typingPause_ms = 200;
+
+export const registerSideBar: Feature = (services) => {
+  const { designs, server } = services;
+  const disposables = createDisposables();
+  const tree = disposables.add(new SideBarTree(services));
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  const update = (): void => {
+    clearTimeout(timer);
+    timer = undefined;
+    const uri = designs.inFront();
+    if (!uri !== !tree.uri) void vscode.commands.executeCommand('setContext', 'hacluster.hasDesign', uri !== undefined);
+    tree.show(uri);
+  };
+  const updateAfterPause = (): void => {
+    clearTimeout(timer);
+    timer = setTimeout(update, typingPause_ms);
+  };
+  const updateUnlessTyping = (): void => {
+    if (timer === undefined) update();
+  };
+  const followDesign = (): void => {
+    if (designs.inFront()?.toString() !== tree.uri?.toString()) update();
+  };
+
+  const listeners = [
+    ...registerMenu(services),
+    vscode.window.onDidChangeActiveTextEditor(followDesign),
+    vscode.window.tabGroups.onDidChangeTabs(followDesign),
+    vscode.workspace.onDidOpenTextDocument(followDesign),
+    vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      if (contentChanges.length > 0 && isDesign(document)) updateAfterPause();
+    }),
+    // Findings that need simulations arrive after the edit.
+    vscode.languages.onDidChangeDiagnostics(({ uris }) => {
+      if (uris.some((uri) => tree.uri && sameUri(uri, tree.uri))) updateUnlessTyping();
+    }),
+    server.on(designChangedNotification, updateAfterPause),
+    server.on(sideBarChangedNotification, updateUnlessTyping),
+    server.on(stepNotification, update),
+    { dispose: () => clearTimeout(timer) },
+  ];
+  for (const listener of listeners) disposables.add(listener);
+  update();
+  return disposables;
+};

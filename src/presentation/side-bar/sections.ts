@@ -1,0 +1,329 @@
+/** The sections of the side bar below the verdicts. Owners and states are those that the diagrams show. */
+
+import { ids, resourceId, servicesOf } from '../../diagram/ids';
+import { stateLook } from '../../diagram/paint/states';
+import type { GlyphName } from '../../diagram/paint/states';
+import { groupBy } from '../../util/arrays';
+import { disksOf, networkRoles, serviceCard, storageCard } from '../../diagram/views/elements';
+import type { OwnedDisk } from '../../diagram/views/elements';
+import { viewInputOf } from '../../diagram/views/input';
+import type { DiagramSource, ViewInput } from '../../diagram/views/input';
+import { memoryOf, resourceState, roleOf, rolesOf } from '../../diagram/views/roles';
+import type { Role } from '../../diagram/views/roles';
+import { line, resourceKinds, typeName } from '../../diagram/labels';
+import type { Adapter, ClusterNode, Replica, Resource } from '../../model/elements';
+import { isAvailabilityGroup, isVirtualMachine } from '../../model/elements';
+import { mbPerGb, nodeMb } from '../../model/memory';
+import { quorumSetup } from '../../model/quorum';
+import { siteOf } from '../../model/sites';
+import { formatCount, formatNumber } from '../../util/text';
+import { elementMenu } from '../../protocol/element-menu';
+import type { MenuItem } from '../../protocol/element-menu';
+import type { RowTone, SideBarRow } from '../../protocol/side-bar';
+import { adapterSubject, replicaSubject } from '../../run/subjects';
+import { branch } from './tree';
+import type { TreeEntry } from './tree';
+import { scenarioVerdict } from './verdicts';
+import type { ScenarioOutcome } from './verdicts';
+
+/** VS Code icons by the kind of an element. */
+const icons: Readonly<Record<string, string>> = {
+  virtual_machine: 'vm',
+  workload: 'window',
+  group: 'package',
+  service: 'gear',
+  file_server: 'folder-library',
+  file_share: 'folder',
+  ip_address: 'globe',
+  network_name: 'tag',
+  guest_cluster: 'layers',
+  nlb_cluster: 'layers',
+  node: 'server',
+  site: 'location',
+  rack: 'multiple-windows',
+  server: 'server-environment',
+  storage: 'archive',
+  disk: 'database',
+  shared_volume: 'database',
+  replica: 'copy',
+  witness: 'law',
+  network: 'type-hierarchy-sub',
+  switch: 'arrow-swap',
+  adapter: 'plug',
+};
+
+const tones: Readonly<Record<GlyphName, RowTone>> = {
+  online: 'normal',
+  offline: 'off',
+  failed: 'bad',
+  pending: 'warning',
+  partial: 'warning',
+  paused: 'warning',
+  isolated: 'warning',
+  queued: 'warning',
+};
+
+interface Element {
+  readonly id: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly state: string | undefined;
+}
+
+/** Outside a simulation, an error in the declaration of an element takes the place of its state. */
+function elementRow(input: ViewInput, { id, kind, name, state }: Element, description: string): SideBarRow {
+  const isSimulating = input.source.run !== undefined;
+  const finding = isSimulating ? undefined : input.findings.get(id);
+  const hasError = finding?.severity === 'error';
+  const tone = hasError ? 'bad' : tones[stateLook(state)?.glyph ?? 'online'];
+  return {
+    key: id,
+    element: id,
+    label: name,
+    description: hasError ? line(formatCount(finding.count, 'problem'), description) : description,
+    detail: finding?.message,
+    icon: tone === 'bad' ? 'error' : (icons[kind] ?? 'circle-small'),
+    tone,
+    menu: elementMenu({ element: id, kind, state }, isSimulating),
+  };
+}
+
+/** The row of an element whose state is only worth a word when it does not work. */
+function plainRow(input: ViewInput, element: Element, description?: string): SideBarRow {
+  const look = stateLook(element.state);
+  return elementRow(input, element, line(look?.glyph === 'online' ? undefined : look?.word, description));
+}
+
+function entryOf(row: SideBarRow, children: readonly TreeEntry[], fold?: 'expanded'): TreeEntry {
+  return children.length > 0 ? branch({ ...row, children: fold ?? 'collapsed' }, () => children) : { row };
+}
+
+/** `owner` is the name of the disk or availability group. */
+function replicaEntry(input: ViewInput, owner: string, { name, isSynchronous, isAutomatic }: Replica): TreeEntry {
+  const subject = replicaSubject(owner, name);
+  const state = input.observed(subject.kind, subject.name);
+  const description = line(state, isSynchronous ? 'synchronous' : 'asynchronous', isAutomatic ? 'automatic' : 'manual');
+  const row = elementRow(input, { id: `replica:${owner}/${name}`, kind: 'replica', name, state }, description);
+  return { row: { ...row, label: `Replica on ${name}`, tone: state === 'outdated' ? 'warning' : row.tone } };
+}
+
+function workloadEntries(input: ViewInput, resource: Resource | undefined): readonly TreeEntry[] {
+  return (resource && isVirtualMachine(resource) ? resource.workloads : []).map(({ name }) => ({
+    row: plainRow(input, { id: ids.workload(name), kind: 'workload', name, state: input.observed('workload', name) }),
+  }));
+}
+
+function resourceEntry(input: ViewInput, role: Role, resource: Resource): TreeEntry {
+  const { name, kind } = resource;
+  const element = {
+    id: resourceId(resource),
+    kind: resourceKinds[kind],
+    name,
+    state: resourceState(resource, role, input),
+  };
+  const replicas = isAvailabilityGroup(resource) ? resource.replicas.map((one) => replicaEntry(input, name, one)) : [];
+  return entryOf(
+    plainRow(input, element, typeName(resource)),
+    [...replicas, ...workloadEntries(input, resource)],
+    'expanded',
+  );
+}
+
+/** A role that is one virtual machine has the row of that machine. Resources that the design does not declare are left out. */
+function roleEntry(input: ViewInput, role: Role): TreeEntry {
+  const { id, info, node, state, problem } = role;
+  const place = [stateLook(state)?.word, node && `on ${node}`].filter((word) => word !== undefined).join(' ');
+  const description = line(problem, place, info.group ? undefined : 'not clustered');
+  const own = elementRow(input, { id, kind: info.kind, name: info.name, state }, description);
+  const row: SideBarRow = problem === undefined ? own : { ...own, tone: 'bad' };
+  const machine = info.kind === 'virtual_machine' ? info.machines[0] : undefined;
+  const resources = (info.group?.resources ?? []).filter((one) => one !== machine && one.isImplied !== true);
+  if (resources.length + (machine?.workloads.length ?? 0) === 0) return { row };
+  return branch(row, () => [
+    ...workloadEntries(input, machine),
+    ...resources.map((one) => resourceEntry(input, role, one)),
+  ]);
+}
+
+function serviceEntries(input: ViewInput): readonly TreeEntry[] {
+  return servicesOf(input.cluster).map((service) => {
+    const { id, state, detail } = serviceCard(service, input);
+    const groups = service.kind === 'guest_cluster' ? service.groups : [];
+    const roles = groups.map((group) => roleEntry(input, roleOf(group, input)));
+    return entryOf(plainRow(input, { id, kind: service.kind, name: service.name, state }, detail), roles);
+  });
+}
+
+function adapterEntry(input: ViewInput, node: ClusterNode, { name, values }: Adapter): TreeEntry {
+  const subject = adapterSubject(node.name, name);
+  const element = {
+    id: `adapter:${node.name}/${name}`,
+    kind: 'adapter',
+    name,
+    state: input.observed(subject.kind, subject.name),
+  };
+  const networks = values.networks?.map((network) => network.name).join(', ');
+  return { row: plainRow(input, element, line(values.switch ? `to ${values.switch.name}` : 'direct cable', networks)) };
+}
+
+function nodeEntry(input: ViewInput, node: ClusterNode, roles: readonly Role[]): TreeEntry {
+  const state = input.standing.nodeState(node);
+  const gb = (mb: number): string => formatNumber(Math.round(mb / mbPerGb));
+  const usedMb = roles.reduce((sum, role) => sum + memoryOf(role), 0);
+  const hasMemory = state !== 'down' && input.cluster.virtualMachines.all.length > 0;
+  const memory = hasMemory ? `${gb(usedMb)} of ${gb(nodeMb(node))} GB` : undefined;
+  const description = line(stateLook(state)?.word, formatCount(roles.length, 'role'), memory);
+  const row = elementRow(input, { id: ids.node(node.name), kind: 'node', name: node.name, state }, description);
+  return entryOf(
+    row,
+    node.adapters.map((adapter) => adapterEntry(input, node, adapter)),
+  );
+}
+
+/** Returns the nodes inside their sites and racks. */
+function nodeEntries(input: ViewInput, roles: readonly Role[]): readonly TreeEntry[] {
+  const { cluster, standing } = input;
+  const rolesOn = groupBy(roles, ({ node }) => node);
+  const nested = (
+    nodes: readonly ClusterNode[],
+    [kind, ...inner]: readonly ('site' | 'rack')[],
+  ): readonly TreeEntry[] => {
+    if (!kind) return nodes.map((node) => nodeEntry(input, node, rolesOn.get(node.name) ?? []));
+    const domains = groupBy(nodes, (node) =>
+      kind === 'site' ? cluster.sites.get(siteOf(cluster, node))?.name : cluster.racks.get(node.values.rack?.key)?.name,
+    );
+    return [...domains].flatMap(([name, members]) => {
+      if (name === undefined) return nested(members, inner);
+      const state = members.every((node) => standing.nodeState(node) === 'down') ? 'down' : 'up';
+      return entryOf(
+        plainRow(input, { id: ids[kind](name), kind, name, state }, kind),
+        nested(members, inner),
+        'expanded',
+      );
+    });
+  };
+  return nested(cluster.nodes.all, ['site', 'rack']);
+}
+
+function diskEntry(input: ViewInput, owned: OwnedDisk): TreeEntry {
+  const { disk, owner, kind } = owned;
+  const row = plainRow(input, owned, line(kind === 'witness' ? 'witness' : undefined, owner && `owner ${owner}`));
+  return entryOf(row, disk.replica ? [replicaEntry(input, disk.name, disk.replica)] : [], 'expanded');
+}
+
+/** Longer lists are collapsed at first, so that the sections below them stay in view. */
+const maxExpanded = 12;
+
+function foldOf(count: number): 'expanded' | 'collapsed' {
+  return count <= maxExpanded ? 'expanded' : 'collapsed';
+}
+
+function storageEntries(input: ViewInput): readonly TreeEntry[] {
+  const { cluster } = input;
+  const disks = groupBy(disksOf(input), ({ disk }) => disk.values.storage?.key);
+  const storages = cluster.storages.all.map((storage): TreeEntry => {
+    const { id, state, detail } = storageCard(storage, input);
+    const row = plainRow(input, { id, kind: 'storage', name: storage.name, state }, detail);
+    const own = disks.get(storage.key);
+    return own
+      ? branch({ ...row, children: foldOf(own.length) }, () => own.map((disk) => diskEntry(input, disk)))
+      : { row };
+  });
+  const { witness, disk } = quorumSetup(cluster);
+  if (witness === undefined || disk !== undefined) return storages;
+  const element = {
+    id: ids.witness(witness),
+    kind: 'witness',
+    name: 'Witness',
+    state: input.observed('witness', witness),
+  };
+  return [...storages, { row: plainRow(input, element, witness) }];
+}
+
+function networkEntries(input: ViewInput): readonly TreeEntry[] {
+  const { networks, switches, servers } = input.cluster;
+  const entry = (kind: 'network' | 'switch' | 'server', name: string, description: string): TreeEntry => ({
+    row: plainRow(input, { id: `${kind}:${name}`, kind, name, state: input.observed(kind, name) }, description),
+  });
+  return [
+    ...networks.all.map(({ name, values }) => entry('network', name, networkRoles[values.role])),
+    ...switches.all.map(({ name }) => entry('switch', name, 'switch')),
+    ...servers.all.map(({ name }) => entry('server', name, 'server')),
+  ];
+}
+
+function section(
+  row: Pick<SideBarRow, 'label' | 'icon' | 'description' | 'menu'>,
+  count: number,
+  children: () => readonly TreeEntry[],
+): TreeEntry {
+  const whole = { ...row, key: row.label, tone: 'normal' } as const;
+  return count === 0 ? { row: whole } : branch({ ...whole, children: foldOf(count) }, children);
+}
+
+function scenarioSection({ cluster, source }: ViewInput, outcomes: ReadonlyMap<string, ScenarioOutcome>): TreeEntry {
+  const entries = cluster.scenarios.all.map(({ name, key }): TreeEntry => {
+    const element = `scenario:${name}`;
+    const menu = elementMenu({ element, kind: 'scenario' }, source.run !== undefined);
+    return { row: { key: element, element, menu, label: name, ...scenarioVerdict(outcomes.get(key)) } };
+  });
+  const count = (tone: RowTone, word: string): string | undefined => {
+    const found = entries.filter(({ row }) => row.tone === tone).length;
+    return found > 0 ? `${formatNumber(found)} ${word}` : undefined;
+  };
+  const description = line(count('bad', 'failed'), count('good', 'passed')) || formatNumber(entries.length);
+  return section({ label: 'Scenarios', icon: 'beaker', description }, entries.length, () => entries);
+}
+
+/** Returns Roles, Nodes, Storage, Networks and Scenarios. `outcomes` has the scenarios that have run, by their keys. */
+export function sectionsOf(
+  source: DiagramSource,
+  outcomes: ReadonlyMap<string, ScenarioOutcome>,
+): readonly TreeEntry[] {
+  const input = viewInputOf(source, { view: 'overview', width: 0 });
+  const { cluster } = input;
+  const roles = rolesOf(input);
+  const storages = storageEntries(input);
+  const networks = networkEntries(input);
+  // The first word gives the row its + button.
+  const adding = (name: string, ...items: readonly MenuItem[]) =>
+    source.run ? {} : { menu: [name, ...items].join(' ') };
+  const counted = (all: number, problems: number, word: string): string =>
+    line(formatNumber(all), problems > 0 ? `${formatNumber(problems)} ${word}` : undefined);
+  const notOnline = roles.filter(({ info, state = 'online' }) => info.isWanted && state !== 'online').length;
+  const nodes = cluster.nodes.all;
+  const notUp = nodes.filter((node) => input.standing.nodeState(node) !== 'up').length;
+  return [
+    section(
+      {
+        label: 'Roles',
+        icon: 'layers',
+        description: counted(roles.length, notOnline, 'not online'),
+        ...adding('roles', 'addVirtualMachine', 'addRole'),
+      },
+      roles.length,
+      () => [...roles.map((role) => roleEntry(input, role)), ...serviceEntries(input)],
+    ),
+    section(
+      {
+        label: 'Nodes',
+        icon: 'server',
+        description: counted(nodes.length, notUp, 'not up'),
+        ...adding('nodes', 'addNode'),
+      },
+      nodes.length,
+      () => nodeEntries(input, roles),
+    ),
+    section(
+      { label: 'Storage', icon: 'archive', description: '', ...adding('storage', 'addDisk') },
+      storages.length,
+      () => storages,
+    ),
+    section(
+      { label: 'Networks', icon: 'type-hierarchy-sub', description: formatNumber(cluster.networks.all.length) },
+      networks.length,
+      () => networks,
+    ),
+    scenarioSection(input, outcomes),
+  ];
+}

@@ -1,0 +1,102 @@
+/** Requests of the side bar: the rows of its tree, and the actions and edits of the context menu. */
+
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
+import type { ElementAction, ElementTarget } from './element-menu';
+import type { PlannedFile } from './files';
+
+/** Chooses the color of an icon. The text of the row always says the same. */
+export type RowTone = 'normal' | 'good' | 'info' | 'warning' | 'bad' | 'off';
+
+/** A row of the tree, ready to be shown. */
+export interface SideBarRow {
+  /** Unique among the children of one row, and stable while the design is edited. */
+  readonly key: string;
+  readonly label: string;
+  readonly description: string;
+  /** More about it, for the tooltip. */
+  readonly detail?: string | undefined;
+  /** The name of a VS Code icon. */
+  readonly icon: string;
+  readonly tone: RowTone;
+  /** Id of the element that the row shows, such as `node:HV-01`. */
+  readonly element?: string | undefined;
+  /** The items of its context menu; see `elementMenu`. */
+  readonly menu?: string | undefined;
+  /** The page that a click opens. */
+  readonly page?: 'tolerance' | 'singlePoints' | 'capacity' | 'problems' | undefined;
+  /** How a row with children is shown at first. */
+  readonly children?: 'expanded' | 'collapsed' | undefined;
+}
+
+/** A row with all its children. */
+export interface VerdictRow extends SideBarRow {
+  readonly rows?: readonly SideBarRow[];
+}
+
+/** The children of the row that the keys lead to, and the name of the cluster; null if the design is not open. */
+export const sideBarRowsRequest = new RequestType<
+  { readonly uri: string; readonly keys: readonly string[] },
+  { readonly cluster: string; readonly rows: readonly SideBarRow[] } | null,
+  void
+>('hacluster/sideBar/rows');
+
+/** The rows from the top of the tree to that of an element; empty if it has none. */
+export const sideBarPathRequest = new RequestType<ElementTarget, readonly SideBarRow[], void>('hacluster/sideBar/path');
+
+/** A verdict has been calculated, so the rows have changed. */
+export const sideBarChangedNotification = new NotificationType<{ readonly uri: string }>('hacluster/sideBar/changed');
+
+export interface Refusal {
+  readonly refused: string;
+}
+
+/** An item of the menu as an action of the design language, such as `fail node HV-01`. `node` is the target of a move. */
+export const elementActionRequest = new RequestType<
+  ElementTarget & { readonly action: ElementAction; readonly node?: string | undefined },
+  { readonly action: string } | Refusal,
+  void
+>('hacluster/sideBar/action');
+
+/** A value that the user can select. Sizes are in bytes. */
+export interface Choice<T> {
+  readonly label: string;
+  readonly description: string;
+  readonly value: T;
+}
+
+/** The values that the commands offer for an element or, if `element` is empty, for a new one. */
+export interface ElementChoices {
+  readonly name: string;
+  readonly memory: readonly Choice<number>[];
+  readonly diskSizes: readonly Choice<number>[];
+  /** The nodes to which a role can go. */
+  readonly nodes: readonly Choice<string>[];
+}
+
+export const elementChoicesRequest = new RequestType<ElementTarget, ElementChoices | Refusal, void>(
+  'hacluster/sideBar/choices',
+);
+
+/** A change of the design. For an addition, the element of the request is the node or storage that gets it, if any. */
+export type DesignChange =
+  | { readonly kind: 'addNode' | 'delete' }
+  | { readonly kind: 'addVirtualMachine' | 'changeMemory'; readonly memory: number }
+  | { readonly kind: 'addRole'; readonly role: 'fileServer' | 'sqlServer' }
+  | { readonly kind: 'addDisk'; readonly size: number }
+  | { readonly kind: 'changeOwner'; readonly node: string }
+  | { readonly kind: 'rename'; readonly name: string };
+
+export interface PlannedChange {
+  /** What the edits do, as a sentence. */
+  readonly summary: string;
+  readonly files: readonly PlannedFile[];
+  /** Id of the element to select afterwards. */
+  readonly element: string | undefined;
+}
+
+/** Returns the edits for a change. The extension applies them. */
+export const designChangeRequest = new RequestType<
+  ElementTarget & { readonly change: DesignChange },
+  PlannedChange | Refusal,
+  void
+>('hacluster/sideBar/change');

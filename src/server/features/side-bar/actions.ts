@@ -1,0 +1,81 @@
+/** Turns an item of the context menu into an action of the design language. */
+
+import { parseId } from '../../../diagram/ids';
+import { groupOfElement } from '../../../diagram/views/input';
+import { writeName } from '../../../language/tokens';
+import type { ActionPhrase } from '../../../language/tree';
+import type { Cluster } from '../../../model/cluster';
+import { isConfiguration, isDiskResource, type Group, type Resource } from '../../../model/elements';
+import type { ElementAction } from '../../../protocol/element-menu';
+import { lastOf } from '../simulation/actions';
+
+/** Actions by the kind of element. `{}` stands for its name. */
+const patterns: Readonly<Record<string, Partial<Record<ElementAction, string>>>> = {
+  node: {
+    fail: 'fail node {}',
+    repair: 'repair node {}',
+    drain: 'drain node {}',
+    resume: 'resume node {} failback',
+    shutDown: 'shutdown node {}',
+    restart: 'restart node {}',
+    isolate: 'isolate node {}',
+  },
+  virtual_machine: {
+    fail: 'crash virtual_machine {}',
+    repair: 'start virtual_machine {}',
+    shutDown: 'stop virtual_machine {}',
+  },
+  group: { repair: 'online group {}' },
+  resource: { fail: 'fail resource {}', repair: 'online resource {}' },
+  witness: { fail: 'fail witness', repair: 'repair witness' },
+};
+
+/** The action that brings a node back after each way of losing it. */
+const nodeRepairs: Readonly<Record<string, string>> = {
+  'fail node': 'repair node {}',
+  'isolate node': 'rejoin node {}',
+  'stop node': 'start node {}',
+  'shutdown node': 'start node {}',
+};
+
+/** Returns the resource that does the work of a role, rather than one that it only needs. */
+function mainResourceOf({ resources }: Group): Resource | undefined {
+  const isSupporting = (one: Resource): boolean =>
+    isDiskResource(one) || isConfiguration(one) || one.kind === 'ip_address' || one.kind === 'network_name';
+  return resources.find((one) => !isSupporting(one)) ?? resources.at(-1);
+}
+
+/** The item that the user has selected. `node` is the target of a move; without it the cluster chooses. */
+interface MenuChoice {
+  readonly element: string;
+  readonly action: ElementAction;
+  readonly node?: string | undefined;
+}
+
+/** `performed`: the actions of the running simulation so far. Undefined if the element has no such action. */
+export function actionText(
+  cluster: Cluster,
+  { element, action, node }: MenuChoice,
+  performed: readonly ActionPhrase[],
+): string | undefined {
+  const { kind, key } = parseId(element);
+  const name = element.slice(kind.length + 1);
+  const fill = (pattern: string | undefined): string | undefined => pattern?.replace('{}', () => writeName(name));
+  const group = groupOfElement(cluster, element);
+  if (action === 'moveTo') return group && `move group ${writeName(group.name)}${node ? ` to ${writeName(node)}` : ''}`;
+  if (kind === 'adapter' || kind === 'replica') {
+    const [owner = '', part = ''] = name.split('/').map(writeName);
+    return kind === 'adapter' ? `${action} adapter ${part} on node ${owner}` : `force failover of ${owner} to ${part}`;
+  }
+  if (kind === 'group' && action === 'fail') {
+    const resource = group && mainResourceOf(group);
+    return resource && `fail resource ${writeName(resource.name)}`;
+  }
+  if (kind === 'node' && action === 'repair') {
+    const lostBy = lastOf(performed, [...Object.keys(nodeRepairs), 'repair node', 'rejoin node'], [name]);
+    // A node that is out of service although it was repaired is in quarantine.
+    if (lostBy !== undefined) return fill(nodeRepairs[lostBy] ?? 'start node {}');
+  }
+  const own = patterns[kind === 'resource' && cluster.virtualMachines.get(key) ? 'virtual_machine' : kind];
+  return fill(own ? own[action] : `${action} ${kind} {}`);
+}

@@ -1,0 +1,124 @@
+/** Answers the requests of the side bar and of the context menu that it shares with the diagrams. */
+
+import type { DiagramSource } from '../../../diagram/views/input';
+import { sectionsOf } from '../../../presentation/side-bar/sections';
+import { pathTo, rowsAt, verdictEntry, type TreeEntry } from '../../../presentation/side-bar/tree';
+import { blockedVerdict, withRequiredFailures } from '../../../presentation/side-bar/verdicts';
+import {
+  designChangeRequest,
+  elementActionRequest,
+  elementChoicesRequest,
+  sideBarChangedNotification,
+  sideBarPathRequest,
+  sideBarRowsRequest,
+  type VerdictRow,
+} from '../../../protocol/side-bar';
+import { sourceAtStart, sourceInRun } from '../../../presentation/diagram-source';
+import { traceOf } from '../../errors';
+import { inSlices } from '../../jobs/scheduling';
+import type { ServerContext } from '../../requests';
+import { problemOf, type Analysis } from '../../workspace/workspace';
+import type { SingleFaultsOf } from '../overview';
+import type { Simulations } from '../simulation/sessions';
+import { actionText } from './actions';
+import { choicesFor, planChange } from './changes';
+import { DesignVerdicts } from './verdicts';
+
+const notOpen = { refused: 'The design is not open.' } as const;
+
+export function registerSideBar(
+  context: ServerContext,
+  simulations: Simulations,
+  singleFaultsOf: SingleFaultsOf,
+): void {
+  const { requests, workspace, log } = context;
+  let verdicts: DesignVerdicts | undefined;
+  /** One update of the tree takes a request for each expanded row. They share the sections while `inputs` are the same. */
+  let cached: { readonly inputs: readonly unknown[]; readonly sections: readonly TreeEntry[] } | undefined;
+
+  const analysisOf = async (uri: string): Promise<Analysis | undefined> => {
+    await workspace.ready(uri);
+    await workspace.checked(uri);
+    const open = workspace.get(uri);
+    return open && workspace.analyse(open);
+  };
+  const sourceOf = (uri: string, { design, findings }: Analysis): DiagramSource => {
+    const shown = simulations.presentationOf(uri)?.presentation;
+    return shown
+      ? sourceInRun(shown.design.cluster, findings, shown.run, shown)
+      : sourceAtStart(design.cluster, findings);
+  };
+  const cancelVerdicts = (): void => {
+    if (verdicts) verdicts.isCanceled = true;
+    verdicts = undefined;
+  };
+  const verdictRows = (uri: string, analysis: Analysis): readonly VerdictRow[] => {
+    const { design, findings } = analysis;
+    const problem = problemOf(analysis);
+    if (problem !== undefined || verdicts?.cluster !== design.cluster || verdicts.isCanceled) cancelVerdicts();
+    if (problem !== undefined) return [blockedVerdict(problem)];
+    verdicts ??= new DesignVerdicts(design.cluster, {
+      failures: async () => (await singleFaultsOf(uri, design))?.sideBar,
+      onChange: () => requests.notify(sideBarChangedNotification, { uri }),
+      onError: (error) => log.error(`The verdicts of the side bar for ${uri}: ${traceOf(error)}`),
+    });
+    return [...verdicts.failures.map((row) => withRequiredFailures(row, design.cluster, findings)), verdicts.capacity];
+  };
+  const sectionsFor = (uri: string, analysis: Analysis): readonly TreeEntry[] => {
+    const running = simulations.presentationOf(uri);
+    const outcomes = verdicts?.cluster === analysis.design.cluster ? verdicts.scenarios : undefined;
+    const inputs = [analysis.design, analysis.findings, running, outcomes, outcomes?.size];
+    if (cached?.inputs.every((input, index) => input === inputs[index]) !== true) {
+      cached = { inputs, sections: sectionsOf(sourceOf(uri, analysis), outcomes ?? new Map()) };
+    }
+    return cached.sections;
+  };
+
+  workspace.onDidChange(({ uri, cause }) => {
+    if (cause !== 'edit' && cause !== 'close') return;
+    cached = undefined;
+    if (verdicts?.cluster.bound.some(({ declaration }) => declaration.file === uri)) cancelVerdicts();
+  });
+  context.onShutdown(cancelVerdicts);
+
+  requests.handle(sideBarRowsRequest, 'The rows of the side bar', async ({ uri, keys }) => {
+    const analysis = await analysisOf(uri);
+    if (!analysis) return null;
+    const top = [...verdictRows(uri, analysis).map(verdictEntry), ...sectionsFor(uri, analysis)];
+    return { cluster: analysis.design.cluster.name, rows: rowsAt(top, keys) };
+  });
+  requests.handle(sideBarPathRequest, 'The row of an element', async ({ uri, element }) => {
+    const analysis = await analysisOf(uri);
+    return analysis ? pathTo(sectionsFor(uri, analysis), analysis.design.cluster, element) : [];
+  });
+  requests.handle(elementActionRequest, 'The action for an element', async (params) => {
+    const analysis = await analysisOf(params.uri);
+    if (!analysis) return notOpen;
+    const { cluster, run } = sourceOf(params.uri, analysis);
+    if (params.action === 'drain' && !cluster.profile.drains) {
+      return { refused: 'Nodes can be drained from Windows Server 2012 on. Move each role instead.' };
+    }
+    const action = actionText(cluster, params, run?.actions.map(({ phrase }) => phrase) ?? []);
+    return action === undefined ? { refused: 'This action is not possible for this element.' } : { action };
+  });
+  requests.handle(elementChoicesRequest, 'The choices for an element', async ({ uri, element }) => {
+    const analysis = await analysisOf(uri);
+    return analysis ? choicesFor(sourceOf(uri, analysis), element) : notOpen;
+  });
+  requests.handle(designChangeRequest, 'The change of the design', async ({ uri, element, change }) => {
+    const analysis = await analysisOf(uri);
+    if (!analysis) return notOpen;
+    const { design, findings } = analysis;
+    if (findings.some(({ code, severity }) => code === 'language/syntax' && severity === 'error')) {
+      return { refused: 'The design has a syntax error. Fix it first.' };
+    }
+    if (!design.cluster.settings) return { refused: 'This file has no cluster block. Start with New Design.' };
+    // The edits belong to the versions of now, also if the user types while they are checked.
+    const versions = new Map(design.documents.map(({ file }) => [file, workspace.get(file)?.version ?? null]));
+    const planned = await inSlices(
+      () => planChange(design, element, change, (file) => versions.get(file) ?? null),
+      () => true,
+    );
+    return planned ?? notOpen;
+  });
+}

@@ -1,0 +1,81 @@
+/** Calculates the verdicts of the side bar and runs the scenarios, in the background, for one version of a design. */
+
+import { tryInSlices } from '../../../analysis/scenarios';
+import type { Cluster } from '../../../model/cluster';
+import type { Scenario } from '../../../model/elements';
+import { calculatingVerdict, skippedVerdict, type ScenarioOutcome } from '../../../presentation/side-bar/verdicts';
+import type { VerdictRow } from '../../../protocol/side-bar';
+import { inSlices } from '../../jobs/scheduling';
+
+/** With more roles or scenarios, the simulations would slow down typing. The user can still start them. */
+const maxUnasked = { roles: 1000, scenarios: 50 } as const;
+
+function* outcomeOf(cluster: Cluster, scenario: Scenario): Generator<unknown, ScenarioOutcome, undefined> {
+  const result = yield* tryInSlices(cluster, scenario);
+  if ('refused' in result) return { expectations: 0, failed: [result.refused] };
+  const { verdicts } = result.run;
+  return {
+    expectations: verdicts.length,
+    failed: verdicts.filter(({ passed }) => !passed).map(({ text, detail }) => `Expected ${text}: ${detail}`),
+  };
+}
+
+export interface VerdictSources {
+  /** The verdicts that the simulation of single faults gives; undefined if it was canceled. */
+  readonly failures: () => Promise<readonly VerdictRow[] | undefined>;
+  readonly onChange: () => void;
+  readonly onError: (error: unknown) => void;
+}
+
+export class DesignVerdicts {
+  failures: readonly VerdictRow[] = [calculatingVerdict('tolerance'), calculatingVerdict('singlePoints')];
+  capacity = calculatingVerdict('capacity');
+  /** By the keys of the scenarios. */
+  readonly scenarios = new Map<string, ScenarioOutcome>();
+  /** Once this is set, nothing more is calculated. */
+  isCanceled = false;
+
+  constructor(
+    readonly cluster: Cluster,
+    sources: VerdictSources,
+  ) {
+    const failed = (error: unknown): string => {
+      sources.onError(error);
+      return 'An internal error occurred. See the log.';
+    };
+    void this.#awaitFailures(sources)
+      .catch((error: unknown) => {
+        const reason = failed(error);
+        this.failures = [skippedVerdict('tolerance', reason), skippedVerdict('singlePoints', reason)];
+      })
+      .then(sources.onChange);
+    if (cluster.groups.all.length > maxUnasked.roles) {
+      this.capacity = skippedVerdict(
+        'capacity',
+        'This takes some time in a large design. Select the row to calculate it.',
+      );
+      return;
+    }
+    void inSlices(
+      () => this.#simulate(),
+      () => !this.isCanceled,
+    )
+      .catch((error: unknown) => (this.capacity = skippedVerdict('capacity', failed(error))))
+      .then(sources.onChange);
+  }
+
+  async #awaitFailures(sources: VerdictSources): Promise<void> {
+    const found = await sources.failures();
+    if (found) this.failures = found;
+    else this.isCanceled = true;
+  }
+
+  *#simulate(): Generator<unknown, void, undefined> {
+    const { cluster } = this;
+    for (const scenario of cluster.scenarios.all.slice(0, maxUnasked.scenarios)) {
+      this.scenarios.set(scenario.key, yield* outcomeOf(cluster, scenario));
+      yield;
+    }
+    this.capacity = skippedVerdict('capacity', 'Select the row to calculate it.');
+  }
+}

@@ -1,0 +1,31 @@
+// The side bar of the extension, used with the mouse.
+
+/** @typedef {import('playwright-core').Page} Page */
+
+/**
+ * A row by the beginning of its label and, if given, a part of its description.
+ * @param {Page} page
+ * @param {string} label
+ * @param {string} [description]
+ */
+export const treeRow = (page, label, description = '') =>
+  page.locator(`.sidebar .monaco-list-row[aria-label^="${label}"][aria-label*="${description || label}"]`).first();
+
+/**
+ * Clicks an item of the open context menu. In its first 100 ms a menu takes no click, so the button stays down for longer.
+ * @param {Page} page
+ * @param {string} label
+ */
+export const clickMenuItem = (page, label) =>
+  page.getByRole('menuitem', { name: label, exact: true }).click({ delay: 200 });
+
+/**
+ * Right-clicks a row or a shape, and clicks an item of its menu.
+ * @param {Page} page
+ * @param {import('playwright-core').Locator} target
+ * @param {string} label
+ */
+export async function fromContextMenu(page, target, label) {
+  await target.click({ button: 'right', position: { x: 60, y: 12 } });
+  await clickMenuItem(page, label);
+}

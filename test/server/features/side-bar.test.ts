@@ -1,0 +1,220 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { TextDocument } from 'vscode-languageserver-textdocument';
+import type { ElementAction } from '../../../src/protocol/element-menu';
+import {
+  designChangeRequest,
+  elementActionRequest,
+  elementChoicesRequest,
+  sideBarPathRequest,
+  sideBarRowsRequest,
+  type DesignChange,
+  type SideBarRow,
+} from '../../../src/protocol/side-bar';
+import { startClient, type TestClient } from '../client';
+
+const uri = 'file:///designs/lab.hacluster';
+const vm = (name: string, owner: string, memory: number): string =>
+  `group ${name} { owner = ${owner}  virtual_machine ${name} { memory = ${memory}GB  vhd "C:\\ClusterStorage\\Volume1\\${name}.vhdx" } }\n`;
+const lab = `cluster LAB { version = "2022"  quorum { witness = "\\\\DC\\Witness" } }
+node A { memory = 32GB }
+node B { memory = 32GB }
+storage SAN
+disk CSV1 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }
+disk Data { storage = SAN  volume "S:" }
+${vm('WEB', 'A', 8)}${vm('DB', 'B', 16)}
+group "My Files" { owner = B  physical_disk Data  file_server Files { depends_on = Data } }
+scenario Loss { at 0s fail node A
+  expect group WEB online on B }
+scenario Wrong { at 0s fail node A
+  expect no outage of WEB }
+`;
+const cabled = `${lab}network LAN
+switch S1
+server NAS { switch = S1 }
+storage Far
+disk Copied { storage = SAN  replica Far { mode = asynchronous } }
+defaults { node { adapter NIC1 { switch = S1  networks = [LAN] } } }
+`;
+
+let client: TestClient;
+beforeEach(async () => {
+  client = await startClient();
+});
+afterEach(() => {
+  client.stop();
+});
+
+async function rows(...keys: readonly string[]): Promise<readonly SideBarRow[]> {
+  return (await client.request(sideBarRowsRequest, { uri, keys }))?.rows ?? [];
+}
+
+async function lines(...keys: readonly string[]): Promise<readonly string[]> {
+  return (await rows(...keys)).map(({ label, description }) => `${label} | ${description}`);
+}
+
+/** Returns the rows at the top, once nothing is being calculated. */
+async function settled(): Promise<readonly SideBarRow[]> {
+  await expect.poll(async () => (await lines()).join(), { timeout: 60_000 }).not.toContain('calculating');
+  return rows();
+}
+
+async function simulate(...faults: readonly string[]): Promise<void> {
+  const requests = [
+    ['initialize', { adapterID: 'hacluster', pathFormat: 'path' }],
+    ['launch', { program: uri, faults, startAt: 1000 }],
+    ['configurationDone', {}],
+  ] as const;
+  requests.forEach(([command, given], seq) => client.debug('one', { seq, type: 'request', command, arguments: given }));
+  await expect.poll(() => client.moments.length).toBeGreaterThan(0);
+}
+
+describe('the verdicts', () => {
+  it.each([
+    ['enough memory', lab, 'good: Survives any one node'],
+    ['too little memory', lab.replace('16GB', '24GB'), 'bad: Does not survive a node failure'],
+    ['a machine that fits nowhere', lab.replace('16GB', '64GB'), 'bad: 1 VM cannot run'],
+    [
+      'an unclustered machine',
+      `${lab}virtual_machine Lone { host = A  memory = 1GB }`,
+      'warning: Survives one node, except 1 VM',
+    ],
+    ['no roles', 'cluster C { }\nnode A { memory = 8GB }', 'off: No roles yet'],
+    ['an undeclared name', lab.replace('owner = A', 'owner = Nobody'), 'bad: No verdicts'],
+  ])('on a design with %s', async (_, text, expected) => {
+    client.open(uri, text);
+    const [first] = await settled();
+    expect(`${first?.tone}: ${first?.label}`).toBe(expected);
+  });
+
+  it('have no tick if the design requires more failures than it survives', async () => {
+    client.open(uri, lab.replace('quorum', 'tolerates = 2  quorum'));
+    await expect.poll(async () => (await rows())[0]?.label, { timeout: 60_000 }).toBe('Survives one node, but not 2');
+  });
+
+  it('are withdrawn by an edit until they are calculated again', async () => {
+    client.open(uri, lab);
+    await settled();
+    client.change(uri, 2, [{ text: lab.replace('16GB', '24GB') }]);
+    expect((await lines()).slice(0, 3)).toEqual(
+      ['Node failures', 'Single points of failure', 'Capacity'].map((title) => `${title} | calculating…`),
+    );
+  });
+
+  it('list the single points of failure, and the results of the scenarios', async () => {
+    client.open(uri, lab);
+    expect((await settled()).map(({ page }) => page).slice(0, 3)).toEqual(['tolerance', 'singlePoints', 'capacity']);
+    expect(await lines('singlePoints')).toEqual(['SAN | 3 roles down']);
+    expect((await rows('Scenarios')).map(({ tone }) => tone)).toEqual(['good', 'bad']);
+  });
+});
+
+describe('the tree', () => {
+  it.each([
+    [['Roles'], ['WEB | online on A', 'DB | online on B', 'My Files | online on B']],
+    [
+      ['Roles', 'group:My Files'],
+      ['Data | Physical Disk', 'Files | File Server'],
+    ],
+    [['Nodes'], ['A | up · 1 role · 8 of 30 GB', 'B | up · 2 roles · 16 of 30 GB']],
+    [['Nodes', 'node:A'], ['NIC1 | to S1 · LAN']],
+    [['Storage'], ['SAN | Fibre Channel', 'Far | Fibre Channel', 'Witness | \\\\DC\\Witness']],
+    [['Storage', 'storage:SAN', 'disk:Copied'], ['Replica on Far | secondary · asynchronous · manual']],
+    [['Networks'], ['LAN | cluster and clients', 'S1 | switch', 'NAS | server']],
+  ])('has under %j', async (keys, expected) => {
+    client.open(uri, cabled);
+    expect(await lines(...keys)).toEqual(expected);
+  });
+
+  it('shows the states of a simulation, and offers to repair what has failed', async () => {
+    client.open(uri, lab);
+    await simulate('0s fail node A');
+    expect(await lines('Roles')).toContain('WEB | online on B');
+    expect((await rows('Nodes'))[0]).toMatchObject({
+      description: 'down · 0 roles',
+      tone: 'bad',
+      menu: 'repair showInStorage goToText',
+    });
+  });
+
+  it('divides a long list into ranges, and finds the way to a row in them', async () => {
+    const machines = Array.from(
+      { length: 250 },
+      (_, index) => `virtual_machine V${index + 1} { host = A  memory = 1MB }\n`,
+    );
+    client.open(uri, `cluster C { }\nnode A { memory = 64GB }\n${machines.join('')}`);
+    expect(await lines('Roles')).toEqual(['V1 to V100 | 100', 'V101 to V200 | 100', 'V201 to V250 | 50']);
+    const path = await client.request(sideBarPathRequest, { uri, element: 'virtual_machine:V201' });
+    expect(path.map(({ label }) => label)).toEqual(['Roles', 'V201 to V250', 'V201']);
+  });
+});
+
+describe('an item of the menu', () => {
+  it.each<[element: string, action: ElementAction, expected: string]>([
+    ['node:A', 'shutDown', 'shutdown node A'],
+    ['resource:WEB', 'fail', 'crash virtual_machine WEB'],
+    ['resource:WEB', 'moveTo', 'move group WEB'],
+    ['group:My Files', 'fail', 'fail resource Files'],
+    ['group:My Files', 'repair', 'online group "My Files"'],
+    ['disk:CSV1', 'fail', 'fail disk CSV1'],
+    ['witness:\\\\DC\\Witness', 'fail', 'fail witness'],
+    ['switch:S1', 'restart', 'restart switch S1'],
+    ['adapter:A/NIC1', 'fail', 'fail adapter NIC1 on node A'],
+    ['replica:Copied/Far', 'forceFailover', 'force failover of Copied to Far'],
+  ])('for %s, %s, starts a simulation with: %s', async (element, action, expected) => {
+    client.open(uri, cabled);
+    expect(await client.request(elementActionRequest, { uri, element, action })).toEqual({ action: expected });
+    await simulate(`0s ${expected}`);
+  });
+
+  it.each([
+    ['fail node A', 'repair node A'],
+    ['isolate node A', 'rejoin node A'],
+    ['shutdown node A', 'start node A'],
+  ])('repairs a node after “%s” with “%s”', async (fault, expected) => {
+    client.open(uri, lab);
+    await simulate(`0s ${fault}`);
+    expect(await client.request(elementActionRequest, { uri, element: 'node:A', action: 'repair' })).toEqual({
+      action: expected,
+    });
+  });
+
+  it('offers the other nodes with their free memory, and marks the current size', async () => {
+    client.open(uri, lab);
+    expect(await client.request(elementChoicesRequest, { uri, element: 'resource:WEB' })).toMatchObject({
+      nodes: [{ label: 'B', description: '13.9 GB free' }],
+      memory: expect.arrayContaining([{ label: '8 GB', description: 'current', value: 8 * 1024 ** 3 }]) as unknown,
+    });
+  });
+});
+
+describe('a change of the design', () => {
+  it.each<[element: string, change: DesignChange, selected: string | undefined, expected: string | RegExp]>([
+    ['', { kind: 'addNode' }, 'node:C', 'node B { memory = 32GB }\nnode C { memory = 32GB }\n'],
+    ['node:B', { kind: 'addVirtualMachine', memory: 1024 ** 3 }, 'resource:VM-01', 'group VM-01 { owner = B'],
+    ['', { kind: 'addRole', role: 'sqlServer' }, 'group:SQL01', 'type = "SQL Server Agent"'],
+    ['resource:WEB', { kind: 'changeOwner', node: 'B' }, 'resource:WEB', 'group WEB { owner = B'],
+    [
+      'resource:WEB',
+      { kind: 'rename', name: 'Shop' },
+      'resource:Shop',
+      /group Shop .* virtual_machine Shop[^]*expect group Shop/,
+    ],
+    ['resource:DB', { kind: 'delete' }, undefined, `${vm('WEB', 'A', 8)}\ngroup "My Files"`],
+  ])('of “%s”: %j', async (element, change, selected, expected) => {
+    client.open(uri, lab);
+    const planned = await client.request(designChangeRequest, { uri, element, change });
+    if ('refused' in planned) throw new Error(planned.refused);
+    const edits = planned.files.flatMap((file) => file.edits);
+    expect(TextDocument.applyEdits(TextDocument.create(uri, '', 1, lab), edits)).toMatch(expected);
+    expect(planned.element).toBe(selected);
+  });
+
+  it.each([
+    [lab, 'node:Gone', 'no longer declared'],
+    [`${lab}node {`, 'node:A', 'syntax error'],
+  ])('is refused with a reason (%#)', async (text, element, reason) => {
+    client.open(uri, text);
+    const answer = await client.request(designChangeRequest, { uri, element, change: { kind: 'delete' } });
+    expect('refused' in answer && answer.refused).toContain(reason);
+  });
+});
