@@ -83,14 +83,14 @@ export function diskSizeChoices({ disks }: Cluster): readonly Choice<number>[] {
 /** Returns the nodes other than the owner of a role: those that can take it first, and then by free memory. */
 export function nodeChoices(source: DiagramSource, role: Group | VirtualMachine): readonly Choice<string>[] {
   const { cluster } = source;
-  const standing = stateViewOf(cluster, source.state);
-  const owner = role.kind === 'group' ? standing.ownerOf(role) : standing.hostOf(role);
+  const stateView = stateViewOf(cluster, source.state);
+  const owner = role.kind === 'group' ? stateView.ownerOf(role) : stateView.hostOf(role);
   const able = role.kind === 'group' ? nodesThatCanTake(cluster, role) : cluster.nodes.all;
   const rolesOn = groupBy(rolesOf(viewInputOf(source, { view: 'overview', width: 0 })), ({ node }) => node);
   const candidates = cluster.nodes.all
     .filter(({ name }) => name !== owner)
     .map((node) => {
-      const state = standing.nodeState(node);
+      const state = stateView.nodeState(node);
       const usedMb = (rolesOn.get(node.name) ?? []).reduce((sum, one) => sum + memoryOf(one), 0);
       const obstacle = able.includes(node) ? (state === 'up' ? undefined : formatState(state)) : 'cannot own this role';
       return { name: node.name, obstacle, freeMb: nodeMb(node) - usedMb };

@@ -167,7 +167,7 @@ function adapterEntry(input: ViewInput, node: ClusterNode, { name, values }: Ada
 }
 
 function nodeEntry(input: ViewInput, node: ClusterNode, roles: readonly Role[]): TreeEntry {
-  const state = input.standing.nodeState(node);
+  const state = input.stateView.nodeState(node);
   const gb = (mb: number): string => formatNumber(Math.round(mb / mbPerGb));
   const usedMb = roles.reduce((sum, role) => sum + memoryOf(role), 0);
   const hasMemory = state !== 'down' && input.cluster.virtualMachines.all.length > 0;
@@ -182,7 +182,7 @@ function nodeEntry(input: ViewInput, node: ClusterNode, roles: readonly Role[]):
 
 /** Returns the nodes inside their sites and racks. */
 function nodeEntries(input: ViewInput, roles: readonly Role[]): readonly TreeEntry[] {
-  const { cluster, standing } = input;
+  const { cluster, stateView } = input;
   const rolesOn = groupBy(roles, ({ node }) => node);
   const nested = (
     nodes: readonly ClusterNode[],
@@ -194,7 +194,7 @@ function nodeEntries(input: ViewInput, roles: readonly Role[]): readonly TreeEnt
     );
     return [...domains].flatMap(([name, members]) => {
       if (name === undefined) return nested(members, inner);
-      const state = members.every((node) => standing.nodeState(node) === 'down') ? 'down' : 'up';
+      const state = members.every((node) => stateView.nodeState(node) === 'down') ? 'down' : 'up';
       return entryOf(
         plainRow(input, { id: ids[kind](name), kind, name, state }, kind),
         nested(members, inner),
@@ -292,7 +292,7 @@ export function sectionsOf(
     line(formatNumber(all), problems > 0 ? `${formatNumber(problems)} ${word}` : undefined);
   const notOnline = roles.filter(({ info, state = 'online' }) => info.isWanted && state !== 'online').length;
   const nodes = cluster.nodes.all;
-  const notUp = nodes.filter((node) => input.standing.nodeState(node) !== 'up').length;
+  const notUp = nodes.filter((node) => input.stateView.nodeState(node) !== 'up').length;
   return [
     section(
       {
