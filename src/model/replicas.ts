@@ -39,6 +39,11 @@ export function storagesOf(cluster: Cluster, disk: Disk): readonly Storage[] {
     .filter((storage) => storage !== undefined);
 }
 
+/** Returns the disks and availability groups that have replicas. */
+export function replicatedElements({ disks, resources }: Cluster): readonly (Disk | AvailabilityGroup)[] {
+  return [...disks.all.filter(({ replica }) => replica), ...resources.all.filter(isAvailabilityGroup)];
+}
+
 /** Returns the storages or nodes to which the disk or availability group with this key can be forced to fail over. */
 export function failoverTargetsOf({ disks, resources }: Cluster, key: string): readonly Ref[] {
   const [disk, resource] = [disks.get(key), resources.get(key)];

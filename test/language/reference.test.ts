@@ -2,10 +2,19 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../src/checks/check';
-import { exampleDesign, generatedFiles, moreDesigns } from '../../src/language/reference/markdown';
+import { exampleDesign, infrastructureSections, moreDesigns } from '../../src/language/reference/introduction';
+import { generatedFiles } from '../../src/language/reference/markdown';
 import { blocks } from '../../src/language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../src/language/schema/types';
+import { inputOfScenario } from '../../src/run/input';
+import { simulate } from '../../src/simulation/simulate';
 import { designOf } from '../support/design';
+
+const designs = [
+  exampleDesign,
+  ...Object.values(moreDesigns),
+  ...Object.values(infrastructureSections).map(({ design }) => design),
+];
 
 const root = path.resolve(import.meta.dirname, '../..');
 
@@ -14,13 +23,13 @@ describe('files made from the schema', () => {
     expect(readFileSync(path.join(root, file), 'utf8')).toBe(text);
   });
 
-  it.each([exampleDesign, ...Object.values(moreDesigns)])(
-    'begin the language reference with a design that has no problems: %s',
-    (design) => {
-      const worst = checkDesign(designOf(design)).filter(({ severity }) => severity !== 'info');
-      expect(worst.map(({ message }) => message)).toEqual([]);
-    },
-  );
+  it.each(designs)('the language reference shows a design without problems, whose expectations hold (%#)', (design) => {
+    const worst = checkDesign(designOf(design)).filter(({ severity }) => severity !== 'info');
+    expect(worst.map(({ message }) => message)).toEqual([]);
+    const { cluster } = designOf(design);
+    const verdicts = cluster.scenarios.all.flatMap((one) => simulate(cluster, inputOfScenario(one)).verdicts);
+    expect(verdicts.filter(({ passed }) => !passed)).toEqual([]);
+  });
 });
 
 describe('schema', () => {

@@ -70,3 +70,8 @@ export function defaultIn(schema: AttributeSchema, value: unknown): string | und
 export function describeSince(since: Version | undefined): string | undefined {
   return since === undefined ? undefined : `from ${since} on`;
 }
+
+/** Formats words as a list of code spans in Markdown. */
+export function codeList(words: readonly string[]): string {
+  return words.map((word) => `\`${word}\``).join(', ');
+}

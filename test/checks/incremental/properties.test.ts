@@ -5,6 +5,7 @@ import { createChecker } from '../../../src/checks/incremental/checker';
 import type { Finding } from '../../../src/language/declaration';
 import { createDocument, type Document } from '../../../src/language/document';
 import { createDesignReader, readDesign } from '../../../src/model/design';
+import { cabledDesign, edited } from '../../support/infrastructure';
 import { propertyRuns } from '../../support/property-runs';
 import { summaryOf } from '../support';
 
@@ -74,6 +75,18 @@ group G6 {
 scenario S { at 0s fail node D  expect VM1 online  at 1m move group VM3 to VM1 }
 `;
 
+/** A design with findings about cables, replicas and the domain. */
+const cabled = `${edited(cabledDesign('adapter NIC2 { switch = LAN1 }'), ['[DC1]', '[APP]'])}switch Spare { uplinks = [SAN1] }
+node H4 { networks = [LAN]  adapter NIC4 { switch = SAN1 } }
+storage Copy { nodes = [H4] }
+disk Data { storage = Array  replica Copy }
+group Sales { physical_disk Data  availability_group AG { replica H1  replica H4 } }
+scenario S {
+  at 0s fail adapter NIC3 on node H3
+  at 1s force failover of AG to H4
+}
+`;
+
 const fragments = [
   '',
   ' ',
@@ -98,6 +111,8 @@ const fragments = [
   '\nnode Z { memory = 1GB }\n',
   '\ndisk LUN7 { storage = SAN1  volume "J:" }\n',
   '\ngroup VM4 { physical_disk LUN3  generic_service S3 { depends_on = LUN3 } }\n',
+  '\nswitch LAN3\n',
+  '\nnode H5 { adapter NIC9 { networks = [LAN] } }\n',
   '\nwhat VM9 { }\n',
   '\nstorage SAN4 { nodes = [A] }\n',
   '\n# hacluster-disable language/unused, language/name-case\n',
@@ -127,8 +142,8 @@ function replaced(document: Document, start: number, end: number, text: string):
 function versionsOf(first: Document, { at, remove, insert, back }: Edit): readonly Document[] {
   const start = Math.floor(at * first.length);
   const removed = first.text().slice(start, start + remove);
-  const edited = replaced(first, start, start + remove, insert);
-  return back ? [edited, replaced(edited, start, start + insert.length, removed)] : [edited];
+  const changed = replaced(first, start, start + remove, insert);
+  return back ? [changed, replaced(changed, start, start + insert.length, removed)] : [changed];
 }
 
 describe('incremental checking of designs', () => {
@@ -137,32 +152,38 @@ describe('incremental checking of designs', () => {
     expect(codes.size).toBeGreaterThanOrEqual(12);
   });
 
-  it('property: after any edits the findings are the same as after a full check', () => {
-    fc.assert(
-      fc.property(fc.array(edit, { minLength: 1, maxLength: 8 }), fc.boolean(), (edits, inParts) => {
-        const cut = faulty.indexOf('group VM2');
-        const texts = inParts ? [faulty.slice(0, cut), faulty.slice(cut)] : [faulty];
-        let documents = texts.map((text, index) => createDocument(String(index), text));
-        const reader = createDesignReader();
-        const checker = createChecker();
-        checker.check(reader.read(documents));
-        for (const [index, one] of edits.entries()) {
-          const edited = index % documents.length;
-          const before = documents[edited];
-          if (!before) continue;
-          for (const version of versionsOf(before, one)) {
-            documents = documents.with(edited, version);
-            if (one.back) while (checker.prepare());
-            const afresh = documents.map((document) => createDocument(document.file, document.text()));
-            expect(summaryOf(documents, checker.check(reader.read(documents)))).toEqual(
-              summaryOf(afresh, checkDesign(readDesign(afresh))),
-            );
+  it.each([
+    ['storage and groups', faulty, 'group VM2'],
+    ['cables and replicas', cabled, 'storage Array'],
+  ])(
+    'after any edits of a design with %s, the findings are the same as after a full check',
+    (_, design, secondFile) => {
+      fc.assert(
+        fc.property(fc.array(edit, { minLength: 1, maxLength: 8 }), fc.boolean(), (edits, inParts) => {
+          const cut = design.indexOf(secondFile);
+          const texts = inParts ? [design.slice(0, cut), design.slice(cut)] : [design];
+          let documents = texts.map((text, index) => createDocument(String(index), text));
+          const reader = createDesignReader();
+          const checker = createChecker();
+          checker.check(reader.read(documents));
+          for (const [index, one] of edits.entries()) {
+            const file = index % documents.length;
+            const before = documents[file];
+            if (!before) continue;
+            for (const version of versionsOf(before, one)) {
+              documents = documents.with(file, version);
+              if (one.back) while (checker.prepare());
+              const afresh = documents.map((document) => createDocument(document.file, document.text()));
+              expect(summaryOf(documents, checker.check(reader.read(documents)))).toEqual(
+                summaryOf(afresh, checkDesign(readDesign(afresh))),
+              );
+            }
           }
-        }
-      }),
-      { numRuns: propertyRuns(60) },
-    );
-  });
+        }),
+        { numRuns: propertyRuns(60) },
+      );
+    },
+  );
 
   it('keeps the findings that an edit does not touch', () => {
     const reader = createDesignReader();

@@ -10,8 +10,10 @@ import {
   type NlbCluster,
   type Rack,
   type Resource,
+  type Server,
   type Site,
   type Storage,
+  type Switch,
   type VirtualMachine,
 } from '../../../model/elements';
 import { carriesClients, isConnected, networkOfAddress } from '../../../model/networks';
@@ -286,6 +288,8 @@ export interface Scope {
   readonly disks: readonly Disk[];
   readonly storages: readonly Storage[];
   readonly networks: readonly Network[];
+  readonly switches: readonly Switch[];
+  readonly servers: readonly Server[];
   readonly sites: readonly Site[];
   readonly racks: readonly Rack[];
   readonly machines: readonly VirtualMachine[];
@@ -301,6 +305,8 @@ export function wholeDesign(cluster: Cluster): Scope {
     disks: cluster.disks.all,
     storages: cluster.storages.all,
     networks: cluster.networks.all,
+    switches: cluster.switches.all,
+    servers: cluster.servers.all,
     sites: cluster.sites.all,
     racks: cluster.racks.all,
     machines: cluster.virtualMachines.all,
@@ -322,12 +328,16 @@ function networksOf(cluster: Cluster, { resources }: Group): readonly Network[] 
 export function elementsNeededBy(cluster: Cluster, group: Group, owner: string | undefined): Scope {
   const disks = cluster.disks.all.filter(({ key }) => cluster.diskResources.get(key)?.group === group.key);
   const storages = new Set(disks.map(({ values }) => values.storage?.key));
+  const nodes = cluster.nodes.all.filter(({ name }) => name === owner);
+  const adapters = nodes.flatMap((node) => node.adapters);
   return {
-    nodes: cluster.nodes.all.filter(({ name }) => name === owner),
+    nodes,
     witness: undefined,
     disks,
     storages: cluster.storages.all.filter(({ key }) => storages.has(key)),
     networks: networksOf(cluster, group),
+    switches: cluster.switches.all.filter(({ key }) => adapters.some(({ values }) => values.switch?.key === key)),
+    servers: [],
     sites: [],
     racks: [],
     machines: group.resources.filter(isVirtualMachine),

@@ -1,3 +1,4 @@
+/** The list of Inject Fault: the actions that have an effect at a step of a simulation, or at its start. */
 import { stateViewOf, type StateView } from '../../../diagram/state-view';
 import { writeName } from '../../../language/tokens';
 import type { ActionPhrase } from '../../../language/tree';
@@ -9,10 +10,11 @@ import {
   type Group,
   type VirtualMachine,
 } from '../../../model/elements';
+import { possibleOwners } from '../../../model/owners';
+import { availabilityGroupOf } from '../../../model/replicas';
 import { siteOf } from '../../../model/sites';
 import type { FaultChoice } from '../../../protocol/simulation';
 import type { ClusterState } from '../../../run/state';
-import type { StateValue, SubjectKind } from '../../../run/trace';
 import { countOf } from '../../../util/text';
 import {
   actionsOn,
@@ -28,6 +30,13 @@ import {
   type ActionChoice,
   type Scope,
 } from './actions';
+import {
+  adapterChoices,
+  forcedFailoverChoices,
+  serverChoices,
+  switchChoices,
+  type FaultContext,
+} from './infrastructure';
 
 /** Maximum number of choices of one kind. Nobody reads thousands, and any other action can be typed. */
 const maxOfAKind = 200;
@@ -39,14 +48,10 @@ export interface Step {
 }
 
 /** A design at the time of the action. */
-interface Scene {
-  readonly cluster: Cluster;
-  readonly standing: StateView;
+interface PickerContext extends FaultContext {
+  readonly view: StateView;
   /** Names of the nodes that own the groups of the host cluster at that time. */
   readonly owners: ReadonlyMap<Group, string>;
-  readonly performed: readonly ActionPhrase[];
-  /** The recorded state of an element; undefined at the start of a run. */
-  readonly stateOf: (kind: SubjectKind, name: string) => StateValue | undefined;
 }
 
 function described(
@@ -57,7 +62,7 @@ function described(
   return choices.map((one) => ({ ...one, description, group }));
 }
 
-/** What has switched a node off: its power, its cluster service or its host. */
+/** The state of a node that is down, by the action that caused it. */
 const downAfter: Readonly<Record<string, string>> = {
   'fail node': 'down',
   'stop node': 'stopped',
@@ -66,25 +71,25 @@ const downAfter: Readonly<Record<string, string>> = {
 };
 
 /** The state of a node; if it is down, also `stopped` (its cluster service only) or `off` (its host was shut down). */
-function nodeState({ standing, performed }: Scene, node: ClusterNode): string {
-  const state = standing.nodeState(node);
+function nodeState({ view, performed }: PickerContext, node: ClusterNode): string {
+  const state = view.nodeState(node);
   const last = state === 'down' ? lastOf(performed, Object.keys(downAfter), [node.name]) : undefined;
   return downAfter[last ?? ''] ?? state;
 }
 
-function ofNodes(scene: Scene, { nodes }: Scope): readonly FaultChoice[] {
+function ofNodes(context: PickerContext, { nodes }: Scope): readonly FaultChoice[] {
   const groupsOn = (node: string): string[] =>
-    [...scene.owners].filter(([, owner]) => owner === node).map(([group]) => group.name);
+    [...context.owners].filter(([, owner]) => owner === node).map(([group]) => group.name);
   const choices = nodes.map((node) => ({ node, groups: groupsOn(node.name) }));
   const hosting = choices.filter(({ groups }) => groups.length > 0);
   const idle = choices.filter(({ groups }) => groups.length === 0);
   return [...hosting, ...idle].flatMap(({ node, groups }) => {
     const description = groups.length > 0 ? `owns ${naming(groups)}` : 'owns no group';
-    return described(actionsOn('node', node.name, nodeState(scene, node)), 'node', description);
+    return described(actionsOn('node', node.name, nodeState(context, node)), 'node', description);
   });
 }
 
-function ofWitness({ stateOf }: Scene, { witness }: Scope): readonly FaultChoice[] {
+function ofWitness({ stateOf }: PickerContext, { witness }: Scope): readonly FaultChoice[] {
   if (witness === undefined) return [];
   return described(actionsOn('witness', witness, stateOf('witness', witness)), 'witness', witness);
 }
@@ -95,7 +100,7 @@ function machinesOn(cluster: Cluster, disk: Disk): readonly VirtualMachine[] {
   return group?.resources.filter(isVirtualMachine) ?? [];
 }
 
-function ofDisks({ cluster, stateOf }: Scene, { disks }: Scope): readonly FaultChoice[] {
+function ofDisks({ cluster, stateOf }: PickerContext, { disks }: Scope): readonly FaultChoice[] {
   const choices = disks
     .filter(({ key, values }) => values.clustered && key !== cluster.quorum?.values.witness?.key)
     .map((disk) => ({ disk, machines: machinesOn(cluster, disk) }));
@@ -107,25 +112,25 @@ function ofDisks({ cluster, stateOf }: Scene, { disks }: Scope): readonly FaultC
   });
 }
 
-function ofStorages({ cluster, stateOf }: Scene, { storages }: Scope): readonly FaultChoice[] {
+function ofStorages({ cluster, stateOf }: PickerContext, { storages }: Scope): readonly FaultChoice[] {
   return storages.flatMap(({ name, key }) => {
     const count = cluster.disks.all.filter(({ values }) => values.storage?.key === key).length;
     return described(actionsOn('storage', name, stateOf('storage', name)), 'storage', countOf(count, 'disk'));
   });
 }
 
-function ofNetworks({ stateOf }: Scene, { networks }: Scope): readonly FaultChoice[] {
+function ofNetworks({ stateOf }: PickerContext, { networks }: Scope): readonly FaultChoice[] {
   return networks.flatMap(({ name, values }) =>
     described(actionsOn('network', name, stateOf('network', name)), 'network', values.subnet ?? ''),
   );
 }
 
 /** Sites and racks with nodes: they fail as a whole, and are repaired when all their nodes are down. */
-function ofDomains({ cluster, standing }: Scene, { sites, racks }: Scope): readonly FaultChoice[] {
+function ofDomains({ cluster, view }: PickerContext, { sites, racks }: Scope): readonly FaultChoice[] {
   const choicesOf = (kind: 'site' | 'rack', name: string, isIn: (node: ClusterNode) => boolean) => {
     const nodes = cluster.nodes.all.filter(isIn);
     if (nodes.length === 0) return [];
-    const isDown = nodes.every((node) => standing.nodeState(node) === 'down');
+    const isDown = nodes.every((node) => view.nodeState(node) === 'down');
     return described(actionsOn(kind, name, isDown ? 'down' : 'up'), 'domain', naming(nodes.map((node) => node.name)));
   };
   return [
@@ -134,13 +139,13 @@ function ofDomains({ cluster, standing }: Scene, { sites, racks }: Scope): reado
   ];
 }
 
-function ofMachines({ standing }: Scene, { machines }: Scope): readonly FaultChoice[] {
+function ofMachines({ view }: PickerContext, { machines }: Scope): readonly FaultChoice[] {
   return machines
     .slice(0, maxOfAKind)
-    .flatMap((one) => described(actionsOn('virtual_machine', one.name, standing.machineState(one)), 'virtual_machine'));
+    .flatMap((one) => described(actionsOn('virtual_machine', one.name, view.machineState(one)), 'virtual_machine'));
 }
 
-function ofWorkloads({ stateOf }: Scene, { machines }: Scope): readonly FaultChoice[] {
+function ofWorkloads({ stateOf }: PickerContext, { machines }: Scope): readonly FaultChoice[] {
   const all = machines.flatMap((machine) => machine.workloads.map(({ name }) => ({ name, machine: machine.name })));
   return all
     .slice(0, maxOfAKind)
@@ -149,9 +154,9 @@ function ofWorkloads({ stateOf }: Scene, { machines }: Scope): readonly FaultCho
     );
 }
 
-function ofMaintenance(scene: Scene, { nodes }: Scope): readonly FaultChoice[] {
-  const { cluster, performed } = scene;
-  const isStopped = scene.stateOf('cluster', cluster.name) === 'stopped';
+function ofMaintenance(context: PickerContext, { nodes }: Scope): readonly FaultChoice[] {
+  const { cluster, performed } = context;
+  const isStopped = context.stateOf('cluster', cluster.name) === 'stopped';
   const force = ({ name }: ClusterNode): readonly ActionChoice[] =>
     isStopped && lastOf(performed, ['fail node', 'repair node'], [name]) !== 'fail node'
       ? [
@@ -163,12 +168,12 @@ function ofMaintenance(scene: Scene, { nodes }: Scope): readonly FaultChoice[] {
       : [];
   return nodes.flatMap((node) => [
     ...described(force(node), 'maintenance'),
-    ...described(maintenanceOf(node.name, nodeState(scene, node), cluster.profile.drains), 'maintenance'),
+    ...described(maintenanceOf(node.name, nodeState(context, node), cluster.profile.drains), 'maintenance'),
   ]);
 }
 
 /** Virtual machines that are hosts of NLB clusters can finish their connections and leave the cluster. */
-function ofNlbClusters(_: Scene, { nlbClusters }: Scope): readonly FaultChoice[] {
+function ofNlbClusters(_: PickerContext, { nlbClusters }: Scope): readonly FaultChoice[] {
   return nlbClusters.flatMap(({ name: cluster, values }) =>
     (values.members ?? []).map(({ name }): FaultChoice => ({
       action: `drain nlb_host ${writeName(name)}`,
@@ -179,10 +184,11 @@ function ofNlbClusters(_: Scene, { nlbClusters }: Scope): readonly FaultChoice[]
   );
 }
 
-function ofMoves({ cluster, owners }: Scene, { groups }: Scope): readonly FaultChoice[] {
+function ofMoves({ cluster, owners }: PickerContext, { groups }: Scope): readonly FaultChoice[] {
   return groups.slice(0, maxOfAKind).flatMap((group) => {
     const owner = owners.get(group);
-    const others = owner === undefined ? [] : cluster.nodes.all.filter(({ name }) => name !== owner);
+    const targets = availabilityGroupOf(group) ? possibleOwners(cluster, group) : cluster.nodes.all;
+    const others = owner === undefined ? [] : targets.filter(({ name }) => name !== owner);
     return others.map(({ name }): FaultChoice => ({
       action: `move group ${writeName(group.name)} to ${writeName(name)}`,
       label: `Move ${group.name} to ${name}`,
@@ -192,31 +198,35 @@ function ofMoves({ cluster, owners }: Scene, { groups }: Scope): readonly FaultC
   });
 }
 
-function ofGroups({ standing }: Scene, { groups }: Scope): readonly FaultChoice[] {
+function ofGroups({ view }: PickerContext, { groups }: Scope): readonly FaultChoice[] {
   return groups
     .slice(0, maxOfAKind)
-    .flatMap((group) => described(actionsOn('group', group.name, standing.groupState(group)), 'resource'));
+    .flatMap((group) => described(actionsOn('group', group.name, view.groupState(group)), 'resource'));
 }
 
-function ofResources({ standing, performed }: Scene, { resources }: Scope): readonly FaultChoice[] {
+function ofResources({ view, performed }: PickerContext, { resources }: Scope): readonly FaultChoice[] {
   return resources.slice(0, maxOfAKind).flatMap((resource) => {
     const { name } = resource;
     const fails = 'fail resource permanently';
     const repair = { action: `repair resource ${writeName(name)}`, label: `Resource ${name} is repaired` };
     const repairs = lastOf(performed, [fails, 'repair resource'], [name]) === fails ? [repair] : [];
-    return described([...repairs, ...actionsOn('resource', name, standing.resourceState(resource))], 'resource');
+    return described([...repairs, ...actionsOn('resource', name, view.resourceState(resource))], 'resource');
   });
 }
 
 /** The most likely first. */
-const kinds: readonly ((scene: Scene, scope: Scope) => readonly FaultChoice[])[] = [
+const kinds: readonly ((context: PickerContext, scope: Scope) => readonly FaultChoice[])[] = [
   ofNodes,
+  forcedFailoverChoices,
+  switchChoices,
   ofWitness,
   ofDisks,
   ofStorages,
   ({ performed }, { nodes, storages }) => pathChoices(performed, nodes, storages),
   ofNetworks,
   ({ performed }, { nodes, networks }) => linkChoices(performed, nodes, networks),
+  adapterChoices,
+  serverChoices,
   ofDomains,
   ofMachines,
   ofWorkloads,
@@ -229,8 +239,8 @@ const kinds: readonly ((scene: Scene, scope: Scope) => readonly FaultChoice[])[]
   ofResources,
 ];
 
-function choicesIn(scene: Scene, scope: Scope): readonly FaultChoice[] {
-  return kinds.flatMap((choices) => choices(scene, scope).slice(0, maxOfAKind));
+function choicesIn(context: PickerContext, scope: Scope): readonly FaultChoice[] {
+  return kinds.flatMap((choices) => choices(context, scope).slice(0, maxOfAKind));
 }
 
 function scenarios(cluster: Cluster): readonly FaultChoice[] {
@@ -246,19 +256,22 @@ function scenarios(cluster: Cluster): readonly FaultChoice[] {
  * a group: the elements that it needs come before all others.
  */
 export function faultChoices(cluster: Cluster, step?: Step, group?: string): readonly FaultChoice[] {
-  const standing = stateViewOf(cluster, step?.state);
+  const view = stateViewOf(cluster, step?.state);
   const owned = cluster.groups.all.flatMap((one): [Group, string][] => {
-    const owner = standing.ownerOf(one);
+    const owner = view.ownerOf(one);
     return owner === undefined ? [] : [[one, owner]];
   });
-  const scene: Scene = {
-    ...{ cluster, standing, owners: new Map(owned), performed: step?.performed ?? [] },
+  const context: PickerContext = {
+    cluster,
+    view,
+    owners: new Map(owned),
+    performed: step?.performed ?? [],
     stateOf: (kind, name) => step?.state.get(kind, name, 'state'),
   };
   const asked = cluster.groups.get(group?.toLowerCase());
-  const needed = asked ? choicesIn(scene, elementsNeededBy(cluster, asked, scene.owners.get(asked))) : [];
+  const needed = asked ? choicesIn(context, elementsNeededBy(cluster, asked, context.owners.get(asked))) : [];
   const near = needed.map((one): FaultChoice => ({ ...one, near: true }));
   const first = new Set(near.map(({ action }) => action));
-  const others = choicesIn(scene, wholeDesign(cluster)).filter(({ action }) => !first.has(action));
+  const others = choicesIn(context, wholeDesign(cluster)).filter(({ action }) => !first.has(action));
   return [...near, ...others, ...scenarios(cluster)];
 }

@@ -17,6 +17,10 @@ site West { }
 rack R1 { site = East }
 rack R2 { site = West }
 network LAN { role = cluster_and_client }
+network Storage { role = none }
+switch ToR
+server DC
+defaults { node { adapter NIC1 { switch = ToR  networks = [Storage] } } }
 storage SAN { }
 disk Data { storage = SAN  volume "E:" { } }
 node HostA { memory = 32GB  rack = R1 }
@@ -24,6 +28,7 @@ node HostB { memory = 32GB  rack = R2 }
 group VM1 { owner = HostA  virtual_machine VM1 { memory = 1GB  workload Orders { } } }
 group VM2 { owner = HostB  virtual_machine VM2 { memory = 1GB } }
 group Files { owner = HostA  physical_disk Data }
+group Sales { owner = HostA  availability_group AG { replica HostA  replica HostB { mode = asynchronous } } }
 nlb_cluster Web { members = [VM1, VM2] }
 `;
 const design = clusterOf(text);
@@ -47,6 +52,15 @@ const examples: Readonly<Record<string, readonly [action: string, ...before: rea
   'repair storage': ['repair storage SAN', 'fail storage SAN'],
   'fail network': ['fail network LAN'],
   'repair network': ['repair network LAN', 'fail network LAN'],
+  'fail switch': ['fail switch ToR'],
+  'repair switch': ['repair switch ToR', 'fail switch ToR'],
+  'restart switch': ['restart switch ToR'],
+  'fail adapter': ['fail adapter NIC1 on node HostB'],
+  'repair adapter': ['repair adapter NIC1 on node HostB', 'fail adapter NIC1 on node HostB'],
+  'fail server': ['fail server DC'],
+  'repair server': ['repair server DC', 'fail server DC'],
+  'restart server': ['restart server DC'],
+  'force failover': ['force failover of AG to HostB', 'fail node HostA'],
   'fail witness': ['fail witness'],
   'repair witness': ['repair witness', 'fail witness'],
   'fail site': ['fail site East'],

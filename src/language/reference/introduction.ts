@@ -1,0 +1,224 @@
+/** The hand-written part of the language reference: example designs, and how to describe common setups. */
+
+import { expectedStates, subjectKinds } from '../schema/actions';
+import { durationUnits, sizeUnits, speedUnits } from '../schema/units';
+import { defaultVersion, versions } from '../schema/version';
+import { codeList } from './describe';
+
+/** A complete design for the introduction of the reference. */
+export const exampleDesign = String.raw`cluster Lab { version = "2022"  quorum { witness = Witness } }
+network LAN { role = cluster_and_client }
+network Heartbeat { role = cluster }
+node HostA { memory = 64GB }
+node HostB { memory = 64GB }
+storage SAN1 { }
+disk Witness { storage = SAN1  size = 1GB }
+disk LUN1 { storage = SAN1  size = 500GB  volume "F:" }
+
+group Mail {
+  owner = HostA
+  virtual_machine MAIL-01 { memory = 16GB  vhd "F:\MAIL-01\os.vhdx" { size = 100GB } }
+}
+
+scenario "HostA loses power" {
+  at 0s fail node HostA
+  expect MAIL-01 online on HostB within 10m
+}
+`;
+
+/** Further designs, by what they show. */
+export const moreDesigns: Readonly<Record<string, string>> = {
+  'A SQL Server instance in a cluster without virtual machines:': String.raw`cluster Databases { version = "2022"  quorum { witness = "\\FILES\Witness" } }
+network LAN { role = cluster_and_client }
+network Heartbeat { role = cluster }
+node DB-01 { memory = 256GB }
+node DB-02 { memory = 256GB }
+storage SAN { }
+disk Data { storage = SAN  size = 500GB  volume "S:" }
+
+group SQL {
+  physical_disk Data
+  ip_address SQL-Address { network = LAN }
+  network_name SQL-Name { depends_on = SQL-Address }
+  resource SQL-Server { type = "SQL Server"  depends_on = SQL-Name and Data  online_time = 1m }
+}
+`,
+  'A stretch cluster with a cloud witness. Two arrays that replicate synchronously are one `storage` without `site`. A network for storage traffic between the nodes (SMB Direct, RDMA) has `role = cluster`, one for iSCSI `role = none`:': String.raw`cluster Metro { version = "2022"  preferred_site = North  quorum { witness = "cloudaccount" } }
+site North { }
+site South { }
+network LAN { role = cluster_and_client }
+network SMB { role = cluster  speed = 25Gbps }
+node N-01 { memory = 128GB  site = North }
+node N-02 { memory = 128GB  site = North }
+node S-01 { memory = 128GB  site = South }
+node S-02 { memory = 128GB  site = South }
+storage Mirror { kind = fibre_channel }
+disk CSV1 { storage = Mirror  size = 2TB  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+
+group ERP { owner = N-01  virtual_machine ERP { memory = 32GB  vhd "C:\ClusterStorage\Volume1\erp.vhdx" } }
+
+scenario "North fails" {
+  at 0s fail site North
+  expect ERP online within 10m
+}
+`,
+  'Two virtual machines on a file share (scale-out file server) that are a guest cluster and share a VHD Set:': String.raw`cluster HV { version = "2022"  quorum { witness = "\\FILES\Witness" } }
+network LAN { role = cluster_and_client }
+network Heartbeat { role = cluster }
+node HV-01 { memory = 64GB }
+node HV-02 { memory = 64GB }
+storage SOFS { kind = smb }
+disk VMs { storage = SOFS  size = 2TB  volume "\\SOFS\VMs" }
+
+group SQL-01 {
+  anti_affinity_class_names = ["SQL"]
+  virtual_machine SQL-01 { memory = 16GB  vhd "\\SOFS\VMs\SQL-01\os.vhdx"  vhd "\\SOFS\VMs\SQL\data.vhds" }
+}
+group SQL-02 {
+  anti_affinity_class_names = ["SQL"]
+  virtual_machine SQL-02 { memory = 16GB  vhd "\\SOFS\VMs\SQL-02\os.vhdx"  vhd "\\SOFS\VMs\SQL\data.vhds" }
+}
+guest_cluster SQL {
+  members = [SQL-01, SQL-02]
+  quorum { witness = "\\FILES\SQL-Witness" }
+  group Instance { resource SQL-Server { type = "SQL Server" } }
+}
+`,
+};
+
+/** Sections about optional hardware and replicas, by title: a complete design and its explanation. */
+export const infrastructureSections: Readonly<Record<string, { readonly design: string; readonly text: string }>> = {
+  'Switches, adapters and storage paths': {
+    design: String.raw`cluster HV { version = "2025"  domain_controllers = [DC1]  quorum { witness = Witness } }
+server DC1
+switch ToR1
+switch ToR2
+network LAN
+network iSCSI-A { role = none }
+network iSCSI-B { role = none }
+defaults {
+  node {
+    memory = 256GB
+    adapter NIC1 { switch = ToR1  networks = [LAN] }
+    adapter NIC2 { switch = ToR2  networks = [LAN] }
+    adapter NIC3 { switch = ToR1  networks = [iSCSI-A] }
+    adapter NIC4 { switch = ToR2  networks = [iSCSI-B] }
+  }
+}
+node HV-01
+node HV-02
+storage Array { kind = iscsi  networks = [iSCSI-A, iSCSI-B] }
+disk Witness { storage = Array  size = 1GB }
+
+scenario "A switch is updated" {
+  at 0s restart switch ToR1
+  expect cluster running always
+}
+`,
+    text: `All of this is optional. Without adapters, each network counts as an independent path.
+
+- A node inherits the adapters in \`defaults\`. To describe a node that is cabled differently, repeat the name and the one attribute: \`node HV-03 { adapter NIC2 { switch = ToR1 } }\`.
+- Adapters that share a network are a team. A network that an adapter lists exists on exactly the nodes with such an adapter.
+- An adapter without \`switch\` is a direct cable to the one other node, or to the storage, on its network.
+- A switch without \`uplinks\` is connected to the _outside_, which never fails: clients, the witness, servers without \`switch\`, and other such switches. A switch with \`uplinks\` reaches the outside only through them.
+- A node has one path to a storage for each adapter on one of its \`networks\`. A Fibre Channel fabric is a network with \`role = none\`, and a host bus adapter is an \`adapter\`.
+- \`domain_controllers\` names servers or virtual machines. A witness share on a declared \`server\` fails with it.
+
+[The simulation](simulation.md#networks) describes what happens when these parts fail.
+`,
+  },
+  Replicas: {
+    design: String.raw`cluster Metro { version = "2025"  quorum { witness = "cloudaccount" } }
+site North
+site South
+network LAN
+network Replication { role = cluster }
+node N-01 { memory = 256GB  site = North }
+node S-01 { memory = 256GB  site = South }
+storage NorthSAN { site = North  nodes = [N-01] }
+storage SouthSAN { site = South  nodes = [S-01] }
+disk CSV1 {
+  storage = NorthSAN  shared_volume = true  volume "C:\ClusterStorage\Volume1"
+  replica SouthSAN
+}
+group ERP { owner = N-01  virtual_machine ERP { memory = 32GB  vhd "C:\ClusterStorage\Volume1\erp.vhdx" } }
+
+group Sales {
+  owner = N-01
+  availability_group Sales-AG {
+    replica N-01
+    replica S-01 { mode = asynchronous }
+  }
+}
+
+scenario "North fails" {
+  at 0s fail site North
+  at 15m force failover of Sales-AG to S-01
+  expect outage of ERP below 10m
+  expect Sales online on S-01 within 1m
+}
+`,
+    text: `A \`replica\` in a disk is Storage Replica, and names the destination storage. In an \`availability_group\` it names a node; the \`owner\` of the group has the primary.
+
+- A synchronous replica takes over by itself if it is up to date. An asynchronous one, or one with \`failover_mode = manual\`, waits for \`force failover\`.
+- Do not write possible or preferred owners for an availability group: they follow from its replicas. Its listener is an \`ip_address\` and a \`network_name\` on which it depends.
+- For Storage Spaces Direct in two sites, declare two storages, each with its \`site\` and \`nodes\`.
+
+[The simulation](simulation.md#replicas) describes when a replica is up to date.
+`,
+  },
+};
+
+/** The sections before the tables of blocks. */
+export const setupsAndSyntax = `## Common setups
+
+| in your cluster | in the design | limit |
+| --- | --- | --- |
+| file server, DHCP or another role | a \`group\` with its disk, address and name, and a \`file_server\`, or a \`resource\` of its \`type\` | |
+| SQL Server availability group | an \`availability_group\` with its [replicas](#replicas) | the amount of lost data is not calculated |
+| scale-out file server as a role | a \`file_server\` with \`scale_out = true\`, and a \`file_share\` on a Cluster Shared Volume | |
+| Storage Replica between sites | a \`storage\` in each site, and a [replica](#replicas) in each disk | log volumes are not declared |
+| Hyper-V Replica | only the source | the manual failover is not simulated: what is lost with the site stays down |
+| witness share on a virtual machine of the cluster | the name of that virtual machine as the server in \`witness\` | reported as an error, because it is lost with the cluster |
+| arrays mirrored within one site | one \`storage\` | it counts as one system that can fail |
+| Azure Local | \`version = "2025"\` and a \`storage\` with \`kind = storage_spaces_direct\` | its Azure services and own limits are not checked |
+| Azure Stack HCI up to 23H2 | the same with \`version = "2022"\`, the closest release | as above |
+| converged network: several VLANs on one team (SET) | one \`network\` for each VLAN, listed by each [adapter](#switches-adapters-and-storage-paths) of the team | VLAN IDs and bandwidth are not described |
+| workgroup cluster | like any other, without \`domain_controllers\` | accounts and certificates are not described or checked |
+| cluster set, several clusters | one design for each cluster | nothing moves between them |
+| anything without a block or attribute on this page, such as GPUs, encryption or shielding | leave it out; restrict \`possible_owners\` to the hosts that have it | it is neither checked nor simulated |
+
+## Syntax
+
+- A design consists of blocks: \`keyword NAME { attribute = value }\`. Put each attribute on a line of its own, or separate attributes
+  with a space or \`;\`.
+- A name of letters, digits, \`_\` and \`-\` needs no quotation marks. Any other text does: \`"Cluster Disk 1"\`. In quotation marks, \`\\\` has no
+  special meaning, and \`""\` is a quotation mark.
+- Names ignore case.
+- Lists are in brackets: \`[HostA, HostB]\`.
+- Sizes have a unit (${Object.keys(sizeUnits).join(', ')}; 1KB is 1024 bytes), and so have durations (${Object.keys(durationUnits).join(', ')}) and speeds (${Object.keys(speedUnits).join(', ')}).
+- Comments are \`# …\`, \`// …\` and \`/* … */\`.
+- \`version\` is one of ${versions.join(', ')}. The default is ${defaultVersion}, which also fits Azure Local.
+- There are no loops: declare each virtual machine, or import them. \`defaults { virtual_machine { memory = 4GB } }\` sets what they have in common. Nested blocks are not inherited, except the adapters of a node.
+- Attributes are named after their Windows property: \`failover_threshold\` is _FailoverThreshold_. Other names are in parentheses.
+`;
+
+/** The text before the table of actions. */
+export const scenarioStatements = `## Scenario statements
+
+A \`scenario\` contains lines \`at TIME ACTION\` and \`expect RESULT [TIME]\`.
+
+Results:
+
+- \`NAME STATE [on NODE]\`, where STATE is one of ${codeList(expectedStates)}. \`serving\` means that clients can use it: the guest operating system or application has started.
+- \`NAME owned by NODE\`
+- \`outage of NAME below DURATION\`, \`no outage of NAME\`
+- \`cluster running\`, \`cluster stopped\`
+
+NAME is one of the following. If several have the name, put the kind first: ${codeList(subjectKinds)}.
+
+The time of a result is \`within DURATION\` (after the last \`at\` line), \`at TIME\` (since the start), or \`always\` (from the last \`at\` line
+to the end). Without a time, the result is checked at the end.
+
+Actions:
+`;

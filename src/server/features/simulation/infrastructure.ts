@@ -1,0 +1,93 @@
+/** The choices of the fault picker for switches, adapters, servers outside the cluster, and replicas. */
+import { writeName } from '../../../language/tokens';
+import type { ActionPhrase } from '../../../language/tree';
+import { adaptersOf } from '../../../model/cabling';
+import type { Cluster } from '../../../model/cluster';
+import { isAvailabilityGroup, type Server, type Switch } from '../../../model/elements';
+import { failoverTargetsOf } from '../../../model/replicas';
+import type { FaultChoice } from '../../../protocol/simulation';
+import { adapterSubject, replicaSubject } from '../../../run/subjects';
+import type { StateValue, SubjectKind } from '../../../run/trace';
+import { capitalised, countOf, formatList } from '../../../util/text';
+import { lastOf, type Scope } from './actions';
+
+/** A design at the step at which an action is added. */
+export interface FaultContext {
+  readonly cluster: Cluster;
+  readonly performed: readonly ActionPhrase[];
+  /** The recorded state of an element; undefined at the start of a run. */
+  readonly stateOf: (kind: SubjectKind, name: string) => StateValue | undefined;
+}
+
+/** A switch or server that is booting needs no repair. */
+function deviceChoices(
+  { stateOf, performed }: FaultContext,
+  { kind, name }: Switch | Server,
+  description: string,
+): readonly FaultChoice[] {
+  const choice = (verb: string, happens: string): FaultChoice => ({
+    action: `${verb} ${kind} ${writeName(name)}`,
+    label: `${capitalised(kind)} ${name} ${happens}`,
+    description,
+    group: kind,
+  });
+  if (stateOf(kind, name) !== 'down') return [choice('fail', 'fails'), choice('restart', 'restarts')];
+  const forms = ['fail', 'repair', 'restart'].map((verb) => `${verb} ${kind}`);
+  const isBooting = ![undefined, `fail ${kind}`].includes(lastOf(performed, forms, [name]));
+  return isBooting ? [choice('fail', 'fails')] : [choice('repair', 'is repaired')];
+}
+
+/** Switches can fail or restart. */
+export function switchChoices(context: FaultContext, { switches }: Scope): readonly FaultChoice[] {
+  const adapters = adaptersOf(context.cluster);
+  return switches.flatMap((one) => {
+    const count = adapters.filter(({ values }) => values.switch?.key === one.key).length;
+    return deviceChoices(context, one, countOf(count, 'adapter'));
+  });
+}
+
+/** Servers outside the cluster can fail or restart. */
+export function serverChoices(context: FaultContext, { servers }: Scope): readonly FaultChoice[] {
+  const controllers = context.cluster.settings?.values.domain_controllers ?? [];
+  return servers.flatMap((one) =>
+    deviceChoices(context, one, controllers.some(({ key }) => key === one.key) ? 'domain controller' : ''),
+  );
+}
+
+/** The adapters of nodes can fail, with their cables. */
+export function adapterChoices({ stateOf }: FaultContext, { nodes }: Scope): readonly FaultChoice[] {
+  return nodes.flatMap((node) =>
+    node.adapters.map(({ name, values }): FaultChoice => {
+      const isDown = stateOf('adapter', adapterSubject(node.name, name).name) === 'down';
+      const networks = formatList((values.networks ?? []).map((network) => network.name));
+      return {
+        action: `${isDown ? 'repair' : 'fail'} adapter ${writeName(name)} on node ${writeName(node.name)}`,
+        label: `Adapter ${name} of ${node.name} ${isDown ? 'is repaired' : 'fails'}`,
+        description: `${networks}, ${values.switch ? `to ${values.switch.name}` : 'direct cable'}`,
+        group: 'adapter',
+      };
+    }),
+  );
+}
+
+/** During a simulation, an administrator can force a failover to any replica that is not the primary. */
+export function forcedFailoverChoices(
+  { cluster, stateOf }: FaultContext,
+  { disks, resources }: Scope,
+): readonly FaultChoice[] {
+  const replicated = [...disks.filter(({ replica }) => replica), ...resources.filter(isAvailabilityGroup)];
+  return replicated.flatMap(({ name, key }) =>
+    failoverTargetsOf(cluster, key).flatMap((target): readonly FaultChoice[] => {
+      const state = stateOf('replica', replicaSubject(name, target.name).name);
+      if (state !== 'secondary' && state !== 'outdated') return [];
+      return [
+        {
+          action: `force failover of ${writeName(name)} to ${writeName(target.name)}`,
+          label: `Force ${name} to fail over to ${target.name}`,
+          description: state === 'outdated' ? 'outdated: data may be lost' : '',
+          group: 'replica',
+        },
+      ];
+    }),
+  );
+}
