@@ -2,6 +2,8 @@ import type { Declaration, Finding } from '../../language/declaration';
 import { isBlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
 import { fitted, ofEach, together } from '../../util/arrays';
+import { maxScenarioActions } from '../../util/limits';
+import { formatNumber } from '../../util/text';
 import {
   isDiskResource,
   isVirtualMachine,
@@ -156,6 +158,13 @@ function bindBlock(block: Block, binding: Binding): Declared | undefined {
       return { kind, element: bindElement(kind, block, binding) };
     case 'scenario': {
       const statements = block.items.filter((item) => item.kind === 'at' || item.kind === 'expect');
+      const excess = statements.filter((item) => item.kind === 'at')[maxScenarioActions];
+      if (excess)
+        binding.reporter.report(
+          'language/out-of-range',
+          `A scenario can have at most ${formatNumber(maxScenarioActions)} actions. Split it into several.`,
+          excess.span,
+        );
       const { name, key, values, declaration } = bindElement(kind, block, binding);
       return { kind, element: { kind, name, key, values, block, declaration, statements } };
     }
