@@ -1,5 +1,5 @@
 // The Network view in the workbench: a wrong cable is seen, simulated and fixed, and a design without switches gets two.
-import { openFile } from './driver/editor.mjs';
+import { focusEditor, openFile } from './driver/editor.mjs';
 import { drawn, endSimulation, goToPhase, shape, showPicture } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { setTheme, themes } from './driver/theme.mjs';
@@ -71,6 +71,7 @@ describe('the Network view', () => {
 
   it('adds two switches to a design that has none', async () => {
     const { page } = window();
+    await focusEditor(page, 'wrong-cable.hacluster');
     await openFile(page, 'three-node-lab.hacluster');
     await button('Add These Two Switches').waitFor();
     await screenshot(page, 'network without switches');

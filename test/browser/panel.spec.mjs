@@ -39,6 +39,20 @@ describe('the diagram panel', () => {
     await cursorAt(page, designFile(folder, name).lineOf('virtual_machine "VM2"'));
   });
 
+  it('has the menu of the side bar on a shape, for mouse and keyboard', async () => {
+    const { page } = window();
+    const node = shape(frame, 'node:HostB');
+    const openers = [() => node.click({ button: 'right', position: { x: 60, y: 14 } }), () => node.press('Shift+F10')];
+    for (const open of openers) {
+      await open();
+      await page.getByRole('menuitem', { name: 'Drain' }).waitFor();
+      assert.equal(await page.getByRole('menuitem', { name: 'Paste' }).count(), 0);
+      await screenshot(page, 'menu of a shape');
+      await page.keyboard.press('Escape');
+      await page.getByRole('menuitem', { name: 'Drain' }).waitFor({ state: 'detached' });
+    }
+  });
+
   it('keeps its shapes in place while a line is changed', async () => {
     const before = await places(frame);
     await typeOver(window(), name, { after: 'memory         = ', old: '4', text: '6' });

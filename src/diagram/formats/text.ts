@@ -3,9 +3,16 @@
 import type { Range } from '../../language/span';
 import type { Scene, SceneEdge, SceneNode } from './scene/scene';
 
-/** Quotes a string of the DOT language, in which only quotes and backslashes have a special meaning. */
+/** Puts a text on one line, without characters that a terminal would take for commands. */
+function oneLine(text: string): string {
+  return text.replace(/[\r\n\t]+/g, ' ').replace(/\p{Cc}/gu, '\uFFFD');
+}
+
+/** Quotes a string of the DOT language. Graphviz reads `&amp;` and the like in it as entities. */
 function dotString(text: string): string {
-  return `"${text.replace(/[\r\n]+/g, ' ').replace(/["\\]/g, '\\$&')}"`;
+  return `"${oneLine(text)
+    .replace(/["\\]/g, '\\$&')
+    .replace(/&(?=#?\w+;)/g, '&amp;')}"`;
 }
 
 function label({ kind, label: name, detail }: SceneNode): string {
@@ -63,9 +70,7 @@ export function shortNames(nodes: readonly SceneNode[]): ReadonlyMap<string, str
 
 /** Quotes a text for Mermaid. Characters with a special meaning inside quotes become numeric entities. */
 function mermaidString(text: string): string {
-  const safe = text
-    .replace(/[\r\n]+/g, ' ')
-    .replace(/[#"<>&`\\]/g, (character) => `#${character.codePointAt(0) ?? 32};`);
+  const safe = oneLine(text).replace(/[#"<>&`\\]/g, (character) => `#${character.codePointAt(0) ?? 32};`);
   return `"${safe}"`;
 }
 

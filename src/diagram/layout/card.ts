@@ -11,7 +11,19 @@ import type { Role } from '../paint/theme';
  * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
  */
 export type CardStyle =
-  'card' | 'frame' | 'outline' | 'bar' | 'ghost' | 'moved' | 'pill' | 'gate' | 'plain' | 'note' | 'link' | 'adapter' | 'adapter-name';
+  | 'card'
+  | 'frame'
+  | 'outline'
+  | 'bar'
+  | 'ghost'
+  | 'moved'
+  | 'pill'
+  | 'gate'
+  | 'plain'
+  | 'note'
+  | 'link'
+  | 'adapter'
+  | 'adapter-name';
 
 /** The content of a shape, before it has a size and a place. */
 export interface Card {
@@ -75,7 +87,7 @@ const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number,
   plain: [29, 4, 22],
   note: [27, 2, 22],
   link: [2, 18, 22],
-  adapter: [26, 15, 22],
+  adapter: [25, 14, 22],
   'adapter-name': [6, 15, 22],
 };
 
@@ -110,7 +122,8 @@ export function setText(card: Card, width: number, reserved = 0): CardText {
   const [left, right, oneLine] = metrics[card.style ?? 'card'];
   const available = width - left - right - reserved;
   const style = nameStyle(card);
-  const fitsBehind = (text: string): boolean => widthOf(name, style) + detailGap + widthOf(text, detailStyle) <= available;
+  const fitsBehind = (text: string): boolean =>
+    widthOf(name, style) + detailGap + widthOf(text, detailStyle) <= available;
   const choices = { auto: [detail], below: [], behind: [detail, detail.split(' · ')[0] ?? ''] }[detailPlace];
   const behind = detail === '' ? undefined : choices.find(fitsBehind);
   const isBelow = detail !== '' && behind === undefined && detailPlace !== 'behind';

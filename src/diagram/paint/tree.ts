@@ -31,9 +31,9 @@ const entities: Readonly<Record<string, string>> = {
 
 /**
  * Characters that XML does not allow, including unpaired surrogates ([XML 1.0, section
- * 2.2](https://www.w3.org/TR/xml/#charsets)).
+ * 2.2](https://www.w3.org/TR/xml/#charsets)), and the control characters that it discourages.
  */
-export const notInXml = /[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;
+export const notInXml = /[^\t\n\r\u{20}-\u{7E}\u{A0}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;
 
 /** Escapes text for use between tags and in quotes. Characters that XML does not allow are replaced. */
 export function escapeXml(text: string): string {
