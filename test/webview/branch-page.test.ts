@@ -115,9 +115,9 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
   it('goes to an event, and asks for a fault to inject', async () => {
     const page = await open(compared(own, branch, 'other'));
     const { length } = own.presentation.run.events;
-    await page.getByRole('button', { name: 'Go to event' }).click();
+    await page.getByRole('button', { name: 'Go to Event' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'goToStep', run: 'own', step: length });
-    await page.getByRole('button', { name: 'Inject fault…' }).last().click();
+    await page.getByRole('button', { name: 'Inject Fault…' }).last().click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'injectFault', run: 'other' });
     await page.close();
   });
@@ -125,8 +125,8 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
   it('says so while both are alike, and when one of them has ended', async () => {
     const same = sessionAt('other', 'Fail node HV-01', 12);
     const page = await open(compared(own, same, 'own'));
-    await page.getByText('Both runs are identical.').waitFor();
-    await page.getByRole('button', { name: 'Inject fault into the branch…' }).click();
+    await page.getByText('Both runs are identical').waitFor();
+    await page.getByRole('button', { name: 'Inject Fault into the Branch…' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'injectFault', run: 'other' });
     await send(page, { type: 'ended', name: names.other });
     await page.getByText(`“${names.other}” has ended. The last comparison is shown.`).waitFor();

@@ -1,17 +1,13 @@
-import { mkdirSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { letterOf, moveDetails, rowsInTurn, tableOf } from '../../src/presentation/moves';
 import type { FromMovesPage, MoveTable, ToMovesPage } from '../../src/protocol/moves';
 import { coverageOf, nothingShown, verdictAt } from '../../webview/moves/state';
 import { cellAfter, type CellAt } from '../../webview/shared/Grid';
 import { headOf, machineGroup } from '../simulation/support';
 import { clusterOf } from '../support/design';
-import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
-import { serve } from './harness/serve.mjs';
+import { hasBrowser, type Page } from './harness/browser.mjs';
 import { obstacles } from './obstacles';
-
-const pictures = fileURLToPath(new URL('../../out/panel/', import.meta.url));
+import { overflowOf, pictures, usePlanningPage } from './planning-tab';
 
 const sizes = ['4GB', '8GB', '14GB', '2GB', '12GB'];
 const nodes = 6;
@@ -57,12 +53,17 @@ function large(): { readonly table: MoveTable; readonly cells: ToMovesPage } {
   };
 }
 
-describe('what the foot says was not tried', () => {
+describe('the note on moves that were not verified', () => {
   const progress = { done: 1, total: 1, run: 1, failed: 0, failedRows: 0 };
   it.each([
-    ['nothing, where all was', 'starts', 0, undefined],
-    ['nodes that may not own a group', 'barred', 0, 'Not verified: nodes that are not possible owners.'],
-    ['groups in which nothing runs', 'starts', 1, 'Not verified: 1 group without a virtual machine that should run.'],
+    ['missing if all were verified', 'starts', 0, undefined],
+    ['about nodes that may not own a role', 'barred', 0, 'Not verified: nodes that are not possible owners.'],
+    [
+      'about roles in which nothing runs',
+      'starts',
+      1,
+      'Not verified: 1 role without a virtual machine that should run.',
+    ],
   ] as const)('is %s', (_, cell, idle, words) => {
     const rows = [`${letterOf('here')}${letterOf(cell)}`];
     const said = coverageOf({ ...nothingShown, progress, rows, table: { ...table, nodes: ['A', 'B'], idle } });
@@ -88,34 +89,8 @@ describe('the next failure', () => {
   });
 });
 
-/** Opens the page of moves in a browser. This test takes the role of the extension. */
 describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/workbench)', () => {
-  let browser: Browser;
-  let served: Awaited<ReturnType<typeof serve>>;
-
-  beforeAll(async () => {
-    [browser, served] = await Promise.all([launch(), serve('webview/moves/main.ts')]);
-    mkdirSync(pictures, { recursive: true });
-  }, 60_000);
-  afterAll(async () => {
-    await browser.close();
-    await served.close();
-  });
-
-  const send = (page: Page, message: ToMovesPage): Promise<void> =>
-    page.evaluate((one) => {
-      window.postMessage(one, '*');
-    }, message);
-  const sentBy = async (page: Page): Promise<readonly FromMovesPage[]> => {
-    const sent: readonly unknown[] = await page.evaluate(() => window.sent);
-    return sent as readonly FromMovesPage[];
-  };
-  const blank = async (theme: string, width: number): Promise<Page> => {
-    const page = await browser.newPage({ viewport: { width, height: 640 }, reducedMotion: 'reduce' });
-    await page.goto(`${served.address}/?theme=${theme}`);
-    await page.waitForFunction(() => window.sent.length > 0);
-    return page;
-  };
+  const { blank, send, lastSent } = usePlanningPage<ToMovesPage, FromMovesPage>('moves');
   const open = async (theme = 'light', width = 1200): Promise<Page> => {
     const page = await blank(theme, width);
     await send(page, { type: 'table', table });
@@ -126,7 +101,7 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
   };
   /** Selects a cell and sends its details, as the server would. */
   const select = async (page: Page, row: number, column: number): Promise<void> => {
-    await page.locator(`#cell-${row}-${column}`).click();
+    await page.locator(`#move-${row}-${column}`).click();
     const [group, node] = [
       cluster.groups.get(table.rows[row]?.group.toLowerCase() ?? ''),
       cluster.nodes.get(table.nodes[column]?.toLowerCase() ?? ''),
@@ -145,18 +120,16 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
       await page.getByText(words, { exact: true }).first().waitFor();
     }
     await select(page, 2, 3);
-    await page.getByText('Step through this move').waitFor();
+    await page.getByText('Step Through').waitFor();
     await page.screenshot({ path: `${pictures}moves-${theme}.png` });
     await expect.poll(() => obstacles(page)).toEqual([]);
-    expect(await page.evaluate(() => window.violations)).toEqual([]);
-    await page.close();
   });
 
   it('fits half a small window', async () => {
-    const page = await open('dark', 560);
+    const page = await open('dark', 540);
     await select(page, 2, 1);
     await page.screenshot({ path: `${pictures}moves-narrow.png` });
-    await page.close();
+    expect(await overflowOf(page)).toBe(0);
   });
 
   it('goes by keys from cell to cell, to the next failure, and into the simulation of a move', async () => {
@@ -169,27 +142,21 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
       places.push(await at());
     }
     const failing = await page.locator('td.fails').evaluateAll((cells) => cells.map(({ id }) => id));
-    expect(places).toEqual(['cell-0-0', 'cell-1-0', 'cell-1-1', 'cell-1-5', 'cell-0-0', failing[0], failing.at(-1)]);
+    expect(places).toEqual(['move-0-0', 'move-1-0', 'move-1-1', 'move-1-5', 'move-0-0', failing[0], failing.at(-1)]);
     await page.keyboard.press('Enter');
-    const [, row, column] = /cell-(\d+)-(\d+)/.exec(failing.at(-1) ?? '') ?? [];
-    await expect
-      .poll(async () => (await sentBy(page)).at(-1))
-      .toEqual({ type: 'simulate', row: Number(row), column: Number(column) });
-    await page.close();
+    const [, row, column] = /move-(\d+)-(\d+)/.exec(failing.at(-1) ?? '') ?? [];
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'simulate', row: Number(row), column: Number(column) });
   });
 
-  it('leads to the declaration, steps through on a double click, and never from where nothing is tried', async () => {
+  it('links to the declaration, and steps through a move on a double click unless the role is already there', async () => {
     const page = await open();
     await select(page, 2, 3);
     await page.getByRole('button', { name: 'group VM03, line 42' }).click();
-    await expect
-      .poll(async () => (await sentBy(page)).at(-1))
-      .toEqual({ type: 'place', uri: 'file:///moves.hacluster', line: 41 });
-    await page.locator('#cell-2-3').dblclick();
-    await expect.poll(async () => (await sentBy(page)).at(-1)).toEqual({ type: 'simulate', row: 2, column: 3 });
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'place', uri: 'file:///moves.hacluster', line: 41 });
+    await page.locator('#move-2-3').dblclick();
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'simulate', row: 2, column: 3 });
     await page.locator('td.here').first().dblclick();
-    await expect.poll(async () => (await sentBy(page)).at(-1)?.type).toBe('details');
-    await page.close();
+    await expect.poll(async () => (await lastSent(page))?.type).toBe('details');
   });
 
   it('shows the rows with a failure alone, and those of a name', async () => {
@@ -202,9 +169,8 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await page.locator('.filter-field').click();
     await page.keyboard.type('nothing like it');
     await page.getByText('No match for “nothing like it”.').waitFor();
-    await page.getByRole('button', { name: 'Show all' }).click();
+    await page.getByRole('button', { name: 'Show All' }).click();
     await expect.poll(() => rows.count()).toBe(table.rows.length);
-    await page.close();
   });
 
   it('says how far it has come, what was not run, and that it was stopped', async () => {
@@ -214,18 +180,17 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     if (!first) throw new Error('Nothing was tried.');
     const progress = { done: 20, total: 68, run: 12, failed: 0, failedRows: 0 };
     await send(page, { ...first, rows: [], progress });
-    await page.getByText('Verifying moves: 20 of 68.').waitFor();
+    await page.getByText('20 of 68 moves verified.').waitFor();
     await page.getByText('not verified yet').first().waitFor();
     await page.getByText('12 moves were simulated; 8 more are equivalent to one of these.').waitFor();
     await page.getByRole('button', { name: 'Stop the verification' }).click();
-    await expect.poll(async () => (await sentBy(page)).at(-1)).toEqual({ type: 'stop' });
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'stop' });
     await send(page, { ...first, rows: [], progress, state: 'stopped' });
-    await page.getByText('Stopped after 20 of 68 moves. All of them succeed.').waitFor();
+    await page.getByText('20 of 68 moves verified. All of them succeed.').waitFor();
     await send(page, { type: 'outdated' });
-    await page.getByText('The design has changed since these moves were verified.').waitFor();
-    await page.getByRole('button', { name: 'Verify again' }).last().click();
-    await expect.poll(async () => (await sentBy(page)).at(-1)).toEqual({ type: 'again' });
-    await page.close();
+    await page.getByText('The design has changed since this verification.').waitFor();
+    await page.getByRole('button', { name: 'Verify Again' }).click();
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'again' });
   });
 
   it('lists the errors to fix before the moves can be verified', async () => {
@@ -233,12 +198,11 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     const place = { uri: 'file:///moves.hacluster', line: 6 };
     await send(page, { type: 'refused', problems: [{ message: 'No node is named Nobody.', place }] });
     await page.getByRole('button', { name: 'line 7' }).click();
-    await expect.poll(async () => (await sentBy(page)).at(-1)).toEqual({ type: 'place', ...place });
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'place', ...place });
     await expect.poll(() => obstacles(page)).toEqual([]);
-    await page.close();
   });
 
-  it('draws of 8,000 groups on 64 nodes what can be seen, and keeps its heads', async () => {
+  it('draws only the visible cells of 8,000 roles on 64 nodes, with their heads', async () => {
     const page = await blank('dark', 1200);
     const { table: whole, cells } = large();
     await send(page, { type: 'table', table: whole });
@@ -247,11 +211,10 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await page.locator('table.grid').focus();
     await page.keyboard.press('Control+End');
     await page.keyboard.press('Control+End');
-    await page.locator('#cell-7999-63').waitFor();
+    await page.locator('#move-7999-63').waitFor();
     await expect.poll(() => page.locator('td[role], td[id]').count()).toBeLessThan(800);
     await page.locator('thead th:has-text("HV-64")').waitFor();
     await page.locator('tbody th:has-text("VM-8000")').waitFor();
     await page.screenshot({ path: `${pictures}moves-large.png` });
-    await page.close();
   });
 });

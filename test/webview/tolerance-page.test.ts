@@ -1,25 +1,21 @@
-import { mkdirSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import type { FaultKind } from '../../src/analysis/failures/fault-kinds';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { failureEffects, planEffects } from '../../src/analysis/tolerance/effects';
-import type { FaultKind } from '../../src/analysis/failures/fault-kinds';
 import type { Cluster } from '../../src/model/cluster';
-import type { FromTolerancePage, ToTolerancePage, ToleranceTable } from '../../src/protocol/tolerance';
 import { toleranceDetails } from '../../src/presentation/tolerance/details';
 import { toleranceTable } from '../../src/presentation/tolerance/table';
 import type { ToleranceResults } from '../../src/presentation/tolerance/verdict';
+import type { FromTolerancePage, ToTolerancePage, ToleranceTable } from '../../src/protocol/tolerance';
 import { headOf, machineGroup, nodeName } from '../simulation/support';
 import { clusterOf } from '../support/design';
-import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
-import { serve } from './harness/serve.mjs';
+import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, obstacles } from './obstacles';
-
-const pictures = fileURLToPath(new URL('../../out/panel/', import.meta.url));
+import { overflowOf, pictures, sendToTab, sentByTab, usePlanningPage } from './planning-tab';
 
 const kinds: readonly FaultKind[] = ['node', 'storage', 'disk', 'witness'];
 
-/** A cluster with `nodes` hosts of 32 GB, and a virtual machine for each size, one host after the other. */
+/** A cluster with `nodes` nodes of 32 GB, and a virtual machine for each size, one node after the other. */
 function clusterWith(nodes: number, sizes: readonly number[]): Cluster {
   const groups = sizes.map((size, index) =>
     machineGroup({
@@ -31,7 +27,7 @@ function clusterWith(nodes: number, sizes: readonly number[]): Cluster {
   return clusterOf([headOf({ nodes, version: '2022' }), ...groups].join('\n'));
 }
 
-/** What the server knows when all failures of a kind of design are simulated. */
+/** Returns the results of the server after all failures are simulated. */
 function resultsOf(cluster: Cluster): ToleranceResults {
   const request = { failures: 1, kinds };
   const plan = planEffects(cluster, request);
@@ -69,32 +65,10 @@ const large = toleranceTable(
   ),
 ).table;
 
-/** The page of *Verify Failure Tolerance…* in a browser, with this test for the extension. */
 describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs scripts/workbench)', () => {
-  let browser: Browser;
-  let served: Awaited<ReturnType<typeof serve>>;
-
-  beforeAll(async () => {
-    [browser, served] = await Promise.all([launch(), serve('webview/tolerance/main.ts')]);
-    mkdirSync(pictures, { recursive: true });
-  }, 60_000);
-  afterAll(async () => {
-    await browser.close();
-    await served.close();
-  });
-
-  const send = (page: Page, message: ToTolerancePage): Promise<void> =>
-    page.evaluate((one) => {
-      window.postMessage(one, '*');
-    }, message);
-  const lastSent = async (page: Page): Promise<FromTolerancePage | undefined> => {
-    const sent: readonly unknown[] = await page.evaluate(() => window.sent);
-    return sent.at(-1) as FromTolerancePage | undefined;
-  };
-  const open = async (shown: ToleranceTable = table, theme = 'light', width = 1400): Promise<Page> => {
-    const page = await browser.newPage({ viewport: { width, height: 800 }, reducedMotion: 'reduce' });
-    await page.goto(`${served.address}/?theme=${theme}`);
-    await page.waitForFunction(() => window.sent.length > 0);
+  const { blank, send, lastSent } = usePlanningPage<ToTolerancePage, FromTolerancePage>('tolerance');
+  const open = async (shown: ToleranceTable = table, theme?: string, width?: number): Promise<Page> => {
+    const page = await blank(theme, width);
     await send(page, { type: 'table', table: shown });
     await page.getByText(shown.verdict.title).waitFor();
     return page;
@@ -116,13 +90,11 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     return { row, column };
   };
 
-  it.each(allThemes)('can be read by everybody, in the %s theme', async (theme) => {
+  it.each(allThemes)('is accessible in the %s theme', async (theme) => {
     const page = await open(table, theme);
     await select(page);
     await page.screenshot({ path: `${pictures}tolerance-${theme}.png` });
     await expect.poll(() => obstacles(page)).toEqual([]);
-    expect(await page.evaluate(() => window.violations)).toEqual([]);
-    await page.close();
   });
 
   it.each<readonly [string, number, ToleranceTable]>([
@@ -134,9 +106,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
   ])('fits a %s design into a window of %i px', async (name, width, shown) => {
     const page = await open(shown, 'light', width);
     await page.screenshot({ path: `${pictures}tolerance-${name}-${String(width)}.png` });
-    const tooWide = await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth);
-    expect(tooWide).toBe(0);
-    await page.close();
+    expect(await overflowOf(page)).toBe(0);
   });
 
   it('keeps the headings of the rows in view when the table is scrolled sideways', async () => {
@@ -150,32 +120,66 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
         }).length,
     );
     expect(hidden).toBe(0);
-    await page.close();
   });
 
   it('steps through a failure, and saves it as a scenario', async () => {
     const page = await open();
     const cell = await select(page);
-    await page.getByRole('button', { name: 'Step through' }).click();
+    await page.getByRole('button', { name: 'Step Through' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'simulate', ...cell });
-    await page.getByRole('button', { name: 'Save as scenario' }).click();
+    await page.getByRole('button', { name: 'Add Scenario' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'save', ...cell });
-    await page.close();
   });
 
   it.each<readonly [string, string, FromTolerancePage]>([
     ['two failures at once', '2', { type: 'verify', failures: 2, kinds: [...kinds] }],
     ['other kinds', 'disk', { type: 'verify', failures: 1, kinds: ['node', 'storage', 'witness'] }],
-    [
-      'the same again',
-      'Simulate the failures of the current design',
-      { type: 'verify', failures: 1, kinds: [...kinds] },
-    ],
+    ['the same again', 'Repeat the verification', { type: 'again' }],
   ])('verifies %s', async (_, name, message) => {
     const page = await open();
     await page.getByRole('button', { name, exact: true }).click();
     await expect.poll(() => lastSent(page)).toEqual(message);
-    await page.close();
+  });
+
+  it.each(
+    allThemes.flatMap((theme) => [
+      ['singlePoints', theme, table.singlePoints] as const,
+      ['availability', theme, table.downtimes] as const,
+    ]),
+  )('opens the view %s with its own verdict, in the %s theme', async (view, theme, { verdict, facts }) => {
+    const page = await open(table, theme);
+    await sendToTab(page, { type: 'view', view });
+    await page.getByText(verdict.title).waitFor();
+    expect(await page.locator('.facts summary').count()).toBe(facts.length);
+    await page.screenshot({ path: `${pictures}${view}-${theme}.png` });
+    await expect.poll(() => obstacles(page)).toEqual([]);
+  });
+
+  it('steps through a single point of failure', async () => {
+    const page = await open();
+    await page.getByRole('button', { name: 'Single Points' }).click();
+    await page.locator('.facts .link-button').first().click();
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'simulate', ...table.singlePoints.facts[0]?.cell });
+  });
+
+  it('keeps its selection and search while the tab shows another page', async () => {
+    const page = await open();
+    await select(page);
+    const selected = await page.locator('td[aria-selected=true]').getAttribute('id');
+    await page.locator('.filter-field').click();
+    await page.keyboard.type('VM');
+    await page.getByRole('button', { name: 'Maintenance' }).click();
+    await page.getByText('Simulating the maintenance of each node…').waitFor();
+    expect(await sentByTab(page)).toContainEqual({ type: 'view', view: 'maintenance' });
+    await page.getByRole('button', { name: 'Tolerance' }).click();
+    await page.getByText(table.verdict.title).waitFor();
+    expect(await page.locator('td[aria-selected=true]').getAttribute('id')).toBe(selected);
+    expect(await page.locator('.filter-field').getAttribute('current-value')).toBe('VM');
+  });
+
+  it('fits all tabs into the panel beside the editor', async () => {
+    const page = await open();
+    expect(await page.locator('.tabs').evaluate((tabs) => tabs.scrollWidth - tabs.clientWidth)).toBe(0);
   });
 
   it('shows how far it has come, stops, and says when the design has changed', async () => {
@@ -185,6 +189,5 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     await expect.poll(() => lastSent(page)).toEqual({ type: 'stop' });
     await send(page, { type: 'outdated' });
     await page.getByText('The design has changed since this verification.').waitFor();
-    await page.close();
   });
 });

@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import type { Design } from '../../../src/model/design';
+import type { PlanValues } from '../../../src/protocol/planning';
+import { MaintenancePlanner } from '../../../src/server/features/maintenance';
+import { runToEnd } from '../../../src/util/slices';
+import { machineGroup } from '../../simulation/support';
+import { designWith } from './planning-design';
+
+describe('the answers of Plan Maintenance', () => {
+  const viewOf = (design: Design, values: PlanValues) => runToEnd(new MaintenancePlanner(design).view(values));
+
+  it.each<readonly [string, Design, PlanValues, string, RegExp]>([
+    [
+      'nothing is interrupted',
+      designWith([4]),
+      {},
+      'All 3 nodes are updated by 23:00',
+      /^No service is interrupted\. A second/,
+    ],
+    ['after midnight', designWith([4]), { start: '23:30' }, 'All 3 nodes are updated by 0:30 (+1 day)', /./],
+    ['one host', designWith([4]), { order: ['HV-03'] }, 'The node is updated by 22:20', /./],
+    [
+      'a low priority',
+      designWith([4], 'priority = low'),
+      {},
+      'All 3 nodes are updated by 23:03',
+      /^1 VM is interrupted/,
+    ],
+    [
+      'a file server moves offline',
+      designWith([4], '', 'group "FS" { owner = HV-02  file_server "Files" { } }'),
+      {},
+      'All 3 nodes are updated by 23:00',
+      /^1 service is interrupted, for /,
+    ],
+    [
+      'no other host',
+      designWith([20, 20, 20]),
+      {},
+      'Not possible without an outage',
+      /^VM1, VM2 and VM3 are off while a node restarts\.$/,
+    ],
+  ])('%s', (_, design, values, title, detail) => {
+    expect(viewOf(design, values).verdict).toMatchObject({ title, detail: expect.stringMatching(detail) as string });
+  });
+
+  it('lists in each step what has to be off', () => {
+    const low = machineGroup({ name: 'Low', group: 'owner = HV-03  priority = low', memory: '20GB' });
+    const { steps } = viewOf(designWith([20, 20], 'priority = high', low), {});
+    expect(steps.map(({ host, stopFirst, stuck }) => [host, stopFirst.names, stuck.names])).toEqual([
+      ['HV-03', [], ['Low']],
+      ['HV-01', ['Low'], []],
+      ['HV-02', ['Low'], []],
+    ]);
+  });
+
+  it('labels the time line with times of day, and a long one with days', () => {
+    const labelsFor = (updateMinutes: number): readonly string[] =>
+      viewOf(designWith([8]), { updateMinutes }).ticks.map(({ label }) => label);
+    expect(labelsFor(20).slice(0, 3)).toEqual(['22:00', '22:10', '22:20']);
+    expect(labelsFor(24 * 60)).toEqual(['22:00', '+1 day', '+2 days', '+3 days']);
+  });
+
+  it('takes the speed of the network from the page', () => {
+    const drains = [{}, { speed: 1 }].map((values) => viewOf(designWith([16]), values).steps.map(({ drain }) => drain));
+    expect(drains[0]).not.toEqual(drains[1]);
+  });
+});

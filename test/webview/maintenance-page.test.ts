@@ -1,0 +1,116 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { FromPlanPage, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/planning';
+import { MaintenancePlanner } from '../../src/server/features/maintenance';
+import { runToEnd } from '../../src/util/slices';
+import { designOf } from '../support/design';
+import { hasBrowser, type Page } from './harness/browser.mjs';
+import { allThemes, obstacles } from './obstacles';
+import { overflowOf, pictures, usePlanningPage } from './planning-tab';
+
+const design = designOf(readFileSync(new URL('../../examples/three-node-lab.hacluster', import.meta.url), 'utf8'));
+
+const planner = new MaintenancePlanner(design);
+
+/** Returns the answers of the server for some values. */
+function answersTo(values: PlanValues): readonly PlanResult[] {
+  return [runToEnd(planner.view(values))];
+}
+
+describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/workbench)', () => {
+  const { blank, send, lastSent } = usePlanningPage<ToPlanPage, FromPlanPage>('maintenance');
+  const answer = async (page: Page, values: PlanValues): Promise<void> => {
+    await send(page, { type: 'working', values });
+    for (const one of answersTo(values)) await send(page, { type: 'answer', answer: one });
+    await send(page, { type: 'done' });
+  };
+  const open = async (theme?: string, width?: number): Promise<Page> => {
+    const page = await blank(theme, width);
+    await answer(page, {});
+    await page.getByText('all others move live.').waitFor();
+    return page;
+  };
+
+  it.each([540, 800, 2200])('fits into a window of %i px', async (width) => {
+    const page = await open('light', width);
+    await page.screenshot({ path: `${pictures}maintenance-${width}.png` });
+    expect(await overflowOf(page)).toBe(0);
+  });
+
+  it('explains each figure that is selected', async () => {
+    const page = await open();
+    const count = await page.locator('.asked summary').evaluateAll((all) => {
+      for (const figure of all) (figure as HTMLElement).click();
+      return all.length;
+    });
+    const textsOf = (): Promise<readonly string[]> =>
+      page.locator('.asked[open] p').evaluateAll((all) => all.map(({ textContent }) => textContent));
+    await expect.poll(async () => (await textsOf()).length).toBe(count);
+    expect((await textsOf())[0]).toMatch(/^Live migrations over a network of /);
+  });
+
+  it('shows the first nodes of a long plan, and all on request', async () => {
+    const page = await open();
+    const plan = answersTo({})[0];
+    if (plan?.part !== 'maintenance') throw new Error('There is no plan.');
+    const steps = Array.from({ length: 64 }, (_, index) =>
+      plan.steps.map((step) => ({ ...step, host: `HV-${String(index)}` })),
+    );
+    await send(page, { type: 'answer', answer: { ...plan, steps: steps.flatMap((one) => one.slice(0, 1)) } });
+    await expect.poll(() => page.locator('.step').count()).toBe(12);
+    await page.getByRole('button', { name: 'Show All 64 Nodes' }).first().click();
+    await expect.poll(() => page.locator('.step').count()).toBe(64);
+  });
+
+  it.each(allThemes)('shows the maintenance of all nodes in the %s theme', async (theme) => {
+    const page = await open(theme);
+    await page.getByText(/All 3 nodes are updated by 23:/).waitFor();
+    await page.screenshot({ path: `${pictures}maintenance-${theme}.png` });
+    await expect.poll(() => obstacles(page)).toEqual([]);
+  });
+
+  it('changes the order of the nodes, and leaves one out', async () => {
+    const page = await open();
+    const names = (): Promise<readonly string[]> =>
+      page.locator('.step h3').evaluateAll((all) => all.map(({ textContent }) => textContent));
+    const [first = '', second = '', third = ''] = await names();
+    await page.getByRole('button', { name: `Update ${first} later` }).click();
+    const order = [second, first, third];
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: { order } });
+    await answer(page, { order });
+    await expect.poll(names).toEqual(order);
+    await page.getByRole('button', { name: `Leave out ${third}` }).click();
+    await answer(page, { order: order.slice(0, 2) });
+    await page.getByRole('button', { name: 'Plan All Nodes' }).click();
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: { order } });
+    await page.getByRole('button', { name: 'Step Through' }).click();
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'stepThroughPlan' });
+  });
+
+  it('shows how far a long calculation has come, and stops it', async () => {
+    const page = await open();
+    await send(page, { type: 'working', values: {} });
+    await send(page, { type: 'progress', done: 12, total: 64 });
+    await expect.poll(() => page.locator('progress').getAttribute('value')).toBe('12');
+    await page.getByRole('button', { name: 'Stop' }).click();
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'stop' });
+    await send(page, { type: 'stopped' });
+    await page.getByText('these answers may be outdated').waitFor();
+    await page.getByRole('button', { name: 'Repeat the calculation' }).click();
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'again' });
+  });
+
+  it('steps through the maintenance of one node, and raises a low priority', async () => {
+    const page = await open();
+    await page.getByRole('button', { name: 'Simulate the maintenance of LAB-02' }).click();
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'stepThroughPlan', host: 'LAB-02' });
+    await page.getByRole('button', { name: 'Raise to Medium Priority' }).click();
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'raisePriority' });
+  });
+
+  it('says why nothing can be planned', async () => {
+    const page = await open();
+    await send(page, { type: 'refused', message: 'The design has errors.' });
+    await page.getByText('The design has errors.').waitFor();
+  });
+});
