@@ -1,3 +1,5 @@
+/** Converts findings to the JSON that `check` prints, with files and ranges instead of places. */
+
 import type { Document } from '../language/document';
 import type { Finding, Place, Severity } from '../language/declaration';
 import type { Range } from '../language/span';
@@ -8,7 +10,7 @@ export interface Location {
   readonly range: Range;
 }
 
-/** A finding as reports write it. `file`: where it is, in a list over the files of a design. */
+/** A finding in JSON. It has `file` only in a list of findings from several files. */
 export interface Diagnostic {
   readonly file?: string;
   readonly code: string;
@@ -31,7 +33,7 @@ export interface FileDiagnostics {
 
 export type SeverityCounts = Readonly<Record<Severity, number>>;
 
-/** What `check --format json` prints. */
+/** The output of `check --format json`. */
 export interface CheckReport {
   readonly version: 1;
   readonly files: readonly FileDiagnostics[];
@@ -40,7 +42,7 @@ export interface CheckReport {
 
 const nowhere: Range = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
 
-/** Where a place is, looked up in the documents of a design. */
+/** Returns a function that finds the file and range of a place in the documents of a design. */
 export function locatorOf(documents: readonly Document[]): (place: Place) => Location {
   return (place) => {
     for (const document of documents) {
@@ -51,7 +53,10 @@ export function locatorOf(documents: readonly Document[]): (place: Place) => Loc
   };
 }
 
-/** The findings of a design by file, one entry for each document. Fixes that hold placeholders for an editor are left out. */
+/**
+ * Returns the findings of a design by file, one entry for each document. Fixes with placeholders for an editor are left
+ * out.
+ */
 export function diagnosticsOf(
   documents: readonly Document[],
   findings: readonly Finding[],
@@ -92,14 +97,14 @@ function compareStarts({ start: a }: Range, { start: b }: Range): number {
   return a.line - b.line || a.character - b.character;
 }
 
-/** How many findings of each severity there are. */
+/** Counts the findings of each severity. */
 export function countsOf(files: readonly FileDiagnostics[]): SeverityCounts {
   const counts = { error: 0, warning: 0, info: 0, hint: 0 };
   for (const { diagnostics } of files) for (const { severity } of diagnostics) counts[severity] += 1;
   return counts;
 }
 
-/** The report of several files. */
+/** Combines the findings of several files. */
 export function checkReport(files: readonly FileDiagnostics[]): CheckReport {
   return { version: 1, files, counts: countsOf(files) };
 }

@@ -1,19 +1,27 @@
+/** The results of `hacluster test`: as JSON, and as JUnit XML for CI servers. */
+
 import { element, notInXml, type Attributes, type Tree } from '../diagram/paint/tree';
 import { formatDuration } from '../model/duration';
 import type { Diagnostic, Location } from './diagnostics';
 import type { ScenarioResult } from './run-json';
 
-/** Milliseconds in the second that JUnit counts in. */
+/** Milliseconds in a second, the unit of JUnit. */
 const second = 1000;
 
-/** Why a case did not pass. `lines` say everything, each with its place; some readers show nothing else. */
+/**
+ * The reason why a case did not pass. `lines` has all details with their places, because some CI servers show nothing
+ * else.
+ */
 interface Problem {
   readonly message: string;
   readonly type: string;
   readonly lines: readonly string[];
 }
 
-/** One `testcase`: a scenario, or the design itself where it could not be simulated. Readers take one problem of a case, no more. */
+/**
+ * One `testcase`: a scenario, or the design if it could not be simulated. CI servers read only one problem for each
+ * case.
+ */
 interface TestCase {
   readonly name: string;
   /** Real time of the test, in ms. */
@@ -24,8 +32,8 @@ interface TestCase {
   readonly error?: Problem;
 }
 
-/** A row of problems as one: the first in words, with how many there are besides. */
-function asOne(type: string, messages: readonly string[], lines: readonly string[]): Problem {
+/** Combines several problems: the message is the first one, with the number of the others. */
+function combineProblems(type: string, messages: readonly string[], lines: readonly string[]): Problem {
   const [first = ''] = messages;
   const more = messages.length - 1;
   return { message: more > 0 ? `${first} (and ${more} more)` : first, type, lines };
@@ -44,7 +52,7 @@ function caseOf(result: ScenarioResult, times: TestTimes): TestCase {
   const lines = failed.map(({ file, range: { start } }, index) => {
     return `${file}:${start.line + 1}:${start.character + 1}: ${messages[index] ?? ''}`;
   });
-  const failure = asOne('expectation', messages, lines);
+  const failure = combineProblems('expectation', messages, lines);
   return { ...ran, failure: { ...failure, message: `${failure.message}. ${output}` } };
 }
 
@@ -62,10 +70,13 @@ function casesOf(result: FileResult, times: TestTimes): readonly TestCase[] {
   const lines = errors.map(({ file: place = file, code, message, range: { start } }) => {
     return `${place}:${start.line + 1}:${start.character + 1}: ${message} [${code}]`;
   });
-  return [{ name: 'the design can be simulated', took_ms: 0, error: asOne(first.code, messages, lines) }, ...cases];
+  return [
+    { name: 'the design can be simulated', took_ms: 0, error: combineProblems(first.code, messages, lines) },
+    ...cases,
+  ];
 }
 
-/** Seconds with three decimals, as JUnit counts. */
+/** Formats ms as seconds with three decimals. */
 function secondsOf(ms: number): string {
   return (ms / second).toFixed(3);
 }
@@ -113,13 +124,16 @@ export function toJunit(report: TestReport, times: TestTimes = new Map()): strin
   );
 }
 
-/** A scenario that could not be run, and the first reason: it names what is not there, or asks for what is not simulated. */
+/** A scenario that could not be run, with the first reason: an undeclared name, or an action that is not simulated. */
 export interface RefusedScenario extends Location {
   readonly name: string;
   readonly message: string;
 }
 
-/** What the scenarios of one file came to; `errors` where it could not be simulated, `refused` those that could not. */
+/**
+ * The results of the scenarios in one file. `errors` prevent all of them; `refused` lists single ones that could not
+ * run.
+ */
 export interface FileResult {
   readonly file: string;
   readonly scenarios: readonly ScenarioResult[];
@@ -127,7 +141,7 @@ export interface FileResult {
   readonly refused?: readonly RefusedScenario[];
 }
 
-/** What `test --format json` prints. `passed` and `failed` count scenarios. */
+/** The output of `test --format json`. `passed` and `failed` count scenarios. */
 export interface TestReport {
   readonly version: 1;
   readonly files: readonly FileResult[];
@@ -135,7 +149,7 @@ export interface TestReport {
   readonly failed: number;
 }
 
-/** The report of several files. */
+/** Combines the results of several files. */
 export function testReport(files: readonly FileResult[]): TestReport {
   const scenarios = files.flatMap((file) => file.scenarios);
   const passed = scenarios.filter((scenario) => scenario.passed).length;
@@ -150,14 +164,14 @@ const special = { text: /[&<>\r]/g, attribute: /[&<>"\t\n\r]/g };
 
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-/** Text that is safe at the place named. Characters that XML forbids become U+FFFD. */
+/** Escapes a text for an attribute or for the content of an element. Characters that XML forbids become U+FFFD. */
 function escape(text: string, place: keyof typeof special): string {
   return text
     .replace(notInXml, '\uFFFD')
     .replace(special[place], (character) => entities[character] ?? `&#${character.charCodeAt(0)};`);
 }
 
-/** An element; each element inside it has its own line. */
+/** Writes an element, with each child on its own line. */
 function write({ tag, attributes, children }: Tree, indent: string): string {
   const written = Object.entries(attributes).flatMap(([name, value]) => {
     return value === undefined ? [] : ` ${name}="${escape(String(value), 'attribute')}"`;
@@ -171,7 +185,7 @@ function write({ tag, attributes, children }: Tree, indent: string): string {
   return `${start}>${inside.join('')}${end}</${tag}>`;
 }
 
-/** The text of an XML file, laid out for people. */
+/** Writes an indented XML document. */
 export function toXml(root: Tree): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n${write(root, '')}\n`;
 }

@@ -1,3 +1,5 @@
+/** Converts a simulated run to the JSON that `simulate` and `test` print. */
+
 import type { Place } from '../language/declaration';
 import type { Range } from '../language/span';
 import type { Cluster } from '../model/cluster';
@@ -9,15 +11,15 @@ import { endState, type ClusterState } from '../run/state';
 import type { Outage, Run, StateProperty, StateValue, Subject, SubjectKind, TraceEvent } from '../run/trace';
 
 /** Properties of a subject that have a value, by name. */
-type Words = Readonly<Record<string, StateValue>>;
+type Properties = Readonly<Record<string, StateValue>>;
 
 /** The properties of a group and of a resource in the result. */
-const groupWords: readonly StateProperty[] = ['state', 'owner', 'status'];
+const groupProperties: readonly StateProperty[] = ['state', 'owner', 'status'];
 
-const resourceWords: readonly StateProperty[] = ['state', 'status'];
+const resourceProperties: readonly StateProperty[] = ['state', 'status'];
 
 /** Returns the properties that have a value. */
-function wordsOf(state: ClusterState, subject: Subject, properties: readonly StateProperty[]): Words {
+function propertiesOf(state: ClusterState, subject: Subject, properties: readonly StateProperty[]): Properties {
   const { kind, name, cluster } = subject;
   const pairs = properties.map((property) => [property, state.get(kind, name, property, cluster)] as const);
   return Object.fromEntries(pairs.filter(([, value]) => value !== null));
@@ -30,11 +32,11 @@ function table(
   names: readonly string[],
   properties: readonly StateProperty[],
   cluster?: string,
-): Readonly<Record<string, Words>> {
+): Readonly<Record<string, Properties>> {
   return Object.fromEntries(
     names.map((name) => [
       name,
-      wordsOf(state, { kind, name, ...(cluster === undefined ? {} : { cluster }) }, properties),
+      propertiesOf(state, { kind, name, ...(cluster === undefined ? {} : { cluster }) }, properties),
     ]),
   );
 }
@@ -47,11 +49,11 @@ function namesOf(all: readonly { readonly name: string }[]): readonly string[] {
 /** A guest cluster at the end of a run. */
 interface GuestFinal {
   readonly state: StateValue;
-  readonly quorum: Words;
-  readonly nodes: Readonly<Record<string, Words>>;
+  readonly quorum: Properties;
+  readonly nodes: Readonly<Record<string, Properties>>;
 }
 
-type Table = Readonly<Record<string, Words>>;
+type Table = Readonly<Record<string, Properties>>;
 
 const quorumWords: readonly StateProperty[] = ['votes', 'present', 'needed'];
 
@@ -65,14 +67,14 @@ function collect(cluster: Cluster, tableOf: (guest: GuestCluster) => Table): Tab
 
 /** Returns the groups of the guest clusters, each with the name of its cluster. */
 function guestGroups(cluster: Cluster, state: ClusterState): Table {
-  return collect(cluster, ({ groups }) => table(state, 'group', namesOf(groups), groupWords));
+  return collect(cluster, ({ groups }) => table(state, 'group', namesOf(groups), groupProperties));
 }
 
 /** Returns the resources of the guest clusters, each with the name of its cluster. */
 function guestResources(cluster: Cluster, state: ClusterState): Table {
   const namesIn = ({ groups }: GuestCluster): readonly string[] =>
     groups.flatMap(({ resources }) => namesOf(resources));
-  return collect(cluster, (guest) => table(state, 'resource', namesIn(guest), resourceWords));
+  return collect(cluster, (guest) => table(state, 'resource', namesIn(guest), resourceProperties));
 }
 
 /** Returns state, votes and nodes of each guest cluster. */
@@ -81,7 +83,7 @@ function guestClusters(cluster: Cluster, state: ClusterState): Readonly<Record<s
     cluster.guestClusters.all.map((guest) => {
       const { name } = guest;
       const nodes = table(state, 'node', namesOf(membersOf(cluster, guest)), ['state'], name);
-      const quorum = wordsOf(state, { kind: 'guest_cluster', name }, quorumWords);
+      const quorum = propertiesOf(state, { kind: 'guest_cluster', name }, quorumWords);
       return [name, { state: state.get('guest_cluster', name, 'state'), quorum, nodes }];
     }),
   );
@@ -102,20 +104,20 @@ interface FinalState {
   readonly time_ms: number;
   readonly cluster: StateValue;
   readonly quorum: { readonly votes: StateValue; readonly present: StateValue; readonly needed: StateValue };
-  readonly nodes: Readonly<Record<string, Words>>;
-  readonly groups: Readonly<Record<string, Words>>;
-  readonly resources: Readonly<Record<string, Words>>;
-  readonly disks: Readonly<Record<string, Words>>;
-  readonly workloads: Readonly<Record<string, Words>>;
+  readonly nodes: Readonly<Record<string, Properties>>;
+  readonly groups: Readonly<Record<string, Properties>>;
+  readonly resources: Readonly<Record<string, Properties>>;
+  readonly disks: Readonly<Record<string, Properties>>;
+  readonly workloads: Readonly<Record<string, Properties>>;
   readonly guest_clusters: Readonly<Record<string, GuestFinal>>;
-  readonly nlb_clusters: Readonly<Record<string, Words>>;
+  readonly nlb_clusters: Readonly<Record<string, Properties>>;
   /** Repetitions that would continue indefinitely. */
   readonly waiting: readonly string[];
   /** Whether the run was cut off because it had too many events. */
   readonly bounded: boolean;
 }
 
-function workloads(cluster: Cluster, state: ClusterState): Readonly<Record<string, Words>> {
+function workloads(cluster: Cluster, state: ClusterState): Readonly<Record<string, Properties>> {
   return Object.fromEntries(
     cluster.workloads.all.map(({ name, machine }) => {
       const on = cluster.virtualMachines.get(machine)?.name ?? null;
@@ -135,8 +137,11 @@ export function finalOf(cluster: Cluster, run: Run): FinalState {
     cluster: own('state'),
     quorum: { votes: own('votes'), present: own('present'), needed: own('needed') },
     nodes: table(state, 'node', namesOf(cluster.nodes.all), ['state']),
-    groups: { ...table(state, 'group', namesOf(cluster.groups.all), groupWords), ...guestGroups(cluster, state) },
-    resources: { ...table(state, 'resource', namesOf(resources), resourceWords), ...guestResources(cluster, state) },
+    groups: { ...table(state, 'group', namesOf(cluster.groups.all), groupProperties), ...guestGroups(cluster, state) },
+    resources: {
+      ...table(state, 'resource', namesOf(resources), resourceProperties),
+      ...guestResources(cluster, state),
+    },
     disks: table(state, 'disk', disks, ['owner', 'state']),
     workloads: workloads(cluster, state),
     guest_clusters: guestClusters(cluster, state),
@@ -156,7 +161,7 @@ export interface JudgedExpectation {
   readonly range: Range;
   readonly passed: boolean;
   readonly detail: string;
-  /** It held at once and no longer at the end of its period. */
+  /** Set if the expectation was met at first, but no longer at the end of its period. */
   readonly lapsed?: true;
 }
 

@@ -1,8 +1,10 @@
+/** Converts findings to SARIF, which GitHub and Azure DevOps show beside the code. */
+
 import type { Severity } from '../language/declaration';
 import type { Range } from '../language/span';
 import type { CheckReport, Diagnostic } from './diagnostics';
 
-/** SARIF has three levels; it calls the rest notes (SARIF 2.1.0, section 3.27.10). */
+/** SARIF has three levels, so info and hint both become notes (SARIF 2.1.0, section 3.27.10). */
 const levels: Readonly<Record<Severity, 'error' | 'warning' | 'note'>> = {
   error: 'error',
   warning: 'warning',
@@ -97,7 +99,7 @@ function resultOf(file: string, found: Diagnostic, rules: readonly string[]): ob
   };
 }
 
-/** A check as a log of the Static Analysis Results Interchange Format 2.1.0; `version` is that of this program, `known` are the rules by code. */
+/** Converts the findings to a SARIF 2.1.0 log. `version` is that of this program, and `known` has the rules by code. */
 export function toSarif(report: CheckReport, version: string, known: ReadonlyMap<string, SarifRule>): object {
   const rules = [...new Set(report.files.flatMap(({ diagnostics }) => diagnostics.map(({ code }) => code)))].sort();
   return {

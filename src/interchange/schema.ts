@@ -1,3 +1,5 @@
+/** Describes the language for other programs and for people: the output of `hacluster schema`. */
+
 import { describeDefault, describeRange, describeSince, describeType } from '../language/reference/describe';
 import { actionForms, expectedStates, subjectKinds } from '../language/schema/actions';
 import { blocks, blockSchema, mayContain } from '../language/schema/schema';
@@ -11,11 +13,11 @@ export interface DefaultFrom {
   readonly value: string | number | boolean;
 }
 
-/** An attribute for other tools (docs/formats.md). What does not apply is null. */
+/** An attribute in JSON (docs/formats.md). Fields that do not apply are null. */
 export interface AttributeDescription {
   readonly name: string;
   readonly type: AttributeSchema['type'];
-  /** What numbers are counted in once read. */
+  /** The unit of its numbers. */
   readonly unit: 'bytes' | 'milliseconds' | 'megabits_per_second' | 'percent' | null;
   readonly min: number | null;
   readonly max: number | null;
@@ -27,7 +29,7 @@ export interface AttributeDescription {
   readonly keyed_by: string | null;
   readonly required: boolean;
   readonly defaults: readonly DefaultFrom[];
-  /** What holds where the attribute is left out, in words. */
+  /** The default in words. */
   readonly left_out: string | null;
   readonly since: Version | null;
   readonly property: string | null;
@@ -35,7 +37,7 @@ export interface AttributeDescription {
   readonly source: string;
 }
 
-/** A block for other tools. */
+/** A block in JSON. */
 export interface BlockDescription {
   readonly keyword: string;
   readonly label: BlockSchema['label'];
@@ -52,7 +54,7 @@ export interface BlockDescription {
   readonly attributes: readonly AttributeDescription[];
 }
 
-/** The whole language for other tools: what `hacluster schema --format json` prints. Fields are added, never renamed. */
+/** The output of `hacluster schema --format json`. Fields are added, never renamed. */
 export interface SchemaDescription {
   readonly version: 1;
   readonly releases: readonly Version[];
@@ -77,7 +79,7 @@ const units: Readonly<Partial<Record<AttributeSchema['type'], AttributeDescripti
   percentage: 'percent',
 };
 
-/** Where a definition comes from: title and address of a public document, or this product. */
+/** Returns the source of a definition: the title and address of a public document, or this product. */
 function sourceOf({ source }: Pick<BlockSchema, 'source'>): string {
   return source ? `${source.title}, ${source.url}` : 'HA Cluster Designer';
 }
@@ -130,7 +132,7 @@ function blockOf(keyword: string, schema: BlockSchema): BlockDescription {
   };
 }
 
-/** The language as data, made from its table alone. Sizes in bytes, times in ms. */
+/** Returns the language as data. Sizes are in bytes, times in ms. */
 export function schemaToJson(): SchemaDescription {
   return {
     version: 1,
@@ -156,7 +158,7 @@ function attributeLine(name: string, schema: AttributeSchema): string {
   return `  ${name} = ${describeType(schema)}${more === '' ? '' : ` (${more})`}\n      ${schema.doc}`;
 }
 
-/** The same for people: a paragraph for each block, two lines for each attribute. */
+/** Returns the language as text: a paragraph for each block, two lines for each attribute. */
 export function schemaToText(): string {
   const paragraphs = keywords.flatMap((keyword) => {
     const schema = blockSchema(keyword);

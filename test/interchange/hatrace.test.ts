@@ -2,14 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  isStale,
-  readTrace,
-  replayedRun,
-  savedTrace,
-  writeTrace,
-  type SavedTrace,
-} from '../../src/interchange/hatrace';
+import type { SavedTrace } from '../../src/interchange/hatrace/format';
+import { readTrace } from '../../src/interchange/hatrace/read';
+import { isStale, replayedRun } from '../../src/interchange/hatrace/replay';
+import { savedTrace, writeTrace } from '../../src/interchange/hatrace/write';
 import { createDocument } from '../../src/language/document';
 import type { Cluster } from '../../src/model/cluster';
 import { readDesign } from '../../src/model/design';

@@ -1,22 +1,23 @@
+/** The format of a saved trace (`.hatrace`), and the digest by which it recognizes its design. */
+
 import type { Outage, TraceEvent } from '../../run/trace';
 
 /**
- * A saved trace (`.hatrace`): a run as it was, to be stepped through again. It holds the events with what they changed, and not the design:
- * of that it has the name, and a digest of each file by which a changed text is known (docs/decisions.md, Saved simulations). It is data: nothing in it is
- * run or fetched.
+ * A saved run, which can be stepped through again. It has the events and their changes, but not the design: only its
+ * name and a digest of each file, to notice a changed text (docs/decisions.md, Saved simulations).
  */
 export interface SavedTrace {
   readonly format: typeof traceFormat;
   readonly version: typeof traceVersion;
-  /** What wrote it: `HA Cluster Designer 0.1.0`. */
+  /** The program that wrote it: `HA Cluster Designer 0.1.0`. */
   readonly made_by: string;
   readonly design: SavedDesign;
-  /** Name of the scenario, or what the run was called. */
+  /** The name of the scenario, or the title of the run. */
   readonly scenario: string;
-  /** Whether it is a scenario of the design; else its actions were typed. */
+  /** True for a scenario of the design, false for actions that the user typed. */
   readonly written: boolean;
   readonly seed: number;
-  /** Simulated time at which the run was to end, ms; null: when nothing more would happen. */
+  /** The simulated time at which the run was set to end, in ms; null if it ran until nothing more happened. */
   readonly until_ms: number | null;
   readonly actions: readonly SavedAction[];
   readonly events: readonly SavedEvent[];
@@ -24,7 +25,7 @@ export interface SavedTrace {
   readonly expectations: readonly SavedVerdict[];
   readonly end_ms: number;
   readonly waiting: readonly string[];
-  /** Whether the run was cut off by the bound on events. */
+  /** Whether the run was cut off at the limit of events. */
   readonly bounded: boolean;
 }
 
@@ -37,7 +38,7 @@ export interface SavedDesign {
   readonly files: readonly SavedFile[];
 }
 
-/** A file as it was: its name without folders, and the digest of its text. */
+/** A file of the design: its name without folders, and the digest of its text. */
 export interface SavedFile {
   readonly name: string;
   readonly digest: string;
@@ -47,7 +48,7 @@ export interface SavedAction {
   readonly time_ms: number;
   /** As written, without `at` and its time. */
   readonly text: string;
-  /** Done by itself, not together with others of its time. */
+  /** Set if the action took effect after the others of the same time, not together with them. */
   readonly apart?: true;
 }
 
@@ -63,7 +64,7 @@ export interface SavedVerdict {
 
 export const traceFormat = 'hatrace';
 
-/** Grows when a reader of the version before could not read the file. */
+/** Increase it when the previous version could not read the new files. */
 export const traceVersion = 1;
 
 /** The two start values and factors of a 64-bit digest made of two 32-bit halves (FNV-1a, 32 bit: offset basis and prime; the second half starts elsewhere). */

@@ -1,3 +1,5 @@
+/** Turns a saved trace into a run that can be shown with the current design. */
+
 import type { Place } from '../../language/declaration';
 import { parseAction } from '../../language/parser/parse';
 import type { Cluster } from '../../model/cluster';
@@ -27,8 +29,8 @@ function initialOf({ events }: SavedTrace, start: ClusterState): ClusterState {
   return state;
 }
 
-/** The scenario of this name in the current design; undefined if there is none. */
-function presentInput({ scenario, written }: SavedTrace, cluster: Cluster): RunInput | undefined {
+/** Returns the input of the scenario with the same name in the current design; undefined if there is none. */
+function currentInput({ scenario, written }: SavedTrace, cluster: Cluster): RunInput | undefined {
   const present = written ? cluster.scenarios.get(scenario.toLowerCase()) : undefined;
   return present && inputOfScenario(present);
 }
@@ -40,16 +42,19 @@ function actionOf({ time_ms, text, apart }: SavedAction, present: RunInput | und
   return phrase ? [{ time_ms, phrase, text, place: written?.place, ...(apart && { apart }) }] : [];
 }
 
-/** A place for a verdict whose expectation is not in the text any more: the scenario, else the cluster. */
-function placeInstead({ scenario }: SavedTrace, cluster: Cluster): Place | undefined {
+/**
+ * Returns a place for the verdict on an expectation that was removed from the design: its scenario, or else the
+ * cluster.
+ */
+function fallbackPlace({ scenario }: SavedTrace, cluster: Cluster): Place | undefined {
   const found = cluster.scenarios.get(scenario.toLowerCase()) ?? cluster.settings;
   return found && { declaration: found.declaration, span: found.block.header };
 }
 
 /** Returns the run of a trace, to be shown with the current design. `start` is the state in which the current design begins. */
 export function replayedRun(trace: SavedTrace, cluster: Cluster, start: ClusterState): Run {
-  const present = presentInput(trace, cluster);
-  const instead = placeInstead(trace, cluster);
+  const present = currentInput(trace, cluster);
+  const instead = fallbackPlace(trace, cluster);
   return {
     input: {
       scenario: trace.scenario,

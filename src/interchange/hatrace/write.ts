@@ -1,3 +1,5 @@
+/** Saves a run as a trace. */
+
 import type { Cluster } from '../../model/cluster';
 import type { Run, TraceEvent } from '../../run/trace';
 import { eventToJson } from '../run-json';
@@ -12,7 +14,7 @@ function nameOf(file: string): string {
   }
 }
 
-/** The files a design was read from, in their order, as a trace knows them again: a text is the row of its declarations. */
+/** Returns the name and digest of each file of a design. The text of a file is that of its declarations, joined. */
 export function savedFiles({ bound }: Cluster): readonly SavedFile[] {
   const texts = new Map<string, string[]>();
   for (const { declaration } of bound) {
@@ -28,7 +30,7 @@ function savedEvent(event: TraceEvent): SavedEvent {
   return { ...eventToJson(event), changes: event.changes };
 }
 
-/** A run of a design to be saved. `madeBy` names program and version. */
+/** Converts a run to a trace. `madeBy` names the program and its version. */
 export function savedTrace(cluster: Cluster, run: Run, madeBy: string): SavedTrace {
   const { scenario, seed, until_ms, actions } = run.input;
   return {
@@ -50,7 +52,7 @@ export function savedTrace(cluster: Cluster, run: Run, madeBy: string): SavedTra
   };
 }
 
-/** A trace as the text of a file: JSON, each event in a line of its own, so that two runs can be compared line by line. */
+/** Writes a trace as JSON with one event on each line, so that two runs can be compared line by line. */
 export function writeTrace({ events, ...rest }: SavedTrace): string {
   const [opening = '', ...others] = JSON.stringify({ ...rest, events: [] }, undefined, 2).split('\n');
   const lines = events.map((event) => `    ${JSON.stringify(event)}`);

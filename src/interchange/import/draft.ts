@@ -1,3 +1,5 @@
+/** Drafts are the blocks that an import finds. This file writes them as the text of a design. */
+
 import { writeLines } from '../../language/format/format';
 import type { FormattedLine } from '../../language/format/layout';
 import { step, widest } from '../../language/format/spacing';
@@ -23,13 +25,13 @@ export interface Draft {
   readonly notes?: readonly string[];
   /** Attributes, or `name`, whose value replaces one that the input lacks. The design says so, and scripts do not apply them. */
   readonly assumed?: readonly string[];
-  /** In the cluster: kinds of blocks at top level of which the input says that there are no others, or none. */
+  /** Only for the cluster: the kinds of top-level blocks that the input lists completely. */
   readonly complete?: readonly BlockName[];
-  /** In the cluster: kinds of blocks at top level of which the input can lack some. */
+  /** Only for the cluster: the kinds of top-level blocks of which the input can lack some. */
   readonly incomplete?: readonly BlockName[];
-  /** Whether the input does not say which blocks are in this one. */
+  /** Set if the input does not list the blocks inside this one. */
   readonly isPartial?: boolean;
-  /** Whether the input does not have this element: the design needs it to make sense. */
+  /** Set if this element is not in the input, but the design needs it. */
   readonly isMadeUp?: boolean;
   /** Whether a group has failed at the moment, which a design cannot say. */
   readonly hasFailed?: boolean;
@@ -184,7 +186,10 @@ function allOf(drafts: readonly Draft[], keyword: BlockName): readonly Draft[] {
   ]);
 }
 
-/** The `defaults` block with what all blocks of a kind have in common; undefined if that would not make the design shorter. */
+/**
+ * Returns a `defaults` block with the values that all blocks of a kind share; undefined if that would not make the
+ * design shorter.
+ */
 function defaultsOf(drafts: readonly Draft[], version: Version): Draft | undefined {
   const blocks = Object.entries(common).flatMap(([name, attributes]): readonly Draft[] => {
     const keyword = name as BlockName;
@@ -212,7 +217,7 @@ function without(draft: Draft, defaults: Draft): Draft {
   };
 }
 
-/** Moves what the blocks of a kind have in common to a `defaults` block. */
+/** Moves the values that all blocks of a kind share to a `defaults` block. */
 export function withDefaults(drafts: readonly Draft[], version: Version): readonly Draft[] {
   const defaults = defaultsOf(drafts, version);
   if (!defaults) return drafts;

@@ -18,7 +18,7 @@ export interface NewHosts {
   readonly first?: string | undefined;
 }
 
-/** What the new cluster is, whatever the input says. */
+/** The name and release that the user has chosen. They replace those of the input. */
 export interface NewCluster {
   readonly name?: string | undefined;
   readonly version?: Version | undefined;
@@ -27,12 +27,15 @@ export interface NewCluster {
 /** Kinds of blocks that describe the old hosts. */
 const old: ReadonlySet<string> = new Set(['node', 'site', 'rack']);
 
-/** On new hosts, a name that the import has made up is as good as any other. */
+/** Removes the `assumed` marks: a new cluster has no real names that the made-up ones could differ from. */
 function asPlanned(draft: Draft): Draft {
   return { ...draft, assumed: [], blocks: (draft.blocks ?? []).map(asPlanned) };
 }
 
-/** Replaces the nodes of a design by equal new ones, HV01 and so on. The old ones may have had the same names: references to them go first. */
+/**
+ * Replaces the nodes of a design by equal new ones, HV01 and so on. It first drops all references to nodes, because the
+ * old ones may have had the same names.
+ */
 export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: Report): readonly Draft[] {
   const { first = 'HV01', count } = hosts;
   const [, beginning = first, digits = ''] = /^(.*?)(\d{1,9})$/.exec(first) ?? [];

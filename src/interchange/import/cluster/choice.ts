@@ -1,3 +1,5 @@
+/** Chooses the cluster to import from files that PowerShell has written. */
+
 import { countOf, formatList } from '../../../util/text';
 import { textOf, type Fields } from '../read/record';
 import type { TableName, Tables } from '../read/tables';
@@ -19,7 +21,7 @@ export interface ChosenCluster {
   readonly tables: Tables;
 }
 
-/** Name of the cluster in a file that has the settings of one. */
+/** Returns the name of the cluster whose settings a file has; undefined if it has none or several. */
 export function clusterIn(tables: Tables): string | undefined {
   const [first, second] = tables.get('Cluster') ?? [];
   return first && !second ? textOf(first, 'Name') : undefined;

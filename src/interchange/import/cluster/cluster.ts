@@ -1,3 +1,5 @@
+/** Turns the output of the cmdlets about one cluster into the blocks of a design. */
+
 import { attributeSchema, blockSchema, type BlockName } from '../../../language/schema/schema';
 import { defaultVersion } from '../../../language/schema/version';
 import { plainText, type Draft, type DraftValue } from '../draft';
@@ -11,7 +13,7 @@ import { nodeBlocks } from './nodes';
 import { hasFailed, joinRecords, type ClusterRecords } from './records';
 import { clusterBlock, versionOf } from './settings';
 
-/** Tables that a complete design needs, what the design lacks without them, and the cmdlets that return them. */
+/** The tables that a complete design needs, each with its content and the cmdlet that returns it. */
 const expected: readonly (readonly [table: TableName, content: string, cmdlet: string])[] = [
   ['Networks', 'cluster networks', 'Get-ClusterNetwork'],
   ['Groups', 'cluster groups', 'Get-ClusterGroup'],
@@ -48,7 +50,7 @@ function affinityRules(records: ClusterRecords, report: Report): readonly Draft[
   });
 }
 
-/** The blocks of a design from what the cmdlets say about one cluster. */
+/** Returns all blocks of the design, and reports the tables that are missing. */
 export function clusterDrafts({ name, tables }: ChosenCluster, report: Report): readonly Draft[] {
   const records = joinRecords(tables);
   const version = versionOf(records) ?? defaultVersion;
@@ -81,7 +83,7 @@ export function clusterDrafts({ name, tables }: ChosenCluster, report: Report): 
       ? (['affinity_rule'] as const)
       : []),
   ];
-  // Without their own tables, only those are known that something else names.
+  // Without their own table, nodes and groups are only known where another record names them.
   const incomplete: readonly BlockName[] = [
     ...(records.has('Nodes') ? [] : (['node'] as const)),
     ...(records.has('Groups') ? [] : (['group', 'affinity_rule'] as const)),
@@ -102,7 +104,10 @@ function keyOf(kind: string, name: string): string {
   return `${kind} ${plainText(name).toLowerCase()}`;
 }
 
-/** Drops references to elements that the design does not declare; what is left of a list is assumed. `onDropped` gets the kind and name of each. */
+/**
+ * Drops references to undeclared elements, and marks a shortened list as assumed. `onDropped` gets the kind and name of
+ * each.
+ */
 export function withoutDanglingReferences(
   drafts: readonly Draft[],
   onDropped: (kind: string, name: string) => void,

@@ -1,3 +1,5 @@
+/** Writes the storage of a real cluster: clustered disks, Cluster Shared Volumes and file shares. */
+
 import type { Draft } from '../draft';
 import { entryOf, flagOf, isFields, listOf, numberOf, recordsOf, textOf, wordOf, type Fields } from '../read/record';
 import type { Report } from '../remark';
@@ -16,7 +18,7 @@ interface ClusterDisk {
   readonly isShared: boolean;
   /** Whether only its path is known, so that its name is made up. */
   readonly isUnnamed?: boolean;
-  /** Whether it is one of the others, whose paths were cut off. */
+  /** Whether it may be the same as a Cluster Shared Volume whose path is not in the input. */
   readonly isMadeUp?: boolean;
   /** Drive letters, mount points and paths below `C:\ClusterStorage`. */
   readonly paths: readonly string[];
@@ -197,7 +199,7 @@ function completedPaths(
   return [...completed, ...unnamed];
 }
 
-/** `areSharedKnown`: whether the input says which disks are Cluster Shared Volumes. */
+/** Returns the block of a disk. `areSharedKnown`: whether the input says which disks are Cluster Shared Volumes. */
 function diskBlock(
   disk: ClusterDisk,
   storage: string,
@@ -253,7 +255,7 @@ function shareBlocks(used: readonly string[], report: Report): readonly Draft[] 
   ];
 }
 
-/** Blocks for storage systems and disks. */
+/** Returns the blocks for storage systems and disks. */
 export function diskBlocks(records: ClusterRecords, report: Report): ClusterDisks {
   const used = pathsInUse(records);
   const disks = completedPaths(disksOf(records), used, report);

@@ -1,3 +1,5 @@
+/** Writes the groups of a real cluster, and joins each to its resources and virtual machines. */
+
 import type { Version } from '../../../language/schema/version';
 import { Names, hasValues, plainText, writeName, type Draft, type DraftValue } from '../draft';
 import {
@@ -97,7 +99,7 @@ function groupValues(group: Fields, records: ClusterRecords, report: Report): Va
   };
 }
 
-/** What the groups of a cluster are written from. */
+/** The input from which groups are written. */
 interface Sources {
   readonly records: ClusterRecords;
   readonly disks: ClusterDisks;
@@ -120,7 +122,10 @@ class Machines {
     }
   }
 
-  /** By the id if there is one: groups and resources may have other names than their virtual machine. */
+  /**
+   * Returns a virtual machine by its id, or without one by name. Groups and resources may have other names than their
+   * virtual machine.
+   */
   take(id: string | undefined, name: string): Fields | undefined {
     const machine = id === undefined ? this.#byName.get(name.toLowerCase()) : this.#byId.get(id);
     return machine && this.#left.delete(machine) ? machine : undefined;

@@ -1,3 +1,5 @@
+/** Writes a virtual machine of a real cluster, with its memory and disks. */
+
 import type { Draft, DraftValue } from '../draft';
 import {
   flagOf,
@@ -18,7 +20,7 @@ import { switchesOf } from './records';
 
 type Values = Readonly<Record<string, DraftValue | undefined>>;
 
-/** A virtual machine as a block, and what its resources are compared with. */
+/** The block of a virtual machine, and the storage that its resources usually depend on. */
 export interface MachineBlock {
   readonly block: Draft;
   /** Path of its first disk file. */
@@ -87,7 +89,7 @@ function memoryOf(machine: Fields, name: string, report: Report): Values {
   };
 }
 
-/** The block of a virtual machine of which only the name is known. */
+/** Returns the block of a virtual machine of which only the name is known. */
 export function unknownMachine(name: string, values: Values, report: Report): MachineBlock {
   report.collect(
     'missing',
@@ -100,7 +102,7 @@ export function unknownMachine(name: string, values: Values, report: Report): Ma
   return { block, firstFile: undefined, disks: new Set() };
 }
 
-/** The block of a virtual machine. `values` are those of its cluster resource. */
+/** Returns the block of a virtual machine. `values` are those of its cluster resource. */
 export function machineBlock(
   machine: Fields,
   name: string,

@@ -1,3 +1,5 @@
+/** Writes the nodes of a real cluster, with their networks, adapters, sites and racks. */
+
 import { plainText, writeName, type Draft } from '../draft';
 import { writeString } from '../../../language/tokens';
 import { entryOf, flagOf, namesOf, numberOf, recordsOf, textOf, wordOf, type Fields } from '../read/record';
@@ -6,7 +8,10 @@ import { hasFailed, nodeKey, type ClusterRecords } from './records';
 
 const megabyte = 1024 ** 2;
 
-/** Bytes in whole MB: the language has no odd bytes, and a host reports a little less than its modules hold. */
+/**
+ * Rounds bytes down to whole MB; undefined for less than one. A host reports an odd number, a little less than its
+ * modules hold.
+ */
 export function wholeMegabytes(bytes: number | undefined): number | undefined {
   return bytes === undefined || bytes < megabyte ? undefined : Math.floor(bytes / megabyte) * megabyte;
 }
@@ -83,14 +88,14 @@ interface FaultDomains {
 
 function faultDomains(records: ClusterRecords): FaultDomains {
   const byName = new Map(records.all('FaultDomains').map((one) => [textOf(one, 'Name')?.toLowerCase() ?? '', one]));
-  /** The domain itself or the nearest one around it that has the type. */
+  /** Returns the fault domain of a type that is or contains the named one. */
   const above = (name: string | undefined, type: string, steps = 0): string | undefined => {
     const domain = byName.get(name?.toLowerCase() ?? '');
     if (!domain || steps > byName.size) return undefined;
     if (wordOf(domain, 'Type', faultDomainTypes) === type) return textOf(domain, 'Name');
     return above(textOf(domain, 'ParentName'), type, steps + 1);
   };
-  /** Whether the input says what is around a domain, up to the top. */
+  /** Checks whether the input has all parents of a fault domain. */
   const isPlaceKnown = (name: string, steps = 0): boolean => {
     const domain = byName.get(name.toLowerCase());
     if (!domain?.has('parentname') || textOf(domain, 'Type') === undefined || steps > byName.size) return false;
@@ -170,7 +175,7 @@ function featuresOf(node: Fields): readonly string[] | undefined {
     : undefined;
 }
 
-/** Blocks for networks, sites, racks and nodes. */
+/** Returns the blocks for networks, sites, racks and nodes. */
 export function nodeBlocks(records: ClusterRecords, report: Report): readonly Draft[] {
   const { nodes } = records;
   const networks = records.all('Networks').map(networkBlock);

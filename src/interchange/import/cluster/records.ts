@@ -1,3 +1,5 @@
+/** Joins the records that several cmdlets return about one node, group, resource or virtual machine. */
+
 import {
   idOf,
   isCutOff,
@@ -14,7 +16,7 @@ import {
 } from '../read/record';
 import { typeName, type TableName, type Tables } from '../read/tables';
 
-/** What PowerShell says about one cluster, with the parts joined that several cmdlets return. */
+/** The joined records of one cluster. */
 export interface ClusterRecords {
   /** Whether the input has records of a table. */
   readonly has: (table: TableName) => boolean;
@@ -28,17 +30,17 @@ export interface ClusterRecords {
   readonly groups: readonly Fields[];
   readonly resources: readonly Fields[];
   readonly machines: readonly Fields[];
-  /** The name of a node in another spelling, as the list of nodes has it; undefined for a computer outside the cluster. */
+  /** Returns the name of a node as the list of nodes spells it; undefined for a computer outside the cluster. */
   readonly nodeNamed: (name: string | undefined) => string | undefined;
 }
 
-/** A name for comparison: Windows ignores case, and some cmdlets add the domain. */
+/** Returns a computer name for comparison: Windows ignores case, and some cmdlets add the domain. */
 export function nodeKey(name: string): string {
   const key = name.toLowerCase();
   return /^[\d.]+$/.test(key) ? key : key.replace(/\..*$/, '');
 }
 
-/** The record with properties that it lacks. */
+/** Returns the record with those of the extra properties that it lacks. */
 function completed(record: Fields, extra: Readonly<Record<string, Value | undefined>>): Fields {
   const missing = Object.entries(extra).flatMap(([name, value]): readonly (readonly [string, Value])[] => {
     const key = name.toLowerCase();
@@ -136,7 +138,7 @@ export function joinRecords(tables: Tables): ClusterRecords {
   };
 }
 
-/** Nodes that are only known because something is on them or may be. */
+/** Returns the nodes that other records name as host or owner. */
 function namedNodes(all: ClusterRecords['all']): readonly Fields[] {
   const names = [
     ...all('Hosts').flatMap((host) => textOf(host, 'ComputerName', 'Name') ?? []),

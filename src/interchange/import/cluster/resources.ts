@@ -1,3 +1,5 @@
+/** Writes the resources of a real cluster, with their dependencies and restart policies. */
+
 import type { BlockName } from '../../../language/schema/schema';
 import { availabilityGroupType } from '../../../model/replicas';
 import { writeName, type Draft, type DraftValue } from '../draft';
@@ -27,7 +29,10 @@ export function typeOf(resource: Fields): string {
   return textOf(resource, 'ResourceType')?.toLowerCase() ?? '';
 }
 
-/** The nodes of an owner list. One that the input lacks stays in it, so that it is reported and the list counts as incomplete. */
+/**
+ * Returns the nodes of an owner list. An unknown node stays in the list, so that it is reported and the list counts as
+ * incomplete.
+ */
 export function ownersIn(record: Fields, list: string, { nodeNamed }: ClusterRecords): readonly string[] {
   return namesOf(record, list).map((name) => nodeNamed(name) ?? name);
 }

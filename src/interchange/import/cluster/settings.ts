@@ -1,3 +1,5 @@
+/** Writes the `cluster` block of a real cluster: its release, settings and quorum. */
+
 import type { Version } from '../../../language/schema/version';
 import { writeName, type Draft, type DraftValue } from '../draft';
 import { entryOf, flagOf, isFields, namesOf, numberOf, textOf, valueOf, wordOf, type Fields } from '../read/record';
@@ -64,7 +66,7 @@ const witnesses: Readonly<Record<string, readonly [model: string, parameter?: st
   'cloud witness': ['node_and_cloud_majority', 'AccountName'],
 };
 
-/** A disk alone decides: the type is the word, or 2 from Windows Server 2016 on. */
+/** The quorum type Disk Only: its name, or 2 from Windows Server 2016 on. */
 const diskOnly = /^(?:disk ?only|2)$/i;
 
 /** The resource of the witness if it is in the input, and its type in lower case. */
@@ -114,7 +116,10 @@ function quorumBlock({ quorum, resources }: ClusterRecords, report: Report): Dra
 /** Rules that would judge the default quorum settings, which the real cluster may not have. */
 const quorumRules = ['quorum/model-unsuitable', 'quorum/even-votes', 'quorum/witness-missing'] as const;
 
-/** The `cluster` block with its quorum. Rules about what the input lacks are off. */
+/**
+ * Returns the `cluster` block with its quorum. It turns off the rules that would judge settings that are not in the
+ * input.
+ */
 export function clusterBlock(records: ClusterRecords, name: string | undefined, report: Report): Draft {
   const version = versionOf(records);
   const quorum = quorumBlock(records, report);

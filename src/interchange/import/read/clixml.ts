@@ -1,10 +1,12 @@
+/** Reads CLIXML, the format of `Export-Clixml` and of diagnostic archives. */
+
 import { SaxesParser } from 'saxes';
 import { isSecretName, placeIn } from './json';
 import type { Value } from './record';
 import { ImportError } from '../remark';
 import { typeName } from './tables';
 
-/** The deepest nesting that is read. `Export-Clixml` writes 2 levels of objects unless told otherwise. */
+/** The deepest nesting that is read. `Export-Clixml` writes 2 levels of objects by default. */
 const deepest = 200;
 
 /** An element that is being read. */
@@ -14,7 +16,7 @@ interface Open {
   text: string;
   /** The type names of an object, newest first. */
   type: string | undefined;
-  /** What `ToString` returned. */
+  /** The result of `ToString`. */
   shown: string | undefined;
   readonly properties: Map<string, Value>;
   items: Value[] | undefined;
@@ -22,7 +24,7 @@ interface Open {
   inner: Value | undefined;
 }
 
-/** Characters that XML does not allow, or that would be read as an escape (MS-PSRP, 2.2.5.3.2). */
+/** Decodes the escapes of characters that XML does not allow (MS-PSRP, 2.2.5.3.2). */
 function unescaped(text: string): string {
   return text.replace(/_x([0-9A-F]{4})_/gi, (_, code: string) => String.fromCharCode(parseInt(code, 16)));
 }
@@ -47,7 +49,7 @@ function objectValue({ items, inner, type, shown, properties }: Open): Value {
   return properties;
 }
 
-/** Reads what `Export-Clixml` writes: its top-level objects. Log-in data is dropped. Throws `ImportError`. */
+/** Returns the top-level objects of a CLIXML file, without log-in data. Throws `ImportError`. */
 export function readClixml(text: string, file: string, onSecret: (place: string) => void): readonly Value[] {
   const types = new Map<string, string>();
   const objects = new Map<string, Value>();

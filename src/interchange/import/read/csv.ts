@@ -20,7 +20,7 @@ export interface Sheet {
 /** Enough rows to notice that a table has too many. */
 export const rowsToRead = importLimits.rows + 2;
 
-/** Rows among which the header is. Reports have a title and other lines above it. */
+/** The header is among this many first rows. Reports have a title and other lines above it. */
 const rowsAbove = 20;
 
 function widthOf(row: readonly Cell[]): number {
@@ -38,7 +38,7 @@ export function sheetOf(name: string, rows: readonly (readonly Cell[])[], file: 
   const start = filled.findIndex((row) => widthOf(row) > widest / 2);
   const [first = [], ...others] = filled.slice(Math.max(0, start));
   const header = first.map((cell) => String(cell ?? '').trim());
-  // Files that were joined have the lines at their beginning again.
+  // Joined files repeat their first lines.
   const isRepeated = (row: readonly Cell[]): boolean =>
     (typeof row[0] === 'string' && row[0].startsWith('#TYPE ')) ||
     header.every((text, column) => text === String(row[column] ?? '').trim());
@@ -53,7 +53,7 @@ const preamble = /^(?:sep=.(?:\r\n|\n|\r))?(?:#TYPE ([^\r\n]*)(?:\r\n|\n|\r))?/i
 /** Rows of a CSV file. */
 interface CsvRows {
   readonly rows: readonly (readonly string[])[];
-  /** Where a cell begins with a quotation mark but is not a text in quotes. The commas and line ends behind it may belong to its text. */
+  /** The offset of the first cell that opens a quotation and does not close it properly. */
   readonly open: number | undefined;
 }
 

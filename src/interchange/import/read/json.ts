@@ -1,3 +1,5 @@
+/** Reads JSON as PowerShell writes it, without log-in data, and finds the place of a syntax error. */
+
 import { ImportError } from '../remark';
 import { keyMaker, type Value } from './record';
 

@@ -1,3 +1,5 @@
+/** Reads the properties of PowerShell objects in the forms that JSON, CLIXML and CSV give them. */
+
 /** A value of an input file. */
 export type Value = string | number | boolean | null | readonly Value[] | Fields;
 
@@ -13,7 +15,7 @@ export function isList(value: Value | undefined): value is readonly Value[] {
 }
 
 /**
- * What PowerShell writes for an object below the depth limit: the name of its type, its description, or its properties joined
+ * Below its depth limit, PowerShell writes only the type of an object, its description, or its properties joined
  * (about_Output, ConvertTo-Json -Depth).
  */
 const cutOff = /^(?:(?:Deserialized\.)?(?:System|Microsoft)\.[A-Z][\w.`]*|\w+ \(Name = '|@\{\w+=)/;
@@ -35,7 +37,7 @@ export function keyMaker(): (name: string) => string {
   };
 }
 
-/** For the names of properties in this program. */
+/** Converts the names that this program asks for. */
 const keyOf = keyMaker();
 
 /** The first property with one of the names that has a value. */
@@ -86,7 +88,7 @@ export function settingOf(fields: Fields, name: string): number | null | undefin
   return numberOf(fields, name) ?? (Number(plain(valueOf(fields, name))) === notSet ? null : undefined);
 }
 
-/** What true is called in the languages of Excel, which translates it when it saves a CSV file. */
+/** The word for true in the languages of Excel, which translates it when it saves a CSV file. */
 const trueWords: ReadonlySet<string> = new Set([
   'true', '1', 'yes', 'wahr', 'vrai', 'vero', 'verdadero', 'verdadeiro', 'waar', 'prawda', 'pravda',
   'sand', 'sann', 'sant', 'tosi', 'igaz', 'doğru', 'истина',
@@ -132,7 +134,7 @@ export function wordOf(fields: Fields, name: string, words: Readonly<Record<numb
   return Object.values(words).find((word) => word.replaceAll('_', '') === text) ?? text;
 }
 
-/** The entry of a table for a text of the input, which may be the name of a property that every object has. */
+/** Looks up a text of the input in a table. Unlike indexing, it is safe for texts such as `constructor`. */
 export function entryOf<T>(table: Readonly<Record<string, T>>, key: string | undefined): T | undefined {
   return key !== undefined && Object.hasOwn(table, key) ? table[key] : undefined;
 }

@@ -1,3 +1,5 @@
+/** Sorts PowerShell objects into tables, such as nodes or groups, by their type or their properties. */
+
 import { isFields, isList, type Fields, type Value } from './record';
 
 /** Name of the property that contains the .NET type of an object, where the format has it. */
@@ -10,7 +12,7 @@ interface Table {
   readonly signs: readonly (readonly string[])[];
 }
 
-/** The tables that are read. The first one whose signs an object has counts. */
+/** The tables that are read. An object belongs to the first one whose signs it has. */
 const tables = {
   Parameters: {
     types: ['ClusterParameter'],
@@ -127,7 +129,7 @@ export function findTables(value: Value): Tables {
   for (const [name] of known) {
     const inner = value.get(name.toLowerCase());
     const wrapped = isFields(inner) && inner.has('count') ? inner.get('value') : inner;
-    // An empty list is an answer, too.
+    // An empty list says that there are no such records.
     if (isList(wrapped)) found.set(name, []);
     const records = isList(wrapped) ? wrapped : [wrapped];
     for (const record of records) if (isFields(record)) add(name, record);

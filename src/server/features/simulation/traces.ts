@@ -1,5 +1,8 @@
 import type { SimulatedDesign } from '../../../debug/playback';
-import { isStale, readTrace, replayedRun, savedTrace, writeTrace, type SavedTrace } from '../../../interchange/hatrace';
+import type { SavedTrace } from '../../../interchange/hatrace/format';
+import { readTrace } from '../../../interchange/hatrace/read';
+import { isStale, replayedRun } from '../../../interchange/hatrace/replay';
+import { savedTrace, writeTrace } from '../../../interchange/hatrace/write';
 import { writeDuration } from '../../../language/schema/units';
 import type { OpenTraceParams, OpenTraceResult, SaveTraceParams, SaveTraceResult } from '../../../protocol/simulation';
 import { emptyState } from '../../../run/state';
