@@ -222,6 +222,8 @@ const table: Readonly<Record<CellKind, MoveVerdict>> = {
   dependency: fails('cannot start', 'a resource it depends on does not come online'),
   no_auto_start: fails('not started', 'its priority is no_auto_start'),
   cut_off: fails('cut off', 'clients cannot reach it there'),
+  no_replica: fails('replica', 'a planned failover needs two synchronous replicas that are up to date'),
+  no_domain: fails('no domain', 'no domain controller is available'),
 };
 
 const kinds: readonly string[] = Object.keys(table);

@@ -75,7 +75,7 @@ export function describeDownAtRest(services: readonly Pick<Service, 'name'>[]): 
 export function describeWhyUntested({ missing, elements }: UntestedFaults): string {
   const names = someOf(elements);
   return missing === 'storage_network'
-    ? `The design does not say which network leads to the iSCSI storage ${names}. Test the loss of the storage in its place, and declare a second iSCSI network with role = none if there is one.`
+    ? `The design does not say which network leads to the iSCSI storage ${names}. Set networks in the storage.`
     : `${names} ${elements.length === 1 ? 'names' : 'name'} no virtual switch on a network. Set virtual_switches in the virtual machines and in their networks.`;
 }
 

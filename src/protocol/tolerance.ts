@@ -7,7 +7,8 @@ import type { OutdatedParams, StopParams, Refusal } from './jobs';
 import type { PlaceMessage } from './pages';
 
 /** Elements that can fail, as `hacluster verify --kinds` names them. */
-export type FailingKind = 'node' | 'disk' | 'storage' | 'network' | 'witness' | 'site' | 'rack';
+export type FailingKind =
+  'node' | 'disk' | 'storage' | 'network' | 'witness' | 'site' | 'rack' | 'switch' | 'adapter' | 'server';
 
 /** The failures to simulate. */
 export interface ToleranceChoice {

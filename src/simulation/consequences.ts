@@ -289,7 +289,7 @@ function advanceGroups(engine: Engine): void {
     // During the move, others may have taken the memory that was promised to the group.
     if (advanceMove(engine, group)) leaveUnsuitableOwner(engine, group);
     // The owner of a group has the primary replica.
-    if (group.part.hasReplicas) reviewReplicas(engine, group.cause ?? 0);
+    if (group.part.hasReplicas && group.cause !== null) reviewReplicas(engine, group.cause);
     // Resources go offline or come online.
     advanceResources(engine, group);
     leaveLostNetwork(engine, group);

@@ -1,5 +1,6 @@
 /** Random small designs with every feature that can change a verdict. Most have only a few of them. */
 import fc from 'fast-check';
+import { anyInfrastructure, infrastructureText, noInfrastructure, type InfrastructureChoices } from './any-infrastructure';
 
 /** An attribute that one element in `rarity` has. */
 function sometimes(rarity: number, ...attributes: readonly string[]): fc.Arbitrary<string> {
@@ -88,8 +89,9 @@ const since: Readonly<Record<string, string>> = {
 
 const rates = 'mtbf = 200d  mttr = 8h';
 
-function textOf(design: Parameters): string {
-  const { version, nodes, machines, networks, guest, nlb } = design;
+function textOf([design, choices]: readonly [Parameters, InfrastructureChoices | undefined]): string {
+  const { version, nodes, machines, guest, nlb } = design;
+  const networks = choices ? 3 : design.networks;
   const supported = (text: string): string =>
     Object.entries(since).some(([word, first]) => text.includes(word) && version < first) ? '' : text;
   const [layout, role, affinity] = [supported(design.layout), supported(design.role), supported(design.affinity)];
@@ -126,24 +128,27 @@ function textOf(design: Parameters): string {
     ].join('  ');
   };
   const storage = supported(design.storage);
+  const context = { version, nodes: nodes.length, machines: machines.length, location };
+  const more = choices ? infrastructureText(choices, context) : noInfrastructure;
   const site = layout === 'sites with storage' ? 'site = East' : '';
   const guestDisk = guest === 'storage' ? 'physical_disk GuestData' : '';
   return [
-    `cluster C { version = "${version}"  ${supported(design.setting)}  ${witness ? `quorum { witness = ${witness} }` : ''} }`,
+    `cluster C { version = "${version}"  ${supported(design.setting)}  ${more.cluster}  ${witness ? `quorum { witness = ${witness} }` : ''} }`,
     hasSites ? 'site East { }\nsite West { }' : layout && 'rack R1 { }\nrack R2 { }',
     ...[
       'network LAN { role = cluster_and_client  virtual_switches = [External] }',
       'network Heartbeat { role = cluster }',
       'network ISCSI { role = none }',
     ].slice(0, networks),
+    more.declarations,
     ...nodes.map(
       ({ memory, processors, extra }, at) =>
-        `node H${at + 1} { memory = ${memory}GB  ${processors}  ${supported(extra)}  ${location(at)}  ${rates} }`,
+        `node H${at + 1} { memory = ${memory}GB  ${processors}  ${supported(extra)}  ${location(at)}  ${rates}  ${at === 0 ? more.firstNode : ''} }`,
     ),
     `storage SAN { ${site}  ${rates} }`,
-    `storage Shared { ${storage}  ${storage.includes('direct') ? '' : site} }`,
+    `storage Shared { ${storage}  ${storage.includes('direct') ? '' : `${site}  ${more.storage}`} }`,
     design.witness === 'disk' ? 'disk Witness { storage = SAN  size = 1GB }' : '',
-    'disk CSV1 { storage = Shared  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }',
+    `disk CSV1 { storage = Shared  shared_volume = true  volume "C:\\ClusterStorage\\Volume1"  ${more.disk} }`,
     'disk CSV2 { storage = Shared  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }',
     ...machines.map(machineText),
     role &&
@@ -164,5 +169,13 @@ group SQL { ${role}  physical_disk Data  ${networks > 0 ? 'ip_address Address { 
     .join('\n');
 }
 
-/** The text of a design that can be simulated. Half of them are larger and more uniform: there, shortcuts take the place of runs. */
-export const anyDesign: fc.Arbitrary<string> = fc.oneof(parameters(6, [2, 4]), parameters(20, [4, 7])).map(textOf);
+/** Half of the designs are larger and more uniform: there, shortcuts take the place of runs. */
+const anyParameters = fc.oneof(parameters(6, [2, 4]), parameters(20, [4, 7]));
+
+/** The text of a design that can be simulated. One in three has switches, replicas or domain controllers. */
+export const anyDesign: fc.Arbitrary<string> = fc
+  .tuple(anyParameters, fc.oneof({ weight: 2, arbitrary: fc.constant(undefined) }, anyInfrastructure))
+  .map(textOf);
+
+/** The text of a design that has them. */
+export const anyDesignWithInfrastructure: fc.Arbitrary<string> = fc.tuple(anyParameters, anyInfrastructure).map(textOf);

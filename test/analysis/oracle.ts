@@ -8,7 +8,8 @@ import { endState } from '../../src/run/state';
 import type { Run, Subject } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 
-function actionOf({ kind, name }: Fault, minute: number): string {
+function actionOf({ kind, name, adapter }: Fault, minute: number): string {
+  if (adapter) return `${minute}m fail adapter ${adapter.name} on node ${adapter.node}`;
   return `${minute}m fail ${kind} ${kind === 'witness' ? '' : name}`;
 }
 
@@ -115,8 +116,8 @@ export class Oracle {
         cluster.diskResources.get(key)?.group === group.key ||
         machine?.vhds.some(({ path }) => volumes.some(({ name }) => path.text.startsWith(name))),
     );
-    const isDiskLost = ({ name, values }: (typeof disks)[number]): boolean =>
-      end.get('storage', values.storage?.name ?? '', 'state') === 'failed' ||
+    const isDiskLost = ({ name, values, replica }: (typeof disks)[number]): boolean =>
+      end.get(replica ? 'disk' : 'storage', replica ? name : (values.storage?.name ?? ''), 'state') === 'failed' ||
       run.input.actions.some(({ text }) => text === `fail disk ${name}`) ||
       (values.shared_volume && end.get('disk', name, 'state') !== 'online');
     return end.get('cluster', cluster.name, 'state') === 'running' && !disks.some(isDiskLost);

@@ -1,10 +1,11 @@
 /** The expected downtime of every service and workload in a year, from the `mtbf` and `mttr` of the elements and from simulated outages. */
 import type { Cluster } from '../../model/cluster';
-import { isPool } from '../../model/pools';
 import type { Run, Subject } from '../../run/trace';
 import { timings } from '../../simulation/rules';
+import type { Device } from '../../simulation/state/infrastructure';
+import { structureOf } from '../../simulation/structure/structure';
 import type { FaultKind } from '../failures/fault-kinds';
-import { faultAction, faultsOf, repairAction, type Fault } from '../failures/faults';
+import { devicesFailedBy, faultAction, faultsOf, repairAction, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import { timeAfter, type FailureSimulator } from '../failures/simulator';
 import { untestedAmong, type UntestedFaults } from '../failures/untested';
@@ -63,9 +64,13 @@ interface RatedFault {
 export function ratedFaults(cluster: Cluster, faults: readonly Fault[]): readonly RatedFault[] {
   const { nodes, disks, storages, networks, sites, racks } = cluster;
   const elements = { node: nodes, disk: disks, storage: storages, network: networks, site: sites, rack: racks };
+  const elementOf = (fault: Fault): { readonly values: Pick<Device['values'], 'mtbf' | 'mttr'> } | undefined => {
+    const { kind, key } = fault;
+    if (kind === 'switch' || kind === 'adapter' || kind === 'server') return devicesFailedBy(cluster, fault)[0];
+    return kind === 'witness' ? undefined : elements[kind].get(key);
+  };
   return faults.flatMap((fault) => {
-    const values = fault.kind === 'witness' ? undefined : elements[fault.kind].get(fault.key)?.values;
-    const { mtbf = 0, mttr = availabilityAssumptions.mttr_ms } = values ?? {};
+    const { mtbf = 0, mttr = availabilityAssumptions.mttr_ms } = elementOf(fault)?.values ?? {};
     return mtbf > 0 ? [{ fault, mtbf_ms: Math.max(mtbf, mttr), mttr_ms: mttr }] : [];
   });
 }
@@ -187,7 +192,7 @@ class DowntimeEstimate {
     const repairs = [first, second].map(({ fault, mttr_ms }) => repairAction(fault, second_ms + mttr_ms));
     const repaired = simulator.run([...failures, ...repairs]);
     const waiting = repaired.bounded ? new Set() : downAtEnd(repaired);
-    const early = this.#duringPoolRepair(first, second);
+    const early = this.#duringCatchUp(first, second);
     for (const key of keys) {
       const length = early?.lengths.get(key);
       // Without its data, a server that has returned does not end the outage, and counts as failed for longer.
@@ -201,20 +206,25 @@ class DowntimeEstimate {
   }
 
   /**
-   * Simulates the second fault while Storage Spaces Direct repairs the data of the first. Returns the time from the first fault until the data
+   * Simulates the second fault while a pool or a replica catches up after the first. Returns the time from the first fault until the data
    * is up to date, and the outages that last until the second is repaired; undefined if no data needs a repair.
    */
-  #duringPoolRepair(
+  #duringCatchUp(
     first: RatedFault,
     second: RatedFault,
   ): { readonly window_ms: number; readonly lengths: ReadonlyMap<string, number> } | undefined {
     const { simulator, start_ms } = this;
-    if (!simulator.cluster.storages.all.some(isPool)) return undefined;
+    const { pools, infrastructure } = structureOf(simulator.cluster);
+    if (pools.length + infrastructure.replicatedDisks.length + infrastructure.availabilityGroups.length === 0)
+      return undefined;
     const repair_ms = start_ms + first.mttr_ms;
     const actions = [faultAction(first.fault, start_ms), repairAction(first.fault, repair_ms)];
     const times = simulator
       .run(actions)
-      .events.filter(({ kind, node, time_ms }) => kind === 'storage' && node !== undefined && time_ms >= repair_ms)
+      .events.filter(
+        ({ kind, subject, node }) => (kind === 'storage' && node !== undefined) || subject.kind === 'replica',
+      )
+      .filter(({ time_ms }) => time_ms >= repair_ms)
       .map(({ time_ms }) => time_ms);
     const [begins_ms = 0, ends_ms = 0] = [times[0], times.at(-1)];
     if (ends_ms === begins_ms) return undefined;

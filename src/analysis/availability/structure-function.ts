@@ -65,9 +65,10 @@ function fromState(proof: SurvivalProof, of: Subject, own: readonly GroupTraits[
       return own.every(isSafe) || proof.placesAll(damages) || undefined;
     },
     classOf: (fault) => {
-      // Some of the nodes of a site or rack may be in the set already.
-      if (fault.kind === 'site' || fault.kind === 'rack') return `${fault.kind} ${fault.key}`;
+      // Some of the nodes of a site or rack may be in the set already, and no two devices connect the same.
+      const isLocation = fault.kind === 'site' || fault.kind === 'rack';
       const damage = proof.damageOf(fault);
+      if (isLocation || damage.devices.length > 0) return `${fault.kind} ${fault.key}`;
       const { nodes, network, hasWitness, isPredictable, movingMb, largestMb } = damage;
       return JSON.stringify([
         nodes.map(({ node, isUp, votes, capacityMb, freeMb }) => [

@@ -1,5 +1,16 @@
 /** Kinds of elements that can fail, as the command line names them. */
-export const faultKinds = ['node', 'disk', 'storage', 'network', 'witness', 'site', 'rack'] as const;
+export const faultKinds = [
+  'node',
+  'disk',
+  'storage',
+  'network',
+  'witness',
+  'site',
+  'rack',
+  'switch',
+  'adapter',
+  'server',
+] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
 

@@ -6,8 +6,12 @@ import type { ClusterNode, Storage } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import { isPool, neededInPool, survives } from '../../model/pools';
 import { quorumSetup, siteOfWitness } from '../../model/quorum';
+import { usableReplicaOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import type { TimedAction } from '../../run/input';
+import { adapterSubject } from '../../run/subjects';
+import type { Device } from '../../simulation/state/infrastructure';
+import { devicesIn } from '../../simulation/structure/infrastructure';
 import { structureOf } from '../../simulation/structure/structure';
 import type { FaultKind } from './fault-kinds';
 
@@ -16,9 +20,20 @@ export interface Fault {
   readonly kind: FaultKind;
   readonly name: string;
   readonly key: string;
+  /** An adapter is named `NIC1 on HV-01`; these are the two names in that. */
+  readonly adapter?: { readonly name: string; readonly node: string };
 }
 
-type Named = Pick<Fault, 'name' | 'key'>;
+type Named = Omit<Fault, 'kind'>;
+
+function adaptersOf({ nodes }: Cluster): readonly Named[] {
+  return nodes.all.flatMap((node) =>
+    node.adapters.map((adapter) => {
+      const { name } = adapterSubject(node.name, adapter.name);
+      return { name, key: name.toLowerCase(), adapter: { name: adapter.name, node: node.name } };
+    }),
+  );
+}
 
 /** A disk witness is a fault of kind `disk`. It is one of kind `witness` only if disks are not among the kinds. */
 function witnessOf(cluster: Cluster, kinds: readonly FaultKind[]): readonly Named[] {
@@ -35,13 +50,21 @@ const elements: Readonly<Record<FaultKind, (cluster: Cluster, kinds: readonly Fa
   witness: witnessOf,
   site: ({ sites }) => sites.all,
   rack: ({ racks }) => racks.all,
+  switch: ({ switches }) => switches.all,
+  adapter: adaptersOf,
+  server: ({ servers }) => servers.all,
 };
 
 /** Returns the faults of some kinds, in the order of the kinds and of the file. */
 export function faultsOf(cluster: Cluster, kinds: readonly FaultKind[]): readonly Fault[] {
   return [...new Set(kinds)].flatMap((kind) => {
-    const byKey = new Map(elements[kind](cluster, kinds).map(({ name, key }) => [key, { kind, name, key }]));
-    return [...byKey.values()];
+    const all = elements[kind](cluster, kinds).map(({ name, key, adapter }) => ({
+      kind,
+      name,
+      key,
+      ...(adapter && { adapter }),
+    }));
+    return [...new Map(all.map((fault) => [fault.key, fault])).values()];
   });
 }
 
@@ -63,8 +86,16 @@ export function actionPhrase(form: string, words: readonly (readonly [slot: stri
   };
 }
 
-function actionOf(verb: 'fail' | 'repair', { kind, name }: Fault, time_ms: number): TimedAction {
+function actionOf(verb: 'fail' | 'repair', { kind, name, adapter }: Fault, time_ms: number): TimedAction {
   const form = `${verb} ${kind}`;
+  if (adapter) {
+    const phrase = actionPhrase(form, [
+      ['ADAPTER', adapter.name],
+      ['NODE', adapter.node],
+    ]);
+    const text = `${form} ${writeName(adapter.name)} on node ${writeName(adapter.node)}`;
+    return { time_ms, phrase, text, place: undefined };
+  }
   const phrase = actionPhrase(form, kind === 'witness' ? [] : [[kind.toUpperCase(), name]]);
   return { time_ms, phrase, text: kind === 'witness' ? form : `${form} ${writeName(name)}`, place: undefined };
 }
@@ -89,11 +120,25 @@ export function isAssumedMirrored(cluster: Cluster, storage: Storage): boolean {
 /** Checks whether a fault is the loss of a storage or disk whose data is in several places, so that no one failure causes it. */
 export function isRedundant(cluster: Cluster, { kind, key }: Fault): boolean {
   if (kind !== 'disk' && kind !== 'storage') return false;
-  const storage = cluster.storages.get(kind === 'disk' ? cluster.disks.get(key)?.values.storage?.key : key);
+  const disk = kind === 'disk' ? cluster.disks.get(key) : undefined;
+  if (disk && usableReplicaOf(cluster, disk)) return true;
+  const storage = cluster.storages.get(kind === 'disk' ? disk?.values.storage?.key : key);
   return storage !== undefined && (isPool(storage) || isAssumedMirrored(cluster, storage));
 }
 
-/** Keys of the nodes and disks that fail with some faults: alone, or with their storage, site, rack or pool. */
+/** Returns the switches, adapters and servers that fail with a fault. */
+export function devicesFailedBy(cluster: Cluster, { kind, key, adapter }: Fault): readonly Device[] {
+  if (kind === 'site' || kind === 'rack') return devicesIn(cluster, kind, key);
+  if (adapter)
+    return cluster.nodes.get(adapter.node.toLowerCase())?.adapters.filter(({ name }) => name === adapter.name) ?? [];
+  const device = kind === 'switch' ? cluster.switches.get(key) : kind === 'server' && cluster.servers.get(key);
+  return device ? [device] : [];
+}
+
+/**
+ * Keys of the nodes and disks that fail with some faults: alone, or with their storage, site, rack or pool. A disk with a
+ * replica is only among them if it fails itself; whether the replica takes over takes a run.
+ */
 export interface FailedElements {
   readonly nodes: ReadonlySet<string>;
   readonly disks: ReadonlySet<string>;
@@ -113,7 +158,8 @@ function failedDirectly(cluster: Cluster, faults: readonly Fault[]): FailedEleme
     for (const node of cluster.nodes.all)
       if (sites.has(siteOf(cluster, node) ?? '') || racks.has(node.values.rack?.key ?? '')) nodes.add(node.key);
     for (const { key, values } of cluster.storages.all) if (sites.has(values.site?.key ?? '')) storages.add(key);
-    for (const { key, values } of cluster.disks.all) if (storages.has(values.storage?.key ?? '')) disks.add(key);
+    for (const disk of cluster.disks.all)
+      if (storages.has(disk.values.storage?.key ?? '') && !usableReplicaOf(cluster, disk)) disks.add(disk.key);
   }
   const hasWitness = isWitnessFault || disks.has(witnessDisk ?? '') || sites.has(siteOfWitness(cluster) ?? '');
   return { nodes, disks, hasWitness };
@@ -127,7 +173,7 @@ function lostInPools(cluster: Cluster, { nodes, hasWitness }: FailedElements): r
     const left = pool.servers.filter((server) => !isMissing(server));
     const hasQuorum = left.length >= neededInPool(pool, isWitnessLeft);
     const lost = pool.volumes.filter(({ resiliency }) => !hasQuorum || !survives(resiliency, pool, isMissing));
-    return lost.map((volume) => volume.disk.key);
+    return lost.filter(({ disk }) => !usableReplicaOf(cluster, disk)).map(({ disk }) => disk.key);
   });
 }
 

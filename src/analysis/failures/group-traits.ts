@@ -9,20 +9,23 @@ import {
   type ClusterNode,
   type Group,
   type GuestCluster,
+  type Storage,
 } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { isConnected } from '../../model/networks';
-import { disksOfMachine } from '../../model/owners';
+import { disksOfMachine, reaches } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { quorumSetup, serverOfShare } from '../../model/quorum';
 import type { ClusterState } from '../../run/state';
 import { balancing, firstWithStorageResiliency, isNever } from '../../simulation/rules';
+import type { Device } from '../../simulation/state/infrastructure';
 import type { GroupPart } from '../../simulation/structure/groups';
 import { structureOf } from '../../simulation/structure/structure';
 import { disksOfGroup, foreignDisks, looseDisks } from '../placement/disks';
 import { createReach } from '../placement/reach';
 import { enforcedClasses, ownerIn } from '../placement/snapshot';
 import { servicesOf, whyUnprotected } from './services';
+import { createSpareCheck } from './spare-cabling';
 
 /** A group with a service in it. */
 export interface GroupTraits {
@@ -50,8 +53,10 @@ export interface DesignTraits {
   readonly guestsOf: ReadonlyMap<string, readonly string[]>;
   /** Keys of the nodes with running virtual machines outside the cluster. */
   readonly withUnclustered: ReadonlySet<string>;
-  /** Whether every node is on every network, and no virtual machine names a switch. */
+  /** Whether every node is on every network, and networks matter only for heartbeats and the witness. */
   readonly hasUniformNetworks: boolean;
+  /** Checks whether nothing needs some switches, adapters and servers while the others work. */
+  readonly areSpare: (devices: readonly Device[]) => boolean;
 }
 
 function append<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
@@ -64,7 +69,12 @@ function hasIndependentNodes(cluster: Cluster): boolean {
   const { model, witness } = quorumSetup(cluster);
   if (cluster.profile.placement !== 'ranked' || model === 'disk_only') return false;
   if (witness !== undefined && serverOfShare(cluster, witness)) return false;
-  if (cluster.storages.all.some((storage) => isPool(storage) || storage.values.nodes)) return false;
+  const isZoned = (storage: Storage): boolean =>
+    storage.values.nodes !== undefined || cluster.nodes.all.some((node) => !reaches(node, storage));
+  if (cluster.storages.all.some((storage) => isPool(storage) || isZoned(storage))) return false;
+  const { replicatedDisks, availabilityGroups, scaleOutRoles, domainControllers } = structureOf(cluster).infrastructure;
+  if (replicatedDisks.length + availabilityGroups.length + scaleOutRoles.length > 0) return false;
+  if (domainControllers.length > 0 && domainControllers.every(({ kind }) => kind !== 'server')) return false;
   if (
     servicesOf(cluster).some(({ group, machine }) => machine && !group && disksOfMachine(cluster, machine).length > 0)
   )
@@ -141,8 +151,11 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
     groups.set(group, traits);
     for (const disk of disksOfGroup(cluster, group)) append(usersOf, disk, traits);
   }
+  const { hasAdapters, storagesWithPaths, domainControllers } = structureOf(cluster).infrastructure;
   const hasUniformNetworks =
+    !hasAdapters &&
+    storagesWithPaths.length + domainControllers.length === 0 &&
     nodes.all.every((node) => networks.all.every((network) => isConnected(node, network))) &&
     virtualMachines.all.every(({ values }) => values.virtual_switches === undefined);
-  return { groups, usersOf, guestsOf, withUnclustered, hasUniformNetworks };
+  return { groups, usersOf, guestsOf, withUnclustered, hasUniformNetworks, areSpare: createSpareCheck(cluster) };
 }

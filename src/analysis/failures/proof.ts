@@ -8,8 +8,9 @@ import { nodeMb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
 import { endState, type ClusterState } from '../../run/state';
 import type { Subject } from '../../run/trace';
+import type { Device } from '../../simulation/state/infrastructure';
 import { ownerIn, unclusteredMb } from '../placement/snapshot';
-import { elementsFailedBy, type Fault } from './faults';
+import { devicesFailedBy, elementsFailedBy, type Fault } from './faults';
 import { designTraits, type DesignTraits, type GroupTraits } from './group-traits';
 import { needsAnyDisk } from './reasons';
 import type { FailureOutcome, FailureSimulator } from './simulator';
@@ -30,6 +31,7 @@ export interface Damage {
   readonly nodes: readonly ProofNode[];
   readonly disks: ReadonlySet<string>;
   readonly network: string | undefined;
+  readonly devices: readonly Device[];
   readonly hasWitness: boolean;
   /** Whether all groups that it moves are portable, and it stops no virtual machine outside the cluster. */
   readonly isPredictable: boolean;
@@ -146,6 +148,7 @@ export class SurvivalProof {
       nodes,
       disks: failed.disks,
       network: fault.kind === 'network' ? fault.key : undefined,
+      devices: devicesFailedBy(this.simulator.cluster, fault),
       hasWitness: failed.hasWitness,
       isPredictable: moving.every((one) => one.isPortable) && !nodes.some(({ node }) => withUnclustered.has(node.key)),
       movingMb: sum(moving, ({ needsMb }) => needsMb),
@@ -168,12 +171,14 @@ export class SurvivalProof {
     return this.nodes.filter((node) => !damages.some(({ nodes }) => nodes.includes(node)));
   }
 
-  /** Checks whether the remaining nodes have quorum; undefined if that depends on how networks divide them. */
+  /** Checks whether the remaining nodes have quorum; undefined if networks or devices are lost that they may need. */
   keepsQuorum(damages: readonly Damage[]): boolean | undefined {
     const { state, traits, simulator } = this;
     const { cluster } = simulator;
     const left = this.#remaining(damages);
     if (left[0] === undefined) return false;
+    const devices = damages.flatMap((damage) => damage.devices);
+    if (devices.length > 0 && !traits.areSpare(devices)) return undefined;
     const lost = damages.flatMap(({ network }) => network ?? []);
     if (lost.length > 0 && !traits.hasUniformNetworks) return undefined;
     const areLost = (keys: readonly string[]): boolean => keys.length > 0 && keys.every((key) => lost.includes(key));

@@ -3,14 +3,18 @@ import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isDiskResource, type Group } from '../../model/elements';
 import { disksOfMachine, nodesLackingProcessors, nodesThatCanTake, possibleOwners } from '../../model/owners';
 import { lacksProcessors } from '../../model/processors';
+import { availabilityGroupOf } from '../../model/replicas';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
+import { replicaSubject } from '../../run/subjects';
 import type { Rejection, Run, TraceEvent } from '../../run/trace';
+import { structureOf } from '../../simulation/structure/structure';
 import { disksOfGroup } from '../placement/disks';
 import type { Service } from './services';
 
 /** Why a group does not run: why a placement rejected the nodes, or what else is missing. */
-export type WhyOffline = Rejection | 'cut_off' | 'quorum' | 'disk' | 'dependency' | 'no_auto_start';
+export type WhyOffline =
+  Rejection | 'cut_off' | 'quorum' | 'disk' | 'dependency' | 'no_auto_start' | 'no_replica' | 'no_domain';
 
 /** Why a service stays down. These words are part of the JSON output. */
 export type Why = WhyOffline | 'not_clustered' | 'guest_quorum' | 'too_few_hosts';
@@ -35,6 +39,8 @@ export const reasons: Readonly<Record<Why, string>> = {
   disk: 'a necessary disk or file is unavailable',
   dependency: 'a resource it depends on does not come online',
   no_auto_start: 'its priority is no_auto_start, so it is moved but not started',
+  no_replica: 'no replica can take over without an administrator',
+  no_domain: 'no domain controller is available',
   not_clustered: 'it is not clustered, and its node is down',
   guest_quorum: 'the guest cluster has lost quorum',
   too_few_hosts: 'too few of its virtual machines are available',
@@ -66,6 +72,7 @@ const obstacles: Readonly<Record<string, WhyOffline>> = {
   file: 'disk',
   no_path: 'no_path',
   network: 'no_network',
+  domain: 'no_domain',
   not_possible_owner: 'not_possible_owner',
   too_few_processors: 'too_few_processors',
   health: 'dependency',
@@ -160,9 +167,51 @@ export function needsAnyDisk(cluster: Cluster, service: Service, disks: Readonly
   return groups.some(({ resources }) => resources.some((one) => isDiskResource(one) && disks.has(one.disk.key)));
 }
 
+/** Returns the keys of the disks with a replica or with storage paths that are unavailable at the end of a run. */
+export function disksLostInRun(cluster: Cluster, run: Run): readonly string[] {
+  const { replicatedDisks, storagesWithPaths } = structureOf(cluster).infrastructure;
+  const behindPaths = storagesWithPaths.flatMap(({ key }) =>
+    cluster.disks.all.filter(({ values }) => values.storage?.key === key),
+  );
+  return [...replicatedDisks.map(({ disk }) => disk), ...behindPaths]
+    .filter(({ name }) => endState(run).get('disk', name, 'state') === 'failed')
+    .map(({ key }) => key);
+}
+
+/** Returns the keys of the lost disks that a forced failover could bring back. */
+function disksAwaitingFailover(
+  cluster: Cluster,
+  state: ClusterState,
+  failed: ReadonlySet<string>,
+): ReadonlySet<string> {
+  const waiting = structureOf(cluster).infrastructure.replicatedDisks.filter(({ disk, own, other }) => {
+    const isOwnPrimary = state.get('replica', replicaSubject(disk.name, own.name).name, 'state') === 'primary';
+    const hasCopy = state.get('storage', (isOwnPrimary ? other : own).name, 'state') === 'online';
+    return hasCopy && !failed.has(disk.key) && state.get('disk', disk.name, 'state') === 'failed';
+  });
+  return new Set(waiting.map(({ disk }) => disk.key));
+}
+
+/** Returns why clients cannot use a role that is online; undefined if they can. */
+function whyUnreachable(state: ClusterState, { name }: Group): WhyOffline | undefined {
+  if (state.get('group', name, 'state') !== 'online' || state.get('group', name, 'reachable') !== false)
+    return undefined;
+  const reason = state.get('group', name, 'reason');
+  return reason === 'no_domain' || reason === 'disk' ? reason : 'cut_off';
+}
+
+/** Checks whether a group has an availability group with a replica on a node that is up and does not own it. */
+function hasIdleReplica(state: ClusterState, group: Group): boolean {
+  const owner = String(state.get('group', group.name, 'owner')).toLowerCase();
+  const replicas = availabilityGroupOf(group)?.replicas ?? [];
+  return replicas.some(({ key }) => key !== owner && state.get('node', key, 'state') === 'up');
+}
+
 /** Returns a function that explains why a service is down at the end of a run in which some disks have failed. */
-export function createExplainer(cluster: Cluster, run: Run, disks: ReadonlySet<string>): (service: Service) => Why {
+export function createExplainer(cluster: Cluster, run: Run, failed: ReadonlySet<string>): (service: Service) => Why {
   const state = endState(run);
+  const disks = new Set([...failed, ...disksLostInRun(cluster, run)]);
+  const awaitingFailover = disksAwaitingFailover(cluster, state, failed);
   let histories: ReadonlyMap<string, GroupHistory> | undefined;
   return (service) => {
     const { kind, name, group, machine } = service;
@@ -170,12 +219,16 @@ export function createExplainer(cluster: Cluster, run: Run, disks: ReadonlySet<s
     if (group && cluster.nodes.all.length === 0) return 'not_possible_owner';
     if (group && state.get('cluster', cluster.name, 'state') !== 'running') return 'quorum';
     if (state.get(kind, name, 'state') === 'cut_off') return 'cut_off';
+    if (needsAnyDisk(cluster, service, awaitingFailover)) return 'no_replica';
+    const unreachable = group && whyUnreachable(state, group);
+    if (unreachable) return unreachable;
     // A virtual machine that is paused without its storage is still online.
     const isPaused = machine !== undefined && state.get('resource', name, 'state') === 'online';
     if (isPaused || needsAnyDisk(cluster, service, disks)) return 'disk';
     if (group) {
       const history = (histories ??= groupHistories(cluster, run)).get(group.key);
-      return (history ? undefined : whyNeverPlaced(cluster, state, group)) ?? whyOffline(state, group, history);
+      const why = (history ? undefined : whyNeverPlaced(cluster, state, group)) ?? whyOffline(state, group, history);
+      return why === 'not_possible_owner' && hasIdleReplica(state, group) ? 'no_replica' : why;
     }
     if (!machine) return state.get(kind, name, 'state') === 'stopped' ? 'guest_quorum' : 'dependency';
     const host = cluster.nodes.get(machine.values.host?.key);

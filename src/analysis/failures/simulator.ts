@@ -10,7 +10,7 @@ import type { Outage, Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
 import { elementsFailedBy, faultAction, faultsOf, type FailedElements, type Fault } from './faults';
-import { createExplainer, needsAnyDisk, type Why } from './reasons';
+import { createExplainer, disksLostInRun, needsAnyDisk, type Why } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
 
 /** A service that stays down, and why. */
@@ -182,10 +182,11 @@ export class FailureSimulator {
     if (exempt.length === 0) return exempt;
     const owners = ownersAtOutage(cluster, run);
     const hasQuorum = isRunning(cluster, run);
+    const lostDisks = new Set([...disks, ...disksLostInRun(cluster, run)]);
     return exempt.filter((service) => {
       const { group, machine } = service;
       const node = group ? owners.get(group.key) : machine?.values.host?.key;
-      return nodes.has(node ?? '') && (hasQuorum || !group) && !needsAnyDisk(cluster, service, disks);
+      return nodes.has(node ?? '') && (hasQuorum || !group) && !needsAnyDisk(cluster, service, lostDisks);
     });
   }
 }

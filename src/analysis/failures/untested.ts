@@ -1,15 +1,17 @@
 /** What a design leaves open: faults whose effect it does not describe, and what verdicts assume in place of a missing attribute. */
+import { Connectivity, hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import type { Network, Storage } from '../../model/elements';
+import type { ClusterNode, Network, Storage } from '../../model/elements';
 import { carriesClients, carriesHeartbeats } from '../../model/networks';
 import { isShare, quorumSetup, serverOfShare } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
 import { networksBySwitch } from '../../model/virtual-switches';
-import { isAssumedMirrored, type Fault } from './faults';
+import { setsOf } from './combinations';
+import { devicesFailedBy, isAssumedMirrored, type Fault } from './faults';
 import { needsAnyDisk } from './reasons';
 import { servicesOf, type Service } from './services';
 
-/** Networks whose joint failure the simulation cannot judge. Such faults are neither survived nor a counterexample. */
+/** Networks, switches or adapters whose joint failure the simulation cannot judge. Such faults are neither survived nor a counterexample. */
 export interface UntestedFaults {
   readonly faults: readonly Fault[];
   /** What the design does not say: which networks an iSCSI storage uses, or which virtual switch a virtual machine has. */
@@ -32,7 +34,7 @@ function storageNetworks(cluster: Cluster): UntestedFaults {
     return servicesOf(cluster).filter((service) => needsAnyDisk(cluster, service, own));
   };
   const used = storages.all
-    .filter(({ values }) => values.kind === 'iscsi')
+    .filter(({ values }) => values.kind === 'iscsi' && !values.networks)
     .map((storage) => ({ name: storage.name, users: usersOf(storage) }))
     .filter(({ users }) => users.length > 0);
   const named = networks.all.filter(({ key }) => key.includes('iscsi'));
@@ -47,6 +49,7 @@ function storageNetworks(cluster: Cluster): UntestedFaults {
 
 /** A virtual machine without a switch needs one of the networks for clients, or one of those with a switch. */
 function clientNetworks(cluster: Cluster): readonly UntestedFaults[] {
+  if (hasAdapters(cluster)) return [];
   const services = servicesOf(cluster).filter(
     ({ machine }) => machine && networksBySwitch(cluster, machine).length === 0,
   );
@@ -62,10 +65,36 @@ function clientNetworks(cluster: Cluster): readonly UntestedFaults[] {
   }));
 }
 
+/** Returns the single switches and adapters, and the pairs of switches, that take all these networks from a node. */
+function devicesCarrying(
+  cluster: Cluster,
+  networks: UntestedFaults,
+  faults: readonly Fault[],
+): readonly UntestedFaults[] {
+  const hasLink = (connectivity: Connectivity, node: ClusterNode): boolean =>
+    networks.faults.some((network) => connectivity.hasLink(node, network));
+  const nodes = cluster.nodes.all.filter((node) => hasLink(new Connectivity(cluster), node));
+  const cutsOff = (set: readonly Fault[]): boolean => {
+    const devices = set.flatMap((fault) => devicesFailedBy(cluster, fault));
+    const left = new Connectivity(cluster, (part) => devices.includes(part));
+    return nodes.some((node) => !hasLink(left, node));
+  };
+  const singles = faults.filter((fault) => (fault.kind === 'switch' || fault.kind === 'adapter') && cutsOff([fault]));
+  const pairs = [
+    ...setsOf(
+      faults.filter((fault) => fault.kind === 'switch' && !singles.includes(fault)),
+      2,
+    ),
+  ];
+  return [...singles.map((fault) => [fault]), ...pairs.filter(cutsOff)].map((set) => ({ ...networks, faults: set }));
+}
+
 /** Returns the smallest sets among some faults that cannot be judged. */
 export function untestedAmong(cluster: Cluster, faults: readonly Fault[]): readonly UntestedFaults[] {
-  if (!faults.some(({ kind }) => kind === 'network')) return [];
-  return [storageNetworks(cluster), ...clientNetworks(cluster)].filter(
+  if (!faults.some(({ kind }) => kind === 'network' || kind === 'switch' || kind === 'adapter')) return [];
+  const storage = storageNetworks(cluster);
+  const devices = storage.services.length > 0 ? devicesCarrying(cluster, storage, faults) : [];
+  return [storage, ...devices, ...clientNetworks(cluster)].filter(
     (untested) => untested.faults.length > 0 && untested.services.length > 0 && includesAll(faults, untested),
   );
 }

@@ -4,6 +4,7 @@ import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type ClusterNode, type Group } from '../../model/elements';
 import { machinesOf } from '../../model/owners';
+import { availabilityGroupOf } from '../../model/replicas';
 import type { TimedAction } from '../../run/input';
 import type { ClusterState } from '../../run/state';
 import type { TraceEvent } from '../../run/trace';
@@ -35,11 +36,13 @@ export interface HostUpdate {
   readonly resumed_ms: number;
   /** When its groups are back. */
   readonly returned_ms: number;
-  /** When its copies in storage pools are up to date again, too: only then may the next host be taken down. */
+  /** When its replicas and its copies in storage pools are up to date again, too: only then may the next host be taken down. */
   readonly to_ms: number;
   readonly moves: readonly MaintenanceMove[];
   /** Roles without virtual machines that move. */
   readonly roleMoves: readonly GroupMove[];
+  /** Those of them that are availability groups: SQL Server fails them over before the drain. */
+  readonly failovers: readonly GroupMove[];
   /** Virtual machines that do not run on another host after the drain, including those that are not clustered. */
   readonly stuck: readonly string[];
   /** The same for roles without virtual machines. */
@@ -150,6 +153,16 @@ function waitForGroups(run: StepwiseRun, groups: readonly Group[]): void {
   run.wait(() => groups.every(({ name }) => run.state.get('group', name, 'state') !== 'pending'));
 }
 
+/** Fails availability groups over one after the other, as SQL Server does it. Returns those that have a new primary. */
+function failOverDatabases(run: StepwiseRun, groups: readonly Group[]): readonly Group[] {
+  return groups.filter(availabilityGroupOf).filter((group) => {
+    const before = ownerOf(run.state, group);
+    perform(run, [`move group ${writeName(group.name)}`]);
+    waitForGroups(run, [group]);
+    return ownerOf(run.state, group) !== before;
+  });
+}
+
 /** Moves the groups of a host to others. Returns those that were moved one by one. */
 function drain(cluster: Cluster, run: StepwiseRun, host: ClusterNode, own: readonly Group[]): readonly Group[] {
   const { drains, liveMigration } = cluster.profile;
@@ -190,6 +203,7 @@ export function takeDown(
     .filter(({ group, values }) => group === '' && values.host?.key === host.key && values.state === 'running')
     .map(({ name }) => name);
 
+  const failovers = failOverDatabases(run, roles);
   const movedFirst = drain(cluster, run, host, own);
   const moveOf = (group: Group): GroupMove => ({ group: group.name, to: ownerOf(state, group) });
   const moves = movesOf(cluster, state, run.events.slice(firstEvent), host, machines);
@@ -198,6 +212,7 @@ export function takeDown(
   const drained = {
     moves,
     roleMoves: movedRoles.map(moveOf),
+    failovers: failovers.map(moveOf),
     movedFirst: movedFirst.map(moveOf),
     stuck: [...machines.filter((name) => !moved.has(name)), ...unclustered],
     stuckRoles: roles.filter((role) => !movedRoles.includes(role)).map(({ name }) => name),
@@ -209,7 +224,7 @@ export function takeDown(
   return { ...drained, host: host.name, from_ms, drained_ms: roundUp(run.now_ms), preempted, stoppedFirst };
 }
 
-/** Starts a host after its updates, and waits until its groups are back and its storage is repaired. */
+/** Starts a host after its updates, and waits until its groups are back and its data is up to date. */
 export function bringBack(
   cluster: Cluster,
   run: StepwiseRun,
@@ -247,7 +262,7 @@ export function bringBack(
   run.wait();
 
   const to_ms = Math.max(resumed_ms, roundUp(run.now_ms));
-  const lastMove = run.events.findLast(({ subject }) => subject.kind !== 'storage');
+  const lastMove = run.events.findLast(({ subject }) => subject.kind !== 'storage' && subject.kind !== 'replica');
   const hasRepair = run.events.at(-1) !== lastMove;
   const returned_ms = hasRepair ? Math.max(resumed_ms, roundUp(lastMove?.time_ms ?? 0)) : to_ms;
   const preempted = preemptedIn(cluster, eventsOfStep());

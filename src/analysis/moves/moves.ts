@@ -2,6 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { antiAffinityClassesOf, machinesOf, possibleOwners, shouldRun, startingMachines } from '../../model/owners';
+import { availabilityGroupOf } from '../../model/replicas';
 import type { TimedAction } from '../../run/input';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
@@ -80,6 +81,7 @@ function homesIn(cluster: Cluster, state: ClusterState): ReadonlyMap<string, str
 function refusalIn(run: Run, { group, to }: Pick<Move, 'group' | 'to'>): WhyOffline | undefined {
   const lacking = run.events.map(({ details }) => details?.['lacks_file']).find((name) => typeof name === 'string');
   if (lacking !== undefined) return whyAfterFailure(group, { resource: lacking, why: 'disk' });
+  if (availabilityGroupOf(group) && run.events.some(({ details }) => details?.['refused'])) return 'no_replica';
   const decisions = run.events.filter(({ kind, subject }) => kind === 'placement' && subject.name === group.name);
   return decisions.flatMap((event) => candidatesOf(event)).find(({ node, chosen }) => node === to.name && !chosen)
     ?.rejected_by;

@@ -11,6 +11,7 @@ import {
   type Resolution,
 } from '../../model/paths';
 import { shareOfPath } from '../../model/shares';
+import { structureOf } from '../../simulation/structure/structure';
 import { disksOfGroup } from '../placement/disks';
 
 /** A group as a run sees it, without the names of what is its own: two groups of one shape fare alike where all else is alike. */
@@ -70,9 +71,13 @@ function plain(cluster: Cluster, value: unknown, nameOf: Naming): unknown {
 }
 
 /** A disk, with those it is mounted in folders of. */
-function describeDisk(cluster: Cluster, { values, volumes }: Disk, nameOf: Naming): unknown {
+function describeDisk(cluster: Cluster, { values, volumes, replica }: Disk, nameOf: Naming): unknown {
   const hosts = volumes.map((volume) => nameOf(hostVolumeOf(cluster, volume)?.disk ?? ''));
-  return [plain(cluster, [{ ...values, lun: undefined }, volumes.map((volume) => volume.values)], (key) => key), hosts];
+  return [
+    plain(cluster, [{ ...values, lun: undefined }, volumes.map((volume) => volume.values)], (key) => key),
+    hosts,
+    replica?.key,
+  ];
 }
 
 /** Disks no other group has to do with, by key: the group that has. */
@@ -92,12 +97,14 @@ function nodesNamedBy({ values, resources }: Group): unknown {
 
 /**
  * The shape of every group of a cluster. Names of nodes, of Cluster Shared Volumes and of anti-affinity classes stay as they are: groups that
- * name different ones are different. A group that an affinity rule names is like no other. Where a group is when a run starts does not
+ * name different ones are different. A group with replicas, a domain controller or an affinity rule is like no other. Where a group is when a run starts does not
  * belong to its shape, unless files of it stay there.
  */
 export function shapesOf(cluster: Cluster): ReadonlyMap<string, Shape> {
   const ownDisks = privateDisks(cluster);
   const rulesOf = affinityRulesOf(cluster);
+  const { groups: parts, infrastructure } = structureOf(cluster);
+  const controllers = new Set(infrastructure.domainControllers.map(({ key }) => key));
   const describe = (group: Group): Shape => {
     const own = new Map(group.resources.map(({ key }, index) => [key, index]));
     const disks = [...disksOfGroup(cluster, group)].filter((key) => ownDisks.get(key) === group.key);
@@ -118,8 +125,14 @@ export function shapesOf(cluster: Cluster): ReadonlyMap<string, Shape> {
     const described = disks
       .map((key) => cluster.disks.get(key))
       .map((disk) => disk && describeDisk(cluster, disk, nameOf));
-    const ruled = rulesOf(group.key).length > 0 ? group.key : '';
-    return JSON.stringify([plain(cluster, [values, resources], nameOf), described, nodesNamedBy(group), ruled]);
+    const isController = group.resources.some(({ key }) => controllers.has(key));
+    const isUnique = rulesOf(group.key).length > 0 || isController || parts.get(group.key)?.hasReplicas;
+    return JSON.stringify([
+      plain(cluster, [values, resources], nameOf),
+      described,
+      nodesNamedBy(group),
+      isUnique ? group.key : '',
+    ]);
   };
   return new Map(cluster.groups.all.map((group) => [group.key, describe(group)]));
 }
@@ -131,9 +144,14 @@ function plainValue(value: unknown): unknown {
   return value;
 }
 
-/** What a node is like, apart from its name and what runs on it: its attributes, and the storages that name it. */
-export function nodeShape(cluster: Cluster, { key, values }: ClusterNode): string {
+/** What a node is like, apart from its name and what runs on it: its attributes and cables, and the storages and replicas that name it. */
+export function nodeShape(cluster: Cluster, { key, values, adapters }: ClusterNode): string {
   const attributes = Object.entries(values).map(([name, value]) => [name, plainValue(value)]);
   const storages = cluster.storages.all.filter((storage) => storage.values.nodes?.some((node) => node.key === key));
-  return JSON.stringify([attributes, storages.map((storage) => storage.key)]);
+  // A direct cable leads to one particular node.
+  const cables = adapters.map(({ values: { switch: to, networks } }) => [to?.key ?? key, plainValue(networks)]);
+  const hasReplica = structureOf(cluster).infrastructure.availabilityGroups.some(({ availabilityGroup }) =>
+    availabilityGroup?.replicas.some((replica) => replica.key === key),
+  );
+  return JSON.stringify([attributes, storages.map((storage) => storage.key), cables, hasReplica && key]);
 }

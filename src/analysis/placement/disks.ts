@@ -16,7 +16,7 @@ function diskOfPath(cluster: Cluster, path: string | undefined, group: Group): s
 
 const known = new WeakMap<Cluster, Map<Group, ReadonlySet<string>>>();
 
-/** Keys of the disks a group needs: those it has resources for and those that files of its virtual machines are on. Each once. */
+/** Keys of the disks a group needs: those it has resources for, and those with files of its virtual machines or its scale-out shares. Each once. */
 export function disksOfGroup(cluster: Cluster, group: Group): ReadonlySet<string> {
   const ofCluster = known.get(cluster) ?? new Map<Group, ReadonlySet<string>>();
   known.set(cluster, ofCluster);
@@ -32,7 +32,8 @@ function findDisks(cluster: Cluster, group: Group): ReadonlySet<string> {
     if (!isVirtualMachine(resource)) return [];
     return [...disksOfMachine(cluster, resource).map(({ key }) => key), ...sharedDisksOf(cluster, resource)];
   });
-  return new Set(keys.filter((key) => key !== undefined));
+  const scaleOut = structureOf(cluster).infrastructure.scaleOutRoles.find(({ part }) => part.group === group);
+  return new Set([...keys.filter((key) => key !== undefined), ...(scaleOut?.volumes ?? [])]);
 }
 
 /** Returns the disks that groups have files on although they are in no group and not shared. It matters which node has them. */

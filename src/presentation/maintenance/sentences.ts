@@ -10,6 +10,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { bytesPerMb, mbPerGb, formatMemory } from '../../model/memory';
 import { carriesHeartbeats } from '../../model/networks';
+import { availabilityGroupOf } from '../../model/replicas';
 import { formatCount, formatList, someOf } from '../../util/text';
 import { timings } from '../../simulation/rules';
 import type { MachineWord } from '../capacity/sentences';
@@ -241,4 +242,9 @@ export function describePhases({ steps }: Maintenance): string {
   ];
   const parts = phases.filter(([, ms]) => ms >= 1000).map(([what, ms]) => `${formatSeconds(ms)} ${what}`);
   return `One node at a time: ${formatList(parts)}.`;
+}
+
+/** Checks whether it is replicas that catch up after a node has returned, and not only a pool. */
+export function hasReplicas({ groups, disks }: Cluster): boolean {
+  return groups.all.some(availabilityGroupOf) || disks.all.some(({ replica }) => replica);
 }

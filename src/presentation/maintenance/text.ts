@@ -17,6 +17,7 @@ import {
   formatMoved,
   formatSeconds,
   groupInterruptions,
+  hasReplicas,
   migrationSpeed,
   savedRate,
   targetsOf,
@@ -57,6 +58,7 @@ function stepLines(cluster: Cluster, { breakdowns }: Maintenance, step: Maintena
     `${host}: from ${formatSeconds(from_ms)} to ${formatSeconds(to_ms)}`,
     `  Drain, ${formatSeconds(drained_ms - from_ms)}: ${formatCount(moves.length, 'virtual machine')}${loadText(cluster, moves)}${roles}`,
     stoppedFirst.length > 0 && `    Stop first, to free memory: ${formatList(stoppedFirst)}`,
+    ...step.failovers.map(({ group, to }) => `    Fail over ${group} to ${to} first, in SQL Server`),
     ...targetsOf(moves, roleMoves).map((target) => targetLine(target)),
     ...targetsOf(step.atShutdown, []).map((target) => targetLine(target, ` when ${host} shuts down`)),
     preempted.length > 0 && `    Stopped to free memory for that: ${formatList(preempted)}`,
@@ -66,7 +68,7 @@ function stepLines(cluster: Cluster, { breakdowns }: Maintenance, step: Maintena
     returned_ms > resumed_ms &&
       `  ${returns ? 'Return of the groups' : 'Return to the cluster'}, ${formatSeconds(returned_ms - resumed_ms)}`,
     to_ms > returned_ms &&
-      `  Storage repair, ${formatSeconds(to_ms - returned_ms)}: no other node can restart before its end${warning(step.repairRisk)}`,
+      `  ${hasReplicas(cluster) ? 'Synchronization' : 'Storage repair'}, ${formatSeconds(to_ms - returned_ms)}: no other node can restart before its end${warning(step.repairRisk)}`,
   ];
 }
 

@@ -5,6 +5,8 @@ import { faultsOf } from '../../analysis/failures/faults';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { untestedAmong } from '../../analysis/failures/untested';
 import type { Cluster } from '../../model/cluster';
+import { roleState } from '../../run/subjects';
+import type { RuleId } from '../../simulation/rules';
 import { capitalised, countOf, formatList, someOf } from '../../util/text';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
@@ -57,10 +59,16 @@ function missingVotes(cluster: Cluster, run: Run, stop: TraceEvent): readonly st
   return [...(isWitnessGone ? ['the witness'] : []), ...nodes.map(({ name }) => name)];
 }
 
+const domainRules: ReadonlySet<unknown> = new Set<RuleId>(['needs-domain', 'witness-needs-domain']);
+
 function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: readonly string[]): PhaseWords {
   const { votes, present, needed } = stop.details ?? {};
   const isCounted = typeof votes === 'number' && typeof present === 'number' && typeof needed === 'number';
   const missing = missingVotes(cluster, run, stop);
+  const lacksDomain = run.events.some(
+    ({ id, kind, details }) => id > stop.id && kind === 'node' && domainRules.has(details?.['rule']),
+  );
+  const domain = lacksDomain ? ' It cannot form again without a domain controller.' : '';
   const why =
     missing.length > 0
       ? `Without the ${missing.length === 1 ? 'vote' : 'votes'} of ${someOf(missing)}, it has no quorum.`
@@ -69,7 +77,7 @@ function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: readon
     label: 'Stops',
     state: 'failed',
     headline: isCounted ? `The cluster stopped: ${present} of ${countOf(votes, 'vote')}, ${needed} needed` : stop.text,
-    sentence: down.length > 0 ? `${why} ${withVerb(down, 'is', 'are')} down.` : why,
+    sentence: down.length > 0 ? `${why}${domain} ${withVerb(down, 'is', 'are')} down.` : `${why}${domain}`,
   };
 }
 
@@ -85,7 +93,9 @@ function describeWhyDown(cluster: Cluster, run: Run): string | undefined {
 
 /** Says that the run shows no outage only because the design leaves something open; undefined if it does not. */
 function describeUntestedRun(cluster: Cluster, state: ClusterState): PhaseWords | undefined {
-  const failed = faultsOf(cluster, ['network']).filter(({ name }) => state.get('network', name, 'state') === 'down');
+  const failed = faultsOf(cluster, ['network', 'switch', 'adapter']).filter(
+    ({ kind, name }) => state.get(kind, name, 'state') === 'down',
+  );
   const [untested] = untestedAmong(cluster, failed);
   const headline = 'The design does not say what this fault does';
   return untested && { label: 'Not tested', state: 'unknown', headline, sentence: describeWhyUntested(untested) };
@@ -116,7 +126,8 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
   const events = run.events.slice(first - 1, last);
   const [start_ms, end_ms] = [first > 1 ? (events[0]?.time_ms ?? 0) : -1, events.at(-1)?.time_ms ?? 0];
   const state = historyOf(run).at(last);
-  const isOpen = ({ subject: { kind, name } }: Outage): boolean => !isAvailable(state.get(kind, name, 'state'));
+  const isOpen = ({ subject: { kind, name } }: Outage): boolean =>
+    !isAvailable(roleState(state.get(kind, name, 'state'), state.get(kind, name, 'reachable')));
   // The next action can follow at the same time: the outages that it causes have not begun yet.
   const outages = run.outages.filter(
     (outage) =>

@@ -161,13 +161,13 @@ function pairRows({ pairs }: ReportedFailures): readonly (readonly string[])[] {
   return pairs?.isComplete ? [['any two nodes at once', '', 'no lasting outage', '']] : [];
 }
 
-/** Returns the section *What was tested*. Nodes have a row each while there are few; other kinds share one. */
+/** Returns the section *What was tested*. Nodes, switches and servers have a row each while there are few; other kinds share one. */
 export function testsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
   const { results, redundant, skipped, isBalanced } = failures;
   const rows = [...new Set(results.map(({ fault }) => fault.kind))].flatMap((kind) => {
     const own = results.filter(({ fault }) => fault.kind === kind);
-    const isSplit =
-      own.length === 1 || (kind === 'node' && own.length <= maxNodeRows) || own.some(({ untested }) => untested);
+    const isFew = own.length <= maxNodeRows && (kind === 'node' || kind === 'switch' || kind === 'server');
+    const isSplit = own.length === 1 || isFew || own.some(({ untested }) => untested);
     return isSplit
       ? own.map((one) => testRow(`${kind} ${one.fault.name}`, [one], failures))
       : [testRow(`any one ${kind} (${own.length} tested)`, own, failures)];

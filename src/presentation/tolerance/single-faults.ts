@@ -15,6 +15,7 @@ import {
   formatServiceCount,
   formatServiceNames,
 } from '../verdict';
+import { pluralOfKind } from './verdict';
 
 /** Whether a design survives the failure of any one node. */
 export interface NodeVerdict {
@@ -92,7 +93,7 @@ function rowOf(alike: readonly SingleFault[], total: number): SingleFaultRow {
   const isSame = alike.every((one) => describeResult(one, total) === text);
   const name = fault.kind === 'witness' ? 'Witness' : fault.name;
   return {
-    label: alike.length > 1 ? formatCount(alike.length, fault.kind) : name,
+    label: alike.length > 1 ? formatCount(alike.length, fault.kind, pluralOfKind(fault.kind)) : name,
     faults: alike.map(({ fault: { kind, name } }) => ({ kind, name })),
     outcome: outcomeOf(worst),
     text: isSame ? text : `${text} (worst: ${fault.name})`,

@@ -15,15 +15,7 @@ import { capitalised, formatNumber } from '../../util/text';
 import { afterSettling, formatServiceCount, serviceNouns } from '../verdict';
 import { groupTable, toneOf, type Grouping } from './grouping';
 import { downtimeList, singlePointList, singlePointsIn } from './lists';
-import {
-  describeEffect,
-  faultsIn,
-  formatClock,
-  pluralOfKind,
-  toleranceVerdict,
-  untestedIn,
-  type ToleranceResults,
-} from './verdict';
+import { describeEffect, faultsIn, formatClock, pluralOfKind, toleranceVerdict, untestedIn, type ToleranceResults } from './verdict';
 
 const maxRows = 500;
 
@@ -34,6 +26,9 @@ const sections: Readonly<Record<Fault['kind'], string>> = {
   storage: 'Storage',
   disk: 'Storage',
   network: 'Networks and quorum',
+  switch: 'Networks and quorum',
+  adapter: 'Networks and quorum',
+  server: 'Networks and quorum',
   witness: 'Networks and quorum',
 };
 const sectionOfSize = ['Without a failure', '', 'Two failures at once', 'Three failures at once'];

@@ -33,6 +33,11 @@ export interface ToleranceResults {
   readonly words: string;
 }
 
+/** Returns the plural of a kind of fault. */
+export function pluralOfKind(kind: Fault['kind']): string {
+  return kind === 'witness' || kind === 'switch' ? `${kind}es` : `${kind}s`;
+}
+
 /** Returns the faults of a row. */
 export function faultsIn(plan: EffectsPlan, { faults }: Pick<FailureEffects, 'faults'>): readonly Fault[] {
   return faults.flatMap((position) => plan.faults[position] ?? []);
@@ -50,11 +55,6 @@ export function untestedIn({ cluster, plan, found, failures }: ToleranceResults)
 export function formatClock(ms: number): string {
   const seconds = Math.round(ms / 1000);
   return `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`;
-}
-
-/** Returns the plural of a kind of fault. */
-export function pluralOfKind(kind: Fault['kind']): string {
-  return kind === 'witness' ? 'witnesses' : `${kind}s`;
 }
 
 /** Returns `HV-01`, `HV-01 or HV-02`, `5 of 64 nodes` or `any node`. */

@@ -204,7 +204,11 @@ export function reportWaiting(engine: Engine, node: NodeRun, cause: number): voi
     if (engine.running) return;
     const about = { kind: 'node', subject: node.subject, node: node.subject.name, cause } as const;
     if (waitsToJoin(node) && cannotAuthenticate(engine, node))
-      record(engine, { ...about, text: `${about.node} cannot form the cluster without a domain controller` });
+      record(engine, {
+        ...about,
+        text: `${about.node} cannot form the cluster without a domain controller`,
+        details: ruleDetails['needs-domain'],
+      });
     const { sides, tallies } = waitingSides(engine);
     const side = sides.find((one) => one.includes(node)) ?? [];
     const tally = tallies.get(side);

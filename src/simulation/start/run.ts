@@ -166,15 +166,17 @@ interface Prepared extends DesignStart {
   readonly reusableStates: Present[];
 }
 
-/** Adds the guest clusters and NLB clusters. Each is created when it is first needed, or now if it has a problem. */
+/** Adds the guest clusters and NLB clusters. Each is created when it is first needed, or now if it has a problem or replicas. */
 function addNestedClusters(engine: Engine, { initial, guests }: Prepared, shared: SharedByClusters): void {
   const serves = ({ name }: VirtualMachine): boolean => initial.get('virtual_machine', name, 'state') === 'serving';
   engine.guests = createNestedClusters(guests, (guest, position) => startGuest(engine, guest, position, shared));
   engine.nlbClusters = createNestedClusters(engine.cluster.nlbClusters.all, (nlb, position) =>
     nlbRun(engine, nlb, position, serves),
   );
-  for (const [position, { start }] of guests.entries()) {
-    if (start.problems.length + start.initialEvents.length > 0) engine.guests.markAffected(position);
+  for (const [position, { start, model }] of guests.entries()) {
+    const { availabilityGroups } = structureOf(model).infrastructure;
+    if (start.problems.length + start.initialEvents.length + availabilityGroups.length > 0)
+      engine.guests.markAffected(position);
   }
   // Taking them creates them, and that reports their problems.
   engine.guests.takeAffected();

@@ -90,6 +90,8 @@ export function reviewSecondary(
     return;
   }
   let last = cause;
+  // One that is missing when the run starts has been so for long.
+  if (cause === 0 && !hasContact && replica.state === 'secondary') replica.isOverdue = true;
   if (replica.isOverdue) {
     // Only a primary with quorum can go on without the secondary, and a partition has not decided that yet.
     if (primaryNodes.some((node) => hasLostSomeContact(engine, node))) return;

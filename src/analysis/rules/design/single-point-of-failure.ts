@@ -1,4 +1,4 @@
-/** Storages, sites and racks whose failure alone keeps a service down. Nodes, networks and witnesses have rules of their own. */
+/** Storages, switches, servers, sites and racks whose failure alone keeps a service down. Nodes, networks and witnesses have rules of their own. */
 import { analysisFinding } from '../../../checks/codes';
 import { indentationOf, insertion, lineBreakOf, startOfLine } from '../../../checks/edits/text';
 import { namesOfSome } from '../../../checks/phrases';
@@ -7,6 +7,8 @@ import type { Finding, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import { capitalised, formatList } from '../../../util/text';
+import type { FaultKind } from '../../failures/fault-kinds';
+import { devicesFailedBy } from '../../failures/faults';
 import { reasons, type Why } from '../../failures/reasons';
 import type { FailureSimulator } from '../../failures/simulator';
 import type { Progress } from '../../progress';
@@ -14,10 +16,14 @@ import { listSingleFaults, type SingleFault } from '../../tolerance/single-fault
 import { isTolerant, type Tolerance } from '../tolerance';
 import { advisesWitness } from './not-tolerant';
 
+function waitsForFailover(lost: SingleFault['lost']): boolean {
+  return lost.every(({ why }) => why === 'no_replica');
+}
+
 /** Returns `Site East is a single point of failure: if it fails, A and B stay offline until it is repaired`. */
 function describePoint({ fault, lost }: SingleFault): string {
   const names = namesOfSome(lost.map(({ service }) => service));
-  return `${capitalised(fault.kind)} ${fault.name} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} offline until it is repaired`;
+  return `${capitalised(fault.kind)} ${fault.name} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} offline until it is repaired${waitsForFailover(lost) ? ' or an administrator forces a failover' : ''}`;
 }
 
 const code = 'design/single-point-of-failure';
@@ -31,12 +37,27 @@ function singlePointFinding(message: string, place: Place): Finding {
   return analysisFinding(code, { message, place, fixes: [accept] });
 }
 
+const automaticReplicas = 'Only a synchronous replica with failover_mode = automatic takes over by itself.';
+
 function storageFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
   const storage = cluster.storages.get(point.fault.key);
   if (!storage || point.lost.length === 0) return [];
   const direct = cluster.profile.maximumPoolServers === undefined ? '' : ', or use Storage Spaces Direct';
-  const message = `${describePoint(point)}. Mirror its data to a second storage${direct}.`;
+  const remedy = waitsForFailover(point.lost) ? automaticReplicas : `Mirror its data to a second storage${direct}.`;
+  const message = `${describePoint(point)}. ${remedy}`;
   return [singlePointFinding(message, headerOf(storage))];
+}
+
+function deviceFinding(cluster: Cluster, point: SingleFault): readonly Finding[] {
+  const [device] = devicesFailedBy(cluster, point.fault);
+  const why = point.lost[0]?.why;
+  if (!device || !why) return [];
+  const remedy =
+    device.kind === 'switch'
+      ? 'Connect its networks to a second switch.'
+      : 'Provide what it serves on a second server.';
+  const message = `${describePoint(point)}, because ${reasons[why]}. ${remedy}`;
+  return [analysisFinding('design/single-point-of-failure', { message, place: headerOf(device) })];
 }
 
 /** Sites and racks that fail for the same reason are one finding, at the worst of them. */
@@ -47,7 +68,9 @@ function locationFinding(cluster: Cluster, why: Why, points: readonly SingleFaul
   const remedy =
     why === 'quorum'
       ? 'Distribute the nodes and the witness so that most votes remain.'
-      : `Provide what they need outside ${element.name}.`;
+      : why === 'no_replica'
+        ? automaticReplicas
+        : `Provide what they need outside ${element.name}.`;
   const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ fault }) => fault.name))}.`;
   const message = `${describePoint(worst)}, because ${reasons[why]}. ${remedy}${more}`;
   return [singlePointFinding(message, headerOf(element))];
@@ -62,11 +85,13 @@ export function* singlePointsOfFailure(
   const { cluster } = design;
   if (cluster.nodes.all.length < 2 || simulator.services.length === 0) return [];
   const hasLocations = cluster.tolerates > 0 && isTolerant(tolerance);
-  const { results } = yield* listSingleFaults(simulator, hasLocations ? ['storage', 'site', 'rack'] : ['storage']);
+  const locations: readonly FaultKind[] = hasLocations ? ['site', 'rack'] : [];
+  const { results } = yield* listSingleFaults(simulator, ['storage', 'switch', 'server', ...locations]);
+  const devices = results.filter(({ fault }) => fault.kind === 'switch' || fault.kind === 'server');
   const storages = results.filter(({ fault }) => fault.kind === 'storage');
   const isWitnessAdvised = advisesWitness(design);
   const byReason = new Map<Why, SingleFault[]>();
-  for (const point of results.filter(({ fault }) => fault.kind !== 'storage')) {
+  for (const point of results.filter(({ fault }) => locations.includes(fault.kind))) {
     const isInside = ({ fault }: SingleFault): boolean =>
       point.fault.kind === 'site' && cluster.storages.get(fault.key)?.values.site?.key === point.fault.key;
     const withStorage = new Set(storages.filter(isInside).flatMap(({ lost }) => lost.map(({ service }) => service)));
@@ -77,6 +102,7 @@ export function* singlePointsOfFailure(
   }
   return [
     ...storages.flatMap((point) => storageFinding(cluster, point)),
+    ...devices.flatMap((point) => deviceFinding(cluster, point)),
     ...[...byReason].flatMap(([why, points]) => locationFinding(cluster, why, points)),
   ];
 }

@@ -1,0 +1,47 @@
+/** Shows that some switches and adapters are spare: without them every node still has all that it uses. For proof.ts. */
+import { Connectivity } from '../../model/cabling';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode, Network } from '../../model/elements';
+import { carriesClients, carriesHeartbeats, isConnected } from '../../model/networks';
+import type { Device } from '../../simulation/state/infrastructure';
+import { structureOf } from '../../simulation/structure/structure';
+
+/** Returns the networks that only carry heartbeats or storage traffic: no client, virtual machine, address or witness needs them. */
+function internalNetworks(cluster: Cluster): ReadonlySet<Network> {
+  const { networks, nodes } = cluster;
+  const forClients = networks.all.filter(carriesClients);
+  // A node without client networks reaches the witness over any other.
+  if (!nodes.all.every((node) => forClients.some((network) => isConnected(node, network)))) return new Set();
+  const withAddresses = new Set([...structureOf(cluster).resources.values()].map(({ network }) => network));
+  return new Set(
+    networks.all.filter((one) => !carriesClients(one) && !one.values.virtual_switches && !withAddresses.has(one)),
+  );
+}
+
+/** Returns a function that checks whether a run without some devices differs only in the speed of live migrations. */
+export function createSpareCheck(cluster: Cluster): (devices: readonly Device[]) => boolean {
+  const { nodes, networks, servers } = cluster;
+  const { connectivity: designed, storagesWithPaths } = structureOf(cluster).infrastructure;
+  const internal = internalNetworks(cluster);
+  const joiningAll = networks.all.filter(
+    (network) => carriesHeartbeats(network) && nodes.all.every((node) => designed.reachesOutside(node, network)),
+  );
+  return (devices) => {
+    if (devices.some(({ kind }) => kind === 'server')) return false;
+    const left = new Connectivity(cluster, (part) => devices.includes(part));
+    const owners = devices.map((one) =>
+      one.kind === 'adapter' && one.values.switch ? nodes.get(one.node) : undefined,
+    );
+    const concerned = owners.every((node) => node !== undefined) ? owners : nodes.all;
+    const hasLost = (node: ClusterNode, network: Network): boolean =>
+      left.hasLink(node, network) !== designed.hasLink(node, network) ||
+      left.reachesOutside(node, network) !== designed.reachesOutside(node, network);
+    const lost = networks.all.filter((network) => concerned.some((node) => hasLost(node, network)));
+    return (
+      lost.every((network) => internal.has(network)) &&
+      (!lost.some(carriesHeartbeats) || joiningAll.some((network) => !lost.includes(network))) &&
+      storagesWithPaths.every((storage) => concerned.every((node) => left.reachesStorage(node, storage))) &&
+      servers.all.every((server) => left.isServerConnected(server))
+    );
+  };
+}

@@ -1,0 +1,97 @@
+import { describe, it } from 'vitest';
+import { edited } from '../support/infrastructure';
+import { checkCase, switchless, virtualDomain, type Case } from './infrastructure-designs';
+
+const powerLoss = ['0s fail node H1', '0s fail node H2'];
+
+const powerReturns = [...powerLoss, '10m repair node H1', '10m repair node H2'];
+
+const shareWitness = edited(virtualDomain, ['witness = Witness', 'witness = "\\\\FS\\Witness"']);
+
+const outside = `${edited(shareWitness, ['[DC]', '[DC1]']).replace(/group DC .*/, '')}server DC1\n`;
+
+const fileServer = `${outside}network LAN
+group Files { owner = H2  ip_address Address { network = LAN }  network_name Name { depends_on = Address } }`;
+
+const onShare = `${outside}storage NAS { kind = smb }
+disk Share { storage = NAS  volume "\\\\NAS\\VMs" }
+group Web { owner = H1  virtual_machine Web { memory = 4GB  vhd "\\\\NAS\\VMs\\web.vhdx" } }`;
+
+const cases: readonly Case[] = [
+  {
+    says: 'a 2008 R2 cluster never forms again if it hosts its only domain controller',
+    design: edited(virtualDomain, ['"2019"', '"2008R2"']),
+    actions: powerReturns,
+    outages: { DC: [[0, null]], APP: [[0, null]] },
+    events: ['600 H1 cannot form the cluster without a domain controller'],
+  },
+  {
+    says: 'from 2012 on it forms, and the domain controller boots',
+    design: virtualDomain,
+    actions: powerReturns,
+    outages: { DC: [[0, 680.5]], APP: [[0, 680.5]] },
+    events: ['600 The cluster forms again', '680.5 A domain controller is available again'],
+  },
+  {
+    says: 'one of two nodes does not form it with a share witness',
+    design: shareWitness,
+    actions: [...powerLoss, '10m repair node H1'],
+    outages: { DC: [[0, null]], APP: [[0, null]] },
+    assumes: ['witness-needs-domain'],
+  },
+  {
+    says: 'it does if the share has a local account',
+    design: edited(shareWitness, ['Witness" }', 'Witness"  local_account = true }']),
+    actions: [...powerLoss, '10m repair node H1'],
+    outages: { DC: [[0, 680.5]], APP: [[0, 800.5]] },
+  },
+  {
+    says: 'the other node cannot take over the witness from the host of the domain controller',
+    design: shareWitness,
+    actions: ['0s fail node H1'],
+    outages: { DC: [[0, null]], APP: [[20, null]] },
+  },
+  {
+    says: 'the owner of the witness keeps it without a domain controller',
+    design: outside,
+    actions: ['0s fail server DC1', '1m fail node H2'],
+    outages: { APP: [[60, 400.5]] },
+    never: ['The cluster stops'],
+  },
+  {
+    says: 'a live migration is refused until a domain controller is back',
+    design: outside,
+    actions: ['0s fail server DC1', '1m move group APP to H1', '2m repair server DC1', '3m move group APP to H1'],
+    outages: {},
+    events: ['60 Group APP cannot be moved: live migration to H1 is not possible', '180 The live migration of APP'],
+    assumes: ['needs-domain'],
+  },
+  {
+    says: 'clients cannot use a role whose name has come online without one',
+    design: fileServer,
+    actions: ['0s fail server DC1', '1m move group Files to H1', '10m repair server DC1'],
+    outages: { Files: [[60, 600]] },
+  },
+  {
+    says: 'before 2012 the name fails',
+    design: edited(fileServer, ['"2019"', '"2008R2"']),
+    actions: ['0s fail server DC1', '1m move group Files to H1'],
+    outages: { Files: [[60, null]] },
+    events: ['62 Name fails on H1: H1 reaches no domain controller'],
+  },
+  {
+    says: 'a virtual machine on a share keeps running without one, but does not start',
+    design: onShare,
+    actions: ['0s fail server DC1', '1m crash virtual_machine Web'],
+    outages: { Web: [[60, null]] },
+  },
+  {
+    says: 'a share witness fails with its server',
+    design: switchless,
+    actions: ['0s fail server NAS', '1m fail node B'],
+    outages: { POS: [[80, null]] },
+    events: ['0 The witness \\\\NAS\\Witness is unavailable', '80 The cluster stops'],
+  },
+];
+
+describe('domain controllers and servers', () => it.each(cases)('$says', checkCase));

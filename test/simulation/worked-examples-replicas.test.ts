@@ -1,0 +1,153 @@
+import { describe, it } from 'vitest';
+import { edited } from '../support/infrastructure';
+import { checkCase, sql, stretched, type Case } from './infrastructure-designs';
+
+const twoPools = stretched.replaceAll('SAN { site', 'SAN { kind = storage_spaces_direct  site');
+
+const fileServer = `${stretched.slice(0, stretched.indexOf('disk CSV1'))}
+disk Data { storage = NorthSAN  replica SouthSAN }
+group Files { owner = N1  physical_disk Data  generic_service Server { depends_on = Data } }`;
+
+const disks: readonly Case[] = [
+  {
+    says: 'a synchronous replica takes over from a failed site, and an asynchronous one waits',
+    design: stretched,
+    actions: ['0s fail site North'],
+    outages: { ERP: [[0, 340.5]], Archive: [[0, null]] },
+    events: ['20 Disk CSV2 waits for NorthSAN or a forced failover', '50 Disk CSV1 is available again'],
+    assumes: ['replica-takeover', 'replica-outdated'],
+  },
+  {
+    says: 'a forced failover brings the asynchronous one online',
+    design: stretched,
+    actions: ['0s fail site North', '30m force failover of CSV2 to SouthSAN'],
+    outages: { ERP: [[0, 340.5]], Archive: [[0, 1910.5]] },
+    events: ['1800 SouthSAN takes over disk CSV2 in 30 s by a forced failover: data may be lost'],
+  },
+  {
+    says: 'the same holds for a pool in each site',
+    design: twoPools,
+    actions: ['0s fail node N1', '0s fail node N2'],
+    outages: { ERP: [[0, 340.5]], Archive: [[0, null]] },
+  },
+  {
+    says: 'virtual machines are paused for the takeover if only the storage fails',
+    design: stretched,
+    actions: ['0s fail storage NorthSAN', '10m repair storage NorthSAN'],
+    outages: { ERP: [[0, 30]], Archive: [[0, 600]] },
+    events: ['40 The replica of CSV1 on NorthSAN is outdated', '2400 The replica of CSV1 on NorthSAN has caught up'],
+  },
+  {
+    says: 'a replica that has not caught up does not take over',
+    design: stretched,
+    actions: ['0s fail storage SouthSAN', '1m repair storage SouthSAN', '30m fail storage NorthSAN'],
+    outages: { ERP: [[1800, null]], Archive: [[1800, null]] },
+    events: ['1800 Disk CSV1 waits for NorthSAN or a forced failover: the replica on SouthSAN is outdated'],
+  },
+  {
+    says: 'a takeover is canceled if the source returns',
+    design: stretched,
+    actions: ['0s fail storage NorthSAN', '10s repair storage NorthSAN'],
+    outages: { ERP: [[0, 10]], Archive: [[0, 10]] },
+    never: ['is now the primary'],
+  },
+  {
+    says: 'a role waits in the other site until the replica has taken over',
+    design: fileServer,
+    actions: ['0s fail site North'],
+    outages: { Files: [[0, 53]] },
+    never: ['Data fails'],
+  },
+  {
+    says: 'moving the role to the other site reverses the direction',
+    design: fileServer,
+    actions: ['0s move group Files to S1', '10m fail site North'],
+    outages: { Files: [[0, 6]] },
+    events: ['33 The replica of Data on SouthSAN is now the primary'],
+  },
+];
+
+const secondaryIsBehind = ['0s fail node DB2', '1h repair node DB2', '65m fail node DB1'];
+
+const manual = edited(sql, ['replica DB2', 'replica DB2 { failover_mode = manual }']);
+
+const inGuests = `cluster HV { version = "2022"  resiliency_default_period = 0s }
+defaults { node { memory = 64GB } }
+node H1
+node H2
+node H3
+virtual_machine V1 { host = H1  memory = 4GB }
+virtual_machine V2 { host = H2  memory = 4GB }
+virtual_machine V3 { host = H3  memory = 4GB }
+guest_cluster G { members = [V1, V2, V3]
+  group Sales { owner = V1  availability_group AG { replica V1  replica V2 { failover_mode = manual } } }
+}`;
+
+const databases: readonly Case[] = [
+  {
+    says: 'the automatic replica takes over from a failed primary',
+    design: sql,
+    actions: ['0s fail node DB1'],
+    outages: { Sales: [[0, 33]] },
+    events: ['20 The replica of AG on DB2 is now the primary', '30 The replica of AG on DB1 is outdated'],
+  },
+  {
+    says: 'a replica that is behind does not, although the cluster runs',
+    design: sql,
+    actions: secondaryIsBehind,
+    outages: { Sales: [[3900, null]] },
+    events: ['3920 Group Sales stays on DB1: the replica on DR is asynchronous, and the replica on DB2 is outdated'],
+    never: ['The cluster stops'],
+  },
+  {
+    says: 'the group then waits for the primary',
+    design: sql,
+    actions: [...secondaryIsBehind, '2h repair node DB1'],
+    outages: { Sales: [[3900, 7213]] },
+    events: ['7213 Group Sales is online on DB1'],
+  },
+  {
+    says: 'or for a forced failover',
+    design: sql,
+    actions: [...secondaryIsBehind, '80m force failover of AG to DB2'],
+    outages: { Sales: [[3900, 4813]] },
+    events: ['4800 AG is forced to fail over to DB2: data may be lost'],
+  },
+  {
+    says: 'it takes over once it has caught up',
+    design: sql,
+    actions: ['0s fail node DB2', '1h repair node DB2', '91m fail node DB1'],
+    outages: { Sales: [[5460, 5493]] },
+  },
+  {
+    says: 'a primary that is cut off cannot declare the others outdated',
+    design: sql,
+    actions: ['0s isolate node DB1'],
+    outages: { Sales: [[5, 33]] },
+    never: ['on DB2 is outdated'],
+  },
+  {
+    says: 'a manual replica takes over by a planned failover, also after a crash',
+    design: manual,
+    actions: ['0s fail node DB1', '5m move group Sales to DB2'],
+    outages: { Sales: [[0, 313]] },
+  },
+  {
+    says: 'neither a drain nor a move goes to a replica that needs more',
+    design: manual,
+    actions: ['0s drain node DB1', '1m move group Sales to DR'],
+    outages: {},
+    events: ['0 Draining DB1 failed', '60 Group Sales cannot be moved: the replica on DR is asynchronous'],
+  },
+  {
+    says: 'a guest cluster follows the same rule',
+    design: inGuests,
+    actions: ['0s fail node H1', '5m force failover of AG to V2'],
+    outages: { V1: [[0, null]], G: [[0, 310]] },
+    events: ['300 G: AG is forced to fail over to V2: no data is lost'],
+  },
+];
+
+describe('Storage Replica', () => it.each(disks)('$says', checkCase));
+
+describe('availability groups', () => it.each(databases)('$says', checkCase));
