@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { checkMeaning } from '../../src/checks/check';
 import { fileLimits, importLimits, maxScenarioActions, sizeLimitOf, traceLimits } from '../../src/util/limits';
 import { formatNumber } from '../../src/util/text';
+import { designOf } from '../support/design';
 
 describe('the limits', () => {
   it('are all in the manual', () => {
@@ -19,5 +21,13 @@ describe('the limits', () => {
     ['file:///a.hatrace', '256 MB'],
   ])('allow %s to have %s', (uri, shown) => {
     expect(sizeLimitOf(uri).shown).toBe(shown);
+  });
+
+  it.each([
+    [10_000, []],
+    [10_001, ['A scenario can have at most 10,000 actions. Split it into several.']],
+  ])('allow or refuse a scenario of %i actions', (count, messages) => {
+    const text = `cluster C { }\nnode A { memory = 8GB }\nscenario S {\n${'at 0s fail node A\n'.repeat(count)}}\n`;
+    expect(checkMeaning(designOf(text)).map(({ message }) => message)).toEqual(messages);
   });
 });

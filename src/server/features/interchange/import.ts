@@ -1,8 +1,4 @@
 /** The review of an import: what the files contain, what is missing, and whether the hosts are enough. */
-import { largestNode } from '../../../analysis/capacity/equal-nodes';
-import { hostsNeeded } from '../../../analysis/capacity/hosts-needed';
-import { createLimitFinder } from '../../../analysis/capacity/limit';
-import { withoutMemory } from '../../../analysis/tolerance/compare';
 import {
   importBlocks,
   ImportError,
@@ -15,17 +11,14 @@ import {
 import { createDocument } from '../../../language/document';
 import { isVersion, versions } from '../../../language/schema/version';
 import { writeString } from '../../../language/tokens';
-import type { Cluster } from '../../../model/cluster';
 import { readDesign } from '../../../model/design';
-import { bytesPerMb } from '../../../model/memory';
-import { failedReview, pendingReview, survivedReview } from '../../../presentation/capacity/review';
+import { reviewVerdict } from '../../../presentation/capacity/review';
 import type {
   ChosenFile,
   HostChoice,
   ImportReview,
   ImportReviewParams,
   ImportReviewResult,
-  Verdict,
 } from '../../../protocol/interchange';
 import { runToEnd } from '../../../util/slices';
 
@@ -61,16 +54,6 @@ function newHosts({ count, memory, reserve, processors, first }: HostChoice): Ne
   };
 }
 
-/** Returns the verdict of `verify` on the loss of one host, and what `capacity` says if it is not survived. */
-function reviewVerdict(cluster: Cluster): Verdict {
-  const pending = pendingReview(cluster, withoutMemory(cluster));
-  if (pending) return pending;
-  const limit = runToEnd(createLimitFinder(1)(cluster));
-  if (!limit) return survivedReview(cluster);
-  const hostMb = (largestNode(cluster.nodes.all)?.values.memory ?? 0) / bytesPerMb;
-  return failedReview(cluster, limit, runToEnd(hostsNeeded(cluster, hostMb, 1)));
-}
-
 /** Converts the files and says what was found, what is missing, and whether one host may fail. */
 export function reviewImport({ files, choices }: ImportReviewParams): ImportReviewResult {
   try {
@@ -97,7 +80,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       name: cluster.name,
       version: cluster.version,
       versions,
-      verdict: reviewVerdict(cluster),
+      verdict: runToEnd(reviewVerdict(cluster)),
       found: counts,
       remarks: remarksOf(imported.report, text),
       text,
