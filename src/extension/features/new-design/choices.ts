@@ -4,8 +4,11 @@
 export const exampleNames = [
   'three-node-lab',
   'sql-and-file-server',
+  'two-switches',
   'hyper-converged',
+  'availability-group',
   'stretched-sites',
+  'storage-replica',
   'guests',
   'node-in-reserve',
   'sixteen-hosts',
