@@ -30,7 +30,8 @@ function Fields({ plan, values, change }: PartProps): VNode {
   return (
     <div class="assumptions">
       <Field
-        label="Start, such as 22:00"
+        label="Start time"
+        usual="22:00"
         value={start}
         onInput={(typed) => {
           setStart(typed);
@@ -38,7 +39,7 @@ function Fields({ plan, values, change }: PartProps): VNode {
         }}
       />
       <Amount
-        label="Updates and restart of a node"
+        label="Update of a node"
         unit="min"
         value={values.updateMinutes ?? plan.updateMinutes}
         most={max.minutes}
@@ -46,7 +47,7 @@ function Fields({ plan, values, change }: PartProps): VNode {
       />
       {plan.speed !== null && (
         <Amount
-          label="Network for live migrations"
+          label="Live migration speed"
           unit="Gbit/s"
           value={values.speed ?? plan.speed}
           most={max.speed}

@@ -1,13 +1,20 @@
+/** *Open Manual…*: shows the pages of the manual and of the rules in the editor. */
+
 import * as vscode from 'vscode';
 import { commands, registerCommand } from '../shared/commands';
 import { createDisposables } from '../shared/async';
-import { manualFolder, manualOf, rulePageScheme } from '../shared/manual';
+import { manualFolder, manualOf, rulePageScheme, showMarkdown } from '../shared/manual';
 import type { Feature } from '../shared/services';
 
 /** The pages of the manual to select from. */
 const manual = [
   { label: 'First design', detail: 'From an empty folder to a simulated failover', page: 'first-design.md' },
-  { label: 'Editor', detail: 'Diagrams, findings, simulations, tests and settings', page: 'editor.md' },
+  { label: 'Editor', detail: 'Side bar, findings, diagrams, simulations and settings', page: 'editor.md' },
+  {
+    label: 'Planning',
+    detail: 'Failure tolerance, availability, moves, capacity and maintenance',
+    page: 'planning.md',
+  },
   { label: 'Language', detail: 'Every block and attribute, with its default', page: 'language.md' },
   { label: 'Command line', detail: 'Every command, exit status, and a CI job', page: 'command-line.md' },
   { label: 'Simulation', detail: 'Behavior after a failure, and the limits of the simulation', page: 'simulation.md' },
@@ -39,8 +46,7 @@ export const registerRulePages: Feature = ({ extensionUri, log }) => {
       const chosen = typeof given === 'string' ? given : await choosePage();
       if (chosen === undefined) return;
       const [page = '', fragment = ''] = chosen.split('#');
-      const address = vscode.Uri.joinPath(manualOf(extensionUri), page).with({ fragment });
-      await vscode.commands.executeCommand('markdown.showPreview', address);
+      await showMarkdown(vscode.Uri.joinPath(manualOf(extensionUri), page).with({ fragment }));
     }),
   );
   return disposables;

@@ -1,3 +1,5 @@
+/** *Save Report…*: writes the report of a design as HTML or Markdown. */
+
 import * as vscode from 'vscode';
 import { designReportRequest } from '../../protocol/result';
 import { commands, registerCommand } from '../shared/commands';

@@ -10,6 +10,7 @@ import { languageId, type ServerOptions } from '../../protocol/server';
 import { createDisposables, type Disposable } from './async';
 import { UserError } from './errors';
 import { answerForFiles } from './files';
+import { uriFromServer } from './manual';
 
 /** The language server. It starts when the first design is opened or the first request is sent. */
 export interface DesignServer extends Disposable {
@@ -47,6 +48,7 @@ export function createDesignServer(
     outputChannel: log,
     diagnosticPullOptions: { onChange: true, onTabs: true },
     initializationOptions,
+    uriConverters: { code2Protocol: (uri) => uri.toString(), protocol2Code: (uri) => uriFromServer(uri, rulePages) },
   });
   for (const one of answerForFiles(client)) disposables.add(one);
 

@@ -1,4 +1,8 @@
+/** Finds the pages of the manual, and shows Markdown rendered. */
+
 import * as vscode from 'vscode';
+import { commands } from './commands';
+import { columnOfPages } from './page-panel';
 
 /** URI scheme of pages that the extension provides to the editor. */
 export const rulePageScheme = 'hacluster-rule';
@@ -20,4 +24,22 @@ export function manualOf(extensionUri: vscode.Uri): vscode.Uri {
 /** Returns the URI with which links to rule pages begin. */
 export function rulePagesOf(extensionUri: vscode.Uri): vscode.Uri {
   return vscode.Uri.joinPath(manualOf(extensionUri), 'rules');
+}
+
+/**
+ * Converts a URI from the server. The link from a finding to its rule becomes a command, because VS Code would open the
+ * page as Markdown source.
+ */
+export function uriFromServer(address: string, rulePages: vscode.Uri): vscode.Uri {
+  const folder = `${rulePages.toString()}/`;
+  if (!address.startsWith(folder)) return vscode.Uri.parse(address);
+  const query = JSON.stringify([`rules/${address.slice(folder.length)}`]);
+  return vscode.Uri.from({ scheme: 'command', path: commands.openManual, query });
+}
+
+/** Shows a Markdown file rendered, beside the design. */
+export async function showMarkdown(file: vscode.Uri): Promise<void> {
+  // Only the preview command scrolls to a heading, but it does not take a column.
+  if (file.fragment !== '') await vscode.commands.executeCommand('markdown.showPreviewToSide', file);
+  else await vscode.commands.executeCommand('vscode.openWith', file, 'vscode.markdown.preview.editor', columnOfPages());
 }

@@ -43,8 +43,9 @@ export function pageOptions(extensionUri: vscode.Uri): vscode.WebviewOptions {
  * Otherwise it is the one next to the editor.
  */
 export function columnOfPages(): vscode.ViewColumn {
-  const { activeTab } = vscode.window.tabGroups.activeTabGroup;
-  return activeTab?.input instanceof vscode.TabInputWebview ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside;
+  const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
+  const isPage = input instanceof vscode.TabInputWebview || input instanceof vscode.TabInputCustom;
+  return isPage ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside;
 }
 
 /** Returns the icon for the tabs of pages. */

@@ -1,6 +1,10 @@
+/** Saves scripts and reports that were made from a design. */
+
 import * as vscode from 'vscode';
 import type { ReportOptions } from '../../protocol/result';
 import { fileNameOf } from './files';
+import { showMarkdown } from './manual';
+import { columnOfPages } from './page-panel';
 import { writeWhole } from './write';
 
 /** Asks where to save a text that was made from a design, beside it at first, and saves it. Returns whether it was saved. */
@@ -20,6 +24,8 @@ export async function saveBeside(
   return target !== undefined;
 }
 
+const reportPanelType = 'hacluster.report';
+
 const filters = { 'HTML page': ['html'], Markdown: ['md'] };
 
 /** Asks where to save a report: at first beside the design or, if it was never saved, in the workspace. */
@@ -31,22 +37,37 @@ export async function askForReportFile(design: vscode.Uri, ending: string): Prom
   return vscode.window.showSaveDialog({ title: 'Save Report', filters, ...beside });
 }
 
+function isMarkdown({ path }: vscode.Uri): boolean {
+  return /\.(?:md|markdown)$/i.test(path);
+}
+
 /** Returns how a report for this file is written. */
 export function reportOptions(target: vscode.Uri, version: string): ReportOptions {
   return {
-    format: /\.(?:md|markdown)$/i.test(target.path) ? 'markdown' : 'html',
+    format: isMarkdown(target) ? 'markdown' : 'html',
     origin: `Made with HA Cluster Designer ${version} on ${new Date().toISOString().slice(0, 10)}.`,
   };
 }
 
-async function offerToOpen(target: vscode.Uri): Promise<void> {
-  const open = 'Open';
+/** Shows an HTML report in a tab. It cannot run scripts or load files, and has a content security policy of its own. */
+function showHtmlReport(target: vscode.Uri, html: string): void {
+  const options = { enableScripts: false, enableFindWidget: true, localResourceRoots: [] };
+  const { webview } = vscode.window.createWebviewPanel(reportPanelType, fileNameOf(target), columnOfPages(), options);
+  webview.html = html;
+}
+
+/** A tab cannot print. Only a desktop can pass a local file to the browser. */
+async function offerBrowser(target: vscode.Uri): Promise<void> {
+  if (vscode.env.uiKind !== vscode.UIKind.Desktop || vscode.env.remoteName !== undefined) return;
+  const open = 'Open in Browser';
   const chosen = await vscode.window.showInformationMessage(`Saved ${fileNameOf(target)}.`, open);
   if (chosen === open) await vscode.env.openExternal(target);
 }
 
-/** Saves a report, and offers to open it. */
+/** Saves a report, and shows it rendered. */
 export async function saveReportFile(target: vscode.Uri, text: string): Promise<void> {
   await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(text));
-  void offerToOpen(target);
+  if (isMarkdown(target)) return showMarkdown(target);
+  showHtmlReport(target, text);
+  void offerBrowser(target);
 }

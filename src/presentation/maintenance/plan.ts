@@ -19,6 +19,7 @@ import {
   formatMoved,
   formatSeconds,
   groupInterruptions,
+  hasReplicas,
   megabitsPerGigabit,
   migrationSpeed,
   savedRate,
@@ -64,6 +65,7 @@ function stepTimes(
   const named = (label: string, all: readonly string[]): readonly string[] =>
     all.length === 0 ? [] : [`${label}: ${all.length > 3 ? countOf(all.length, 'VM') : formatList(all)}.`];
   const whyDrain = [
+    ...step.failovers.map(({ group, to }) => `${group} is failed over to ${to} first, in SQL Server.`),
     ...named(
       'Stopped first',
       step.stoppedFirst.map(({ name }) => name),
@@ -91,7 +93,7 @@ function stepTimes(
       to_ms > returned_ms
         ? {
             text: formatSeconds(to_ms - returned_ms),
-            why: `Data on ${host} is brought up to date (repair_time of its storage).`,
+            why: `Data on ${host} is brought up to date (repair_time of its ${hasReplicas(cluster) ? 'replicas' : 'storage'}).`,
           }
         : null,
   };

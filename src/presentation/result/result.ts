@@ -34,7 +34,7 @@ function reactionFigure({ events }: Run): ResultView['figures'][number] {
   const isOfHosts = (event: TraceEvent): boolean =>
     !isInGuests(event) && causesOf(events, event).at(-1)?.time_ms === action.time_ms;
   const first = all.find(isOfHosts) ?? all[0];
-  if (!first) return { value: '–', label, why: 'No membership changed, and no group was placed.' };
+  if (!first) return { value: '–', label, why: 'No membership changed, and no role was placed.' };
   return { value: formatTime(first.time_ms - action.time_ms), label, why: `${first.text}.` };
 }
 

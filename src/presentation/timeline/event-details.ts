@@ -281,7 +281,7 @@ const reasons: Readonly<Record<Rejection, readonly [one: string, several: string
   no_network: ['lacks a network that it needs', 'lack a network that it needs'],
   too_few_processors: ['has too few logical processors', 'have too few logical processors'],
   memory: ['does not have enough memory', 'do not have enough memory'],
-  affinity: ['has a group of the same anti-affinity class', 'have a group of the same anti-affinity class'],
+  affinity: ['has a role of the same anti-affinity class', 'have a role of the same anti-affinity class'],
   already_tried: ['was already tried', 'were already tried'],
   threshold: ['was not considered', 'were not considered'],
   ranked_lower: ['ranks lower', 'rank lower'],
@@ -311,8 +311,8 @@ function ofDecision(decision: TraceEvent): Question {
   const rest = because === '' ? '' : `: ${because}`;
   const sentence =
     rivals.length === 0
-      ? `${chosen.node} is the only node that can host group ${subject.name}${rest}.`
-      : `${chosen.node} ranks first of ${rivals.length + 1} nodes that can host group ${subject.name}${because === '' ? '' : `; ${because}`}.`;
+      ? `${chosen.node} is the only node that can own ${subject.name}${rest}.`
+      : `${chosen.node} ranks first of ${rivals.length + 1} nodes that can own ${subject.name}${because === '' ? '' : `; ${because}`}.`;
   return { ...about, title: `Placement on ${chosen.node}`, sentence };
 }
 

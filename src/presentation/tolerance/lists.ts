@@ -60,7 +60,7 @@ function pointFact({ plan }: ToleranceResults, { columns }: Grouping, point: Sin
   };
 }
 
-/** `overall` is the verdict of failure tolerance. Roles can stay down without a single point, for example for lack of memory. */
+/** `overall` is the verdict of failure tolerance. Roles can stay down without a single point, for example if they never start. */
 function pointsVerdict(
   results: ToleranceResults,
   points: readonly SinglePoint[],
@@ -79,7 +79,7 @@ function pointsVerdict(
     };
   }
   if (found.some((failure) => failure.faults.length <= 1 && servicesDown(failure).length > 0)) {
-    const detail = 'No element is a single point of failure by itself. Tolerance shows why roles stay down.';
+    const detail = 'The table under Tolerance shows why.';
     return { state: 'failed', title: overall.title, detail: [detail, ...leftOut].join(' ') };
   }
   return leftOut.length > 0
@@ -158,7 +158,7 @@ export function downtimeList(results: ToleranceResults, overall: ToleranceVerdic
   return {
     verdict: {
       state: 'information',
-      title: `Each role is expected to be available ${formatAvailability(worst.downtime_ms)} of the time, or more`,
+      title: `Expected availability: ${formatAvailability(worst.downtime_ms)} or more`,
       detail: [detail, ...describeLeftOut(results)].join(' '),
     },
     facts,

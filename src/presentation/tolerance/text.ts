@@ -19,7 +19,7 @@ import {
 /** Reasons why a group does not start on the node it is moved to, if they differ from `reasons`. */
 const reasonsOfMove: Partial<Record<Why, string>> = {
   memory: 'the node has too little free memory',
-  affinity: 'a group of the same anti-affinity class runs there',
+  affinity: 'a role of the same anti-affinity class runs there',
   no_path: 'the node has no path to the disk',
   no_network: 'the node does not have its network or virtual switch',
   too_few_processors: 'the node has too few logical processors',

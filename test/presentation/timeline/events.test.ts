@@ -35,9 +35,9 @@ describe('pages of events', () => {
 
 describe('the details of a moment', () => {
   const questions: readonly (readonly [of: keyof typeof runs, step: number, title: string, sentence: string])[] = [
-    ['twoNodes', 16, 'Placement on HostB', 'HostB is the only node that can host group VM2: HostA is down.'],
-    ['twoNodes', 36, 'Placement on HostB', 'HostB is the only node that can host group VM2: HostA is down.'],
-    ['twoNodes', 46, 'Placement on HostA', 'HostA is the only node that can host group VM2: HostB was already tried.'],
+    ['twoNodes', 16, 'Placement on HostB', 'HostB is the only node that can own VM2: HostA is down.'],
+    ['twoNodes', 36, 'Placement on HostB', 'HostB is the only node that can own VM2: HostA is down.'],
+    ['twoNodes', 46, 'Placement on HostA', 'HostA is the only node that can own VM2: HostB was already tried.'],
     [
       'twoNodes',
       12,
@@ -48,7 +48,7 @@ describe('the details of a moment', () => {
       'guests',
       29,
       'Placement on APP-HV4',
-      'APP-HV4 ranks first of 2 nodes that can host group SQL-2; APP-HV1 has a group of the same anti-affinity class and APP-HV2 is down.',
+      'APP-HV4 ranks first of 2 nodes that can own SQL-2; APP-HV1 has a role of the same anti-affinity class and APP-HV2 is down.',
     ],
   ];
   it.each(questions)('%s at step %d asks %s', (of, step, title, sentence) => {
