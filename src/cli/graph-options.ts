@@ -4,8 +4,6 @@ import { InvalidArgumentError, Option } from 'commander';
 import type { GraphCall } from './call';
 import { wholeNumber } from './option-values';
 
-/** The options of `hacluster graph`. */
-
 type GraphFormat = GraphCall['format'];
 
 const graphViews: readonly GraphCall['view'][] = ['overview', 'dependencies', 'storage', 'network', 'placement'];
@@ -20,16 +18,16 @@ function imageWidth(text: string): number {
   throw new InvalidArgumentError(`Expected a width from ${imageWidths.min} to ${imageWidths.max}.`);
 }
 
-/** What `hacluster graph` can answer with. */
+/** The output formats of `hacluster graph`. */
 const graphFormats: readonly GraphFormat[] = ['json', 'svg', 'png', 'mermaid', 'dot'];
 
-/** Formats by the endings of their files, where these are not called as the format is. */
-const endings: Readonly<Record<string, GraphFormat>> = { mmd: 'mermaid', gv: 'dot' };
+/** File extensions that differ from the name of their format. */
+const extensions: Readonly<Record<string, GraphFormat>> = { mmd: 'mermaid', gv: 'dot' };
 
-/** The format a file is to have by the ending of its name; JSON where that says nothing, or there is no file. */
+/** Returns the format for the extension of a file; JSON for an unknown extension or without a file. */
 export function formatOfFile(name: string | undefined): GraphFormat {
   const ending = /\.(\w+)$/.exec(name ?? '')?.[1]?.toLowerCase() ?? '';
-  return graphFormats.find((format) => format === ending) ?? endings[ending] ?? 'json';
+  return graphFormats.find((format) => format === ending) ?? extensions[ending] ?? 'json';
 }
 
 export function viewOption(): Option {

@@ -1,5 +1,7 @@
 /** Designs with switches, adapters, servers and replicas. */
 
+import fc from 'fast-check';
+
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at + 1);
 
 function machine(name: string, owner: string, volume = 1): string {
@@ -143,3 +145,33 @@ group Sales {
   }
 }
 `;
+
+const index = fc.nat({ max: 4 });
+const randomAdapter = fc.record({
+  plug: fc.option(index),
+  networks: fc.subarray(['LAN', 'Heartbeat', 'iSCSI-A', 'iSCSI-B']),
+});
+
+/** Random cabling, mostly with errors: undeclared switches, loops of uplinks, direct cables without an end. */
+export const randomCabling = fc
+  .record({
+    uplinks: fc.array(fc.array(index, { maxLength: 2 }), { maxLength: 5 }),
+    servers: fc.array(fc.option(index), { maxLength: 4 }),
+    nodes: fc.array(fc.array(randomAdapter, { maxLength: 6 }), { maxLength: 7 }),
+  })
+  .map(({ uplinks, servers, nodes }) => {
+    const plugOf = (plug: number | null): string => (plug === null ? '' : `switch = S${plug}`);
+    const switches = uplinks.map((others, at) =>
+      others.length === 0
+        ? `switch S${at}`
+        : `switch S${at} { uplinks = [${others.map((one) => `S${one}`).join(', ')}] }`,
+    );
+    const nodeTexts = nodes.map((adapters, at) => {
+      const blocks = adapters.map(
+        ({ plug, networks }, slot) => `adapter NIC${slot} { ${plugOf(plug)}  networks = [${networks.join(', ')}] }`,
+      );
+      return `node N${at} {\n${blocks.join('\n')}\n}`;
+    });
+    const serverTexts = servers.map((plug, at) => `server Server${at} { ${plugOf(plug)} }`);
+    return [iscsiNetworks, ...switches, ...serverTexts, ...nodeTexts].join('\n');
+  });

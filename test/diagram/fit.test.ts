@@ -6,7 +6,15 @@ import type { DiagramSource } from '../../src/diagram/views/input';
 import { allGroups } from '../../src/model/guest-clusters';
 import { observedState } from '../../src/run/observed';
 import { clusterOf } from '../support/design';
-import { availabilityGroup, manyAdapters, racks, stretched, switchless, wrongCable } from './cabled-designs';
+import {
+  availabilityGroup,
+  manyAdapters,
+  racks,
+  randomCabling,
+  stretched,
+  switchless,
+  wrongCable,
+} from './cabled-designs';
 import { clusterWith, designs, type ClusterSize } from './designs';
 import { diagramAfter, draw, sourceOf, stepsOf, views } from './draw';
 import { examples, exampleText } from './examples';
@@ -79,6 +87,15 @@ describe('nothing is too wide, overlaps, is shortened or is too small', () => {
         expect(await problemsOf(sourceOf(text), view, width, Infinity)).toEqual([]);
       }),
       { numRuns: 80 },
+    );
+  });
+
+  it('in the Network view of random cabling', async () => {
+    await fc.assert(
+      fc.asyncProperty(randomCabling, fc.constantFrom(...widths), async (text, width) => {
+        expect(await problemsOf(sourceOf(text), 'network', width, Infinity)).toEqual([]);
+      }),
+      { numRuns: 150 },
     );
   });
 

@@ -86,7 +86,7 @@ describe('while typing', () => {
     ['three-node-lab', 'boot_time  = 90s', 'boot_time  = 900s'],
     ['three-node-lab', 'workload "Orders"', 'workload "Orders2"'],
     ['sql-and-file-server', '10.0.0.60', '10.0.0.6'],
-    ['two-nodes-2008', 'size = 200GB', 'size = 2000GB'],
+    ['two-nodes-2008', '= 200GB', '= 2000GB'],
     ['guests', 'minimum = 2', 'minimum = 2 # of three'],
   ] as const;
   it.each(edits)('in %s, changing %s to %s moves nothing', async (name, from, to) => {

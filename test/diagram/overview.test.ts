@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stateLook } from '../../src/diagram/paint/states';
+import { toSvgText } from '../../src/diagram/paint/tree';
 import { observedState } from '../../src/run/observed';
 import { clusterWith } from './designs';
 import { contentOf, diagramAfter, diagramOf, draw, shapeOf, stepsOf, views } from './draw';
@@ -10,6 +11,20 @@ const lab = exampleText('three-node-lab');
 const sql = exampleText('sql-and-file-server');
 
 describe('the Overview', () => {
+  it.each([
+    ['WEB-02', 'LAB-02'],
+    ['SQL-01', 'LAB-03'],
+  ])('keeps the arrows apart when WEB-01 and %s swap their nodes', async (role, node) => {
+    const swap = [`0s move group WEB-01 to ${node}`, `0s move group ${role} to LAB-01`];
+    const svg = toSvgText((await diagramAfter(lab, swap, { view })).drawing);
+    const arrows = [...svg.matchAll(/<path d="([^"]*)" fill="none" stroke="var\(--hacd-accent\)" stroke-width="2"/g)];
+    const [one = [], other = []] = arrows.map(([, d = '']) =>
+      [...d.matchAll(/Q(\S+) (\S+)/g)].flatMap(([, x, y]) => [`x ${x}`, `y ${y}`]),
+    );
+    expect(arrows).toHaveLength(2);
+    expect(one.filter((turn) => other.includes(turn))).toEqual([]);
+  });
+
   it.each([
     ['three-node-lab', 'node:LAB-02', ['WEB-02: online', 'BUILD-01: online']],
     ['three-node-lab', 'storage:Array', ['CSV1: online', 'CSV2: online']],
@@ -39,7 +54,7 @@ describe('the Overview', () => {
     [lab, ['0s fail node LAB-02'], 'disk:CSV2', 'owner LAB-03'],
     [lab, ['10s fail node LAB-02'], 'node:LAB-02', 'down since 10 s'],
     [lab, ['0s fail node LAB-02'], 'resource:WEB-02', 'from LAB-02'],
-    [lab.replace('monitored = true', ''), ['0s fail workload Orders'], 'resource:SQL-01', 'Orders failed'],
+    [lab.replace(/monitored *= true/, ''), ['0s fail workload Orders'], 'resource:SQL-01', 'Orders failed'],
     [lab.replace('memory     = 16GB', 'memory     = 60GB'), [], 'resource:BUILD-01', 'cannot start'],
     [lab, ['0s disconnect node LAB-01 from storage Array'], 'storage:Array', 'no path from LAB-01'],
     [lab, ['0s disconnect node LAB-01 from network Cluster'], 'network:Cluster', '2 of 3 nodes'],
@@ -99,7 +114,7 @@ describe('the Overview', () => {
 
 describe('green', () => {
   const tooLarge = lab.replace('memory     = 16GB', 'memory     = 60GB');
-  const withoutAddress = sql.replace('depends_on = "SQL IP Address 1"', '');
+  const withoutAddress = sql.replace(/depends_on *= "SQL IP Address 1"/, '');
   const largeWithError = clusterWith({ nodes: 4, machines: 600, volumes: 2 }).replace(
     'memory = 4GB',
     'memory = 4GB  depends_on = Nothing',

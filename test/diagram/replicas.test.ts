@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { placeOfShape } from '../../src/diagram/anchors';
 import { clusterOf } from '../support/design';
 import { availabilityGroup, stretched, wrongCable } from './cabled-designs';
-import { contentOf, diagramAfter, diagramOf, shapeOf } from './draw';
+import { contentOf, diagramAfter, diagramOf, draw, shapeOf, stepsOf } from './draw';
 
 const view = 'overview';
 
@@ -10,7 +10,13 @@ describe('replicas, servers and switches in the Overview', () => {
   it.each([
     ['a source', stretched, [], 'storage:NorthPool', ['CSV1: online', 'CSV2: online']],
     ['replicas of disks', stretched, [], 'storage:SouthPool', ['CSV1: secondary', 'CSV2: secondary']],
-    ['a disk that has failed over', stretched, ['0s fail site North'], 'storage:SouthPool', ['CSV1: online', 'CSV2: secondary']],
+    [
+      'a disk that has failed over',
+      stretched,
+      ['0s fail site North'],
+      'storage:SouthPool',
+      ['CSV1: online', 'CSV2: secondary'],
+    ],
     ['a primary replica', availabilityGroup, [], 'node:DB1', ['Sales: online']],
     ['a secondary replica', availabilityGroup, [], 'node:DR', ['Sales: secondary']],
     ['a new primary', availabilityGroup, ['0s fail node DB1'], 'node:DB2', ['Sales: online']],
@@ -20,6 +26,14 @@ describe('replicas, servers and switches in the Overview', () => {
   ])('shows %s', async (_, text, actions, id, expected) => {
     const diagram = await (actions.length > 0 ? diagramAfter(text, actions, { view }) : diagramOf(text, { view }));
     expect(contentOf(diagram, id)).toEqual(expected);
+  });
+
+  it('never shows a scale-out file server as online on a node that is down', async () => {
+    for (const step of stepsOf(wrongCable, ['0s fail node H1'])) {
+      const diagram = await draw(step, { view });
+      const expected = shapeOf(diagram, 'node:H1').state === 'down' ? 'offline' : 'online';
+      expect(shapeOf(diagram, 'node:H1>group:Files').state).toBe(expected);
+    }
   });
 
   it('shows servers always, and switches and adapters when they fail', async () => {
@@ -56,6 +70,8 @@ describe('a replicated disk', () => {
 
   it('needs its own storage only if its replica does not take over by itself', async () => {
     const { dependents } = await diagramOf(stretched, { view: 'dependencies', selected: 'storage:NorthPool' });
-    expect(dependents?.listed.filter(({ kind }) => kind === 'virtual_machine').map(({ name }) => name)).toEqual(['Archive']);
+    expect(dependents?.listed.filter(({ kind }) => kind === 'virtual_machine').map(({ name }) => name)).toEqual([
+      'Archive',
+    ]);
   });
 });

@@ -1,4 +1,4 @@
-/** What the panel says about the selected element: its state, its findings, what needs it, and what can be done with it. */
+/** The details of the selected element: its state, its findings, what needs it, and what can be done with it. */
 
 import type { VNode } from 'preact';
 import type { Diagram } from '../../src/protocol/diagram';
@@ -40,6 +40,9 @@ function Dependents({
   );
 }
 
+/** Neither the Dependencies nor the Storage view shows these. */
+const onlyInCabling: readonly string[] = ['switch', 'adapter', 'server'];
+
 interface SelectionProps {
   readonly state: PanelState;
   readonly act: Act;
@@ -55,7 +58,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
   const { dependents } = diagram;
   const details = state.details?.id === id ? state.details.details : undefined;
   const facts = [...(details?.facts ?? []).map(({ label, value }) => `${label}: ${value}`), ...(details?.notes ?? [])];
-  const action = faultOf(id);
+  const action = shape.state === 'down' || shape.state === 'failed' ? undefined : faultOf(id);
   const otherView = diagram.view === 'dependencies' ? 'storage' : 'dependencies';
   return (
     <section class={isPicked ? 'selection picked' : 'selection'} aria-label={`Selected: ${shape.name}`}>
@@ -87,9 +90,11 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
           </Button>
         )}
         {run && <LinkButton onClick={() => send({ type: 'why', id })}>Explain State</LinkButton>}
-        <LinkButton onClick={() => act({ type: 'view', view: otherView })}>
-          {otherView === 'storage' ? 'Show in Storage' : 'Show Dependencies'}
-        </LinkButton>
+        {!onlyInCabling.includes(shape.kind) && (
+          <LinkButton onClick={() => act({ type: 'view', view: otherView })}>
+            {otherView === 'storage' ? 'Show in Storage' : 'Show Dependencies'}
+          </LinkButton>
+        )}
         <LinkButton onClick={() => send({ type: 'reveal', id })}>Go to Text</LinkButton>
       </div>
     </section>

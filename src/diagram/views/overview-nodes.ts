@@ -8,7 +8,17 @@ import { formatCount, formatNumber } from '../../util/text';
 import { merge, type Entry } from '../filter/merge';
 import { ids } from '../ids';
 import { formatDuration, formatRange, size } from '../labels';
-import { cardBlock, columnsFor, frame, grid, markBlock, padding, stack, type Block, type Canvas } from '../layout/blocks';
+import {
+  cardBlock,
+  columnsFor,
+  frame,
+  grid,
+  markBlock,
+  padding,
+  stack,
+  type Block,
+  type Canvas,
+} from '../layout/blocks';
 import { detailStyle, nameWidth, naturalWidth, wordWidth, type Card } from '../layout/card';
 import { moveArrows, type MoveEnd } from '../layout/moves';
 import { label, memoryBar } from '../paint/marks';
@@ -16,7 +26,7 @@ import { worst } from '../paint/states';
 import { widthOf } from '../paint/text';
 import { elementCard } from './elements';
 import type { NodeStop, ViewInput } from './input';
-import { isOnSeveralNodes, secondaryCards } from './replicas';
+import { hasReplicas, isOnEveryNode, secondaryCards } from './replicas';
 import { ghostCard, ghostOf, isGhost, memoryOf, movableRoleCard, roleKey, stateDetail, type Role } from './roles';
 
 /** A node with the roles that are on it, and those that have left it in this run. */
@@ -26,7 +36,7 @@ export interface NodeWithRoles {
   readonly node: ClusterNode;
   readonly state: string;
   readonly roles: readonly Role[];
-  /** All roles that are on several nodes, whether or not on this one. */
+  /** The scale-out file servers and availability groups of the whole cluster. */
   readonly spreadRoles: readonly Role[];
 }
 
@@ -67,17 +77,28 @@ const maxReceivingNodes = 5;
 
 /** Returns every node with its roles. */
 export function nodesWithRoles({ cluster, stateView }: ViewInput, roles: readonly Role[]): readonly NodeWithRoles[] {
-  const stays = groupBy(roles, ({ node, from }) => from ?? node);
+  const owned = roles.filter((role) => !isOnEveryNode(role));
+  // A former primary replica keeps its card as a secondary, so it needs no placeholder.
+  const stays = groupBy(
+    owned.filter((role) => role.from === undefined || !hasReplicas(role)),
+    ({ node, from }) => from ?? node,
+  );
   const arrives = groupBy(
-    roles.filter(({ from }) => from !== undefined),
+    owned.filter(({ from }) => from !== undefined),
     ({ node }) => node,
   );
-  const spreadRoles = roles.filter(isOnSeveralNodes);
+  const spreadRoles = roles.filter((role) => isOnEveryNode(role) || hasReplicas(role));
   return cluster.nodes.all.map((node) => {
     const own = (stays.get(node.name) ?? []).map((role) => (role.from === undefined ? role : ghostOf(role)));
-    // A role that is on several nodes still has a card on the node that it has left.
-    const all = [...own.filter((role) => !isGhost(role) || !isOnSeveralNodes(role)), ...(arrives.get(node.name) ?? [])];
-    return { id: ids.node(node.name), name: node.name, node, state: stateView.nodeState(node), roles: all, spreadRoles };
+    const all = [...own, ...(arrives.get(node.name) ?? [])];
+    return {
+      id: ids.node(node.name),
+      name: node.name,
+      node,
+      state: stateView.nodeState(node),
+      roles: all,
+      spreadRoles,
+    };
   });
 }
 
@@ -228,12 +249,18 @@ export function nodeArea(hosts: readonly NodeWithRoles[], input: ViewInput, fold
       const count = entries.length > maxRolesInColumn ? entries.length : 1;
       const columns = Math.min(fitting, columnsFor(count, inner, Math.min(maxNameWidth, widest), roleGap));
       const detailPlace = folding.secondLines === true ? 'behind' : 'below';
-      const cards = [...cardsOf(entries, inner / columns), ...secondaries.map((one): Card => ({ ...one, detailPlace }))];
+      const cards = [
+        ...cardsOf(entries, inner / columns),
+        ...secondaries.map((one): Card => ({ ...one, detailPlace })),
+      ];
       const status = hasMachines || state !== 'up' ? statusLine(members, roles, inner, input) : undefined;
       const list = grid(cards, { width: inner, columns, gap: roleGap }, cardBlock);
       return frame({ ...card, description: status?.text }, width, stack([status?.block, list], roleGap));
     };
-    const minWidth = Math.min(maxNameWidth, Math.max(minNodeWidth, nameWidth(card), ...named, ...secondaries.map((one) => wordWidth(one) + 2 * padding)));
+    const minWidth = Math.min(
+      maxNameWidth,
+      Math.max(minNodeWidth, nameWidth(card), ...named, ...secondaries.map((one) => wordWidth(one) + 2 * padding)),
+    );
     return { id, hosts: members, minWidth, blockOf };
   };
 

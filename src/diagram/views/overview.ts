@@ -16,8 +16,16 @@ import type { Card } from '../layout/card';
 import { stateLook } from '../paint/states';
 import { deviceCard, elementCard, isOnNetwork, networkCard, networkRoles } from './elements';
 import { margins, viewInputOf, type View, type ViewInput } from './input';
-import { nodesWithRoles, nodeArea, roleEntries, type Folding, type NodeWithRoles, type Terminal } from './overview-nodes';
+import {
+  nodesWithRoles,
+  nodeArea,
+  roleEntries,
+  type Folding,
+  type NodeWithRoles,
+  type Terminal,
+} from './overview-nodes';
 import { serviceArea, storageArea } from './overview-storage';
+import { isOnEveryNode } from './replicas';
 import { movableRoleCard, roleNoun, rolesOf, stateDetail, type Role } from './roles';
 
 /** From the most to the least detailed. */
@@ -65,7 +73,11 @@ function networkBar({ id, members, toggle }: Entry<NetworkItem>, input: ViewInpu
 }
 
 /** Returns how a node or frame is connected to a bar; undefined if it is not by design. */
-function linkStyle(networks: readonly NetworkItem[], hosts: readonly NodeWithRoles[], input: ViewInput): LineStyle | undefined {
+function linkStyle(
+  networks: readonly NetworkItem[],
+  hosts: readonly NodeWithRoles[],
+  input: ViewInput,
+): LineStyle | undefined {
   const links = hosts.flatMap((host) =>
     networks.map(({ network, state }) => {
       if (!isConnected(host.node, network)) return 'none';
@@ -149,7 +161,7 @@ function drawBus(canvas: Canvas, upper: readonly (Box & { readonly isDown: boole
 /** Roles whose owner is unknown, or that have none. */
 function unplacedArea(roles: readonly Role[], input: ViewInput, folding: Folding): Block | undefined {
   const names = new Set<string | undefined>(input.cluster.nodes.all.map(({ name }) => name));
-  const unplaced = roles.filter(({ node }) => !names.has(node));
+  const unplaced = roles.filter((role) => !names.has(role.node) && !isOnEveryNode(role));
   if (unplaced.length === 0) return undefined;
   const id = 'no node';
   const cards = roleEntries(unplaced, input, id, 2, folding).map((entry) => movableRoleCard(entry, input));
@@ -174,7 +186,11 @@ function deviceCards(input: ViewInput): readonly Card[] {
     .filter((adapter) => stateView.isDeviceDown(adapter))
     .map((adapter): Card => {
       const detail = `on ${cluster.nodes.get(adapter.node)?.name ?? ''}`;
-      return { ...elementCard(deviceId(cluster, adapter), 'adapter', adapter.name, 'failed'), detail, detailColor: 'failed' };
+      return {
+        ...elementCard(deviceId(cluster, adapter), 'adapter', adapter.name, 'failed'),
+        detail,
+        detailColor: 'failed',
+      };
     });
   const cards = [...[...cluster.servers.all, ...switches].map((device) => deviceCard(device, input)), ...adapters];
   const keyOf = ({ kind, state }: Card): string => `${kind}/${state ?? ''}`;
@@ -182,7 +198,9 @@ function deviceCards(input: ViewInput): readonly Card[] {
     const [first] = members;
     const { kind, state } = first;
     const name = kind === 'switch' ? `${members.length} switches` : formatCount(members.length, kind);
-    return toggle ? { id, members, toggle, kind, name, state, detail: formatRange(members), ...stateDetail(state) } : first;
+    return toggle
+      ? { id, members, toggle, kind, name, state, detail: formatRange(members), ...stateDetail(state) }
+      : first;
   });
 }
 
@@ -206,7 +224,10 @@ function layOut(input: ViewInput, roles: readonly Role[], hosts: readonly NodeWi
   );
   const connected = stack([upper, storage.block], isTight ? 18 : 30);
   const devices = cardGrid(deviceCards(input), width);
-  const whole = stack([devices, connected, unplacedArea(roles, input, folding), serviceArea(input, folding)], isTight ? 8 : 14);
+  const whole = stack(
+    [devices, connected, unplacedArea(roles, input, folding), serviceArea(input, folding)],
+    isTight ? 8 : 14,
+  );
   return {
     ...whole,
     place: (canvas, x, y) => {

@@ -1,13 +1,15 @@
 /** Cards for what exists in several places: replicas of disks and availability groups, and scale-out file servers. */
 
 import type { ClusterNode, Disk, Replica, Storage } from '../../model/elements';
+import { carriesClients } from '../../model/networks';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
 import { formatCount } from '../../util/text';
 import { replicaSubject } from '../../run/subjects';
 import { merge } from '../filter/merge';
 import { ids } from '../ids';
 import type { Card } from '../layout/card';
-import { elementCard } from './elements';
+import { worst } from '../paint/states';
+import { elementCard, isOnNetwork } from './elements';
 import type { ViewInput } from './input';
 import { isScaleOut, stateDetail, type Role } from './roles';
 
@@ -17,12 +19,13 @@ const maxCards = 4;
 /** `owner` is the name of the disk or availability group, `place` that of the storage or node with the copy. */
 function replicaCard(owner: string, place: string, replica: Replica, isDown: boolean, input: ViewInput): Card {
   const state = isDown ? 'down' : (input.observed('replica', replicaSubject(owner, place).name) ?? 'secondary');
+  const problem = stateDetail(state);
   const mode = replica.isSynchronous ? 'synchronous' : 'asynchronous';
   return {
     ...elementCard(ids.replica(owner, place), 'replica', owner, state),
-    detail: `${replica.isSynchronous ? 'sync' : 'async'} replica`,
+    detail: problem ? `replica ${problem.detail}` : `${replica.isSynchronous ? 'sync' : 'async'} replica`,
+    detailColor: problem?.detailColor,
     description: `${mode}, ${replica.isAutomatic ? 'automatic' : 'manual'} failover, on ${place}`,
-    ...stateDetail(state),
   };
 }
 
@@ -48,14 +51,28 @@ export function diskReplicaCards(storage: Storage, input: ViewInput): readonly C
   return mergeCards(cards, storage.name, input);
 }
 
-/** Whether a role is also on nodes other than its owner. */
-export function isOnSeveralNodes({ info: { group } }: Role): boolean {
-  return group !== undefined && (isScaleOut(group) || availabilityGroupOf(group) !== undefined);
+/** Whether a role is a scale-out file server. It is drawn alike on every node, because its owner does not matter to clients. */
+export function isOnEveryNode({ info: { group } }: Role): boolean {
+  return group !== undefined && isScaleOut(group);
+}
+
+/** Whether a role is an availability group, which has replicas on nodes other than its owner. */
+export function hasReplicas({ info: { kind } }: Role): boolean {
+  return kind === 'availability_group';
+}
+
+/** Returns the state of a scale-out file server on one node. */
+function stateOnNode({ state }: Role, node: ClusterNode, input: ViewInput): string | undefined {
+  if (!['up', 'paused', 'draining'].includes(input.stateView.nodeState(node))) return 'offline';
+  const networks = input.cluster.networks.all.filter(carriesClients);
+  const leadsToClients = (network: (typeof networks)[number]): boolean =>
+    isOnNetwork(node, network, input) && input.connectivity.reachesOutside(node, network);
+  return state === 'online' && networks.length > 0 && !networks.some(leadsToClients) ? 'cut_off' : state;
 }
 
 /**
- * Returns the cards of what nodes hold of roles that other nodes own: secondary replicas, and the scale-out file servers
- * that they serve. `scope` is the id of the card of the nodes.
+ * Returns the cards of the secondary replicas and the scale-out file servers on nodes that share a card. `scope` is the id
+ * of that card.
  */
 export function secondaryCards(
   nodes: readonly ClusterNode[],
@@ -63,22 +80,20 @@ export function secondaryCards(
   scope: string,
   input: ViewInput,
 ): readonly Card[] {
-  const { stateView } = input;
-  const cards = roles.flatMap(({ id, info: { group, kind, name }, node: owner, state }): readonly Card[] => {
-    const others = nodes.filter((node) => node.name !== owner);
+  const cards = roles.flatMap((role): readonly Card[] => {
+    const { group, kind, name } = role.info;
     const availabilityGroup = group && availabilityGroupOf(group);
-    if (availabilityGroup) {
-      return others.flatMap((node) => {
-        const replica = availabilityGroup.replicas.find(({ key }) => key === node.key);
-        const isDown = stateView.nodeState(node) === 'down';
-        return replica ? [{ ...replicaCard(availabilityGroup.name, node.name, replica, isDown, input), name }] : [];
-      });
+    if (!availabilityGroup) {
+      const state = worst(nodes.map((node) => stateOnNode(role, node, input)));
+      const card = { ...elementCard(role.id, kind, name, state), id: `${scope}>${role.id}` };
+      return [{ ...card, detail: 'scale-out', ...stateDetail(state) }];
     }
-    const [node] = others;
-    if (!node || others.length < nodes.length) return [];
-    const own = ['up', 'paused', 'draining'].includes(stateView.nodeState(node)) ? state : 'offline';
-    const card = { ...elementCard(id, kind, name, own), id: `${scope}>${id}` };
-    return [{ ...card, detail: 'scale-out', description: owner && `owner ${owner}` }];
+    return nodes.flatMap((node) => {
+      const replica = availabilityGroup.replicas.find(({ key }) => key === node.key);
+      if (!replica || node.name === role.node) return [];
+      const isDown = input.stateView.nodeState(node) === 'down';
+      return [{ ...replicaCard(availabilityGroup.name, node.name, replica, isDown, input), name }];
+    });
   });
   return mergeCards(cards, scope, input);
 }

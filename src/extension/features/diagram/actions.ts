@@ -11,7 +11,6 @@ import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { editorOf, revealLine, revealRange } from '../../shared/designs';
 import { messageOf, UserError } from '../../shared/errors';
-import { rulePagesOf } from '../../shared/manual';
 import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
 import type { Services } from '../../shared/services';
 import { locateElement } from './text-selection';
@@ -49,7 +48,7 @@ export async function appendText(uri: vscode.Uri, text: string): Promise<void> {
 export async function actOn(
   message: Action,
   uri: vscode.Uri,
-  { server, extensionUri }: Pick<Services, 'server' | 'extensionUri'>,
+  { server }: Pick<Services, 'server' | 'extensionUri'>,
 ): Promise<void> {
   switch (message.type) {
     case 'why':
@@ -65,11 +64,9 @@ export async function actOn(
       return revealLine(vscode.Uri.parse(message.uri), message.line);
     case 'fix':
       return applyFix(vscode.Uri.parse(message.uri), rangeOf(message.range), message.title);
-    case 'rule': {
-      const page = vscode.Uri.joinPath(rulePagesOf(extensionUri), `${message.code}.md`);
-      await vscode.commands.executeCommand('vscode.open', page, vscode.ViewColumn.One);
+    case 'rule':
+      await vscode.commands.executeCommand(commands.openManual, `rules/${message.code}.md`);
       return;
-    }
     case 'manual':
       await vscode.commands.executeCommand(commands.openManual, message.page);
       return;
