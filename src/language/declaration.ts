@@ -1,3 +1,5 @@
+/** A top-level declaration of a design, and the findings and fixes that refer to places in it. */
+
 import type { Span } from './span';
 import type { Block } from './tree';
 

@@ -1,3 +1,5 @@
+/** A file as a list of declarations. After an edit, only the declarations that it touches are parsed again. */
+
 import { indexInList, spliced } from '../util/arrays';
 import type { Declaration, Place } from './declaration';
 import { binaryDeclaration, isBinary, withEncodingProblem } from './file-problems';

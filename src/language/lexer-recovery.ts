@@ -1,3 +1,5 @@
+/** Reads text that is not valid in the language, such as a path without quotes, as what the user probably meant. */
+
 import type { Problem } from './declaration';
 import { joinedDuration } from './schema/units';
 import { isBareName, isNumber, match, writeString, type Token, type TokenKind } from './tokens';

@@ -1,3 +1,5 @@
+/** Splits the text of a declaration into tokens and comments. */
+
 import type { Comment, Problem } from './declaration';
 import { lexHidden, lexInvalid, wordBefore, type Push, type ReportProblem } from './lexer-recovery';
 import { blocks } from './schema/schema';

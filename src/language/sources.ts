@@ -1,3 +1,5 @@
+/** The documents of Microsoft that the schema and the simulation cite. */
+
 /** A public document that defines a meaning, a default or a limit. */
 export interface Source {
   readonly title: string;

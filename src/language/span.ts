@@ -1,3 +1,5 @@
+/** Positions and ranges in a text, and where its lines begin and end. */
+
 /** A range of UTF-16 offsets, counted from the start of the declaration. `end` is exclusive. */
 export interface Span {
   readonly start: number;

@@ -1,3 +1,5 @@
+/** The tokens of the language, and how names and texts are written. */
+
 /** Kinds of tokens. Each punctuation mark has its own kind. */
 export type TokenKind =
   'name' | 'string' | 'number' | '{' | '}' | '[' | ']' | '(' | ')' | '=' | ',' | ';' | 'bad' | 'end';

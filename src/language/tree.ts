@@ -1,10 +1,10 @@
-import type { Span } from './span';
-
 /**
  * The syntax tree of a top-level declaration. It describes the text, not its meaning: names are not looked up, and
  * values not converted. All spans count from the start of the declaration, so the tree remains valid if the text before
  * it changes.
  */
+
+import type { Span } from './span';
 
 /** A name with or without quotes: `HostA` or `"Virtual Machine(1)"`. `text` does not contain the quotes. */
 export interface Word {
@@ -94,8 +94,9 @@ export interface AtStatement {
 export interface ActionPhrase {
   /** Id of the form in the table of actions, for example `fail node`. */
   readonly form: string;
-  /** The selected alternatives, in order: `['fail']` or `['move', 'live']`. */
+  /** The first word, for example `move`. */
   readonly verb: string;
+  /** The optional words that are present, for example `['live']`. */
   readonly options: readonly string[];
   readonly arguments: readonly Argument[];
   /** From the verb to the last word. */

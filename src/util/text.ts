@@ -84,3 +84,8 @@ export function capitalised(text: string): string {
 export function formatState(state: string): string {
   return state.replaceAll('_', ' ');
 }
+
+/** Puts `a` or `an` before a keyword of the language. */
+export function withArticle(keyword: string): string {
+  return `${/^(?:[aeio]|nlb)/.test(keyword) ? 'an' : 'a'} ${keyword}`;
+}

@@ -4,6 +4,7 @@ import type { DeclaredElements } from '../../model/bind/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network } from '../../model/elements';
 import { carriesHeartbeats, isConnected } from '../../model/networks';
+import { hasKnownNetworks } from '../../model/single-paths';
 import { addToList, attributeIn, attributeText, insertStatements } from '../edits/text';
 
 /** A node as declared. */
@@ -53,7 +54,9 @@ export interface NetworkLink {
 export function networkLinksOf(cluster: Cluster): readonly NetworkLink[] {
   if (cluster.networks.all.length === 0) return [];
   const nodes = cluster.nodes.all.filter(
-    ({ values }) => values.networks?.every(({ key }) => cluster.networks.get(key)) ?? true,
+    ({ values, adapters }) =>
+      (values.networks ?? []).every(({ key }) => cluster.networks.get(key)) &&
+      adapters.every((adapter) => hasKnownNetworks(cluster, adapter)),
   );
   const networks = cluster.networks.all.filter(carriesHeartbeats);
   const ends = nodes.map((node) => ({ node, carriers: networks.filter((network) => isConnected(node, network)) }));

@@ -2,7 +2,7 @@ import { commentText } from '../export/powershell/text';
 import type { ComparedElement } from './elements';
 
 const planned = 'Only designs have this setting, for planning. Change it there.';
-const hardware = 'This is the hardware of the host. Change it, or correct the design.';
+const hardware = 'This is the hardware of the node. Change it, or correct the design.';
 const adapters = 'The cluster takes this from the network adapters of the nodes. Change them, or correct the design.';
 const storage = 'This is a setting of the storage system. Change it there, or correct the design.';
 const drives = 'These are the drives of the nodes. Change them, or correct the design.';
@@ -34,7 +34,7 @@ const settings: Readonly<Record<string, string>> = {
   'network speed': adapters,
   'network role': 'Windows does not support the role client. Use cluster_and_client in the design.',
   'network virtual_switches':
-    'Connect the virtual switches to adapters in this network with Set-VMSwitch, one host after the other: it interrupts their network.',
+    'Connect the virtual switches to adapters in this network with Set-VMSwitch, one node after the other: it interrupts their network.',
   'node memory': hardware,
   'node processors': hardware,
   'node processor_vendor': hardware,
@@ -89,7 +89,7 @@ const elements: Readonly<Record<string, string>> = {
   workload: 'This is inside a virtual machine. Install the application there.',
   guest_cluster: 'This is inside virtual machines. Create the cluster there.',
   nlb_cluster: 'This is inside virtual machines. Create the cluster there.',
-  virtual_machine: 'The design does not say on which host the virtual machine is. Add it there.',
+  virtual_machine: 'The design does not say on which node the virtual machine is. Add it there.',
   resource: 'The design does not say what to add. Complete it there.',
 };
 

@@ -89,7 +89,7 @@ function moveCommand(group: string, to: string): string {
 
 /** The commands for each host. What happens between them is up to the administrator. */
 function commandsFor(
-  { host, stuck, stuckRoles, stoppedFirst, movedFirst }: MaintenanceStep,
+  { host, stuck, stuckRoles, stoppedFirst, movedFirst, failovers }: MaintenanceStep,
   cluster: Cluster,
 ): readonly string[] {
   if (cluster.version === '2008')
@@ -101,7 +101,7 @@ function commandsFor(
   return [
     '',
     ...(hasPool ? storageLines.before : []),
-    ...primaryChecks(cluster, host),
+    ...primaryChecks(cluster, host, failovers),
     ...(staying ? [`# A drain cannot move these, and they stop when the node shuts down: ${staying}`] : []),
     ...(stoppedFirst.length > 0 ? ['# This frees memory for the drain:'] : []),
     ...stoppedFirst.map((group) => `Stop-ClusterGroup -Name ${literal(group.name)}`),

@@ -1,3 +1,5 @@
+/** Aligns the formatted lines of a file in columns. */
+
 import type { FormattedLine, FormatRow } from './layout';
 import { widest } from './spacing';
 

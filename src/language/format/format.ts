@@ -1,3 +1,5 @@
+/** The formatter: returns the formatted text of a document, or the edits that lead to it. */
+
 import type { Declaration, Edit } from '../declaration';
 import { createDocument, type Document } from '../document';
 import type { Range } from '../span';
@@ -36,7 +38,7 @@ function layoutOf(declaration: Declaration): Layout | undefined {
   if (declaration.problems.length > 0) return undefined;
   const layout = layOut(declaration);
   const plain = layout.lines.map((line) => ({ ...line, text: line.text + (line.comment ? `  ${line.comment}` : '') }));
-  return saysTheSame(declaration, write(plain, '\n')) ? layout : undefined;
+  return keepsMeaning(declaration, write(plain, '\n')) ? layout : undefined;
 }
 
 /** Returns the formatted text of each declaration, in order. */
@@ -147,7 +149,7 @@ function isNumber(part: object): part is { readonly text: string } {
  * Checks whether two parts of syntax trees have the same meaning. Only the presence of a body matters, not its
  * position.
  */
-function saysSame(a: unknown, b: unknown): boolean {
+function haveSameMeaning(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || a === null || typeof b !== 'object' || b === null) return a === b;
   if (isNumber(a) && isNumber(b)) return a.text.toLowerCase() === b.text.toLowerCase();
   const parts = Object.entries(a);
@@ -157,7 +159,7 @@ function saysSame(a: unknown, b: unknown): boolean {
     parts.every(([key, part]: [string, unknown]) => {
       if (places.has(key)) return true;
       if (key === 'body') return (part === undefined) === (others.get(key) === undefined);
-      return saysSame(part, others.get(key));
+      return haveSameMeaning(part, others.get(key));
     })
   );
 }
@@ -171,11 +173,11 @@ function commentsOf(declarations: readonly Declaration[]): readonly string[] {
 }
 
 /** Checks whether a text has the same meaning as the declaration, no syntax errors, and all its comments. */
-export function saysTheSame(declaration: Declaration, text: string): boolean {
+export function keepsMeaning(declaration: Declaration, text: string): boolean {
   const { declarations } = createDocument(declaration.file, text);
   return (
     declarations.every(({ problems }) => problems.length === 0) &&
-    saysSame(blocksOf(declarations), declaration.blocks) &&
-    saysSame(commentsOf(declarations), commentsOf([declaration]))
+    haveSameMeaning(blocksOf(declarations), declaration.blocks) &&
+    haveSameMeaning(commentsOf(declarations), commentsOf([declaration]))
   );
 }

@@ -1,3 +1,5 @@
+/** Decides where the formatter breaks and indents the lines of a declaration. */
+
 import type { Declaration } from '../declaration';
 import type { Block } from '../tree';
 import { isComment, piecesOf, spansLines, type Piece } from './pieces';

@@ -1,3 +1,5 @@
+/** Splits a declaration into the tokens and comments that the formatter arranges. */
+
 import type { Comment } from '../declaration';
 import { lex } from '../lexer';
 import { durationUnits, sizeUnits, speedUnits } from '../schema/units';

@@ -1,3 +1,5 @@
+/** Decides which blocks stay on one line, and how many spaces the formatter puts between tokens. */
+
 import type { Block, Item } from '../tree';
 import { isComment, type Piece } from './pieces';
 
@@ -33,7 +35,7 @@ export const step = 2;
 /** Maximum width of a line, if the layout has a choice. */
 export const widest = 120;
 
-/** The function of a piece in the layout. Words inside a value have none. */
+/** The function of a piece in the layout. Words inside a value have no role. */
 export type TokenRole =
   /** The first piece of an item. `inline`: its block is on one line. */
   | { readonly kind: 'item'; readonly item: Item; readonly depth: number; readonly inline: boolean }

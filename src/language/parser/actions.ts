@@ -1,3 +1,5 @@
+/** Parses the action of a scenario statement by the patterns in the schema. */
+
 import { actionForms } from '../schema/actions';
 import type { Token } from '../tokens';
 import type { ActionPhrase, Argument, Word } from '../tree';

@@ -1,3 +1,5 @@
+/** Parses an attribute, `name = value`. */
+
 import { attributeSchema, blockSchema } from '../schema/schema';
 import { cover } from '../span';
 import { writeName, type Token } from '../tokens';

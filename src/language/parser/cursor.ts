@@ -1,3 +1,5 @@
+/** The position of the parser in the tokens, and small tests of tokens. */
+
 import type { Problem } from '../declaration';
 import { startOfLine, type Span } from '../span';
 import type { Token } from '../tokens';

@@ -1,3 +1,5 @@
+/** Parses the `expect` statements of a scenario. */
+
 import { expectedStates, subjectKinds } from '../schema/actions';
 import type { ExpectStatement, ExpectTerm, ExpectTime, SubjectPhrase } from '../tree';
 import { isWord, wordOf, type Cursor } from './cursor';

@@ -1,3 +1,5 @@
+/** Recognizes lists in the syntax of PowerShell, YAML and other languages, and offers the correct form. */
+
 import { isBlockName } from '../schema/schema';
 import { cover } from '../span';
 import { writeName, writeString, type Token } from '../tokens';

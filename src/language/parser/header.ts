@@ -1,3 +1,5 @@
+/** Recognizes block headers in the syntax of other languages, and offers the correct form. */
+
 import { attributeSchema, blockSchema, mayContain } from '../schema/schema';
 import { cover, type Span } from '../span';
 import { isNumber, writeName, type Token } from '../tokens';

@@ -1,3 +1,5 @@
+/** Parses blocks and the items in them, and recovers from missing or extra braces. */
+
 import { fitted } from '../../util/arrays';
 import type { Problem } from '../declaration';
 import { attributeSchema, blockSchema, keyedAttributes } from '../schema/schema';
@@ -12,7 +14,7 @@ import { isStatementWord, parseAt, skipStrayStatement } from './statements';
 import { startsItem } from './values';
 
 /** Maximum nesting of blocks. The language itself needs five levels. */
-const deepest = 100;
+const maxDepth = 100;
 
 interface Surroundings {
   /** Keyword of the surrounding block; undefined at top level. */
@@ -53,7 +55,7 @@ export function parseItems(cursor: Cursor, around: Surroundings): readonly Item[
       if (item) items.push(item);
     } else if (token.kind === 'string' && isSign(cursor.peek(1)) && onSameLine(cursor.peek(1))) {
       items.push(parseAttribute(cursor, around.parent, undefined));
-    } else if (token.kind === '{' && !cursor.byIndentation && around.depth < deepest) {
+    } else if (token.kind === '{' && !cursor.byIndentation && around.depth < maxDepth) {
       items.push(...parseExtraBraces(cursor, around));
     } else skipStray(cursor, token);
   }
@@ -258,7 +260,7 @@ function parseWithoutBrace(
   problem: MissingBrace,
   closer?: Token['kind'],
 ): Block {
-  if (around.depth >= deepest) return tooDeep(cursor, header, undefined);
+  if (around.depth >= maxDepth) return tooDeep(cursor, header, undefined);
   const { indentation } = header;
   const start = cursor.lastEnd();
   const byIndentation = indentationAt(cursor.text, cursor.peek().start) > indentation;
@@ -281,7 +283,7 @@ function insideOf({ keyword, indentation }: Header, { depth }: Surroundings, byI
 
 /** Skips a block that is nested too deeply. `start` is the offset of its `{`, if it has one. */
 function tooDeep(cursor: Cursor, header: Header, start: number | undefined): Block {
-  cursor.report(`Too many nested blocks: at most ${String(deepest)} are allowed.`, header.span);
+  cursor.report(`Too many nested blocks: at most ${String(maxDepth)} are allowed.`, header.span);
   if (start === undefined) return blockOf(header, undefined, []);
   skipBody(cursor);
   return blockOf(header, { start, end: cursor.lastEnd() }, []);
@@ -290,7 +292,7 @@ function tooDeep(cursor: Cursor, header: Header, start: number | undefined): Blo
 /** Parses the items of a block and its `}`, with the cursor after the `{` at `start`. */
 function parseBody(cursor: Cursor, around: Surroundings, header: Header, start: number): Block {
   const { span, indentation } = header;
-  if (around.depth >= deepest) return tooDeep(cursor, header, start);
+  if (around.depth >= maxDepth) return tooDeep(cursor, header, start);
   const items = parseItems(cursor, insideOf(header, around, cursor.byIndentation));
   const close = cursor.peek();
   if (close.kind === '}' && !(cursor.byIndentation && endsOuter(cursor, close, indentation))) {

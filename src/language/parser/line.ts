@@ -1,3 +1,5 @@
+/** Reads the words of one scenario statement. */
+
 import { durationUnits, meantUnit, millisecondsOf } from '../schema/units';
 import type { Token } from '../tokens';
 import type { NumberValue, Word } from '../tree';

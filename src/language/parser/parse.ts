@@ -1,3 +1,5 @@
+/** The entry points of the parser: for a declaration, and for an action that the user types. */
+
 import { fitted } from '../../util/arrays';
 import type { Declaration, Problem } from '../declaration';
 import { lex } from '../lexer';

@@ -1,3 +1,5 @@
+/** Parses the `at` statements of a scenario. */
+
 import type { AtStatement } from '../tree';
 import { parseAction } from './actions';
 import { spanOf, type Cursor } from './cursor';

@@ -1,3 +1,5 @@
+/** Parses the value of an attribute: a name, text, number, list or dependency expression. */
+
 import { fitted } from '../../util/arrays';
 import { knownUnit } from '../schema/units';
 import { cover } from '../span';
@@ -6,7 +8,7 @@ import type { NumberValue, Value } from '../tree';
 import { describe, isWord, onSameLine, spanOf, type Cursor } from './cursor';
 
 /** Maximum nesting of parentheses. */
-const deepest = 1000;
+const maxDepth = 1000;
 
 const leadingDigits = /-?[0-9.]+/y;
 
@@ -145,8 +147,8 @@ function parseNumber(cursor: Cursor, token: Token): NumberValue {
 
 function parseParentheses(cursor: Cursor, depth: number): Value | undefined {
   const open = cursor.next();
-  if (depth > deepest) {
-    cursor.report(`Too many nested parentheses: at most ${String(deepest)} are allowed.`, spanOf(open));
+  if (depth > maxDepth) {
+    cursor.report(`Too many nested parentheses: at most ${String(maxDepth)} are allowed.`, spanOf(open));
     return skipNested(cursor, open);
   }
   const inner = startsValue(cursor.peek()) ? parseOr(cursor, depth) : undefined;
@@ -181,8 +183,8 @@ function skipNested(cursor: Cursor, open: Token): Value {
 
 function parseList(cursor: Cursor, depth: number): Value | undefined {
   const open = cursor.next();
-  if (depth > deepest) {
-    cursor.report(`Too many nested lists: at most ${String(deepest)} are allowed.`, spanOf(open));
+  if (depth > maxDepth) {
+    cursor.report(`Too many nested lists: at most ${String(maxDepth)} are allowed.`, spanOf(open));
     return skipNested(cursor, open);
   }
   const items: Value[] = [];

@@ -1,3 +1,5 @@
+/** Describes the type, range and default of an attribute, for hovers and the language reference. */
+
 import type { AttributeSchema } from '../schema/types';
 import { writeDuration, writeSize, writeSpeed } from '../schema/units';
 import { versions, type Version } from '../schema/version';

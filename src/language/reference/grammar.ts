@@ -1,3 +1,5 @@
+/** Generates the TextMate grammar that highlights designs. */
+
 import { actionForms, expectedStates } from '../schema/actions';
 import { blocks } from '../schema/schema';
 import type { AttributeSchema } from '../schema/types';

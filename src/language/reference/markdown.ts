@@ -113,7 +113,7 @@ function patternOf(pattern: string): string {
     .join(' ');
 }
 
-/** Creates the language reference, \`docs/language.md\`, from the schema. */
+/** Returns the text of the language reference. */
 export function referenceMarkdown(): string {
   return [
     '# The .hacluster language',

@@ -1,3 +1,5 @@
+/** The words of scenarios: the patterns of all actions, and the kinds and states in expectations. */
+
 import type { Version } from './version';
 
 /**
@@ -168,7 +170,7 @@ const forms = [
 
 export const actionForms: readonly ActionForm[] = forms;
 
-/** The id of an action. A table by this type cannot miss one. */
+/** The id of an action. The compiler demands a row for each in tables with this key. */
 export type ActionId = (typeof forms)[number]['id'];
 
 /** Returns all wordings of a pattern, with and without its optional parts, as keywords and upper-case names. */

@@ -1,3 +1,5 @@
+/** The `cluster` block, with `quorum` and `rules`. */
+
 import { sources } from '../sources';
 import { assumed } from './assumed';
 import type { BlockSchema } from './types';

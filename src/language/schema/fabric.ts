@@ -1,3 +1,5 @@
+/** The blocks for networks, nodes, sites, racks, storage and disks. */
+
 import { sources } from '../sources';
 import { assumed } from './assumed';
 import type { BlockSchema } from './types';
@@ -16,7 +18,6 @@ export const reliability = {
   },
 } as const;
 
-/** Nodes, networks, sites and storage. */
 export const fabricBlocks = {
   network: {
     label: 'name',

@@ -1,6 +1,7 @@
+/** The blocks that do not describe the cluster: scenarios, defaults and included files. */
+
 import type { BlockSchema } from './types';
 
-/** Blocks that do not describe the cluster: scenarios, defaults and included files. */
 export const fileBlocks = {
   scenario: {
     label: 'name',

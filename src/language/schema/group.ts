@@ -1,3 +1,5 @@
+/** The blocks for groups and affinity rules. */
+
 import { sources } from '../sources';
 import { assumed } from './assumed';
 import type { BlockSchema } from './types';

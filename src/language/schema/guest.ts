@@ -1,10 +1,11 @@
+/** The blocks for guest clusters and NLB clusters. */
+
 import { sources } from '../sources';
 import { clusterBlocks } from './cluster';
 import type { BlockSchema } from './types';
 
 const heartbeat = clusterBlocks.cluster.attributes;
 
-/** Guest clusters and NLB clusters. */
 export const guestBlocks = {
   guest_cluster: {
     label: 'name',

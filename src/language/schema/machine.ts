@@ -1,8 +1,9 @@
+/** The blocks for virtual machines, with their disks and workloads. */
+
 import { sources } from '../sources';
 import { commonResourceAttributes } from './resource';
 import type { BlockSchema } from './types';
 
-/** Virtual machines with their disks and workloads. */
 export const machineBlocks = {
   virtual_machine: {
     label: 'name',

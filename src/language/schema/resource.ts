@@ -1,3 +1,5 @@
+/** The blocks for the resources of a group, except virtual machines. */
+
 import { sources } from '../sources';
 import { assumed } from './assumed';
 import type { AttributeSchema, BlockSchema } from './types';

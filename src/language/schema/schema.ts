@@ -1,3 +1,5 @@
+/** The table of all blocks and attributes, and lookups in it. */
+
 import { clusterBlocks } from './cluster';
 import { fabricBlocks } from './fabric';
 import { fileBlocks } from './file';

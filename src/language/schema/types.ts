@@ -1,3 +1,5 @@
+/** The types in which the schema describes blocks and attributes. */
+
 import type { Source } from '../sources';
 import type { ByVersion, Version } from './version';
 

@@ -1,3 +1,5 @@
+/** The units of sizes, durations and speeds, and how values are written with them. */
+
 /** Units of sizes in bytes: powers of 1024, as in PowerShell. Largest first. */
 export const sizeUnits = { TB: 1024 ** 4, GB: 1024 ** 3, MB: 1024 ** 2, KB: 1024 } as const;
 

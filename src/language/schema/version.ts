@@ -1,3 +1,5 @@
+/** The Windows Server releases, and values that differ between them. */
+
 /** The supported Windows Server releases, oldest first. */
 export const versions = ['2008', '2008R2', '2012', '2012R2', '2016', '2019', '2022', '2025'] as const;
 

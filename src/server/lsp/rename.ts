@@ -15,6 +15,7 @@ import { writeString } from '../../language/tokens';
 import type { Design } from '../../model/design';
 import { configurationName } from '../../model/implied/plan';
 import { unique } from '../../util/arrays';
+import { capitalised, withArticle } from '../../util/text';
 import { fileNameOf } from '../workspace/includes';
 import type { PlacedEdit } from './edits';
 import { describeKind } from './hover';
@@ -67,7 +68,7 @@ function collision(design: Design, element: Named, name: string): string | undef
   for (const namespace of namespacesOf(design, element)) {
     const other = names.find(namespace, key);
     if (other) {
-      return `A ${describeKind(other.kind)} named ${other.name} already exists${line(design, other)}. Use another name.`;
+      return `${capitalised(withArticle(describeKind(other.kind)))} named ${other.name} already exists${line(design, other)}. Use another name.`;
     }
   }
   return undefined;

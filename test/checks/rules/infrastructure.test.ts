@@ -18,13 +18,19 @@ const asynchronousAndAutomatic = 'mode = asynchronous  failover_mode = «automat
 
 /** `fixes`: the title of the first fix, which must remove the finding and cause no error. */
 const rows: readonly (Row & { readonly fixes?: string })[] = [
-  { code: 'network/single-path', what: 'not for a team on two switches', text: cabled(['[LAN, Heartbeat]', '[LAN]'], ['network Heartbeat { role = cluster }\n', '']) },
+  {
+    code: 'network/single-path',
+    what: 'not for a team on two switches',
+    text: cabled(['[LAN, Heartbeat]', '[LAN]'], ['network Heartbeat { role = cluster }\n', '']),
+  },
   { code: 'network/single-path', what: 'not for one switch and direct cables', text: switchlessDesign },
   {
     code: 'network/single-path',
     what: 'one node that is cabled differently',
     text: cabledDesign('«adapter NIC2» { switch = LAN1 }'),
-    says: ['Both LAN adapters of H3 are on switch LAN1. If LAN1 fails, H3 is isolated. H1 and H2 have their NIC2 on LAN2.'],
+    says: [
+      'Both LAN adapters of H3 are on switch LAN1. If LAN1 fails, H3 is isolated. H1 and H2 have their NIC2 on LAN2.',
+    ],
     fixes: 'Connect NIC2 to LAN2',
   },
   {
@@ -79,7 +85,10 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
   {
     code: 'storage/not-shared',
     what: 'a node without an adapter for the storage',
-    text: edited(cabledDesign('adapter NIC3 { networks = [LAN] }  adapter NIC4 { networks = [LAN] }'), mark('[iSCSI-A, iSCSI-B]')),
+    text: edited(
+      cabledDesign('adapter NIC3 { networks = [LAN] }  adapter NIC4 { networks = [LAN] }'),
+      mark('[iSCSI-A, iSCSI-B]'),
+    ),
     says: ['H3 has no path to storage Array'],
   },
   { code: 'storage/not-shared', what: 'not for nodes that reach the replica', text: replicatedDesign },
@@ -110,7 +119,11 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     says: ['no other node or storage is on Link3'],
   },
   { code: 'network/direct-link', what: 'not for two cables on one network', text: switchless(['[Link2]', '[Link1]']) },
-  { code: 'network/direct-link', what: 'not for cables to the storage', text: cabled(['switch = SAN1  ', ''], ['switch = SAN2  ', '']) },
+  {
+    code: 'network/direct-link',
+    what: 'not for cables to the storage',
+    text: cabled(['switch = SAN1  ', ''], ['switch = SAN2  ', '']),
+  },
   {
     code: 'network/uplink-loop',
     what: 'two switches, with a third behind them',
@@ -121,11 +134,18 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     ),
     fixes: 'Connect LAN2 to the outside',
   },
-  { code: 'network/uplink-loop', what: 'its own uplink', text: switchless(['switch Office', 'switch Office { uplinks = «[Office]» }']) },
+  {
+    code: 'network/uplink-loop',
+    what: 'its own uplink',
+    text: switchless(['switch Office', 'switch Office { uplinks = «[Office]» }']),
+  },
   {
     code: 'network/uplink-loop',
     what: 'not for peers with a way out',
-    text: cabled(['switch LAN1\n', 'switch Core\nswitch LAN1 { uplinks = [LAN2, Core] }\n'], ['switch LAN2\n', 'switch LAN2 { uplinks = [LAN1] }\n']),
+    text: cabled(
+      ['switch LAN1\n', 'switch Core\nswitch LAN1 { uplinks = [LAN2, Core] }\n'],
+      ['switch LAN2\n', 'switch LAN2 { uplinks = [LAN1] }\n'],
+    ),
   },
   {
     code: 'network/adapters-differ',
@@ -139,10 +159,29 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     what: 'a list in defaults, once',
     text: switchless(['128GB', '128GB  networks = «[LAN, Link1]»']),
   },
-  { code: 'language/unresolved-reference', what: 'an unknown switch in defaults, once', text: cabled(['switch = LAN2', 'switch = «LNA2»']), fixes: 'Change to LAN2' },
-  { code: 'language/unresolved-reference', what: 'an unknown network of a direct cable', text: switchless(['node B', 'node B { adapter NIC2 { networks = [«Lnk1»] } }']) },
-  { code: 'language/unresolved-reference', what: 'an unknown domain controller', text: cabled(['[DC1]', '[«Nobody»]']), says: ['No server or virtual machine is named'] },
-  { code: 'language/unresolved-reference', what: 'an unknown storage of a replica', text: replicated(['replica SouthSAN', 'replica «SouthSAM»']), fixes: 'Change to SouthSAN' },
+  {
+    code: 'language/unresolved-reference',
+    what: 'an unknown switch in defaults, once',
+    text: cabled(['switch = LAN2', 'switch = «LNA2»']),
+    fixes: 'Change to LAN2',
+  },
+  {
+    code: 'language/unresolved-reference',
+    what: 'an unknown network of a direct cable',
+    text: switchless(['node B', 'node B { adapter NIC2 { networks = [«Lnk1»] } }']),
+  },
+  {
+    code: 'language/unresolved-reference',
+    what: 'an unknown domain controller',
+    text: cabled(['[DC1]', '[«Nobody»]']),
+    says: ['No server or virtual machine is named'],
+  },
+  {
+    code: 'language/unresolved-reference',
+    what: 'an unknown storage of a replica',
+    text: replicated(['replica SouthSAN', 'replica «SouthSAM»']),
+    fixes: 'Change to SouthSAN',
+  },
   {
     code: 'language/unresolved-reference',
     what: 'an adapter of another node',
@@ -150,25 +189,109 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     says: ['H1 has no adapter NIC5'],
     fixes: 'Change to NIC1',
   },
-  { code: 'language/unresolved-reference', what: 'a failover to a node without a replica', text: replicatedDesign + scenario('force failover of Sales-AG to «S2»'), says: ['Use N1 or S1'] },
-  { code: 'language/unresolved-reference', what: 'a failover of a virtual machine', text: replicatedDesign + scenario('force failover of «ERP» to S1') },
-  { code: 'language/unresolved-reference', what: 'not for a failover of a disk back to its own storage', text: replicatedDesign + scenario('force failover of CSV1 to NorthSAN') },
-  { code: 'language/duplicate-name', what: 'two adapters of one name', text: cabledDesign('adapter NIC1  «adapter nic1»') },
-  { code: 'language/duplicate-name', what: 'a second replica of a disk', text: replicated(['replica SouthSAN', 'replica SouthSAN  «replica NorthSAN»']) },
-  { code: 'language/missing-attribute', what: 'an adapter in defaults without networks, once', text: switchless(['adapter NIC3 { networks = [Link2] }', '«adapter NIC3» { }']) },
-  { code: 'language/not-inherited', what: 'a replica in defaults', text: `${replicatedDesign}defaults { disk { «replica SouthSAN» } }\n`, fixes: 'Remove the replica block' },
-  { code: 'domain/inside-cluster', what: 'the only one', text: cabled(onlyDomainControllerInside), fixes: 'Add server DC2 as a domain controller outside the cluster' },
+  {
+    code: 'language/unresolved-reference',
+    what: 'a failover to a node without a replica',
+    text: replicatedDesign + scenario('force failover of Sales-AG to «S2»'),
+    says: ['Use N1 or S1'],
+  },
+  {
+    code: 'language/unresolved-reference',
+    what: 'a failover of a virtual machine',
+    text: replicatedDesign + scenario('force failover of «ERP» to S1'),
+  },
+  {
+    code: 'language/unresolved-reference',
+    what: 'not for a failover of a disk back to its own storage',
+    text: replicatedDesign + scenario('force failover of CSV1 to NorthSAN'),
+  },
+  {
+    code: 'language/unresolved-reference',
+    what: 'unknown networks in all heartbeat adapters of a node',
+    text: cabledDesign('adapter NIC1 { networks = [«LNA»] }  adapter NIC2 { networks = [«LNA»] }'),
+  },
+  {
+    code: 'language/duplicate-name',
+    what: 'two adapters of one name',
+    text: cabledDesign('adapter NIC1  «adapter nic1»'),
+  },
+  {
+    code: 'language/duplicate-name',
+    what: 'a second replica of a disk',
+    text: replicated(['replica SouthSAN', 'replica SouthSAN  «replica NorthSAN»']),
+  },
+  {
+    code: 'language/missing-attribute',
+    what: 'an adapter in defaults without networks, once',
+    text: switchless(['adapter NIC3 { networks = [Link2] }', '«adapter NIC3» { }']),
+  },
+  {
+    code: 'language/not-inherited',
+    what: 'a replica in defaults',
+    text: `${replicatedDesign}defaults { disk { «replica SouthSAN» } }\n`,
+    fixes: 'Remove the replica block',
+  },
+  {
+    code: 'domain/inside-cluster',
+    what: 'the only one',
+    text: cabled(onlyDomainControllerInside),
+    fixes: 'Add server DC2 as a domain controller outside the cluster',
+  },
   { code: 'domain/inside-cluster', what: 'not with a server beside it', text: cabled(['[DC1]', '[DC1, APP]']) },
-  { code: 'replica/unsupported', what: 'on its own storage', text: replicated(['replica SouthSAN', 'replica «NorthSAN»']), fixes: 'Change to SouthSAN' },
-  { code: 'replica/unsupported', what: 'asynchronous and automatic in an availability group', text: replicated(['mode = synchronous', asynchronousAndAutomatic]), fixes: 'Set failover_mode to manual' },
-  { code: 'replica/unsupported', what: 'the same for a disk on 2016', text: replicated(['2022', '2016'], ['replica SouthSAN', `replica SouthSAN { ${asynchronousAndAutomatic} }`]) },
-  { code: 'replica/unsupported', what: 'not for a disk from 2019 on', text: replicated(['replica SouthSAN', 'replica SouthSAN { mode = asynchronous  failover_mode = automatic }']) },
-  { code: 'replica/unsupported', what: 'written possible owners', text: replicated(['replica N1', '«possible_owners = [S2]»\n    replica N1']), fixes: 'Remove possible_owners' },
-  { code: 'replica/unsupported', what: 'written preferred owners', text: replicated(['group Sales {', 'group Sales {\n  «preferred_owners = [S1]»']), fixes: 'Remove preferred_owners' },
-  { code: 'replica/unsupported', what: 'no replicas', text: `${replicatedDesign}group HR { «availability_group HR-AG» }\n` },
-  { code: 'group/owner-not-possible', what: 'a primary without a replica', text: replicated(['  owner = N1\n', '  owner = «S2»\n']) },
-  { code: 'version/not-available', what: 'Storage Replica before 2016', text: replicated(['2022', '2012R2'], mark('replica SouthSAN')) },
-  { code: 'scenario/unreachable', what: 'a repair of a working switch', text: cabledDesign() + scenario('«repair switch LAN1»') },
+  {
+    code: 'replica/unsupported',
+    what: 'on its own storage',
+    text: replicated(['replica SouthSAN', 'replica «NorthSAN»']),
+    fixes: 'Change to SouthSAN',
+  },
+  {
+    code: 'replica/unsupported',
+    what: 'asynchronous and automatic in an availability group',
+    text: replicated(['mode = synchronous', asynchronousAndAutomatic]),
+    fixes: 'Set failover_mode to manual',
+  },
+  {
+    code: 'replica/unsupported',
+    what: 'the same for a disk on 2016',
+    text: replicated(['2022', '2016'], ['replica SouthSAN', `replica SouthSAN { ${asynchronousAndAutomatic} }`]),
+  },
+  {
+    code: 'replica/unsupported',
+    what: 'not for a disk from 2019 on',
+    text: replicated(['replica SouthSAN', 'replica SouthSAN { mode = asynchronous  failover_mode = automatic }']),
+  },
+  {
+    code: 'replica/unsupported',
+    what: 'written possible owners',
+    text: replicated(['replica N1', '«possible_owners = [S2]»\n    replica N1']),
+    fixes: 'Remove possible_owners',
+  },
+  {
+    code: 'replica/unsupported',
+    what: 'written preferred owners',
+    text: replicated(['group Sales {', 'group Sales {\n  «preferred_owners = [S1]»']),
+    fixes: 'Remove preferred_owners',
+  },
+  {
+    code: 'replica/unsupported',
+    what: 'no replicas',
+    text: `${replicatedDesign}group HR { «availability_group HR-AG» }\n`,
+  },
+  {
+    code: 'group/owner-not-possible',
+    what: 'a primary without a replica',
+    text: replicated(['  owner = N1\n', '  owner = «S2»\n']),
+  },
+  {
+    code: 'version/not-available',
+    what: 'Storage Replica before 2016',
+    text: replicated(['2022', '2012R2'], mark('replica SouthSAN')),
+  },
+  {
+    code: 'scenario/unreachable',
+    what: 'a repair of a working switch',
+    text: cabledDesign() + scenario('«repair switch LAN1»'),
+  },
 ];
 
 testPlaces(rows);

@@ -67,6 +67,6 @@ describe('a build script', () => {
 
 describe('a maintenance checklist', () => {
   it.each([replicatedDesign, imported])('stops before it drains the primary of an availability group (%#)', (text) => {
-    expect(primaryChecks(clusterOf(text), 'A').at(-1)).toMatch(/Name -eq 'Sales'\)\.OwnerNode -eq 'A'\) \{ throw /);
+    expect(primaryChecks(clusterOf(text), 'A', []).at(-1)).toMatch(/Name -eq 'Sales'\)\.OwnerNode -eq 'A'\) \{ throw /);
   });
 });

@@ -14,12 +14,22 @@ export const notInherited: DeclarationRule = {
     declaration.blocks
       .filter(({ keyword }) => keyword.text === 'defaults')
       .flatMap((defaults) => blocksIn(defaults))
-      .flatMap((outer) => blocksIn(outer).filter((inner) => isIgnored(inner, outer)).map((inner) => ({ inner, outer })))
+      .flatMap((outer) =>
+        blocksIn(outer)
+          .filter((inner) => isIgnored(inner, outer))
+          .map((inner) => ({ inner, outer })),
+      )
       .filter(({ inner }) => !findings.some(({ place }) => place.span.start === inner.header.start))
       .map(({ inner, outer }) => ({
-        message: `A ${outer.keyword.text} does not inherit this ${inner.keyword.text} block from defaults, so it has no effect. Write it in each ${outer.keyword.text}.`,
+        message: `This ${inner.keyword.text} block is not inherited from defaults, so it has no effect. Write it in each ${outer.keyword.text}.`,
         place: { declaration, span: inner.header },
-        fixes: [{ title: `Remove the ${inner.keyword.text} block`, preferred: false, edits: [removeStatement(declaration, inner.span)] }],
+        fixes: [
+          {
+            title: `Remove the ${inner.keyword.text} block`,
+            preferred: false,
+            edits: [removeStatement(declaration, inner.span)],
+          },
+        ],
       })),
 };
 

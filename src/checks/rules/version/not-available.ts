@@ -1,5 +1,6 @@
 import type { Fix, Place } from '../../../language/declaration';
 import { isAtLeast } from '../../../language/schema/version';
+import { withArticle } from '../../../util/text';
 import { headerOf } from '../../queries/syntax';
 import type { Version } from '../../../language/schema/version';
 import type { Span } from '../../../language/span';
@@ -31,7 +32,8 @@ export const notAvailable: DeclarationRule = {
   code: 'version/not-available',
   severity: 'error',
   oncePerPlace: true,
-  check: (bound, { cluster }) => together(unsupportedBlocks(bound, cluster), unsupportedFiles(bound, cluster), diskReplicas(bound, cluster)),
+  check: (bound, { cluster }) =>
+    together(unsupportedBlocks(bound, cluster), unsupportedFiles(bound, cluster), diskReplicas(bound, cluster)),
 };
 
 /** First release with Storage Replica. Availability groups depend on the version of SQL Server instead. */
@@ -42,7 +44,10 @@ function diskReplicas({ parts }: BoundDeclaration, cluster: Cluster): readonly F
   if (isAtLeast(version, since)) return none;
   return ofEach(parts.disks, ({ name, replica }) => {
     if (!replica) return none;
-    const message = messageOf({ what: 'Storage Replica', since, effect: `disk ${name} cannot have a replica` }, version);
+    const message = messageOf(
+      { what: 'Storage Replica', since, effect: `disk ${name} cannot have a replica` },
+      version,
+    );
     return [{ message, place: headerOf(replica), fixes: raiseRelease(cluster.settings, since) }];
   });
 }
@@ -142,7 +147,7 @@ function unsupportedValues(
   if (since !== undefined) {
     if (text === 'false') return [];
     const what = property === undefined ? name.text : `${name.text} (${property})`;
-    return [{ what, since, effect: `a ${keyword} cannot have it`, span: item.span, statement: item }];
+    return [{ what, since, effect: `${withArticle(keyword)} cannot have it`, span: item.span, statement: item }];
   }
   const valueSince = values.get(text);
   if (valueSince === undefined) return [];

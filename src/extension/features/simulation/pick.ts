@@ -32,7 +32,7 @@ const headings: Readonly<Record<FaultChoice['group'], string>> = {
   maintenance: 'Maintenance',
   nlb_host: 'NLB clusters',
   move: 'Planned moves',
-  resource: 'Groups and resources',
+  resource: 'Roles and resources',
   scenario: 'Scenarios',
 };
 
@@ -175,13 +175,13 @@ export async function pickScenario(uri: vscode.Uri, server: DesignServer): Promi
   return (await vscode.window.showQuickPick(items, options))?.label;
 }
 
-const title = 'Move Group';
+const title = 'Move or Migrate Role';
 
 async function pickGroup(groups: readonly MovableGroup[]): Promise<MovableGroup | undefined> {
   const items = groups.map((group) => {
     return { label: group.group, description: group.owner === null ? 'not on a node' : `on ${group.owner}`, group };
   });
-  const options = { title, placeHolder: 'Select a group to move', matchOnDescription: true, ignoreFocusOut: true };
+  const options = { title, placeHolder: 'Select a role to move', matchOnDescription: true, ignoreFocusOut: true };
   return (await vscode.window.showQuickPick(items, options))?.group;
 }
 
@@ -197,7 +197,7 @@ export async function pickMove(uri: vscode.Uri, server: DesignServer, name: unkn
   await vscode.workspace.openTextDocument(uri);
   const address = uri.toString();
   const groups = await server.request(movesRequest, { uri: address });
-  if (groups.length === 0) throw new UserError('The design has no group that can be moved.');
+  if (groups.length === 0) throw new UserError('The design has no role that can be moved.');
   const named = groups.find(({ group }) => group === name);
   const group = named ?? (await pickGroup(groups));
   if (!group) return undefined;

@@ -47,12 +47,22 @@ export function infrastructureNotes(cluster: Cluster): readonly string[] {
   ];
 }
 
-/** Returns commands that stop a checklist before a drain would move an availability group, which only SQL Server may do. */
-export function primaryChecks({ groups }: Cluster, host: string): readonly string[] {
-  return groups.all
-    .filter(hasAvailabilityGroup)
-    .flatMap(({ name }) => [
-      `# If ${commentText(host)} is the primary of ${commentText(name)}, first run ALTER AVAILABILITY GROUP ... FAILOVER on a synchronized secondary.`,
-      `if ([string] (Get-ClusterGroup | Where-Object Name -eq ${literal(name)}).OwnerNode -eq ${literal(host)}) { throw ${literal(`Fail over ${name} in SQL Server first.`)} }`,
-    ]);
+/**
+ * Returns commands that stop a checklist before a drain would move an availability group, which only SQL Server may do.
+ * `planned`: the failovers of the plan. The other groups are checked too, because they may have moved since.
+ */
+export function primaryChecks(
+  { groups }: Cluster,
+  host: string,
+  planned: readonly { readonly group: string; readonly to: string }[],
+): readonly string[] {
+  return groups.all.filter(hasAvailabilityGroup).flatMap(({ name }) => {
+    const target = planned.find(({ group }) => group === name)?.to ?? 'a synchronized secondary';
+    const advice = `Fail over ${name} in SQL Server first: run ALTER AVAILABILITY GROUP ... FAILOVER on ${target}.`;
+    const owner = `[string] (Get-ClusterGroup | Where-Object Name -eq ${literal(name)}).OwnerNode`;
+    return [
+      ...(planned.some(({ group }) => group === name) ? [`# ${commentText(advice)}`] : []),
+      `if (${owner} -eq ${literal(host)}) { throw ${literal(advice)} }`,
+    ];
+  });
 }

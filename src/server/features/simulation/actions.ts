@@ -89,8 +89,8 @@ const actions = {
   },
   group: {
     off: ['offline', 'failed', 'partial_online', ...waits],
-    whileOn: [['offline group {}', 'Group {} is taken offline']],
-    whileOff: [['online group {}', 'Group {} is brought online']],
+    whileOn: [['offline group {}', 'Role {} is taken offline']],
+    whileOff: [['online group {}', 'Role {} is brought online']],
   },
   resource: {
     off: ['offline', 'failed'],
@@ -110,7 +110,7 @@ const maintenance: readonly {
   /** Whether the release must be able to drain nodes. */
   readonly drains?: true;
 }[] = [
-  { words: ['resume node {} failback', '{} is resumed, and its groups return'], states: ['paused'], drains: true },
+  { words: ['resume node {} failback', '{} is resumed, and its roles return'], states: ['paused'], drains: true },
   { words: ['resume node {}', '{} is resumed'], states: ['paused'] },
   { words: ['drain node {}', '{} is drained'], states: ['up'], drains: true },
   { words: ['pause node {}', '{} is paused'], states: ['up'] },

@@ -84,7 +84,7 @@ function ofNodes(context: PickerContext, { nodes }: Scope): readonly FaultChoice
   const hosting = choices.filter(({ groups }) => groups.length > 0);
   const idle = choices.filter(({ groups }) => groups.length === 0);
   return [...hosting, ...idle].flatMap(({ node, groups }) => {
-    const description = groups.length > 0 ? `owns ${naming(groups)}` : 'owns no group';
+    const description = groups.length > 0 ? `owns ${naming(groups)}` : 'owns no role';
     return described(actionsOn('node', node.name, nodeState(context, node)), 'node', description);
   });
 }
@@ -107,7 +107,7 @@ function ofDisks({ cluster, stateOf }: PickerContext, { disks }: Scope): readonl
   const used = choices.filter(({ machines }) => machines.length > 0);
   const unused = choices.filter(({ machines }) => machines.length === 0);
   return [...used, ...unused].flatMap(({ disk: { name }, machines }) => {
-    const users = machines.length > 0 ? `in the group of ${naming(machines.map((machine) => machine.name))}` : '';
+    const users = machines.length > 0 ? `used by ${naming(machines.map((machine) => machine.name))}` : '';
     return described(actionsOn('disk', name, stateOf('disk', name)), 'disk', users);
   });
 }
