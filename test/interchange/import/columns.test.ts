@@ -18,6 +18,7 @@ describe('a table of virtual machines', () => {
     ['with the unit first', 'Name,State,CPUs,GB RAM\nSQL,On,8,32\nOLD,Off,2,4', 'memory from "GB RAM"'],
     ['in German', 'Name;Zustand;Kerne;Arbeitsspeicher in GB\nSQL;ein;8;32,0\nOLD;aus;2;4,0', 'processors from "Kerne"'],
     ['in French', 'Nom;State;vCPU;Mémoire (Go)\nSQL;On;8;32\nOLD;Off;2;4', 'memory from "Mémoire (Go)"'],
+    ['with the columns of RVTools in GB', 'VM,Powerstate,CPUs,Memory\nSQL,On,8,32\nOLD,Off,2,4', 'It is read as GB'],
     ['with sums', 'Name,State,CPUs,RAM GB\nSQL,On,8,32\nOLD,Off,2,4\nTotal:,,10,36', 'Left out as totals: Total:'],
     [
       'with sums that have no name',
@@ -161,7 +162,7 @@ describe('a table of virtual machines', () => {
       'Name,RAM\nA,512\nB,1024',
       'list.csv: the column RAM has no unit, and its numbers can be MB or GB. Add the unit to its name, for example "RAM (GB)".',
     ],
-    ['Name,RAM GB,Disk GB\nA,4,10.240', 'list.csv: 10.240 in the column Disk GB can mean 10240 or about 10.'],
+    ['Name\tRAM GB\tDisk GB\nA\t4\t10.240', 'list.csv: 10.240 in the column Disk GB can mean 10240 or about 10.'],
     [
       'Name,vCPU,Speicher\nA,2,8',
       'list.csv has no column for the memory of virtual machines. Its columns are Name, vCPU and Speicher.',
@@ -169,6 +170,22 @@ describe('a table of virtual machines', () => {
     ['System,vCPU,RAM\nA,2,8', 'list.csv has no column for the names of virtual machines.'],
   ])('is refused with the column that is unclear: %j', (text, message) => {
     expect(() => importCsv(text)).toThrow(message);
+  });
+
+  it.each([
+    ['Name,RAM GB,Disk GB\nA,4,"4,096"', 4096],
+    ['Name;RAM GB;Disk GB\nA;4;4.096', 4096],
+    ['Name;RAM GB;Disk GB\nA;4;4,125', 4.125],
+    ['Name,RAM,Disk\nA,4,100', 100],
+  ])('takes the decimal sign from the kind of CSV file if nothing else shows it: %j', (text, gigabytes) => {
+    expect(importCsv(text).totals.storage).toBe(gigabytes * 1024);
+  });
+
+  it.each([
+    ['Name,RAM (MB)\nA,8\nB,16', 'The numbers in the column RAM (MB) of list.csv are unusual as MB.'],
+    ['Name,RAM GB\nA,4\nB,4\nC,8\nAlle,16', 'The last row, Alle, has the memory of all others together.'],
+  ])('is read as written, with a warning: %j', (text, remark) => {
+    expect(reportOf(importCsv(text))).toContain(remark);
   });
 
   it.each([
@@ -228,6 +245,17 @@ describe('the storage of an inventory', () => {
         ],
       },
       ['disk1.vhdx" { size = 40GB }', 'disk2.vhdx" { size = 100GB  used_size = 20GB  kind = dynamic }'],
+    ],
+    [
+      'a file share',
+      {
+        vInfo: [head, row],
+        vDisk: [
+          ['VM', 'Capacity MiB', 'Path'],
+          ['SQL', 1024, String.raw`\\FS\VMs\db.vhdx`],
+        ],
+      },
+      ['storage "FS" { kind = smb }', String.raw`vhd "\\FS\VMs\db.vhdx" { size = 1GB }`],
     ],
     [
       'real paths',

@@ -230,8 +230,8 @@ function diskBlock(
   };
 }
 
-/** A storage and a disk for each file share that holds files of virtual machines. */
-function shareBlocks(used: readonly string[], report: Report): readonly Draft[] {
+/** Returns a storage and a disk for each file share in the paths of virtual disks. */
+export function shareBlocks(used: readonly string[], report: Report): readonly Draft[] {
   const shares = new Map(
     used.flatMap((path) => {
       const [share, server] = shareOfPath.exec(path) ?? [];

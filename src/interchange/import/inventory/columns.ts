@@ -94,8 +94,8 @@ export const fields = {
       usual: diskSize,
       names:
         'Total Disk Capacity, Virtual Disk Size, Provisioned Space, Provisioned Storage, Total Storage, Storage Size, Total Disk Size, Total Disk, ' +
-        'Disk Size, Disk Space, Disk Capacity, Total Size, VHD Size, Capacity',
-      namesWithUnit: 'Storage, Disk, Disks, HDD, Size, Festplatte',
+        'Disk Size, Disk Space, Disk Capacity, Total Size, VHD Size, Capacity, Storage, Disk, HDD, Festplatte',
+      namesWithUnit: 'Disks, Size',
     },
     provisioned: { title: 'provisioned storage', usual: diskSize, names: 'Provisioned' },
     storageInUse: {

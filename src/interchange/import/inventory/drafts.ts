@@ -1,12 +1,10 @@
 /** Turns one cluster of an inventory into the blocks of a design. */
-import { Names, plainText } from '../draft';
-import type { Draft } from '../draft';
+import { Names, plainText, type Draft } from '../draft';
 import type { NewHosts } from '../hosts';
 import { demandFor } from '../cluster/machines';
 import { entryOf } from '../read/record';
 import type { Report } from '../remark';
-import { hostFinder } from './choice';
-import type { ChosenInventory } from './choice';
+import { hostFinder, type ChosenInventory } from './choice';
 import type { InventoryCluster, InventoryHost, InventoryMachine, Note } from './elements';
 import { InventoryStorage, folderName } from './storage';
 

@@ -1,12 +1,10 @@
 /** Joins the tables of an inventory to virtual machines, hosts, datastores and clusters. */
-import { ImportError } from '../remark';
-import type { Report } from '../remark';
-import { rvtools } from './columns';
-import type { TableKind, Tool } from './columns';
-import { MachineReader, idKey, vcenterOf, withoutSums } from './machines';
+import { ImportError, type Report } from '../remark';
+import { rvtools, type TableKind, type Tool } from './columns';
 import type { Inventory, InventoryCluster, InventoryHost, Note } from './elements';
-import { TableReader, toolOf } from './table';
-import type { InventorySheet, Row } from './table';
+import { MachineReader, idKey, vcenterOf, withoutSums } from './machines';
+import { toolOf, type InventorySheet } from './sheets';
+import { TableReader, type Row } from './table';
 
 /** The rows of a sheet. */
 interface Table<Kind extends TableKind> {

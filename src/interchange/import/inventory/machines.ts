@@ -45,6 +45,16 @@ export function withoutSums<
   const described = rows.filter(isDescribed);
   const largest =
     described.length === 0 ? Infinity : described.reduce((most, row) => Math.max(most, row.number('memory') ?? 0), 0);
+  const [last = 0, ...others] = rows.map((row) => row.number('memory') ?? 0).reverse();
+  const lastName = rows.at(-1)?.text('name');
+  const mayBeSum =
+    described.length === 0 && others.length > 2 && last > 0 && last === others.reduce((sum, one) => sum + one);
+  if (mayBeSum && lastName !== undefined && !wordForSums.test(lastName))
+    report.add(
+      'assumed',
+      lastName,
+      `The last row, ${lastName}, has the memory of all others together. It counts: if it is their sum, delete it.`,
+    );
   return rows.filter((row) => {
     const name = row.text('name');
     const isSum =

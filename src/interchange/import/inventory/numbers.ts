@@ -1,7 +1,6 @@
 /** Reads the numbers in a column of a table, with the separators of any language, and finds out their unit. */
 import type { Cell } from '../read/csv';
-import { unitNamed, units } from './columns';
-import type { Unit, UsualRange } from './columns';
+import { unitNamed, units, type Unit, type UsualRange } from './columns';
 
 export type DecimalSign = '.' | ',';
 
@@ -31,7 +30,8 @@ function signShownBy(digits: string | number): DecimalSign | undefined {
   const signs = digits.match(/[.,]/g) ?? [];
   const last = signs.at(-1);
   if (last === undefined) return undefined;
-  return signs.length > 1 && signs[0] === last ? otherSign(last) : otherSign(otherSign(last));
+  const isRepeated = signs.length > 1 && signs[0] === last;
+  return (last === '.') === isRepeated ? ',' : '.';
 }
 
 function valueOf(digits: string | number, decimal: DecimalSign): number {
@@ -42,6 +42,9 @@ function valueOf(digits: string | number, decimal: DecimalSign): number {
   if (!/^(?:\d*|\d{1,3}(?:[.,]\d{2,3})*[.,]\d{3}|\dE.*)$/i.test(whole)) return NaN;
   return Number(`${whole.replace(/[.,]/g, '')}${fraction === undefined ? '' : `.${fraction}`}`);
 }
+
+/** TB is never guessed, because small numbers are more often a count. */
+const guessedUnits = units.filter((unit) => unit !== 'TB');
 
 const bytesIn = (unit: Unit): number => 1024 ** units.indexOf(unit);
 
@@ -74,7 +77,7 @@ export class NumberColumn {
   get shownSign(): DecimalSign | undefined {
     for (const { digits } of this.#amounts) {
       const sign = signShownBy(digits);
-      if (sign) return sign;
+      if (sign && !Number.isNaN(valueOf(digits, sign))) return sign;
     }
     const isWhole = (unit: Unit | undefined): boolean => unit !== undefined && bytesIn(unit) <= bytesIn('MB');
     return this.#amounts.some((one) => isAmbiguous(one) && isWhole(one.unit ?? this.unit))
@@ -102,7 +105,7 @@ export class NumberColumn {
       .filter((value) => value > 0);
     return values.length === 0
       ? []
-      : mostPlausible(units, usual, (unit) => values.map((value) => value * bytesIn(unit)));
+      : mostPlausible(guessedUnits, usual, (unit) => values.map((value) => value * bytesIn(unit)));
   }
 }
 

@@ -1,5 +1,6 @@
 /** Turns the disks and datastores of an inventory into virtual hard disks and Cluster Shared Volumes. */
 import { formatList, formatNumber } from '../../../util/text';
+import { shareBlocks } from '../cluster/disks';
 import type { Draft } from '../draft';
 import type { Report } from '../remark';
 import { hostFinder } from './choice';
@@ -21,6 +22,10 @@ function volumePath(datastore: string): string {
 }
 
 const onSharedVolume = /^C:\\ClusterStorage\\([^\\]+)\\./i;
+const onShare = /^\\\\[^\\?.][^\\]*\\[^\\]+\\./;
+
+/** Hyper-V can keep using a file on a Cluster Shared Volume or a file share. */
+const hasRealPath = ({ path = '' }: InventoryDisk): boolean => onSharedVolume.test(path) || onShare.test(path);
 
 /** Returns the datastore or Cluster Shared Volume in the path of a disk. */
 function datastoreOf({ path = '' }: InventoryDisk): string | undefined {
@@ -78,7 +83,7 @@ export class InventoryStorage {
       const madeUp = `${volumePath(isRaw ? raw : (datastoreOf(disk) ?? defaultVolume))}\\${folder}\\disk${vhds.length + 1}`;
       const vhd: Draft = known ?? {
         keyword: 'vhd',
-        label: onSharedVolume.test(path) ? path : `${madeUp}.${shared === undefined ? 'vhdx' : 'vhds'}`,
+        label: hasRealPath(disk) ? path : `${madeUp}.${shared === undefined ? 'vhdx' : 'vhds'}`,
         values: {
           size,
           used_size: usedSizeOf(disk, machine),
@@ -95,15 +100,17 @@ export class InventoryStorage {
   blocks(): readonly Draft[] {
     this.#reportPaths();
     const disks = [...this.#volumes(), ...this.#rawDisks];
-    return disks.length === 0
-      ? []
-      : [{ keyword: 'storage', label: storage, notes: ['kind: not in the input'] }, ...disks];
+    const paths = this.inventory.machines.flatMap((machine) => machine.disks.flatMap(({ path }) => path ?? []));
+    const system: Draft = { keyword: 'storage', label: storage, notes: ['kind: not in the input'] };
+    return [...(disks.length > 0 ? [system, ...disks] : []), ...shareBlocks(paths, this.report)];
   }
 
   /** A Cluster Shared Volume for each datastore that the virtual machines use or several hosts see. */
   #volumes(): readonly Draft[] {
     const { machines, isRvtools } = this.inventory;
-    const files = machines.flatMap(({ disks }) => disks.filter(({ isRaw }) => !isRaw));
+    const files = machines.flatMap(({ disks }) =>
+      disks.filter(({ isRaw, path = '' }) => !isRaw && !onShare.test(path)),
+    );
     const used = new Map(
       files.map((disk) => datastoreOf(disk) ?? defaultVolume).map((name) => [name.toLowerCase(), name]),
     );
@@ -186,7 +193,7 @@ export class InventoryStorage {
       (names) => `The size of a disk of ${names} is not in the input.`,
     );
     reportIf(
-      (disk) => !disk.isRaw && disk.path !== undefined && datastoreOf(disk) === undefined,
+      (disk) => !disk.isRaw && disk.path !== undefined && !hasRealPath(disk) && datastoreOf(disk) === undefined,
       'assumed',
       (names) =>
         `Disks of ${names} are not on a datastore or Cluster Shared Volume: the design has them on ${defaultVolume}.`,
@@ -212,7 +219,7 @@ export class InventoryStorage {
     else
       for (const { name } of without)
         this.report.collect('missing', name, (names) => `The input has no disks for ${names}.${provisioned}`);
-    const madeUp = disks.filter(({ isRaw, path = '' }) => !isRaw && !onSharedVolume.test(path));
+    const madeUp = disks.filter((disk) => !disk.isRaw && !hasRealPath(disk));
     if (madeUp.length > 0)
       this.report.add(
         'assumed',

@@ -1,32 +1,13 @@
-/** Recognizes a sheet as a table of an inventory, and gives its rows the fields of `columns.ts`. */
-import { formatList, someOf } from '../../../util/text';
-import type { Cell, Sheet } from '../read/csv';
+/** Reads the rows of a recognized sheet by the fields of `columns.ts`, and reports which columns and units it takes. */
+import { countOf, formatList, someOf } from '../../../util/text';
+import type { Cell } from '../read/csv';
 import { isTrueWord } from '../read/record';
-import { ImportError } from '../remark';
-import type { Report } from '../remark';
-import { fields, ignoredSheets, keysOf, parseHeader, rvtools, tableSigns, tools, unitNamed, units } from './columns';
-import type { Field, FieldName, Header, TableKind, Tool, Unit } from './columns';
-import { NumberColumn, numberIn } from './numbers';
-import type { DecimalSign } from './numbers';
+import { ImportError, type Report } from '../remark';
+import { fields, keysOf, units, type Field, type FieldName, type TableKind, type Tool, type Unit } from './columns';
+import { NumberColumn, numberIn, type DecimalSign } from './numbers';
+import { isWorkbook, placeOf, type Column, type InventorySheet } from './sheets';
 
 const megabyte = 1024 ** 2;
-const kinds = Object.keys(tableSigns) as TableKind[];
-
-/** A column of a sheet. `title` is its header as written. */
-interface Column extends Header {
-  readonly title: string;
-  readonly index: number;
-}
-
-/** A sheet whose kind is known, with the columns of each field, the best first. */
-export interface InventorySheet<Kind extends TableKind = TableKind> {
-  readonly kind: Kind;
-  readonly sheet: Sheet;
-  /** Whether the name of the sheet says its kind, not only its columns. */
-  readonly isNamed: boolean;
-  readonly headers: readonly Column[];
-  readonly columns: ReadonlyMap<string, readonly Column[]>;
-}
 
 /** A row of an inventory. Each value is from the first column of the field that has one. */
 export interface Row<Kind extends TableKind> {
@@ -34,114 +15,6 @@ export interface Row<Kind extends TableKind> {
   /** Sizes are in bytes, rounded down to whole MB. Undefined also for 0. */
   readonly number: (field: FieldName<Kind>) => number | undefined;
   readonly flag: (field: FieldName<Kind>) => boolean | undefined;
-}
-
-/** Returns the sheet without a row of units below its header, and the header with these units. */
-function withoutUnitRow(sheet: Sheet): Sheet {
-  const [first = [], ...rows] = sheet.rows;
-  const texts = first.map((cell) =>
-    String(cell ?? '')
-      .replace(/[()[\]]|^in /g, '')
-      .trim(),
-  );
-  if (!texts.some((text) => text.length > 1 && unitNamed(text)) || first.some((cell) => /\d/.test(String(cell))))
-    return sheet;
-  const header = sheet.header.map((title, index) =>
-    unitNamed(texts[index] ?? '') && !parseHeader(title).unit ? `${title} (${texts[index] ?? ''})` : title,
-  );
-  return { ...sheet, header, rows };
-}
-
-/** Some exports put the name of the sheet before each column, as in `vInfoCPUs`. */
-const prefixes = ['vInfo', 'vDisk', 'vCPU', 'vMemory', 'vHost', 'vDatastore', 'vCluster'];
-
-function headersOf({ header }: Sheet): readonly Column[] {
-  const prefix =
-    prefixes.find((one) => header.filter((title) => title.startsWith(one)).length > header.length / 2) ?? '';
-  return header.map((title, index) => ({
-    ...parseHeader(title.startsWith(prefix) ? title.slice(prefix.length) : title),
-    title,
-    index,
-  }));
-}
-
-function hasAll(headers: readonly Column[], sets: readonly string[]): boolean {
-  return sets.some((names) => keysOf(names).every((key) => headers.some((one) => one.key === key)));
-}
-
-/** RVTools puts the custom attributes of vCenter between these two columns. They can have the name of any other column. */
-const aroundCustom = ['annotation', 'datacenter'] as const;
-
-function columnsOf(headers: readonly Column[], kind: TableKind): InventorySheet['columns'] {
-  const [from = -1, to = -1] = aroundCustom.map((key) => headers.findLastIndex((one) => one.key === key));
-  const isCustom = ({ index }: Column): boolean => from >= 0 && index > from && index < to;
-  const free = new Set(headers);
-  const found = new Map<string, readonly Column[]>();
-  for (const [name, field] of Object.entries<Field>(fields[kind])) {
-    const named = (names: string | undefined): readonly Column[] =>
-      [...new Set(keysOf(names))].flatMap((key) => [...free].filter((one) => one.key === key));
-    const all = [...named(field.names), ...named(field.namesWithUnit).filter(({ unit }) => unit)];
-    const regular = all.filter((one) => !isCustom(one));
-    // The other names of a virtual machine, such as Host Name, can also mean its host.
-    const own = (regular.length > 0 ? regular : all).slice(0, name === 'name' ? 1 : undefined);
-    for (const one of own) free.delete(one);
-    if (own.length > 0) found.set(name, own);
-  }
-  return found;
-}
-
-/** Finds out which table of an inventory a sheet is; undefined if it is none. */
-export function recognizeSheet(original: Sheet): InventorySheet | undefined {
-  if (ignoredSheets.test(original.name)) return undefined;
-  const sheet = withoutUnitRow(original);
-  const headers = headersOf(sheet);
-  const as = (kind: TableKind, isNamed: boolean): InventorySheet => ({
-    kind,
-    sheet,
-    isNamed,
-    headers,
-    columns: columnsOf(headers, kind),
-  });
-  const hasMemory = ({ columns }: InventorySheet): boolean => columns.has('memory') || columns.has('assignedMemory');
-  const possible = kinds.filter((kind) => !hasAll(headers, tableSigns[kind].never ?? []));
-  const named = possible.find((kind) =>
-    new RegExp(`(?:^|tab|[^a-z])(?:${tableSigns[kind].sheet.source})$`, 'i').test(sheet.name.trim()),
-  );
-  const signed = possible.find((kind) => hasAll(headers, tableSigns[kind].columns));
-  const found = as(named ?? signed ?? 'machines', named !== undefined);
-  // People call any list VMs or Hosts, so only the names of RVTools count without a column for memory.
-  const needsMemory =
-    signed === undefined && !(named && prefixes.some((one) => sheet.name.toLowerCase().includes(one.toLowerCase())));
-  return found.columns.has('name') && (!needsMemory || hasMemory(found)) ? found : undefined;
-}
-
-const isWorkbook = ({ file }: Sheet): boolean => /\.xls[xm]$/i.test(file);
-
-/** Returns the name of a sheet in messages. */
-function placeOf(sheet: Sheet): string {
-  return isWorkbook(sheet) ? `${sheet.name} in ${sheet.file}` : sheet.file;
-}
-
-/** Says which column a sheet lacks to be a list of virtual machines; undefined if it does not look like one at all. */
-export function describeLackingColumn(sheet: Sheet): string | undefined {
-  const columns = columnsOf(headersOf(sheet), 'machines');
-  if (!columns.has('processors') && !columns.has('memory')) return undefined;
-  const [what, example] = columns.has('name') ? ['memory', 'Memory (GB)'] : ['names', 'Name'];
-  const titles = someOf(
-    sheet.header.filter((title) => title !== ''),
-    8,
-  );
-  return `${placeOf(sheet)} has no column for the ${what} of virtual machines. Its columns are ${titles}. Call one of them "${example}".`;
-}
-
-/** Returns the program that wrote the sheets of one export; undefined if it is not known. */
-export function toolOf(sheets: readonly InventorySheet[]): Tool | undefined {
-  const lists = sheets.filter(({ kind }) => kind === 'machines');
-  const isRvtools = sheets.some(({ sheet, headers }) => /vInfo$/i.test(sheet.name) || hasAll(headers, ['# Memory']));
-  return (
-    tools.find(({ columns }) => lists.some(({ headers }) => hasAll(headers, columns))) ??
-    (isRvtools ? rvtools : undefined)
-  );
 }
 
 /** A column of numbers, and how it is read. */
@@ -158,6 +31,12 @@ function numberOf(cell: Cell, field: Field, { decimal, unit }: NumberFormat): nu
   if (value === undefined) return undefined;
   if (field.usual) return Math.floor(value / megabyte) * megabyte;
   return Number.isInteger(value) && value <= maxCount ? value : undefined;
+}
+
+/** Checks whether another unit fits the numbers of a column better than the given one, however their separators are read. */
+function isUnusual(numbers: NumberColumn, { usual }: Field, unit: Unit): boolean {
+  const fitting = usual ? (['.', ','] as const).flatMap((sign) => numbers.plausibleUnits(usual, sign)) : [];
+  return fitting.length > 0 && !fitting.includes(unit);
 }
 
 function textOf(cell: Cell): string {
@@ -187,9 +66,20 @@ export class TableReader<Kind extends TableKind> {
       const field = this.#fields[name];
       if (!field?.usual && !field?.isCount) return [];
       return own.map((column) => {
-        const stated =
-          field.usual && (column.unit ?? units.find((unit) => keysOf(tool?.units?.[unit]).includes(column.key)));
-        return { field, column, stated, numbers: new NumberColumn(this.#cellsOf(column), stated) };
+        const cells = this.#cellsOf(column);
+        const ofTool = units.find((unit) => keysOf(tool?.units?.[unit]).includes(column.key));
+        // A typed table can have the column names of a tool, and other units.
+        const isTyped =
+          name === 'memory' && ofTool !== undefined && isUnusual(new NumberColumn(cells, ofTool), field, ofTool);
+        const stated = field.usual && (column.unit ?? (isTyped ? undefined : ofTool));
+        const numbers = new NumberColumn(cells, stated);
+        if (name === 'memory' && stated && isUnusual(numbers, field, stated))
+          report.add(
+            'assumed',
+            column.title,
+            `The numbers in the column ${column.title} of ${this.#place} are unusual as ${stated}. Check its unit.`,
+          );
+        return { field, column, stated, numbers };
       });
     });
     const signs = numeric.map(({ numbers }) => numbers.shownSign);
@@ -250,6 +140,8 @@ export class TableReader<Kind extends TableKind> {
     if (!unit && numbers.plausibleUnits(usual, '.').length > 0) return numbers.signIfThousands;
     const [sign, other] = numbers.plausibleSigns(usual, unit ?? 'MB');
     if (sign && !other) return sign;
+    const { decimalSign } = this.table.sheet;
+    if (decimalSign) return decimalSign;
     const [whole = '', rest = ''] = ambiguous.split(/[.,]/);
     throw new ImportError(
       `${this.table.sheet.file}: ${ambiguous} in the column ${column.title} can mean ${whole}${rest} or about ${whole}. Save the numbers without separators between thousands, and with at most two decimals.`,
@@ -332,7 +224,7 @@ export class TableReader<Kind extends TableKind> {
       this.report.add(
         'assumed',
         sheet.name,
-        `A filter hides ${sheet.hidden === 1 ? '1 row' : `${sheet.hidden} rows`} of ${sheet.name} in ${sheet.file}: they count, too. To leave them out, copy the visible rows to a new workbook.`,
+        `A filter hides ${countOf(sheet.hidden, 'row')} of ${sheet.name} in ${sheet.file}: they count, too. To leave them out, copy the visible rows to a new workbook.`,
       );
   }
 

@@ -15,6 +15,8 @@ export interface Sheet {
   readonly rows: readonly (readonly Cell[])[];
   /** Number of rows that a filter hides in Excel. They are read, too. */
   readonly hidden?: number;
+  /** The decimal sign that goes with the separator of a CSV file: Excel takes `;` where the decimal sign is a comma. */
+  readonly decimalSign?: '.' | ',' | undefined;
 }
 
 /** Enough rows to notice that a table has too many. */
@@ -108,5 +110,6 @@ export function readCsv(text: string, file: string): CsvFile {
         : `${file} is incomplete: it ends inside a text in quotes, which begins on line ${number}. Copy the file again.`,
     );
   }
-  return { sheet: sheetOf(file.replace(/\.\w+$/, ''), rows, file), type };
+  const decimalSign = separator === ',' ? '.' : separator === ';' ? ',' : undefined;
+  return { sheet: { ...sheetOf(file.replace(/\.\w+$/, ''), rows, file), decimalSign }, type };
 }

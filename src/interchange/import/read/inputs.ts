@@ -4,7 +4,7 @@ import { importLimits } from '../../../util/limits';
 import { formatNumber } from '../../../util/text';
 import { clusterIn, type FileTables } from '../cluster/choice';
 import { ignoredSheets } from '../inventory/columns';
-import { describeLackingColumn, recognizeSheet, type InventorySheet } from '../inventory/table';
+import { describeLackingColumn, recognizeSheet, type InventorySheet } from '../inventory/sheets';
 import { ImportError, type Report } from '../remark';
 import { readClixml } from './clixml';
 import { readCsv, type Cell, type CsvFile, type Sheet } from './csv';
