@@ -35,6 +35,7 @@ export interface DeclarationIndex {
 const order: readonly SubjectKind[] = [
   ...(['resource', 'group', 'disk', 'node', 'workload', 'virtual_machine', 'storage', 'network'] as const),
   ...(['guest_cluster', 'nlb_cluster', 'site', 'rack', 'witness', 'cluster'] as const),
+  ...(['switch', 'server', 'adapter', 'replica'] as const),
 ];
 
 function element(kind: SubjectKind, { name, declaration, block }: DeclaredSubject): DeclaredElement {
@@ -147,6 +148,10 @@ export const kindWords: Readonly<Record<string, SubjectKind>> = {
   nlb_cluster: 'nlb_cluster',
   site: 'site',
   rack: 'rack',
+  switch: 'switch',
+  server: 'server',
+  adapter: 'adapter',
+  replica: 'replica',
 };
 
 /** Returns the kind for a keyword. */

@@ -5,10 +5,12 @@ import { writeName } from '../language/tokens';
 import type { Cluster } from '../model/cluster';
 import { formatTime } from '../model/duration';
 import { allGroups } from '../model/guest-clusters';
+import { failoverTargetsOf, replicatedElements } from '../model/replicas';
 import type { WhyAnswer } from '../protocol/simulation';
 import { countUpTo } from '../run/history';
 import { candidatesOf } from '../run/placements';
 import { causesOf, decisionIn, eventOf, type Subject, type TraceEvent } from '../run/trace';
+import { unique } from '../util/arrays';
 import { capitalised, formatState } from '../util/text';
 import { kindOf, kindWords, type DeclarationIndex } from './declarations';
 import { evaluate, expressionProperties, formatValue, type ExpressionValue } from './expression/evaluate';
@@ -71,6 +73,15 @@ const slots: Readonly<Record<string, (cluster: Cluster) => readonly Named[]>> = 
   NETWORK: ({ networks }) => networks.all,
   SITE: ({ sites }) => sites.all,
   RACK: ({ racks }) => racks.all,
+  SWITCH: ({ switches }) => switches.all,
+  SERVER: ({ servers }) => servers.all,
+  ADAPTER: ({ adapters }) => adapters.all.filter((one) => adapters.get(one.key) === one),
+  NAME: replicatedElements,
+  REPLICA: (cluster) =>
+    unique(
+      replicatedElements(cluster).flatMap(({ key }) => failoverTargetsOf(cluster, key)),
+      ({ key }) => key,
+    ),
   GROUP: allGroups,
   RESOURCE: ({ resources }) => resources.all,
   VIRTUAL_MACHINE: ({ virtualMachines }) => virtualMachines.all,
@@ -109,7 +120,8 @@ function propertiesAfter(declarations: DeclarationIndex, line: string): readonly
 function namesOfKind(cluster: Cluster, declarations: DeclarationIndex, word: string): readonly ReplCompletion[] {
   const kind = kindOf(word);
   if (kind === undefined) return [];
-  const ofSlot = slots[kind.toUpperCase()];
+  // In an expression, the name of an adapter or replica includes its place: "NIC1 on HV-01".
+  const ofSlot = kind === 'adapter' || kind === 'replica' ? undefined : slots[kind.toUpperCase()];
   if (ofSlot) return named(ofSlot(cluster));
   return named(declarations.names.filter((name) => declarations.named(name, word)).map((name) => ({ name })));
 }

@@ -5,6 +5,7 @@ import { formatDuration } from '../model/duration';
 import type { Group, GuestCluster } from '../model/elements';
 import { findGroup } from '../model/guest-clusters';
 import { detailsOf } from '../run/placements';
+import { declaredSubjects } from '../run/subjects';
 import type { Candidate, Change, DetailValue, StateProperty, Subject, SubjectKind, TraceEvent } from '../run/trace';
 import { capitalised, formatState } from '../util/text';
 import { ownerTarget, type DataTarget } from './breakpoints/targets';
@@ -61,6 +62,10 @@ const lists: readonly (readonly [
   ['Disks', 'disk', ({ cluster }) => cluster.disks.all],
   ['Storages', 'storage', ({ cluster }) => cluster.storages.all],
   ['Networks', 'network', ({ cluster }) => cluster.networks.all],
+  ['Switches', 'switch', ({ cluster }) => cluster.switches.all],
+  ['Adapters', 'adapter', ({ cluster }) => declaredSubjects.adapter(cluster).all],
+  ['Servers', 'server', ({ cluster }) => cluster.servers.all],
+  ['Replicas', 'replica', ({ cluster }) => declaredSubjects.replica(cluster).all],
   ['Workloads', 'workload', ({ cluster }) => cluster.workloads.all],
   ['Guest clusters', 'guest_cluster', ({ cluster }) => cluster.guestClusters.all],
   ['NLB clusters', 'nlb_cluster', ({ cluster }) => cluster.nlbClusters.all],

@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest';
+import { declarationIndexOf } from '../../src/debug/declarations';
+import { evaluate, formatValue } from '../../src/debug/expression/evaluate';
+import { parseExpression } from '../../src/debug/expression/parse';
+import { endState } from '../../src/run/state';
+import { runOf } from '../simulation/support';
+import { clusterOf } from '../support/design';
+import { cabledDesign, replicatedDesign } from '../support/infrastructure';
+
+/** Evaluates an expression at the end of a run with one action. */
+function valueAfter(design: string, action: string, text: string): string {
+  const cluster = clusterOf(design);
+  const state = endState(runOf(cluster, [`0s ${action}`]));
+  const parsed = parseExpression(text);
+  if ('problem' in parsed) return parsed.problem;
+  const step = { cluster, declarations: declarationIndexOf(cluster), state, time_ms: 0, subject: undefined };
+  const result = evaluate(step, parsed.expression);
+  return 'problem' in result ? result.problem : formatValue(result.value);
+}
+
+describe('an expression of the debugger', () => {
+  it.each([
+    ['fail switch LAN1', 'LAN1.state', 'down'],
+    ['fail switch LAN1', 'switch LAN2.state == up', 'true'],
+    ['fail server DC1', 'server("DC1").state', 'down'],
+    ['fail adapter NIC1 on node H2', 'adapter "NIC1 on H2".state', 'down'],
+    ['fail adapter NIC1 on node H2', 'adapter "NIC1 on H1".state', 'up'],
+  ])('after %s: %s is %s', (action, text, value) => {
+    expect(valueAfter(cabledDesign(), action, text)).toBe(value);
+  });
+
+  it('knows the state of a replica', () => {
+    expect(valueAfter(replicatedDesign, 'fail node S1', 'replica "Sales-AG on S1".state == "outdated"')).toBe('true');
+  });
+
+  it('still finds a node that is named server', () => {
+    expect(
+      valueAfter(`${cabledDesign()}node server\n`, 'fail switch LAN1', 'server.state == up and server.votes < 2'),
+    ).toBe('true');
+  });
+});
