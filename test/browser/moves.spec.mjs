@@ -25,7 +25,7 @@ describe('verifying moves', () => {
     designFile(folder, name).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 32GB');
     await openFile(page, name);
     await runCommand(page, 'HA Cluster: Verify Moves');
-    await page.locator('.tab', { hasText: `Moves: ${name}` }).waitFor();
+    await page.locator('.tab', { hasText: `Planning: ${name}` }).waitFor();
     frame = panel(page);
     await cellOf(frame, 'RECORDS-01', 'is here').waitFor();
     await cellOf(frame, 'RECORDS-01', 'no memory').first().waitFor();
@@ -47,7 +47,7 @@ describe('verifying moves', () => {
 
   it('opens the simulation behind the cell', async () => {
     const { page } = window();
-    await frame.getByRole('button', { name: 'Step through this move' }).click();
+    await frame.getByRole('button', { name: 'Step Through' }).click();
     await drawn(page, 'overview');
     // The keyboard is in the panel, where F1 is the panel's.
     await focusEditor(page, name);
@@ -61,13 +61,13 @@ describe('verifying moves', () => {
 
   it('says that the text has changed, and tries the moves of the new one', async () => {
     const { page } = window();
-    await page.locator('.tab', { hasText: `Moves: ${name}` }).click();
+    await page.locator('.tab', { hasText: `Planning: ${name}` }).click();
     frame = panel(page);
     await cellOf(frame, 'RECORDS-01', 'no memory').first().waitFor();
     await typeOver(window(), name, { after: 'node "RESERVE" { memory = ', old: '32', text: '96' });
-    await frame.getByText('The design has changed since these moves were verified.').waitFor();
-    await frame.getByRole('button', { name: 'Verify again' }).last().click();
-    await frame.getByText('The design has changed since these moves were verified.').waitFor({ state: 'detached' });
+    await frame.getByText('The design has changed since this verification.').waitFor();
+    await frame.getByRole('button', { name: 'Verify Again' }).last().click();
+    await frame.getByText('The design has changed since this verification.').waitFor({ state: 'detached' });
     await frame.locator('progress').waitFor({ state: 'detached' });
     await cellOf(frame, 'RECORDS-01', 'starts').first().waitFor();
     await focusEditor(page, name);

@@ -71,16 +71,16 @@ describe('a restart', () => {
     // A design opens where the keyboard is: with the texts, not with the pages.
     await focusEditor(page, small);
     await openFile(page, lab);
-    await runCommand(page, 'HA Cluster: Plan Capacity…');
+    await runCommand(page, 'HA Cluster: Plan Capacity');
     await panel(page).getByRole('spinbutton', { name: 'Memory of each GB' }).fill('16');
-    await panel(page).getByRole('heading', { name: '3 more VMs', exact: true }).waitFor();
+    await panel(page).getByRole('heading', { name: '3 more VMs', exact: true }).first().waitFor();
 
     await focusEditor(page, lab);
     await openFile(page, reserve);
     await runCommand(page, 'HA Cluster: Verify Moves');
     await noMemory(panel(page)).first().waitFor();
     await focusEditor(page, reserve);
-    await runCommand(page, 'HA Cluster: Verify Failure Tolerance…');
+    await runCommand(page, 'HA Cluster: Verify Failure Tolerance');
     await panel(page).getByRole('button', { name: '2', exact: true }).click();
     await panel(page).getByText('Two failures at once').waitFor();
 
@@ -89,7 +89,6 @@ describe('a restart', () => {
       /view[\\"]+:[\\"]+dependencies/,
       new RegExp(built),
       /vmMemory/,
-      /Moves: node-in-reserve/,
       /failures[\\"]+:2/,
     ]);
   });
@@ -102,18 +101,19 @@ describe('a restart', () => {
   });
 
   it('keeps the number of failures whose tolerance was verified', async () => {
-    const frame = await show(`Failure Tolerance: ${reserve}`);
+    const frame = await show(`Planning: ${reserve}`);
     await frame.getByText('Two failures at once').waitFor({ timeout: restartMs });
   });
 
   it('verifies moves again', async () => {
-    const frame = await show(`Moves: ${reserve}`);
+    const frame = await show(`Planning: ${reserve}`);
+    await frame.getByRole('button', { name: 'Moves' }).click();
     await noMemory(frame).first().waitFor({ timeout: restartMs });
   });
 
   it('keeps the values of a capacity plan', async () => {
-    const frame = await show(`Capacity: ${lab}`);
-    await frame.getByRole('heading', { name: '3 more VMs', exact: true }).waitFor({ timeout: restartMs });
+    const frame = await show(`Planning: ${lab}`);
+    await frame.getByRole('heading', { name: '3 more VMs', exact: true }).first().waitFor({ timeout: restartMs });
   });
 
   it('compares the same designs again', async () => {

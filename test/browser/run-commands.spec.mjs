@@ -56,7 +56,7 @@ describe('a paused run', () => {
 
   it('moves a group from the palette', async () => {
     const { page } = window();
-    await runCommand(page, 'HA Cluster: Move Group…');
+    await runCommand(page, 'HA Cluster: Move or Migrate Role…');
     await moveTo(page, 'VM2', 'HostB');
     await headline(frame, 'VM2');
   });
@@ -67,7 +67,7 @@ describe('a paused run', () => {
       has: page.locator('.tab', { hasText: 'Diagram: ' }),
     });
     await column.locator('.editor-actions .codicon-toolbar-more').click();
-    await pickFromMenu(page, 'Move Group…');
+    await pickFromMenu(page, 'Move or Migrate Role…');
     await moveTo(page, 'VM1', 'HostB');
     await headline(frame, 'VM1');
     await screenshot(page, 'run commands');
@@ -77,10 +77,10 @@ describe('a paused run', () => {
     const { page } = window();
     await openFile(page, other);
     await runCommand(page, 'HA Cluster: Verify Moves');
-    await page.locator('.tab.active', { hasText: `Moves: ${other}` }).waitFor();
+    await page.locator('.tab.active', { hasText: `Planning: ${other}` }).waitFor();
     const moves = panel(page);
     await moves.locator('tbody tr', { hasText: 'RECORDS-01' }).locator('td', { hasText: 'starts' }).first().click();
-    await moves.getByRole('button', { name: 'Step through this move' }).click();
+    await moves.getByRole('button', { name: 'Step Through' }).click();
     await page.locator('.tab.active', { hasText: 'Diagram: node-in-reserve' }).waitFor();
     await headline(panel(page), 'RECORDS-01');
     await screenshot(page, 'run commands two runs');

@@ -34,8 +34,9 @@ describe('finding single points of failure', () => {
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Find Single Points of Failure');
     const frame = panel(page);
-    await frame.locator('.facts summary', { hasText: 'SAN1' }).click();
-    await frame.getByText(/^After its loss, .* is down: a necessary disk/).waitFor();
+    await frame.getByRole('heading', { name: '1 single point of failure: SAN1' }).waitFor();
+    await frame.getByText(/^After the loss of storage SAN1, .* is down: a necessary disk/).waitFor();
+    await frame.getByRole('button', { name: 'Tolerance' }).click();
     await cellOf(frame, 'WARD-1', '1:').first().click();
     await frame.getByRole('list', { name: 'Why so long' }).getByText('has booted').waitFor();
     await screenshot(page, 'tolerance outage');
@@ -51,8 +52,8 @@ describe('verifying the failure tolerance', () => {
     const { page, folder } = window();
     designFile(folder, name).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 32GB');
     await openFile(page, name);
-    await runCommand(page, 'HA Cluster: Verify Failure Tolerance…');
-    await page.locator('.tab', { hasText: `Failure Tolerance: ${name}` }).waitFor();
+    await runCommand(page, 'HA Cluster: Verify Failure Tolerance');
+    await page.locator('.tab', { hasText: `Planning: ${name}` }).waitFor();
     frame = panel(page);
     await cellOf(frame, 'WARD-1', 'waits').first().waitFor();
     await frame.getByRole('heading', { name: 'Does not survive the loss of 3 of 4 nodes' }).waitFor();
@@ -71,7 +72,7 @@ describe('verifying the failure tolerance', () => {
 
   it('steps through the failure', async () => {
     const { page } = window();
-    await frame.getByRole('button', { name: 'Step through' }).click();
+    await frame.getByRole('button', { name: 'Step Through' }).click();
     await drawn(page, 'overview');
     // The keyboard is in the panel, where F1 is the panel's.
     await focusEditor(page, name);
@@ -84,11 +85,11 @@ describe('verifying the failure tolerance', () => {
 
   it('saves the failure as a scenario of the design, which does not outdate the table', async () => {
     const { page } = window();
-    await page.locator('.tab', { hasText: `Failure Tolerance: ${name}` }).click();
+    await page.locator('.tab', { hasText: `Planning: ${name}` }).click();
     frame = panel(page);
     await cellOf(frame, 'WARD-2', 'waits').first().click();
     await frame.getByRole('heading', { name: /^WARD-2 fails: IMAGING-01 waits/ }).waitFor();
-    await frame.getByRole('button', { name: 'Save as scenario' }).click();
+    await frame.getByRole('button', { name: 'Add Scenario' }).click();
     const lines = page.locator('.editor-instance .view-line', { hasText: 'scenario "Loss of WARD-2: IMAGING-01"' });
     await lines.first().waitFor();
     await frame.getByText('The design has changed since this verification.').waitFor({ state: 'detached' });

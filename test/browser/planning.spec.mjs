@@ -1,9 +1,10 @@
 // The planning pages as a person uses them: values that change in place, the answers that follow, and their result in the design.
+import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { runCommand } from './driver/commands.mjs';
 import { debug, sessionEnded, showRun } from './driver/debugging.mjs';
-import { openFile } from './driver/editor.mjs';
+import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { until } from './driver/until.mjs';
@@ -19,38 +20,53 @@ describe('planning capacity', () => {
   it('says how many more virtual machines fit, and follows the values', async () => {
     const { page } = window();
     await openFile(page, name);
-    await runCommand(page, 'HA Cluster: Plan Capacity…');
+    await runCommand(page, 'HA Cluster: Plan Capacity');
     frame = panel(page);
-    await frame.getByRole('heading', { name: '6 more VMs', exact: true }).waitFor();
+    await frame.getByRole('heading', { name: '6 more VMs', exact: true }).first().waitFor();
     await frame.getByText('Why not 7?').first().waitFor();
     await screenshot(page, 'capacity');
     await frame.getByRole('spinbutton', { name: 'Memory of each GB' }).fill('16');
-    await frame.getByRole('heading', { name: '3 more VMs', exact: true }).waitFor();
+    await frame.getByRole('heading', { name: '3 more VMs', exact: true }).first().waitFor();
   });
 
   it('follows the text, and adds the virtual machines to it', async () => {
     const { page } = window();
     await frame.getByRole('button', { name: 'Add 3 VMs to Design' }).click();
-    await frame.getByRole('heading', { name: 'No more VMs', exact: true }).waitFor();
+    await frame.getByRole('heading', { name: 'No more VMs', exact: true }).first().waitFor();
     await frame.getByText('LAB-CLUSTER, 3 nodes, 7 VMs').waitFor();
     await screenshot(page, 'capacity after a change');
   });
 });
 
-describe('saving a report', () => {
+describe('the planning pages of a design', () => {
   const window = useWindow();
 
-  it('writes a page whose figures say why', async () => {
-    const { page, folder } = window();
-    await openFile(page, name);
-    await runCommand(page, 'HA Cluster: Save Report…');
-    await page.locator('.quick-input-title', { hasText: 'Save Report' }).waitFor();
-    await page.keyboard.press('Enter');
-    const file = path.join(folder, 'three-node-lab-report.html');
-    await until(
-      'the report',
-      () => existsSync(file) && readFileSync(file, 'utf8').includes('Without any one node, the remaining 2'),
-    );
+  for (const [command, view, verdict] of [
+    ['Verify Failure Tolerance', 'Tolerance', /^Survives the loss of each node/],
+    ['Find Single Points of Failure', 'Single Points', /^1 single point of failure/],
+    ['Estimate Availability', 'Availability', /^Expected availability|^No element has a failure rate/],
+    ['Verify Moves', 'Moves', /^Every role starts/],
+    ['Plan Maintenance', 'Maintenance', /^All 3 nodes are updated/],
+  ]) {
+    it(`open with the verdict of ${command}, in one tab`, async () => {
+      const { page } = window();
+      await (view === 'Tolerance' ? openFile(page, name) : focusEditor(page, name));
+      await runCommand(page, `HA Cluster: ${command}`);
+      await panel(page).locator('.tabs [aria-current]', { hasText: view }).waitFor();
+      await panel(page).locator('.answer h2:visible', { hasText: verdict }).waitFor();
+      assert.equal(await page.locator('.tab', { hasText: 'Planning: ' }).count(), 1);
+    });
+  }
+
+  it('keep their values while another is shown', async () => {
+    const frame = panel(window().page);
+    await frame.getByRole('textbox', { name: 'Start time' }).fill('01:00');
+    const verdict = frame.getByRole('heading', { name: /^All 3 nodes are updated by 2:/ });
+    await verdict.waitFor();
+    await frame.getByRole('button', { name: 'Moves' }).click();
+    await verdict.waitFor({ state: 'hidden' });
+    await frame.getByRole('button', { name: 'Maintenance', exact: true }).click();
+    await verdict.waitFor();
   });
 });
 
@@ -59,20 +75,20 @@ describe('planning maintenance', () => {
   /** @type {import('playwright-core').FrameLocator} */
   let frame;
 
-  it('plans the updates of all hosts, and adds them to the design as a scenario', async () => {
+  it('plans the updates of all nodes, and adds them to the design as a scenario', async () => {
     const { page } = window();
     await openFile(page, name);
-    await runCommand(page, 'HA Cluster: Plan Maintenance…');
+    await runCommand(page, 'HA Cluster: Plan Maintenance');
     frame = panel(page);
     await frame.getByRole('heading', { name: /^All 3 nodes are updated by/ }).waitFor();
     await screenshot(page, 'maintenance');
-    await frame.getByRole('button', { name: 'Add the plan to the design as a scenario' }).click();
+    await frame.getByRole('button', { name: 'Add Scenario' }).click();
     await page.locator('.view-line', { hasText: 'scenario "Maintenance"' }).waitFor();
   });
 
   it('saves the PowerShell commands', async () => {
     const { page, folder } = window();
-    await frame.getByRole('button', { name: 'Save the commands as a PowerShell checklist' }).click();
+    await frame.getByRole('button', { name: 'Save Checklist…' }).click();
     await page.locator('.quick-input-widget input.input').waitFor();
     await page.keyboard.press('Enter');
     const file = path.join(folder, 'three-node-lab-maintenance.ps1');

@@ -1,0 +1,206 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { capacityPlan } from '../../src/extension/features/capacity';
+import { maintenancePlan } from '../../src/extension/features/maintenance';
+import { PagePanel, besideEditor } from '../../src/extension/shared/page-panel';
+import { planParser } from '../../src/extension/shared/plan-page';
+import { planningFeature, type PlanningPage } from '../../src/extension/shared/planning-tab';
+import type { Services } from '../../src/extension/shared/services';
+import type { PageMessage } from '../../src/protocol/pages';
+import { FakePanel, Uri, workbench } from './fake-vscode';
+
+vi.mock('vscode', () => import('./fake-vscode'));
+
+const warn = vi.fn();
+const services = {
+  extensionUri: new Uri('extension'),
+  log: { warn, error: vi.fn() },
+  designs: { follow: () => vi.fn(), pick: (uri: Uri) => uri, onSaved: () => ({ dispose: vi.fn() }) },
+} as unknown as Services;
+
+const ready = { type: 'ready' };
+
+function lastPanel(): FakePanel {
+  const panel = workbench.panels.at(-1);
+  if (!panel) throw new Error('No panel was opened.');
+  return panel;
+}
+
+beforeEach(() => {
+  workbench.panels.length = 0;
+  workbench.errors.length = 0;
+  warn.mockClear();
+});
+
+describe('a page panel', () => {
+  const open = (): PagePanel<PageMessage> =>
+    new PagePanel(services, { bundle: 'branch', title: 'Page', panel: besideEditor('type') });
+
+  it('sends nothing while the page is not loaded, and its state and replay each time it has loaded', () => {
+    const page = open();
+    const panel = lastPanel();
+    page.replay(() => [{ type: 'replayed' }]);
+    page.keep({ value: 1 });
+    page.post({ type: 'too early' });
+    panel.send(ready);
+    page.post({ type: 'shown' });
+    panel.setVisible(false);
+    panel.setVisible(true);
+    page.post({ type: 'not loaded again yet' });
+    panel.send(ready);
+    const loaded = [{ type: 'keep', state: { value: 1 } }, { type: 'replayed' }];
+    expect(panel.posted).toEqual([...loaded, { type: 'shown' }, ...loaded]);
+  });
+
+  it('reports the error of a handler with its task, and only logs invalid messages', async () => {
+    open().handle(({ type }) => (type === 'save' ? { type } : undefined), {
+      save: { task: 'save the plan', run: () => Promise.reject(new Error('The disk is full.')) },
+    });
+    for (const message of [null, { type: 'toString' }, { type: 'save' }]) lastPanel().send(message);
+    await expect.poll(() => workbench.errors).toEqual(['Could not save the plan: The disk is full.']);
+    expect(warn).toHaveBeenCalledTimes(2);
+  });
+
+  it('disposes of its items and stops sending when the tab is closed', () => {
+    const page = open();
+    const item = page.add({ dispose: vi.fn() });
+    lastPanel().send(ready);
+    lastPanel().dispose();
+    page.post({ type: 'too late' });
+    expect([item.dispose.mock.calls.length, page.isClosed, lastPanel().posted]).toEqual([1, true, []]);
+  });
+});
+
+describe('the planning tab', () => {
+  const uri = 'file:///a.hacluster';
+  /** The starts of pages with their saved state, and their updates. */
+  let calls: string[];
+  let feature: { dispose(): unknown };
+  const page =
+    (name: string): PlanningPage =>
+    (_, { channel, saved }) => {
+      calls.push(`start ${name} ${JSON.stringify(saved)}`);
+      channel.handle(({ type }) => (type === 'change' ? { type } : undefined), {
+        change: { task: 'change', run: () => channel.keep({ changed: name }) },
+      });
+      let isCurrent = false;
+      const update = (): Promise<void> => {
+        isCurrent = true;
+        calls.push(`update ${name}`);
+        return Promise.resolve();
+      };
+      return { update, isCurrent: () => isCurrent };
+    };
+  const run = (command: string, design = uri): Promise<unknown> | undefined =>
+    workbench.commands.get(`hacluster.${command}`)?.(new Uri(design));
+  const restore = async (type: string, state: unknown): Promise<FakePanel> => {
+    const panel = new FakePanel();
+    await workbench.serializers.get(`hacluster.${type}`)?.deserializeWebviewPanel(panel, state);
+    return panel;
+  };
+
+  beforeEach(() => {
+    calls = [];
+    feature = planningFeature({
+      tolerance: page('tolerance'),
+      moves: page('moves'),
+      capacity: page('capacity'),
+      maintenance: page('maintenance'),
+    })(services);
+  });
+  afterEach(() => {
+    feature.dispose();
+  });
+
+  it.each([
+    ['verifyTolerance', 'tolerance', 'tolerance'],
+    ['findSinglePoints', 'singlePoints', 'tolerance'],
+    ['estimateAvailability', 'availability', 'tolerance'],
+    ['verifyMoves', 'moves', 'moves'],
+    ['planCapacity', 'capacity', 'capacity'],
+    ['planMaintenance', 'maintenance', 'maintenance'],
+  ])('opens for %s with the view %s, and starts no other page', async (command, view, name) => {
+    await run(command);
+    lastPanel().send(ready);
+    expect(lastPanel().posted.at(-1)).toEqual({ type: 'view', view });
+    expect(calls).toEqual([`start ${name} {}`, `update ${name}`]);
+  });
+
+  it('exists once for each design', async () => {
+    await run('verifyMoves');
+    await run('planCapacity');
+    await run('planCapacity', 'file:///b.hacluster');
+    expect(workbench.panels).toHaveLength(2);
+  });
+
+  it('does not calculate a page again when the user switches back to it', async () => {
+    await run('verifyTolerance');
+    for (const view of ['moves', 'availability', 'moves']) lastPanel().send({ type: 'view', view });
+    expect(calls).toEqual(['start tolerance {}', 'update tolerance', 'start moves {}', 'update moves']);
+  });
+
+  it('saves its view and the state of each page', async () => {
+    await run('planCapacity');
+    const panel = lastPanel();
+    panel.send(ready);
+    panel.send({ type: 'page', page: 'capacity', message: { type: 'change' } });
+    panel.send({ type: 'view', view: 'moves' });
+    const state = { uri, view: 'moves', pages: { capacity: { changed: 'capacity' } } };
+    expect(panel.posted.at(-1)).toEqual({ type: 'keep', state });
+  });
+
+  it.each([
+    [
+      'its own state',
+      'planning',
+      { uri, view: 'availability', pages: { tolerance: { failures: 2 } } },
+      'tolerance {"failures":2}',
+    ],
+    ['a page of version 0.2.0', 'capacity', { uri, values: {} }, `capacity {"uri":"${uri}","values":{}}`],
+    ['its own state in a panel of version 0.2.0', 'capacity', { uri, view: 'moves', pages: {} }, 'moves {}'],
+  ])('is restored from %s', async (_, type, state, started) => {
+    const panel = await restore(type, state);
+    expect([panel.isClosed, calls[0]]).toEqual([false, `start ${started}`]);
+  });
+
+  it.each([[undefined], [{ uri: '' }], [{ uri, view: 'toString', pages: {} }]])(
+    'closes a panel with the state %j',
+    async (state) => {
+      expect((await restore('planning', state)).isClosed).toBe(true);
+    },
+  );
+
+  it('takes in a second restored page of the same design, with its state', async () => {
+    const [first, second] = [await restore('moves', { uri }), await restore('tolerance', { uri, failures: 2 })];
+    expect([first.isClosed, second.isClosed]).toEqual([false, true]);
+    expect(calls).toContain(`start tolerance {"uri":"${uri}","failures":2}`);
+  });
+
+  it.each([
+    ['closes with a design that was never saved', true],
+    ['stays open when a file is closed', false],
+  ])('%s', async (_, isUntitled) => {
+    await run('verifyMoves');
+    workbench.documentClosed.fire({ isUntitled, uri: new Uri(uri) });
+    expect(lastPanel().isClosed).toBe(isUntitled);
+  });
+});
+
+describe('the messages of the capacity and maintenance pages', () => {
+  const plans = { capacity: capacityPlan, maintenance: maintenancePlan };
+  const change = (values: object): Record<string, unknown> => ({ type: 'change', values });
+  it.each<readonly [keyof typeof plans, Record<string, unknown>, unknown]>([
+    ['capacity', { type: 'act', action: 'addMachines' }, { type: 'act', action: 'addMachines' }],
+    ['capacity', { type: 'act', action: 'toString' }, undefined],
+    ['capacity', { type: 'act', action: 'saveChecklist' }, undefined],
+    ['capacity', { type: 'stop', values: {} }, { type: 'stop' }],
+    ['capacity', change({ vmMemory: 8, failures: -1, host: 3, order: ['A'] }), change({ vmMemory: 8 })],
+    ['maintenance', change({ order: ['A'], start: '9 o’clock', speed: 0 }), change({ order: ['A'] })],
+    [
+      'maintenance',
+      { type: 'act', action: 'stepThroughPlan', host: 'A' },
+      { type: 'act', action: 'stepThroughPlan', host: 'A' },
+    ],
+  ])('%s: %j', (name, message, expected) => {
+    expect(planParser(plans[name])(message)).toEqual(expected);
+  });
+});

@@ -1,0 +1,27 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+
+interface Manifest {
+  readonly contributes: {
+    readonly commands: readonly { readonly command: string; readonly title: string }[];
+    readonly menus: { readonly commandPalette: readonly { readonly command: string; readonly when?: string }[] };
+  };
+}
+
+const { commands, menus } = (JSON.parse(readFileSync('package.json', 'utf8')) as Manifest).contributes;
+const hidden = new Set(menus.commandPalette.filter(({ when }) => when === 'false').map(({ command }) => command));
+
+describe('searching the command palette', () => {
+  it.each([
+    ['drain', 'hacluster.planMaintenance'],
+    ['migrate', 'hacluster.moveGroup'],
+    ['validate', 'hacluster.verifyTolerance'],
+    ['diagram', 'hacluster.showPlacement'],
+    ['quorum', 'hacluster.showPlacement'],
+    ['powershell', 'hacluster.exportDesign'],
+    ['role', 'hacluster.moveGroup'],
+  ])('for "%s" finds %s', (word, id) => {
+    const found = commands.filter(({ command, title }) => !hidden.has(command) && title.toLowerCase().includes(word));
+    expect(found.map(({ command }) => command)).toContain(id);
+  });
+});
