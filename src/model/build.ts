@@ -1,3 +1,5 @@
+/** Assembles the cluster from the elements of all declarations, and reuses what an edit has not changed. */
+
 import type { Version } from '../language/schema/version';
 import { changedBetween, ofEach } from '../util/arrays';
 import type { BoundDeclaration, Declared, Parts } from './bind/declaration';
@@ -35,7 +37,7 @@ interface Implied {
  */
 export function buildCluster(written: readonly BoundDeclaration[], version: Version, before: Built | undefined): Built {
   const collect = collector(written, before?.written, before?.collections);
-  const ground = {
+  const declaredOnly = {
     cluster: collect('cluster'),
     networks: collect('networks'),
     unnumberedNodes: collect('unnumberedNodes'),
@@ -52,13 +54,13 @@ export function buildCluster(written: readonly BoundDeclaration[], version: Vers
     nlbClusters: collect('nlbClusters'),
     scenarios: collect('scenarios'),
   };
-  const nodes = withCacheReserves(numbered(ground.unnumberedNodes, before), ground.storages.all);
-  const paths = pathsOf(ground.volumes.all, nodes, before);
-  const implied = impliedIn(written, version, ground, paths, before);
+  const nodes = withCacheReserves(numbered(declaredOnly.unnumberedNodes, before), declaredOnly.storages.all);
+  const paths = pathsOf(declaredOnly.volumes.all, nodes, before);
+  const implied = impliedIn(written, version, declaredOnly, paths, before);
   const bound = implied?.completion.bound ?? written;
   const collectAll = collector(bound, before?.cluster.bound, before?.collections);
   const collections: Collections = {
-    ...ground,
+    ...declaredOnly,
     groups: collectAll('groups'),
     resources: collectAll('resources'),
     diskResources: collectAll('diskResources'),
@@ -84,7 +86,9 @@ function collector(
   return <K extends Name>(name: K): Collection<PartOf<K>> => {
     const part = (one: BoundDeclaration): readonly PartOf<K>[] => one.parts[name];
     const fromScratch = (): Collection<PartOf<K>> => {
-      const among = many.has(name) ? bound : (few ??= bound.filter(({ declared }) => !declared.every(isOneOfMany)));
+      const among = largeCollections.has(name)
+        ? bound
+        : (few ??= bound.filter(({ declared }) => !declared.every(isDiskOrGroup)));
       return collectionOf(ofEach(among, part), {}, keysOf[name]);
     };
     const last = known?.[name];
@@ -103,7 +107,7 @@ function collector(
 }
 
 /** All collections that get elements from `disk` and `group` blocks. The others skip these blocks, of which there can be thousands. */
-const many: ReadonlySet<Name> = new Set([
+const largeCollections: ReadonlySet<Name> = new Set([
   'disks',
   'volumes',
   'groups',
@@ -113,7 +117,7 @@ const many: ReadonlySet<Name> = new Set([
   'workloads',
 ]);
 
-function isOneOfMany({ kind }: Declared): boolean {
+function isDiskOrGroup({ kind }: Declared): boolean {
   return kind === 'disk' || kind === 'group';
 }
 
@@ -131,8 +135,8 @@ function impliedIn(
   const collect = collector(written, before?.written, before?.implied?.own);
   const own = { resources: collect('resources'), diskResources: collect('diskResources') };
   const quorum = cluster.all[0]?.quorum;
-  const ground = { version, profile: profileFor(version), paths, storages, disks, quorum, ...own };
-  return { completion: complete(written, ground, before?.implied?.completion), own };
+  const declaredOnly = { version, profile: profileFor(version), paths, storages, disks, quorum, ...own };
+  return { completion: complete(written, declaredOnly, before?.implied?.completion), own };
 }
 
 function assemble(

@@ -1,3 +1,5 @@
+/** The model of a design: what checks, simulation and diagrams read. */
+
 import type { Version } from '../language/schema/version';
 import type { BoundDeclaration } from './bind/declaration';
 import type {

@@ -1,3 +1,5 @@
+/** Lists of elements with an index by name, which are updated without indexing everything again. */
+
 import { indexInList, spliced } from '../util/arrays';
 import type { Collection } from './cluster';
 
@@ -23,9 +25,9 @@ const ownKey: KeyOf<Named> = ({ key }) => key;
 const indexed = new WeakMap<Collection<Named>, Indexed<Named>>();
 
 /** Maximum number of entries in `since` before the index is created again. */
-const mostSince = 512;
+const maxChanges = 512;
 
-function remember<T extends Named>(
+function createIndexed<T extends Named>(
   all: readonly T[],
   names: object,
   index: ReadonlyMap<string, T>,
@@ -53,7 +55,7 @@ export function collectionOf<T extends Named>(
 ): Collection<T> {
   const index = new Map<string, T>();
   for (const one of all.toReversed()) index.set(keyOf(one), one);
-  return remember(all, names, index, new Map<string, T>(), keyOf);
+  return createIndexed(all, names, index, new Map<string, T>(), keyOf);
 }
 
 /** Consecutive elements that are replaced by others. */
@@ -81,14 +83,14 @@ export function withReplaced<T extends Named>(
   const all = spliced(before.all, start, old.length, fresh);
   const keepsNames = sameNames(old, fresh);
   const names = keepsNames ? before.names : {};
-  if (!known || known.since.size + old.length + fresh.length > mostSince) return collectionOf(all, names, keyOf);
+  if (!known || known.since.size + old.length + fresh.length > maxChanges) return collectionOf(all, names, keyOf);
   const since = new Map(known.since);
   if (keepsNames) {
     old.forEach((one, place) => {
       const key = keyOf(one);
       if (before.get(key) === one) since.set(key, fresh[place]);
     });
-    return remember(all, names, known.index, since, keyOf);
+    return createIndexed(all, names, known.index, since, keyOf);
   }
   for (const key of [...old, ...fresh].map(keyOf)) {
     since.set(
@@ -96,7 +98,7 @@ export function withReplaced<T extends Named>(
       all.find((one) => keyOf(one) === key),
     );
   }
-  return remember(all, names, known.index, since, keyOf);
+  return createIndexed(all, names, known.index, since, keyOf);
 }
 
 function sameNames(old: readonly Named[], fresh: readonly Named[]): boolean {

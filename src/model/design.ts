@@ -1,3 +1,5 @@
+/** Reads a design from its documents. After an edit, only changed declarations are converted again. */
+
 import type { Declaration } from '../language/declaration';
 import type { Document } from '../language/document';
 import { defaultVersion, isVersion, type Version } from '../language/schema/version';
@@ -75,14 +77,14 @@ interface Step {
 
 function stepTo(document: Document, files: readonly BoundFile[]): Step {
   const file = files.find((one) => one.document.file === document.file);
-  if (!file) return { document, leading: document.declarations.filter(leads), before: undefined };
+  if (!file) return { document, leading: document.declarations.filter(affectsOthers), before: undefined };
   const changed = changedBetween(file.document.declarations, document.declarations);
-  const isTouched = changed.old.some(leads) || changed.fresh.some(leads);
-  const leading = isTouched ? document.declarations.filter(leads) : file.leading;
+  const isTouched = changed.old.some(affectsOthers) || changed.fresh.some(affectsOthers);
+  const leading = isTouched ? document.declarations.filter(affectsOthers) : file.leading;
   return { document, leading, before: { file, changed } };
 }
 
-function leads({ blocks }: Declaration): boolean {
+function affectsOthers({ blocks }: Declaration): boolean {
   return blocks.some(({ keyword }) => keyword.text === 'cluster' || keyword.text === 'defaults');
 }
 

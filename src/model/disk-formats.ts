@@ -1,3 +1,5 @@
+/** The formats of virtual hard disk files, with their limits. */
+
 import { sizeUnits } from '../language/schema/units';
 import type { Version } from '../language/schema/version';
 import { sources, type Source } from '../language/sources';

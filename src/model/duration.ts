@@ -1,3 +1,5 @@
+/** Formats durations and times for readers. */
+
 import { millisecondsOf } from '../language/schema/units';
 import type { NumberValue } from '../language/tree';
 

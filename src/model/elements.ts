@@ -1,3 +1,5 @@
+/** The types of the elements of a design, one for each kind of block. */
+
 import type { Declaration } from '../language/declaration';
 import type { resourceKeywords } from '../language/schema/group';
 import type { BlockName } from '../language/schema/schema';

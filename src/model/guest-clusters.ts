@@ -1,3 +1,5 @@
+/** Guest clusters: their groups and members, and each of them as a cluster that can be simulated. */
+
 import type { Version } from '../language/schema/version';
 import type { Block } from '../language/tree';
 import { bindElement, type Binding } from './bind/element';
@@ -122,7 +124,8 @@ export function guestDisks(host: Cluster): ReadonlySet<string> {
 
 /**
  * Returns a storage as the members see it: all of them can access the storages that the guest cluster names, or all
- * storages if it names none. A pool of Storage Spaces Direct consists of disks of the hosts, whose cluster reviews it.
+ * storages if it names none. A pool of Storage Spaces Direct is simulated by the host cluster, so it is an ordinary
+ * storage here.
  */
 function storageFor(guest: GuestCluster, storage: Storage): Storage {
   const named = guest.values.storage;

@@ -1,3 +1,5 @@
+/** The heartbeat settings between two nodes, and the time until a missing node is detected. */
+
 import { clusterBlocks } from '../language/schema/cluster';
 import { atVersion, isAtLeast } from '../language/schema/version';
 import type { Cluster } from './cluster';
@@ -8,12 +10,14 @@ import { areInDifferentSites } from './sites';
 /** First release with separate heartbeat settings between sites. */
 const firstWithSiteHeartbeats = '2016';
 
-/** The release that raises its heartbeat thresholds with the first clustered virtual machine, and the release whose thresholds it has before. */
+/**
+ * 2012 R2 raises its heartbeat thresholds with the first clustered virtual machine. Until then it has those of 2012.
+ */
 const raisedWithMachines = { in: '2012R2', before: '2012' } as const;
 
 interface Attachments {
   readonly heartbeats: readonly string[];
-  /** Those over which it reaches a witness that is not a disk. */
+  /** The networks over which the node reaches a file share or cloud witness. */
   readonly witness: readonly string[];
 }
 
@@ -103,7 +107,7 @@ export function detectionTime({ delay, threshold }: Heartbeat): number {
   return delay * threshold;
 }
 
-/** Returns the heartbeat that is missed first. */
+/** Returns the heartbeat settings that detect a missing node sooner. */
 export function earlier(left: Heartbeat | undefined, right: Heartbeat): Heartbeat {
   return left && detectionTime(left) <= detectionTime(right) ? left : right;
 }

@@ -1,3 +1,5 @@
+/** Follows `include` blocks to collect the files of a design. */
+
 import type { Declaration, Finding, Place } from '../language/declaration';
 import type { Document } from '../language/document';
 import { changedBetween } from '../util/arrays';
@@ -18,15 +20,15 @@ export interface Gathered {
 }
 
 /** Cache of the declarations that determine which files belong to a design. */
-const joints = new WeakMap<Document, readonly Declaration[]>();
+const includingDeclarations = new WeakMap<Document, readonly Declaration[]>();
 
 function joins({ blocks }: Declaration): boolean {
   return blocks.some(({ keyword }) => keyword.text === 'include' || keyword.text === 'cluster');
 }
 
 function jointsOf(document: Document): readonly Declaration[] {
-  const found = joints.get(document) ?? document.declarations.filter(joins);
-  joints.set(document, found);
+  const found = includingDeclarations.get(document) ?? document.declarations.filter(joins);
+  includingDeclarations.set(document, found);
   return found;
 }
 
@@ -35,10 +37,10 @@ function jointsOf(document: Document): readonly Declaration[] {
  * at each keystroke.
  */
 export function followEdit(before: Document, after: Document): void {
-  const known = joints.get(before);
+  const known = includingDeclarations.get(before);
   if (!known) return;
   const { old, fresh } = changedBetween(before.declarations, after.declarations);
-  if (!old.some(joins) && !fresh.some(joins)) joints.set(after, known);
+  if (!old.some(joins) && !fresh.some(joins)) includingDeclarations.set(after, known);
 }
 
 /** Returns the files that a document includes, in order. */

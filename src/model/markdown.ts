@@ -1,3 +1,5 @@
+/** Escapes text from a design for Markdown. */
+
 /** Text that Markdown would read as formatting, a link or an HTML element. Hyphens and dots in names are harmless. */
 const marks = [
   /[`*|]|~~|\[.*\]|\\[!-/:-@[-`{-~]|<[a-z/!?]|&#?\w+;|@|:\/\/|\bwww\./i,

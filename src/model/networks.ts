@@ -1,3 +1,5 @@
+/** What networks carry, which nodes are connected to them, and which addresses belong to them. */
+
 import type { Cluster } from './cluster';
 import type { Adapter, ClusterNode, Network, Resource, Storage } from './elements';
 import type { Ref } from './values';

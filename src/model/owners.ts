@@ -1,3 +1,5 @@
+/** Where groups can run and where they start: possible owners, paths to their disks, and affinity. */
+
 import { distinct, ofEach } from '../util/arrays';
 import type { Cluster } from './cluster';
 import {
@@ -39,7 +41,10 @@ export function ownerListsOf(group: Group): readonly OwnerList[] {
   return ownerListsBy(group, ({ values }) => values.possible_owners);
 }
 
-/** The same for any reason why only some nodes can own a resource; `ownersOf` returns them, or undefined if all can. */
+/**
+ * Works like `ownerListsOf` for any restriction. `ownersOf` returns the nodes that can own a resource, or undefined if
+ * all can.
+ */
 export function ownerListsBy<T extends Owner>(
   { resources }: Group,
   ownersOf: (resource: Resource) => readonly T[] | undefined,
@@ -173,7 +178,7 @@ export function shouldRun(group: Group): boolean {
  * Whether the placement policy selects nodes by number, and not by load. Some policies depend on whether the group has
  * preferred owners.
  */
-const goesByNumber: Readonly<Record<PlacementPolicy, (hasPreferred: boolean) => boolean>> = {
+const selectsByNodeNumber: Readonly<Record<PlacementPolicy, (hasPreferred: boolean) => boolean>> = {
   next_in_list: () => true,
   fewest_groups: (hasPreferred) => hasPreferred,
   ranked: () => false,
@@ -187,7 +192,7 @@ export function startingNode(cluster: Cluster, group: Group): ClusterNode | unde
   const owner = cluster.nodes.get(group.values.owner?.key);
   if (owner) return owner;
   const preferred = (group.values.preferred_owners ?? []).map(({ key }) => cluster.nodes.get(key));
-  const byNumber = goesByNumber[cluster.profile.placement](preferred.length > 0);
+  const byNumber = selectsByNodeNumber[cluster.profile.placement](preferred.length > 0);
   if (preferred.length === 0 && !byNumber) return undefined;
   const list = [...preferred, ...(byNumber ? cluster.nodes.all : [])];
   const able = new Set(nodesThatCanTake(cluster, group).map(({ key }) => key));
@@ -206,7 +211,7 @@ export function nodesThatCanTake(cluster: Cluster, group: Group): readonly Clust
   return reached.length === 0 ? owners : owners.filter((node) => reached.every((nodes) => nodes.includes(node)));
 }
 
-/** Returns those of some nodes that have too few processors for a virtual machine of the group that should run. */
+/** Returns the given nodes that have too few processors for a virtual machine that the group should run. */
 export function nodesLackingProcessors(nodes: readonly ClusterNode[], group: Group): readonly ClusterNode[] {
   const [largest] = startingMachines(group).toSorted((one, other) => other.values.processors - one.values.processors);
   return largest ? nodes.filter((node) => lacksProcessors(node, largest)) : [];

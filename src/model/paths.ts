@@ -1,3 +1,5 @@
+/** Resolves a Windows path to a volume, a local drive or a file share. */
+
 import type { Cluster } from './cluster';
 import type { ClusterNode, Disk, Volume } from './elements';
 import {

@@ -1,3 +1,5 @@
+/** The features and limits of each Windows Server release, with their sources. */
+
 import type { quorumModels } from '../language/schema/cluster';
 import { sizeUnits } from '../language/schema/units';
 import { atVersion, versions, type ByVersion, type Version } from '../language/schema/version';

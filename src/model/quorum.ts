@@ -1,3 +1,5 @@
+/** The quorum model of a cluster, its witness, and how votes are counted. */
+
 import type { Cluster } from './cluster';
 import type { ClusterNode, Quorum, Resource, VirtualMachine } from './elements';
 import type { QuorumModel } from './profile';
@@ -53,13 +55,13 @@ export function witnessDisk(quorum: Quorum): Ref | undefined {
   return isDisk ? { name: witness.text, key: witness.key, place: witness.place } : undefined;
 }
 
-/** Returns the key of the site that takes the witness down with it. A disk witness fails with its storage. */
+/** Returns the key of the site whose failure also makes the witness fail. A disk witness fails with its storage. */
 export function siteOfWitness(cluster: Cluster): string | undefined {
   const { witness, disk } = quorumSetup(cluster);
   return witness !== undefined && disk === undefined ? cluster.settings?.values.witness_site?.key : undefined;
 }
 
-/** Who votes: the quorum model, and the witness with its disk if it is one. */
+/** The quorum model, and the witness with its disk if it is a disk witness. */
 export interface QuorumSetup {
   readonly model: QuorumModel;
   readonly witness: string | undefined;
@@ -104,7 +106,7 @@ function named(cluster: Cluster): string | undefined {
 }
 
 /** Returns the node that loses its vote: the selected one, else the voter with the highest number, outside the preferred site if possible. */
-function victimOf(cluster: Cluster, voters: readonly string[]): string | undefined {
+function nodeThatLosesVote(cluster: Cluster, voters: readonly string[]): string | undefined {
   const first = named(cluster);
   if (first !== undefined && voters.includes(first)) return first;
   const site = cluster.settings?.values.preferred_site?.key;
@@ -121,8 +123,8 @@ function breaksTie({ profile }: Cluster, voters: number): boolean {
 }
 
 /**
- * Counts the votes among `members` (keys in the order of the nodes), with or without an available witness (*Configure
- * and manage quorum*). `gone` are the nodes that have left, first those that may keep a vote.
+ * Counts the votes among `members` (keys in node order), with or without an available witness (*Configure and manage
+ * quorum*). `gone`: the nodes that have left; those that may keep a vote come first.
  */
 export function countVotes(
   cluster: Cluster,
@@ -141,7 +143,7 @@ export function countVotes(
   if (!setup.dynamic) return { nodes: fixed, witness: hasWitness ? 1 : 0 };
   const usable = witnessWell && hasWitness;
   const nodes = new Map(cluster.nodes.all.map(({ key }) => [key, 0]));
-  // Votes are not counted down below three, not even while the witness has failed (*Behavior of Dynamic Witness on
+  // Dynamic quorum keeps at least three votes, even while the witness has failed (*Behavior of Dynamic Witness on
   // Windows Server 2012 R2 Failover Clustering*). On 2012, the last node and its witness have two.
   const kept = voters.length < 2 && absent !== undefined ? [...voters, absent] : voters;
   const keepsVotes = kept.length === 2 && (!usable || cluster.profile.dynamicWitness);
@@ -151,7 +153,7 @@ export function countVotes(
   }
   const even = voters.length % 2 === 0;
   const witness = usable && (even || !cluster.profile.dynamicWitness) ? 1 : 0;
-  const victim = witness === 0 && breaksTie(cluster, voters.length) ? victimOf(cluster, voters) : undefined;
+  const victim = witness === 0 && breaksTie(cluster, voters.length) ? nodeThatLosesVote(cluster, voters) : undefined;
   for (const key of voters) if (key !== victim) nodes.set(key, 1);
   return {
     nodes,

@@ -1,3 +1,5 @@
+/** Disks that are SMB file shares, and disks that several nodes use at the same time. */
+
 import type { Cluster } from './cluster';
 import type { Disk, VirtualMachine } from './elements';
 import { disksOfMachine, filesOf } from './owners';

@@ -58,7 +58,10 @@ export function miscabled(cluster: Cluster): readonly Miscabled[] {
   );
 }
 
-/** Returns the cable to move if all paths are on one switch: best one that the other nodes have elsewhere. */
+/**
+ * Returns the cable to move if all paths are on one switch. An adapter that other nodes have on another switch is
+ * preferred.
+ */
 export function wrongCable(cluster: Cluster, paths: Paths): Miscabled | undefined {
   const current = paths.adapters.length > 1 ? commonSwitch(cluster, paths) : undefined;
   if (!current) return undefined;
@@ -73,7 +76,9 @@ export function wrongCable(cluster: Cluster, paths: Paths): Miscabled | undefine
     return paths.adapters
       .filter(({ values }) => isFree || values.networks?.every((one) => connected.some((other) => carries(other, one))))
       .map((adapter) => {
-        const models = connected.flatMap(({ key, node }) => (key === adapter.key ? (cluster.nodes.get(node) ?? []) : []));
+        const models = connected.flatMap(({ key, node }) =>
+          key === adapter.key ? (cluster.nodes.get(node) ?? []) : [],
+        );
         return { ...paths, adapter, current, proposed, models };
       });
   });
@@ -81,7 +86,10 @@ export function wrongCable(cluster: Cluster, paths: Paths): Miscabled | undefine
   return options.toSorted((a, b) => b.models.length - a.models.length || position(b) - position(a))[0];
 }
 
-/** Checks whether a switch without adapters is a twin of `current`, and not a switch above or behind it. */
+/**
+ * Checks whether a switch without adapters can be an alternative to `current`: it is no uplink, and does not depend on
+ * `current`.
+ */
 function isSpare({ switches }: Cluster, { key, values }: Switch, current: Switch): boolean {
   const isUplink = switches.all.some((one) => one.values.uplinks?.some((uplink) => uplink.key === key));
   return !isUplink && (values.uplinks?.some((uplink) => uplink.key !== current.key) ?? true);

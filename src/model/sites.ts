@@ -1,3 +1,5 @@
+/** The site and fault domain of a node or other device. */
+
 import type { Cluster } from './cluster';
 import type { ClusterNode, Server, Switch } from './elements';
 

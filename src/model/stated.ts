@@ -1,4 +1,7 @@
-/** Tells what a design states from what only follows from defaults or was made up by an import. Scripts change nothing but the first. */
+/**
+ * Distinguishes values that a design states from defaults and from values that an import has made up. Scripts only
+ * apply stated values.
+ */
 import type { Declaration } from '../language/declaration';
 import type { Block } from '../language/tree';
 import type { Defaults } from './bind/read-values';

@@ -1,3 +1,5 @@
+/** The types of attribute values in the model, derived from the schema. */
+
 import type { Place } from '../language/declaration';
 import type { blocks, BlockName } from '../language/schema/schema';
 

@@ -19,8 +19,8 @@ export function networksOfSwitch({ networks }: Cluster, name: string): readonly 
 }
 
 /**
- * Returns why virtual machines on a virtual switch cannot run on a node, as the end of a sentence: it does not have the switch, or is on none of the
- * networks of the switch. undefined if they can; what is not declared counts as there.
+ * Returns why virtual machines on a virtual switch cannot run on a node, as the end of a sentence; undefined if they
+ * can. A node or network without a list of virtual switches causes no restriction.
  */
 export function missingSwitch(cluster: Cluster, node: ClusterNode, name: string): string | undefined {
   if (!hasSwitch(node, name)) return `has no virtual switch ${name}`;
@@ -32,7 +32,10 @@ export function missingSwitch(cluster: Cluster, node: ClusterNode, name: string)
 
 const nowhere: ReadonlySet<string> = new Set();
 
-/** Returns a function that finds the nodes on which virtual machines of a group cannot run. On its declared owner they can. */
+/**
+ * Returns a function that finds the nodes that lack a virtual switch of a group. Its declared owner is never among
+ * them.
+ */
 export function unpluggedFinder(
   cluster: Cluster,
   nodes: readonly ClusterNode[],
@@ -59,7 +62,7 @@ export function networksBySwitch(cluster: Cluster, { values }: VirtualMachine): 
     .filter((some) => some.length > 0);
 }
 
-/** Returns those of the networks by switch that clients use; all of them if none is for clients. */
+/** Keeps the virtual switches that are on a client network; all of them if none is. */
 export function ofClients(networks: readonly (readonly Network[])[]): readonly (readonly Network[])[] {
   const some = networks.filter((own) => own.some(carriesClients));
   return some.length > 0 ? some : networks;

@@ -1,3 +1,5 @@
+/** An index of volumes by path and GUID, which is updated without indexing everything again. */
+
 import { distinct, indexInList } from '../util/arrays';
 import type { Volume } from './elements';
 
@@ -20,7 +22,7 @@ export interface VolumeIndex {
 }
 
 /** Maximum number of entries in `since` before `table` is created again. */
-const mostSince = 512;
+const maxChanges = 512;
 
 /** Removes the braces from a GUID and converts it to lower case. */
 function bare(guid: string): string {
@@ -78,7 +80,7 @@ export function volumeIndexAfter(
 ): VolumeIndex {
   const since = new Map(before.since);
   const keys = new Set([...old, ...fresh].flatMap(keysOf));
-  if (since.size + keys.size > mostSince) return volumeIndexOf(volumes);
+  if (since.size + keys.size > maxChanges) return volumeIndexOf(volumes);
   const gone = new Set(old);
   for (const key of keys) {
     const known = since.get(key) ?? before.table.get(key) ?? [];
@@ -113,7 +115,7 @@ export function volumesByPath(index: VolumeIndex, path: string): readonly Volume
  */
 export function volumeByGuid(index: VolumeIndex, guid: string): Known | undefined {
   const all = named(index, `{${guid}}`);
-  // Without GUIDs of single nodes, a volume can only be listed under its own.
+  // If no node has GUIDs of its own, each volume is only listed under its `guid`.
   const managed = all.find(
     ({ values }) => values.guid !== undefined && (values.guid_on.size === 0 || bare(values.guid) === guid),
   );

@@ -1,3 +1,5 @@
+/** Converts ("binds") a top-level declaration to elements of the model, with its references and findings. */
+
 import type { Declaration, Finding } from '../../language/declaration';
 import { isBlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
@@ -64,7 +66,7 @@ export type Declared = {
 /** A declaration converted to elements of the model, with its references and findings. */
 export interface BoundDeclaration {
   readonly declaration: Declaration;
-  /** What applies to attributes that its blocks do not have. */
+  /** The values for attributes that its blocks leave out. */
   readonly defaults: Defaults;
   readonly declared: readonly Declared[];
   /** The same elements, by collection of the cluster. */

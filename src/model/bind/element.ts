@@ -1,3 +1,5 @@
+/** Converts one block to an element with its name and values. */
+
 import { blocks, type BlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
 import type { Element } from '../elements';
@@ -5,7 +7,7 @@ import type { ValuesOf } from '../values';
 import { windowsPath } from './read-value';
 import { readValues, type Reading } from './read-values';
 
-/** What is needed to convert a declaration. References and findings are added to it. */
+/** The defaults for a declaration, and the lists to which its references and findings are added. */
 export type Binding = Reading;
 
 /** Blocks whose label is a path. */

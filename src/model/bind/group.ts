@@ -1,3 +1,5 @@
+/** Converts a group with its resources, and a virtual machine with its disks and workloads. */
+
 import { resourceKeywords } from '../../language/schema/group';
 import type { BlockName } from '../../language/schema/schema';
 import type { Block, Word } from '../../language/tree';

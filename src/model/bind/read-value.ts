@@ -1,3 +1,5 @@
+/** Converts the value of an attribute to the type in its schema. */
+
 import type { AttributeSchema, RefKind } from '../../language/schema/types';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';

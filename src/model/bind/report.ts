@@ -1,3 +1,5 @@
+/** Collects the errors and references that are found while a declaration is converted. */
+
 import type { Declaration, Finding, Fix, Related } from '../../language/declaration';
 import type { RefKind } from '../../language/schema/types';
 import type { Span } from '../../language/span';

@@ -1,3 +1,5 @@
+/** Recognizes virtual machines in the short form, whose configuration and disk resources are implied. */
+
 import { blockSchema } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
 import { nearest } from '../../util/text';

@@ -1,3 +1,5 @@
+/** The blocks and attributes that a declaration uses. Rules that are about other words skip the declaration. */
+
 import { blocks, isBlockName, type BlockName } from '../../language/schema/schema';
 import type { Block, Item } from '../../language/tree';
 import type { Defaults } from './read-values';
@@ -17,7 +19,7 @@ const attributeWords: ReadonlyMap<string, string> = new Map(
 const shared = new Map<string, WrittenWords>();
 
 /** Maximum number of shared sets. Most designs have a few dozen. */
-const mostShared = 1000;
+const maxShared = 1000;
 
 /** Returns the blocks and attributes of a declaration, at any depth, and the attributes in the `defaults` of its file. */
 export function wordsIn(own: readonly Block[], defaults: Defaults): WrittenWords {
@@ -32,7 +34,7 @@ export function writtenWords(words: readonly string[]): WrittenWords {
   const key = words.join(' ');
   const known = shared.get(key);
   if (known) return known;
-  if (shared.size >= mostShared) shared.clear();
+  if (shared.size >= maxShared) shared.clear();
   const made = new Set(words);
   shared.set(key, made);
   return made;

@@ -1,3 +1,5 @@
+/** Adds the resources that virtual machines in the short form imply to all declarations of a design. */
+
 import { changedBetween, spliced } from '../../util/arrays';
 import { partsIn, type BoundDeclaration } from '../bind/declaration';
 import { writtenWords } from '../bind/written-words';

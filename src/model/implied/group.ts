@@ -1,3 +1,5 @@
+/** Creates the implied resources of one group from its plan. */
+
 import type { Place } from '../../language/declaration';
 import type { Span } from '../../language/span';
 import type { Block } from '../../language/tree';

@@ -1,3 +1,5 @@
+/** Finds the disks that a virtual machine in the short form needs in its group. */
+
 import type { Cluster } from '../cluster';
 import type { Disk, Group, VirtualMachine } from '../elements';
 import { filesOf } from '../owners';

@@ -1,3 +1,5 @@
+/** Records what the implied resources of a group depend on, so that an edit only recomputes the affected groups. */
+
 import type { BoundDeclaration } from '../bind/declaration';
 import { pathKeysOf } from '../volume-index';
 import type { Written } from './needs';

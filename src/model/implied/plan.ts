@@ -1,3 +1,5 @@
+/** Decides which disk and configuration resources the virtual machines of a group imply, and names them. */
+
 import { atVersion, type ByVersion, type Version } from '../../language/schema/version';
 import {
   isConfiguration,
