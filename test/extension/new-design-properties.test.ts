@@ -75,5 +75,5 @@ describe('a new design has no errors or warnings, passes its scenario and surviv
 
 it.each(['hyper-v', 'sql-server', 'file-server'] as const)('the lines of a %s design fit half a window', (kind) => {
   const lines = newDesignText({ ...defaultAnswers, kind }).split('\n');
-  expect(lines.filter((line) => line.length > 60)).toEqual([]);
+  expect(lines.filter((line) => line.length > 54)).toEqual([]);
 });

@@ -4,6 +4,7 @@ import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
 import { atVersion, type Version } from '../../language/schema/version';
 import type { Attribute, Block } from '../../language/tree';
+import { capitalised, withArticle } from '../../util/text';
 import { readValue } from './read-value';
 import { alone, silentReporter, type Reporter, type Use } from './report';
 import { suggestAttribute, suggestInnerBlock } from './suggestions';
@@ -116,7 +117,7 @@ function reportUnknown(item: Attribute, block: Block, schema: BlockSchema, repor
   const placeHint = inner === undefined ? '' : ` Put it in a ${inner} block.`;
   const hint = meant === undefined ? placeHint : ` Did you mean ${meant}?`;
   const fixes = meant === undefined ? [] : [reporter.replacement(`Change to ${meant}`, item.name.span, meant)];
-  const message = `A ${block.keyword.text} has no attribute '${name}'.${hint}`;
+  const message = `${capitalised(withArticle(block.keyword.text))} has no attribute '${name}'.${hint}`;
   reporter.report('language/unknown-attribute', message, item.name.span, fixes);
 }
 

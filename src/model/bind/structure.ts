@@ -1,7 +1,7 @@
 /** Checks which blocks a declaration has: their keywords, places and labels. */
 import { blockSchema, mayContain } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
-import { formatList } from '../../util/text';
+import { capitalised, formatList, withArticle } from '../../util/text';
 import type { Reporter } from './report';
 import { suggestBlock } from './suggestions';
 
@@ -37,10 +37,12 @@ function reportSecond(block: Block, first: Block, reporter: Reporter): void {
 
 function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: Reporter): void {
   const keyword = block.keyword.text;
-  const where = parent ? `inside a ${parent.keyword.text}` : 'at the top of a file';
+  const where = parent ? `inside ${withArticle(parent.keyword.text)}` : 'at the top of a file';
   const meant = suggestBlock(keyword, parent?.keyword.text);
   const known = blockSchema(keyword) !== undefined;
-  const what = known ? `A ${keyword} block is not allowed ${where}.` : `'${keyword}' is not a valid block ${where}.`;
+  const what = known
+    ? `${capitalised(withArticle(keyword))} block is not allowed ${where}.`
+    : `'${keyword}' is not a valid block ${where}.`;
   const hint = meant === undefined ? placeOf(keyword) : ` Did you mean ${meant}?`;
   const fixes = meant === undefined ? [] : [reporter.replacement(`Change to ${meant}`, block.keyword.span, meant)];
   reporter.report('language/unknown-block', `${what}${hint}`, block.keyword.span, fixes);
@@ -53,7 +55,7 @@ function placeOf(keyword: string): string {
   );
   const places = [
     ...(mayContain(undefined, keyword) ? ['at the top of a file'] : []),
-    ...(parents.length > 0 ? [`inside a ${formatList(parents, 'or')}`] : []),
+    ...(parents.length > 0 ? [`inside ${withArticle(formatList(parents, 'or'))}`] : []),
   ];
   return places.length === 0 ? '' : ` Put it ${places.join(' or ')}.`;
 }
@@ -78,7 +80,12 @@ function checkLabel(block: Block, isDefault: boolean, reporter: Reporter): void 
       { start: block.keyword.span.end, end: block.label.span.end },
       '',
     );
-    reporter.report('language/syntax', `A ${keyword} block cannot have a name.`, block.label.span, [fix]);
+    reporter.report(
+      'language/syntax',
+      `${capitalised(withArticle(keyword))} block cannot have a name.`,
+      block.label.span,
+      [fix],
+    );
   }
   if (!block.label && !nameless) {
     reporter.report(

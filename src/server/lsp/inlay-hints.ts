@@ -130,8 +130,8 @@ export function hintsIn(subject: NamedSubject, range: Range): InlayHint[] {
     if (!at || at.line < range.start.line || at.line > range.end.line) return [];
     return hints.map(({ label, tooltip }, index) => ({
       position: at,
-      // Separates several hints in one line.
-      label: index === 0 ? label : `· ${label}`,
+      // The dot separates a hint from the one before it, or from a name at the end of the line.
+      label: index === 0 && end > header.end ? label : `· ${label}`,
       kind: InlayHintKind.Type,
       tooltip,
       paddingLeft: true,

@@ -30,7 +30,7 @@ function witnessOf({ nodes, storage, release }: Answers): string | undefined {
   // From 2012 R2 on, dynamic quorum removes the vote of the witness when it is not needed.
   const alwaysVotes = ['2008', '2008R2', '2012'].includes(release.version);
   if (alwaysVotes && nodes.count % 2 === 1) return undefined;
-  return storage === 'direct' ? String.raw`"\\FILESERVER\Witness"` : 'Witness';
+  return storage === 'direct' ? String.raw`"\\FILESERVER\Witness"` : 'Quorum';
 }
 
 function clusterBlock(answers: Answers): Paragraph {
@@ -146,7 +146,7 @@ function fileServer(owner: string): Workload {
     'physical_disk Data',
     ...clientAccessPoint('SHARES'),
     '',
-    'file_server "File Server" { depends_on = SHARES and Data }',
+    ...block('file_server "File Server"', { depends_on: 'SHARES and Data' }),
     ...block('file_share Users', { path: String.raw`"F:\Users"`, depends_on: '"File Server"' }),
   );
   return { disks: [diskOnSan('Data', 1, '2TB', '"F:"')], groups: [group], firstRole: 'Files' };
@@ -176,7 +176,7 @@ export function newDesignText(answers: Answers): string {
         ? 'storage Pool { kind = storage_spaces_direct }'
         : 'storage SAN { kind = fibre_channel }',
     ],
-    ...(witnessOf(answers) === 'Witness' ? [['disk Witness { storage = SAN  lun = 0  size = 1GB }']] : []),
+    ...(witnessOf(answers) === 'Quorum' ? [['disk Quorum { storage = SAN  lun = 0  size = 1GB }']] : []),
     ...disks,
     ...networks,
     scenario(nodes[0] ?? '', firstRole),
