@@ -1,3 +1,5 @@
+/** Checks a whole design once, and returns its findings. */
+
 import type { Finding } from '../language/declaration';
 import type { Design } from '../model/design';
 import { ofEach } from '../util/arrays';

@@ -1,3 +1,5 @@
+/** The codes of all findings, with their severities and pages. */
+
 import type { Finding, Severity } from '../language/declaration';
 import { nearest } from '../util/text';
 import type { Found } from './rule';

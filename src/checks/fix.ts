@@ -1,3 +1,5 @@
+/** Applies the preferred fixes of a design until none is left. */
+
 import type { Document } from '../language/document';
 import type { Edit, Finding, Fix } from '../language/declaration';
 import { createDesignReader } from '../model/design';

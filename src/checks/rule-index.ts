@@ -1,3 +1,5 @@
+/** Selects the facts and rules that apply to a declaration. */
+
 import type { BoundDeclaration } from '../model/bind/declaration';
 import type { WrittenWords } from '../model/bind/written-words';
 import type { Fact } from './facts/fact';

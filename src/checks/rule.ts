@@ -1,3 +1,5 @@
+/** The interface of a rule. */
+
 import type { Finding, Severity } from '../language/declaration';
 import type { BoundDeclaration } from '../model/bind/declaration';
 import type { SchemaWord } from '../model/bind/written-words';

@@ -1,3 +1,5 @@
+/** The list of all rules. */
+
 import type { Rule } from './rule';
 import { configurationStorageDependencyMissing } from './rules/configuration/storage-dependency-missing';
 import { ambiguousDependency } from './rules/dependency/ambiguous';

@@ -1,3 +1,5 @@
+/** Runs the rules on a design and converts their results to findings. */
+
 import type { Declaration, Finding, Place } from '../language/declaration';
 import type { BoundDeclaration } from '../model/bind/declaration';
 import type { Design } from '../model/design';

@@ -1,3 +1,5 @@
+/** Hides findings and changes their severity, as comments and the `rules` block of a design ask. */
+
 import type { Comment, Declaration, Finding, Fix, Place, Severity } from '../language/declaration';
 import { endOfLine, type Span } from '../language/span';
 import { writeString } from '../language/tokens';

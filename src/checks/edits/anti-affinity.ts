@@ -1,3 +1,5 @@
+/** Edits of the anti-affinity classes of groups. */
+
 import type { Edit, Fix } from '../../language/declaration';
 import { writeString } from '../../language/tokens';
 import type { Group } from '../../model/elements';

@@ -1,3 +1,5 @@
+/** Edits of `depends_on` expressions. */
+
 import type { Edit, Place } from '../../language/declaration';
 import { isBareName, writeString } from '../../language/tokens';
 import { hasImpliedDependencies, type Resource } from '../../model/elements';

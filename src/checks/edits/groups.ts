@@ -1,3 +1,5 @@
+/** Edits that merge and split groups, and move blocks with their comments. */
+
 import type { Declaration, Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { endOfLine, type Span } from '../../language/span';

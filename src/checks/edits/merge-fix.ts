@@ -1,3 +1,5 @@
+/** The fix that merges groups which need the same disk. */
+
 import type { Edit, Fix } from '../../language/declaration';
 import { writeName } from '../../language/tokens';
 import type { Block } from '../../language/tree';

@@ -1,3 +1,5 @@
+/** The edit that sets the quorum model and witness. */
+
 import type { Edit } from '../../language/declaration';
 import type { QuorumModel } from '../../model/profile';
 import type { QuorumScope } from '../queries/quorum';

@@ -1,3 +1,5 @@
+/** Edits that add disk and configuration resources. */
+
 import type { Edit, Fix } from '../../language/declaration';
 import { writeName, writeString } from '../../language/tokens';
 import type { Block } from '../../language/tree';

@@ -1,3 +1,5 @@
+/** Edits that convert virtual machines to and from the short form. */
+
 import type { Edit } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { endOfLine } from '../../language/span';

@@ -1,3 +1,5 @@
+/** Basic edits of attributes, lists and statements, in the layout of the surrounding text. */
+
 import type { Comment, Declaration, Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { endOfLine, type Span } from '../../language/span';

@@ -1,3 +1,5 @@
+/** The definition of a fact: what one declaration states about others, collected in an index for the rules. */
+
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { SchemaWord } from '../../model/bind/written-words';
 import type { Checked } from './types';

@@ -1,3 +1,5 @@
+/** The list of all kinds of facts, in the order in which they are computed. */
+
 import type { FactTable } from './fact';
 import { groupFacts, machineFacts } from './groups';
 import { nameFacts } from './names';

@@ -1,3 +1,5 @@
+/** Facts about groups and their virtual machines. */
+
 import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
 import { ofEach } from '../../util/arrays';

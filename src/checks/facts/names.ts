@@ -1,3 +1,5 @@
+/** Facts about names: which are used, and which are not declared. */
+
 import { lostBytes } from '../../language/tokens';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { hostVolumeOf, resolvePath, type Resolution } from '../../model/paths';

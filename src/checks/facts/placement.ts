@@ -1,3 +1,5 @@
+/** Facts about nodes, the memory used on them, and affinity. */
+
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { isVirtualMachine, type ClusterNode, type Group, type VirtualMachine } from '../../model/elements';
 import { machineMb } from '../../model/memory';

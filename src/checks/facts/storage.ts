@@ -1,3 +1,5 @@
+/** Facts about disks, volumes and the files on them. */
+
 import { isDiskResource } from '../../model/elements';
 import { resolvePath } from '../../model/paths';
 import { ofEach } from '../../util/arrays';

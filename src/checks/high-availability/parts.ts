@@ -1,3 +1,5 @@
+/** Determines the disks and the configuration that a virtual machine needs to become highly available. */
+
 import { atVersion, type ByVersion } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, type Disk, type Group, type VirtualMachine } from '../../model/elements';

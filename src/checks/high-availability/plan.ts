@@ -1,3 +1,5 @@
+/** Plans the edits that make a virtual machine highly available, like the High Availability Wizard of Windows. */
+
 import type { Edit } from '../../language/declaration';
 import { endOfLine, type Span } from '../../language/span';
 import { writeName, writeString } from '../../language/tokens';

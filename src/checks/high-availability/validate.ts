@@ -1,3 +1,5 @@
+/** Checks whether a virtual machine can be made highly available. */
+
 import type { Place } from '../../language/declaration';
 import { atVersion, isAtLeast, type ByVersion, type Version } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';

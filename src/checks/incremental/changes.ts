@@ -1,3 +1,5 @@
+/** Determines which values of a design an edit may have changed. */
+
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Collection } from '../../model/cluster';
 import type { Design } from '../../model/design';

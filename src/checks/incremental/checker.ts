@@ -1,3 +1,5 @@
+/** Checks successive versions of a design, and runs only the rules whose inputs have changed. */
+
 import type { Finding } from '../../language/declaration';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Design } from '../../model/design';

@@ -1,3 +1,5 @@
+/** Records which values of a design each rule has read. */
+
 /** A calculation that is repeated when its inputs change. Only the inputs of the last run count. */
 export interface CellReader {
   run: number;

@@ -1,3 +1,5 @@
+/** Stores the facts of a design, and updates them for changed declarations. */
+
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { indexInList } from '../../util/arrays';
 import { nothing } from '../facts/fact';

@@ -1,3 +1,5 @@
+/** Wraps a design, so that everything that a rule reads from it is recorded. */
+
 import type { Cluster, Collection } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';

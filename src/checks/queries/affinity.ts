@@ -1,3 +1,5 @@
+/** Queries about anti-affinity classes and affinity rules. */
+
 import type { AffinityRule, Group } from '../../model/elements';
 import { classKeysOf } from '../edits/anti-affinity';
 import type { Checked } from '../facts/types';

@@ -1,3 +1,5 @@
+/** Queries about which configuration resource belongs to which virtual machine. */
+
 import {
   isConfiguration,
   isDiskResource,

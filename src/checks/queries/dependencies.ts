@@ -1,3 +1,5 @@
+/** Queries about what a resource depends on, directly or indirectly. */
+
 import type { Cluster } from '../../model/cluster';
 import { ofEach } from '../../util/arrays';
 import type { Resource } from '../../model/elements';

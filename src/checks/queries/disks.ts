@@ -1,3 +1,5 @@
+/** Queries about disks: their role in the cluster, their volumes, and the nodes that reach them. */
+
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import {

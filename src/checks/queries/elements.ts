@@ -1,3 +1,5 @@
+/** Lists the elements of each kind in a declaration. */
+
 import type { BoundDeclaration, DeclaredElements } from '../../model/bind/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Disk, Group, Resource, VirtualMachine, Volume } from '../../model/elements';

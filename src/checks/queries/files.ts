@@ -1,3 +1,5 @@
+/** Queries about the files of virtual machines, and the volumes that they are on. */
+
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Cluster } from '../../model/cluster';
 import {

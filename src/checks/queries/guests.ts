@@ -1,3 +1,5 @@
+/** Queries about guest clusters, NLB clusters and guest operating systems. */
+
 import type { Place } from '../../language/declaration';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Cluster } from '../../model/cluster';

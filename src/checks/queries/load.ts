@@ -1,3 +1,5 @@
+/** Queries about the used and free memory of nodes at the start. */
+
 import type { Edit } from '../../language/declaration';
 import { writeName } from '../../language/tokens';
 import type { DeclaredElements } from '../../model/bind/declaration';

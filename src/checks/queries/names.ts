@@ -1,3 +1,5 @@
+/** Looks up declared names, and lists the references to them. */
+
 import type { Declaration, Place } from '../../language/declaration';
 import { subjectKinds } from '../../language/schema/actions';
 import type { RefKind } from '../../language/schema/types';

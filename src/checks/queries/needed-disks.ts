@@ -1,3 +1,5 @@
+/** Finds disks that a resource needs but does not depend on, and the fix for that. */
+
 import type { Edit, Fix, Related } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import {

@@ -1,3 +1,5 @@
+/** Queries about what is installed on nodes, and which networks connect them. */
+
 import type { Edit } from '../../language/declaration';
 import { isBareName, writeString } from '../../language/tokens';
 import type { DeclaredElements } from '../../model/bind/declaration';

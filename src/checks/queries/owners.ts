@@ -1,3 +1,5 @@
+/** Queries about the possible owners of groups, also in guest clusters. */
+
 import type { Related } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { Group, Resource } from '../../model/elements';

@@ -1,3 +1,5 @@
+/** The quorum of the host cluster and of each guest cluster, as the rules check it. */
+
 import type { Place } from '../../language/declaration';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Cluster } from '../../model/cluster';

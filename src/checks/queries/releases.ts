@@ -1,3 +1,5 @@
+/** Queries about what a Windows Server release does not support yet. */
+
 import type { Fix } from '../../language/declaration';
 import { actionForms, type ActionForm } from '../../language/schema/actions';
 import { quorumModels } from '../../language/schema/cluster';

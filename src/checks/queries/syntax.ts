@@ -1,3 +1,5 @@
+/** Finds the place in the text at which a finding about an element is shown. */
+
 import type { Declaration, Place } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
 import type { Span } from '../../language/span';

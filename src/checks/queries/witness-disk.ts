@@ -1,3 +1,5 @@
+/** Checks whether a disk is suitable as a witness. */
+
 import { sizeUnits, writeSize } from '../../language/schema/units';
 import type { Disk } from '../../model/elements';
 import { reaches } from '../../model/owners';

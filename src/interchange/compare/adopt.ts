@@ -1,3 +1,5 @@
+/** Writes the edits with which a design takes over a setting or element of the other cluster. */
+
 import { endWithComments, insertAtEnd } from '../../checks/edits/groups';
 import {
   attributeIn,

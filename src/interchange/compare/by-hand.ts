@@ -1,3 +1,5 @@
+/** The advice for differences that no command fixes. */
+
 import { commentText } from '../export/powershell/text';
 import type { ComparedElement } from './elements';
 

@@ -1,3 +1,5 @@
+/** The PowerShell commands that change settings of the cluster, its nodes, networks, disks and groups. */
+
 import { versions } from '../../language/schema/version';
 import { ruleTypes } from '../export/powershell/script';
 import { literal, literals } from '../export/powershell/text';

@@ -1,3 +1,5 @@
+/** Building blocks of the PowerShell commands in a comparison. */
+
 import { literal } from '../export/powershell/text';
 import type { ComparedElement } from './elements';
 

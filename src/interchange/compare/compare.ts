@@ -1,3 +1,5 @@
+/** Compares two clusters, setting by setting. Each side is a design or an import. */
+
 import type { Edit, Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { isStated } from '../../model/stated';
@@ -15,7 +17,7 @@ import type { Snapshot, NamedElement } from './snapshot';
 /** One side of a comparison. */
 export interface Side {
   readonly cluster: Cluster;
-  /** What an imported cluster is known for; undefined for a design, which says all that it means. */
+  /** The values that the files of an import contain; undefined for a design. */
   readonly snapshot: Snapshot | undefined;
 }
 
@@ -39,7 +41,7 @@ export interface Difference {
   readonly fix: string | undefined;
   /** A PowerShell expression for the script that says whether the fix has worked; undefined if it is a comment. */
   readonly check: string | undefined;
-  /** The edit that makes the first side say what the second one has; undefined if that is more than a change of one element. */
+  /** The edit that gives the first side the value of the second; undefined if more than one element would change. */
   readonly adoption: Edit | undefined;
 }
 
@@ -47,12 +49,12 @@ export interface Comparison {
   /** Settings that are the same and not just the default on both sides. */
   readonly same: number;
   readonly differences: readonly Difference[];
-  /** What is different at the moment and not set: owners, and what is running. */
+  /** Differences in the current state rather than in settings: owners, and what is running. */
   readonly state: readonly Difference[];
 }
 
-/** Attributes that describe a moment. */
-const momentary: ReadonlySet<string> = new Set(['owner', 'state', 'host']);
+/** Attributes that describe the current state and are not settings. */
+const stateAttributes: ReadonlySet<string> = new Set(['owner', 'state', 'host']);
 
 /** Attributes that are not compared with an import: they are for planning, or measurements, or no import has them. */
 const planned: ReadonlySet<string> = new Set([
@@ -65,8 +67,8 @@ const notImported: ReadonlySet<string> = new Set([
   'guest_cluster', 'nlb_cluster', 'workload', 'storage', 'switch', 'server', 'adapter', 'replica',
 ]); // prettier-ignore
 
-/** Attributes without which a design leaves the value open. For all others, no value has a meaning of its own. */
-const open: ReadonlySet<string> = new Set([
+/** Attributes that a design can leave unspecified. For all others, a missing value has a meaning. */
+const optionalAttributes: ReadonlySet<string> = new Set([
   'processors', 'processor_vendor', 'features', 'updates', 'local_volumes', 'virtual_switches', 'site', 'rack', 'subnet',
   'lun', 'size', 'guid', 'guid_on', 'guest_os', 'address', 'network', 'service_name', 'command_line', 'script_file_path',
   'path', 'type', 'configuration_path', 'memory', 'storage', 'prefix_length', 'computer_name',
@@ -156,10 +158,10 @@ function compareAttribute(
   const found = { setting, a: one.shown, b: other.shown, isDefault: other.isDefault };
   const isKnown = (a.snapshot?.states(left, setting) ?? true) && (b.snapshot?.states(right, setting) ?? true);
   const areSame = isSame(context, left, setting, one, other) || hasSameMembers(context, left, right, setting);
-  if (!isKnown) return areSame || momentary.has(setting) ? undefined : { ...found, verdict: 'unknown' };
+  if (!isKnown) return areSame || stateAttributes.has(setting) ? undefined : { ...found, verdict: 'unknown' };
   if (areSame) return { ...found, verdict: 'same' };
   const isOpen = (!a.snapshot && one.key === '') || (!b.snapshot && other.key === '');
-  if (hasImport && isOpen && open.has(setting)) return undefined;
+  if (hasImport && isOpen && optionalAttributes.has(setting)) return undefined;
   return { ...found, verdict: one.shown === null ? 'only_b' : other.shown === null ? 'only_a' : 'different' };
 }
 
@@ -205,11 +207,11 @@ function fixFor({ a, b, others }: Context, pair: Pair, around: Both | undefined,
   const { setting, verdict } = found;
   const [design, real] = designAndReal(a, b);
   const value = ([found.a, found.b] as const)[design];
-  if (verdict === 'unknown' || (value === null && momentary.has(setting ?? ''))) return undefined;
+  if (verdict === 'unknown' || (value === null && stateAttributes.has(setting ?? ''))) return undefined;
   const side = ([a, b] as const)[design];
   return fixOf({
     design: side.cluster,
-    states: (element, attribute) => momentary.has(attribute) || states(side, element, attribute),
+    states: (element, attribute) => stateAttributes.has(attribute) || states(side, element, attribute),
     cluster: ([a, b] as const)[real].cluster,
     realNames: others[design],
     setting,
@@ -220,7 +222,7 @@ function fixFor({ a, b, others }: Context, pair: Pair, around: Both | undefined,
   });
 }
 
-/** Where elements are compared: the element around them in the first cluster, and all that it has there. */
+/** The parent and the siblings of the compared elements in the first cluster. */
 interface Surroundings {
   readonly parent: ComparedElement | undefined;
   readonly siblings: readonly ComparedElement[];
@@ -282,7 +284,7 @@ export function compareSettings(a: Side, b: Side): Comparison {
     const { verdict, setting, a: one, b: other } = found;
     const isState =
       setting !== undefined &&
-      (momentary.has(setting) || (setting === 'name' && left?.key === right?.key && hasCheckpoint(...pair)));
+      (stateAttributes.has(setting) || (setting === 'name' && left?.key === right?.key && hasCheckpoint(...pair)));
     if (verdict === 'same') {
       if (!isState) same += 1;
       return;

@@ -1,3 +1,5 @@
+/** Completes an imported cluster with values of the design, so that both can be simulated. */
+
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import type { Cluster } from '../../model/cluster';
@@ -10,11 +12,11 @@ function withInner(element: ComparedElement): readonly ComparedElement[] {
   return [element, ...element.inner.flatMap(withInner)];
 }
 
-/** If an import does not have these, they are as usual. */
+/** Attributes that keep their default if an import lacks them. */
 const neverTaken: ReadonlySet<string> = new Set(['version', 'model']);
 
-/** What describes a moment is as in the design, so that it has no consequences. */
-const momentary = { owner: undefined, state: undefined } as const;
+/** Owners and states are taken from the design, so that they cause no difference in a simulation. */
+const unsetState = { owner: undefined, state: undefined } as const;
 
 /** Whether an imported cluster has something that an attribute of the design refers to. */
 type IsKnown = (kind: string, name: string) => boolean;
@@ -80,7 +82,7 @@ export function writeCompleted({ heading, drafts }: ImportedBlocks, design: Clus
     const schema = blockSchema(keyword);
     const designed = known.get(`${keyword} ${keyword === 'cluster' ? '' : plainText(label).toLowerCase()}`);
     const own = designed ?? {};
-    const values = designed ? { ...draft.values, ...momentary } : (draft.values ?? {});
+    const values = designed ? { ...draft.values, ...unsetState } : (draft.values ?? {});
     const taken = Object.keys(schema?.attributes ?? {}).flatMap((name): readonly (readonly [string, DraftValue])[] => {
       const attribute = schema && attributeSchema(schema, name);
       if (!attribute || values[name] !== undefined || neverTaken.has(name)) return [];

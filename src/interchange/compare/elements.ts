@@ -1,3 +1,5 @@
+/** Converts a cluster to a uniform tree of elements, which is what a comparison works on. */
+
 import type { Declaration } from '../../language/declaration';
 import type { BlockName } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
@@ -128,7 +130,7 @@ function nodesIn({ kind, key }: Site | Rack, { nodes }: Cluster): string | undef
   return found.length > 0 ? found.sort().join(' ') : undefined;
 }
 
-/** All elements of a cluster that have settings. Scenarios and the severities of findings are none. */
+/** Returns all elements of a cluster that have settings. Scenarios and the severities of findings are left out. */
 export function elementsOf(cluster: Cluster): readonly ComparedElement[] {
   const { settings, tolerates } = cluster;
   const isTolerancePromised = settings?.values.tolerates !== undefined;

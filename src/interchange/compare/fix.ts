@@ -41,7 +41,7 @@ import { lackingIn, oldestRelease } from './releases';
 import { removeElement, removeSetting } from './removals';
 import type { ShownValue } from './setting';
 
-/** What a cluster has in another way than its design. */
+/** One difference between a real cluster and its design. */
 export interface Deviation {
   readonly design: Cluster;
   /** Whether the design states an attribute of one of its elements. */
@@ -277,7 +277,7 @@ function surplusFix(
   };
 }
 
-/** What would make the cluster as the model of the design is, defaults included. */
+/** Returns the fix that would make the cluster match the design, even if the design only has a default. */
 function anyFix(deviation: Deviation): Fix | undefined {
   const { setting, value, real, around, realNames } = deviation;
   const designed = deviation.designed && withRealNames(deviation.designed, realNames);

@@ -1,3 +1,5 @@
+/** The entry point of comparisons: creates a side from a design or from an import. */
+
 import { createDocument } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';

@@ -1,3 +1,5 @@
+/** The PowerShell commands that create and change virtual machines in Hyper-V. */
+
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';

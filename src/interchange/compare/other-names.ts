@@ -1,3 +1,5 @@
+/** Translates names and paths between two clusters in which the same element is named differently. */
+
 import { configurationKey, type ComparedElement } from './elements';
 import type { Pair } from './pairs';
 

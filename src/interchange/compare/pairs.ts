@@ -1,3 +1,5 @@
+/** Finds which elements of two clusters correspond to each other, even if their names differ. */
+
 import type { ComparedElement } from './elements';
 import { isAvailabilityElement, isScaleOutElement } from './infrastructure';
 
@@ -22,8 +24,8 @@ function indexOf(elements: readonly ComparedElement[]): ReadonlyMap<string, Comp
   return new Map(elements.toReversed().map((one) => [idOf(one), one]));
 }
 
-/** What an element is recognized by if it has another name: whatever only one element of its kind can have. */
-function signsOf({ kind, key, values, inner, user }: ComparedElement): readonly string[] {
+/** Returns the values that identify an element which has another name, such as the LUN of a disk. */
+function identifiersOf({ kind, key, values, inner, user }: ComparedElement): readonly string[] {
   const own = (attribute: string): readonly string[] => {
     const value = values[attribute];
     return typeof value === 'string' || typeof value === 'number' ? [`${attribute} ${value}`] : [];
@@ -31,7 +33,10 @@ function signsOf({ kind, key, values, inner, user }: ComparedElement): readonly 
   const keysOf = (wanted: string): readonly string[] =>
     inner.filter((one) => one.kind === wanted).map((one) => one.key);
   if (kind === 'group')
-    return [...keysOf('virtual_machine'), ...inner.filter((one) => one.kind === 'virtual_machine').flatMap(signsOf)];
+    return [
+      ...keysOf('virtual_machine'),
+      ...inner.filter((one) => one.kind === 'virtual_machine').flatMap(identifiersOf),
+    ];
   if (kind === 'virtual_machine') return keysOf('vhd');
   if (kind === 'volume') return ['the only one of its disk'];
   if (kind === 'vhd') return [key.split('\\').at(-1) ?? ''];
@@ -42,11 +47,11 @@ function signsOf({ kind, key, values, inner, user }: ComparedElement): readonly 
   return [...folders, ...own('lun'), ...(user === undefined ? [] : [user])];
 }
 
-/** Elements by their signs; undefined for a sign that several have. */
-function bySign(elements: readonly ComparedElement[]): ReadonlyMap<string, ComparedElement | undefined> {
+/** Indexes elements by their identifying values; undefined for a value that several have. */
+function byIdentifier(elements: readonly ComparedElement[]): ReadonlyMap<string, ComparedElement | undefined> {
   const found = new Map<string, ComparedElement | undefined>();
   for (const one of elements) {
-    for (const sign of signsOf(one)) {
+    for (const sign of identifiersOf(one)) {
       const id = `${one.kind} ${sign}`;
       found.set(id, found.has(id) ? undefined : one);
     }
@@ -82,7 +87,7 @@ function networkPairs(
   left: readonly ComparedElement[],
   right: readonly ComparedElement[],
 ): ReadonlyMap<ComparedElement, ComparedElement> {
-  const [own, others] = [left, right].map((all) => bySign(all.filter(({ kind }) => kind === 'network')));
+  const [own, others] = [left, right].map((all) => byIdentifier(all.filter(({ kind }) => kind === 'network')));
   return new Map(
     [...(own ?? [])].flatMap(([subnet, one]) => {
       const other = others?.get(subnet);
@@ -119,14 +124,14 @@ function exchangedDisks(
   return new Map(found.every(([one, other]) => taken?.has(one.key) && own?.has(other.key)) ? found : []);
 }
 
-/** Pairs networks by subnet, other elements by kind and name, and those with another name by their signs. */
+/** Pairs networks by subnet, other elements by kind and name, and renamed ones by their identifying values. */
 export function pairsOf(left: readonly ComparedElement[], right: readonly ComparedElement[]): readonly Pair[] {
   const [all, others] = [indexOf(left), indexOf(right)];
   const without = (index: typeof all, known: typeof all): readonly ComparedElement[] =>
     [...index].flatMap(([id, one]) => (known.has(id) ? [] : [one]));
-  const [own, renamed] = [bySign(without(all, others)), bySign(without(others, all))];
+  const [own, renamed] = [byIdentifier(without(all, others)), byIdentifier(without(others, all))];
   const similarity = (one: ComparedElement): ComparedElement | undefined => {
-    const ids = signsOf(one).map((sign) => `${one.kind} ${sign}`);
+    const ids = identifiersOf(one).map((sign) => `${one.kind} ${sign}`);
     return ids.flatMap((id) => (own.get(id) === one ? (renamed.get(id) ?? []) : []))[0];
   };
   const certain = new Map([

@@ -1,3 +1,5 @@
+/** The commands that remove what only the real cluster has. They are written as comments, with their effect. */
+
 import { literal } from '../export/powershell/text';
 import { commentedOut } from './by-hand';
 import { changesIn, find } from './command';

@@ -1,3 +1,5 @@
+/** Converts the value of an attribute to a form that can be shown and compared. */
+
 import { attributeSchema, blockSchema, type BlockName } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import { writeDuration, writeSize } from '../../language/schema/units';

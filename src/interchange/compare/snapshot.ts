@@ -1,3 +1,5 @@
+/** Records which values the files of an import contain, so that missing ones are not reported as differences. */
+
 import { attributeSchema, blockSchema, type BlockName } from '../../language/schema/schema';
 import { withoutDanglingReferences } from '../import/cluster/cluster';
 import { isAccepted, plainText, type Draft } from '../import/draft';

@@ -1,3 +1,5 @@
+/** The JSON export of a design. */
+
 import type { Cluster, Collection } from '../../model/cluster';
 import {
   isAvailabilityGroup,

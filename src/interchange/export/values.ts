@@ -1,3 +1,5 @@
+/** Converts the values of attributes to JSON. */
+
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import { writeDuration, writeSpeed } from '../../language/schema/units';

@@ -1,3 +1,5 @@
+/** The rule `affinity/broken-at-start`, explained in docs/rules/affinity/broken-at-start.md. */
+
 import type { ClusterNode, Group } from '../../../model/elements';
 import { shouldRun } from '../../../model/owners';
 import { faultDomainOf } from '../../../model/sites';
@@ -24,22 +26,22 @@ export const brokenAtStart: DeclarationRule = {
     }),
 };
 
-/** What an affinity rule or an anti-affinity class wants for some groups. */
-interface Wish {
+/** The placement that an affinity rule or an anti-affinity class requires for some groups. */
+interface Constraint {
   readonly name: string;
   readonly kind: AffinityKind;
   /** Keys of the groups, in order. */
   readonly groups: readonly string[];
 }
 
-function classesFor({ facts }: Checked, group: Group): readonly Wish[] {
+function classesFor({ facts }: Checked, group: Group): readonly Constraint[] {
   return classKeysOf(group).map((key) => {
     const name = classesOf(group).find((one) => one.toLowerCase() === key) ?? key;
     return { name: `anti-affinity class ${name}`, kind: 'different_node', groups: facts.runningInClass(key) };
   });
 }
 
-function rulesFor({ cluster, facts }: Checked, group: Group): readonly Wish[] {
+function rulesFor({ cluster, facts }: Checked, group: Group): readonly Constraint[] {
   return facts.affinityRules(group.key).flatMap((key) => {
     const rule = cluster.affinityRules.get(key);
     const { kind, groups = [] } = rule?.values ?? {};
@@ -52,8 +54,8 @@ function startOf({ cluster }: Checked, group: Group): ClusterNode | undefined {
   return shouldRun(group) ? cluster.nodes.get(group.values.owner?.key) : undefined;
 }
 
-/** Reports a group that breaks a wish together with a group above it, if another node would do. */
-function broken(design: Checked, group: Group, { name, kind, groups }: Wish): readonly Found[] {
+/** Reports a group that violates a constraint together with an earlier group, if another node would satisfy it. */
+function broken(design: Checked, group: Group, { name, kind, groups }: Constraint): readonly Found[] {
   const { cluster } = design;
   const isApart = kind.startsWith('different');
   const isAboutNodes = kind === 'same_node' || kind === 'different_node';

@@ -1,3 +1,5 @@
+/** The rule `affinity/family-together`, explained in docs/rules/affinity/family-together.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { Group, VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';

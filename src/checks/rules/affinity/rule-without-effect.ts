@@ -1,3 +1,5 @@
+/** The rule `affinity/rule-without-effect`, explained in docs/rules/affinity/rule-without-effect.md. */
+
 import type { AffinityRule } from '../../../model/elements';
 import { countOf, formatList } from '../../../util/text';
 import type { Checked } from '../../facts/types';

@@ -1,3 +1,5 @@
+/** The rule `affinity/unsatisfiable`, explained in docs/rules/affinity/unsatisfiable.md. */
+
 import type { Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';

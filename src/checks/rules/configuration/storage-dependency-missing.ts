@@ -1,3 +1,8 @@
+/**
+ * The rule `configuration/storage-dependency-missing`, explained in
+ * docs/rules/configuration/storage-dependency-missing.md.
+ */
+
 import {
   isConfiguration,
   isVirtualMachine,

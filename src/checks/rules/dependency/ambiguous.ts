@@ -1,3 +1,5 @@
+/** The rule `dependency/ambiguous`, explained in docs/rules/dependency/ambiguous.md. */
+
 import type { Edit } from '../../../language/declaration';
 import { resourcesIn } from '../../queries/elements';
 import { placeOf } from '../../edits/dependency';
@@ -27,7 +29,7 @@ function mixedIn(resource: Resource, expression: Dependency | undefined): readon
   });
   return [
     {
-      message: `The dependency of ${resource.name} combines 'and' and 'or' without parentheses. It is read as ${say(expression)}. Add parentheses to make this clear.`,
+      message: `The dependency of ${resource.name} combines 'and' and 'or' without parentheses. It is read as ${formatExpression(expression)}. Add parentheses to make this clear.`,
       place: placeOf(expression),
       fixes: [{ title: 'Add parentheses', preferred: true, edits }],
     },
@@ -36,10 +38,10 @@ function mixedIn(resource: Resource, expression: Dependency | undefined): readon
 }
 
 /** Formats an expression with explicit parentheses. */
-function say(expression: Dependency): string {
+function formatExpression(expression: Dependency): string {
   if (expression.kind === 'resource') return expression.ref.name;
   const parts = expression.operands.map((operand) =>
-    operand.kind === 'resource' ? say(operand) : `(${say(operand)})`,
+    operand.kind === 'resource' ? formatExpression(operand) : `(${formatExpression(operand)})`,
   );
   return parts.join(` ${expression.kind} `);
 }

@@ -1,3 +1,5 @@
+/** The rule `dependency/cross-group`, explained in docs/rules/dependency/cross-group.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import { isDiskResource, isVirtualMachine, type Disk, type Resource } from '../../../model/elements';
@@ -34,7 +36,7 @@ function strayTerms(bound: BoundDeclaration, design: Checked, resource: Resource
     (seen ??= new Set()).add(ref.key);
     // A resource with the name of an earlier one is already reported, so its group does not matter.
     if (resourcesIn(bound).some((one) => one.key === ref.key && one.group === resource.group)) return [];
-    if (waitsFor(cluster, provider, resource.key) || isSaidElsewhere(design, resource, provider)) return [];
+    if (waitsFor(cluster, provider, resource.key) || isReportedElsewhere(design, resource, provider)) return [];
     return [stray(design, resource, provider, ref)];
   });
 }
@@ -68,7 +70,7 @@ function together(design: Checked, resource: Resource, provider: Resource): read
 }
 
 /** Checks whether another finding already reports why the resource needs this provider. */
-function isSaidElsewhere(design: Checked, resource: Resource, provider: Resource): boolean {
+function isReportedElsewhere(design: Checked, resource: Resource, provider: Resource): boolean {
   const { cluster } = design;
   if (isVirtualMachine(resource) && resource.values.configuration?.key === provider.key) return true;
   const disk = isDiskResource(provider) ? cluster.disks.get(provider.disk.key) : undefined;

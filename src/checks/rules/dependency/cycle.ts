@@ -1,3 +1,5 @@
+/** The rule `dependency/cycle`, explained in docs/rules/dependency/cycle.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Resource, ResourceKind } from '../../../model/elements';
@@ -12,7 +14,7 @@ import type { DesignRule, Found } from '../../rule';
 export const dependencyCycle: DesignRule = {
   code: 'dependency/cycle',
   severity: 'error',
-  checkAll: (design) => ringsIn(design).flatMap((ring) => describe(design.cluster, ring)),
+  checkAll: (design) => cyclesIn(design).flatMap((ring) => describe(design.cluster, ring)),
 };
 
 /** A resource in a cycle, and its reference to the next one. */
@@ -35,7 +37,7 @@ function linksOf(cluster: Cluster, resource: Resource): readonly Link[] {
  * remaining providers are removed repeatedly, so that following providers from any remaining resource leads into a
  * cycle.
  */
-function ringsIn({ cluster, facts }: Checked): readonly (readonly Link[])[] {
+function cyclesIn({ cluster, facts }: Checked): readonly (readonly Link[])[] {
   const links = new Map<string, readonly Link[]>();
   const dependents = new Map<string, string[]>();
   const ringed = new Set(facts.rings(anyKey).map(({ key }) => key));

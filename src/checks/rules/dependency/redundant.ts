@@ -1,3 +1,5 @@
+/** The rule `dependency/redundant`, explained in docs/rules/dependency/redundant.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { hasImpliedDependencies, isDiskResource, isVirtualMachine, type Resource } from '../../../model/elements';

@@ -1,3 +1,5 @@
+/** The rule `dependency/required-missing`, explained in docs/rules/dependency/required-missing.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { Resource } from '../../../model/elements';
 import { needsOf, providerNames, provides, type Provider } from '../../../model/required-providers';

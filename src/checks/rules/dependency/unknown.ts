@@ -1,3 +1,5 @@
+/** The rule `dependency/unknown`, explained in docs/rules/dependency/unknown.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { isDiskResource, type Resource } from '../../../model/elements';

@@ -1,3 +1,5 @@
+/** The rule `domain/inside-cluster`, explained in docs/rules/domain/inside-cluster.md. */
+
 import type { Fix } from '../../../language/declaration';
 import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
@@ -24,7 +26,8 @@ export const domainInsideCluster: DesignRule = {
       .filter(({ group }) => group !== '');
     if (!settings || machines.length === 0 || machines.length < listed.length) return [];
     const names = formatList(machines.map(({ name }) => name));
-    const subject = machines.length > 1 ? `All domain controllers, ${names}, run` : `The only domain controller, ${names}, runs`;
+    const subject =
+      machines.length > 1 ? `All domain controllers, ${names}, run` : `The only domain controller, ${names}, runs`;
     const deadlock = deadlockOf(cluster, machines);
     const effect =
       deadlock === undefined
@@ -43,7 +46,8 @@ export const domainInsideCluster: DesignRule = {
 
 /** Returns why the domain controllers need the domain to start; undefined if one does not. */
 function deadlockOf(cluster: Cluster, machines: readonly VirtualMachine[]): string | undefined {
-  if (!isAtLeast(cluster.version, '2012')) return `A cluster of ${releaseName(cluster.version)} needs the domain to form`;
+  if (!isAtLeast(cluster.version, '2012'))
+    return `A cluster of ${releaseName(cluster.version)} needs the domain to form`;
   const isOnShare = (machine: VirtualMachine): boolean =>
     filesOf(machine).some(({ path }) => resolvePath(cluster, path).kind === 'share');
   return machines.every(isOnShare) ? 'The file share with the virtual hard disks needs the domain' : undefined;
@@ -55,6 +59,9 @@ function addServer({ servers, virtualMachines }: Cluster, { block, declaration }
   let number = 1;
   while (servers.get(`dc${number}`) ?? virtualMachines.get(`dc${number}`)) number += 1;
   const name = `DC${number}`;
-  const edits = [addToList(declaration, list, [name]), insertion(declaration, block.span.start, `server ${name}${lineBreakOf(declaration)}`)];
+  const edits = [
+    addToList(declaration, list, [name]),
+    insertion(declaration, block.span.start, `server ${name}${lineBreakOf(declaration)}`),
+  ];
   return [{ title: `Add server ${name} as a domain controller outside the cluster`, preferred: false, edits }];
 }

@@ -1,3 +1,5 @@
+/** The rule `group/failback-window`, explained in docs/rules/group/failback-window.md. */
+
 import { ofEach } from '../../../util/arrays';
 import type { Group } from '../../../model/elements';
 import { allGroupsIn } from '../../queries/elements';

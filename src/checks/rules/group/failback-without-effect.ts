@@ -1,3 +1,5 @@
+/** The rule `group/failback-without-effect`, explained in docs/rules/group/failback-without-effect.md. */
+
 import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 import { isBroken, isUnreadable, writtenValueOf } from '../../queries/syntax';

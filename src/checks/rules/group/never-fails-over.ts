@@ -1,3 +1,5 @@
+/** The rule `group/never-fails-over`, explained in docs/rules/group/never-fails-over.md. */
+
 import { formatList } from '../../../util/text';
 import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';

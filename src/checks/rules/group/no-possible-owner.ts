@@ -1,3 +1,5 @@
+/** The rule `group/no-possible-owner`, explained in docs/rules/group/no-possible-owner.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { ownerListsOf, type OwnerList } from '../../../model/owners';

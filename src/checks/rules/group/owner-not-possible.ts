@@ -1,3 +1,5 @@
+/** The rules `group/owner-not-possible` and `group/preferred-not-possible`, explained in docs/rules. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { ownerListsOf, type OwnerList } from '../../../model/owners';

@@ -1,3 +1,5 @@
+/** The rule `group/single-possible-owner`, explained in docs/rules/group/single-possible-owner.md. */
+
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';

@@ -1,3 +1,5 @@
+/** The rule `group/start-order`, explained in docs/rules/group/start-order.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { Ref } from '../../../model/values';
 import { elementsIn } from '../../queries/elements';

@@ -1,3 +1,5 @@
+/** The rule `guest/members-together`, explained in docs/rules/guest/members-together.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';

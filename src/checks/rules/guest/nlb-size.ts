@@ -1,3 +1,5 @@
+/** The rule `guest/nlb-size`, explained in docs/rules/guest/nlb-size.md. */
+
 import { elementsIn } from '../../queries/elements';
 import { figures } from '../../phrases';
 import { memberRefs, membersPlace } from '../../queries/guests';

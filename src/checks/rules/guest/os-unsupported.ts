@@ -1,3 +1,5 @@
+/** The rule `guest/os-unsupported`, explained in docs/rules/guest/os-unsupported.md. */
+
 import { atVersion, type ByVersion, type Version } from '../../../language/schema/version';
 import type { VirtualMachine } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';

@@ -1,3 +1,5 @@
+/** The rule `guest/storage-kind`, explained in docs/rules/guest/storage-kind.md. */
+
 import type { Place } from '../../../language/declaration';
 import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
@@ -10,7 +12,7 @@ import { labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** A way in which the nodes of a guest cluster can share storage, and the first release that supports it. */
-interface Way {
+interface SharingMethod {
   readonly name: string;
   readonly since: Version;
   readonly by: string;
@@ -19,7 +21,7 @@ interface Way {
 const asFiles = { since: '2012R2', by: 'as shared VHDX files on a Cluster Shared Volume' } as const;
 
 /** The first supported way for each kind of storage. Third-party solutions have their own. */
-const ways: Readonly<Record<Storage['values']['kind'], Way | undefined>> = {
+const sharingMethods: Readonly<Record<Storage['values']['kind'], SharingMethod | undefined>> = {
   iscsi: { name: 'iSCSI', since: '2008', by: 'with an iSCSI initiator in the virtual machine' },
   fibre_channel: { name: 'Fibre Channel', since: '2012', by: 'with virtual Fibre Channel adapters' },
   smb: { name: 'SMB', since: '2012', by: 'as an SMB 3 share' },
@@ -48,7 +50,7 @@ export const storageKind: DeclarationRule = {
 function storagesOf(cluster: Cluster, guest: GuestCluster): readonly Found[] {
   return [...usesOf(cluster, guest)].flatMap(([key, place]) => {
     const storage = cluster.storages.get(key);
-    const way = storage && ways[storage.values.kind];
+    const way = storage && sharingMethods[storage.values.kind];
     if (!way || isAtLeast(cluster.version, way.since)) return [];
     return [
       {

@@ -1,3 +1,5 @@
+/** The rule `guest/too-few`, explained in docs/rules/guest/too-few.md. */
+
 import { countOf } from '../../../util/text';
 import { figures } from '../../phrases';
 import { guestRoleOf, memberRefs, membersPlace, teamsIn, type GuestTeam } from '../../queries/guests';

@@ -1,3 +1,5 @@
+/** The rule `guest/witness-inside`, explained in docs/rules/guest/witness-inside.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { GuestCluster, VirtualMachine } from '../../../model/elements';
 import { elementsIn } from '../../queries/elements';

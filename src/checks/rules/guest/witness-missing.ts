@@ -1,3 +1,5 @@
+/** The rule `guest/witness-missing`, explained in docs/rules/guest/witness-missing.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { GuestCluster } from '../../../model/elements';
 import { teamsIn } from '../../queries/guests';

@@ -1,3 +1,5 @@
+/** The rule `language/duplicate-name`, explained in docs/rules/language/duplicate-name.md. */
+
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
 import { ofEach, together } from '../../../util/arrays';
@@ -60,7 +62,7 @@ function secondOf(element: Labelled, { cluster }: Design, namespace: Namespace, 
   // Duplicate implied names follow from duplicate virtual machines or groups, which are reported themselves.
   if (!earlier || earlier.block === element.block || element.isImplied === true) return [];
   const [first, one] = [nameOf(cluster, earlier), nameOf(cluster, element)];
-  if (isSaidElsewhere(namespace, first, one)) return [];
+  if (isReportedElsewhere(namespace, first, one)) return [];
   const spelling = first.name === one.name ? '' : ' (names ignore case)';
   return [
     {
@@ -75,7 +77,7 @@ function secondOf(element: Labelled, { cluster }: Design, namespace: Namespace, 
  * Other rules report several resources for one disk. Virtual machines in groups are also resources, and are only
  * reported as such.
  */
-function isSaidElsewhere(namespace: Namespace, first: DeclaredName, one: DeclaredName): boolean {
+function isReportedElsewhere(namespace: Namespace, first: DeclaredName, one: DeclaredName): boolean {
   if (namespace === 'resource') return diskResources.has(first.kind) && diskResources.has(one.kind);
   return namespace === 'virtual_machine' && first.inGroup && one.inGroup;
 }

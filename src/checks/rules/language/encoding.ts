@@ -1,3 +1,5 @@
+/** The rule `language/encoding`, explained in docs/rules/language/encoding.md. */
+
 import { lostBytes } from '../../../language/tokens';
 import type { DeclarationRule } from '../../rule';
 

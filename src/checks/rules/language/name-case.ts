@@ -1,3 +1,5 @@
+/** The rule `language/name-case`, explained in docs/rules/language/name-case.md. */
+
 import { isBareName, writeName, writeString } from '../../../language/tokens';
 import { ofEach } from '../../../util/arrays';
 import { meaningOf, nameIndexOf, referencesIn, spellingOf } from '../../queries/names';

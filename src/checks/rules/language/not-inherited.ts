@@ -1,3 +1,5 @@
+/** The rule `language/not-inherited`, explained in docs/rules/language/not-inherited.md. */
+
 import { mayContain } from '../../../language/schema/schema';
 import type { Block } from '../../../language/tree';
 import { blocksIn } from '../../../model/bind/element';

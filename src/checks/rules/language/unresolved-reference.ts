@@ -1,3 +1,5 @@
+/** The rule `language/unresolved-reference`, explained in docs/rules/language/unresolved-reference.md. */
+
 import type { Edit, Fix } from '../../../language/declaration';
 import type { Span } from '../../../language/span';
 import { plainInSnippet, writeName } from '../../../language/tokens';

@@ -1,3 +1,5 @@
+/** The rule `language/unused`, explained in docs/rules/language/unused.md. */
+
 import type { Place } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Disk } from '../../../model/elements';

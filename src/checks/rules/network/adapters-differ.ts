@@ -1,3 +1,5 @@
+/** The rule `network/adapters-differ`, explained in docs/rules/network/adapters-differ.md. */
+
 import type { Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
@@ -32,7 +34,8 @@ function contradictions(cluster: Cluster, node: ClusterNode, { defaults }: Bound
   const connected = cluster.networks.all.filter((network) => isConnected(node, network));
   const unlisted = connected.filter(({ key }) => !listed.some((one) => one.key === key));
   const uncabled = listed.filter((network) => !isConnected(node, network));
-  const namesOf = (networks: readonly { readonly name: string }[]): string => formatList(networks.map(({ name }) => name));
+  const namesOf = (networks: readonly { readonly name: string }[]): string =>
+    formatList(networks.map(({ name }) => name));
   const problems = [
     ...(uncabled.length > 0 ? [`lists ${namesOf(uncabled)}, for which it has no adapter`] : []),
     ...(unlisted.length > 0 ? [`has an adapter for ${namesOf(unlisted)}, which its networks leave out`] : []),

@@ -1,3 +1,5 @@
+/** The rule `network/address-outside-subnet`, explained in docs/rules/network/address-outside-subnet.md. */
+
 import { writeName } from '../../../language/tokens';
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';

@@ -1,3 +1,5 @@
+/** The rule `network/direct-link`, explained in docs/rules/network/direct-link.md. */
+
 import type { Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import { adaptersOf, farEnd, haveCommonNetwork, othersOnNetworksOf } from '../../../model/cabling';

@@ -1,3 +1,5 @@
+/** The rule `network/no-cluster-network`, explained in docs/rules/network/no-cluster-network.md. */
+
 import type { Fix, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode, Network } from '../../../model/elements';

@@ -1,3 +1,5 @@
+/** The rule `network/role-unsupported`, explained in docs/rules/network/role-unsupported.md. */
+
 import { setAttribute } from '../../edits/text';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule } from '../../rule';

@@ -1,3 +1,5 @@
+/** The rule `network/same-subnet`, explained in docs/rules/network/same-subnet.md. */
+
 import type { Network } from '../../../model/elements';
 import { carriesHeartbeats, isSameSubnet } from '../../../model/networks';
 import { writtenValueOf } from '../../queries/syntax';

@@ -1,3 +1,5 @@
+/** The rule `network/single-path`, explained in docs/rules/network/single-path.md. */
+
 import { adaptersOf, farEnd, hasAdapters } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
 import type { Adapter, ClusterNode, Network } from '../../../model/elements';

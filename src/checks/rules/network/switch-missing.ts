@@ -1,3 +1,5 @@
+/** The rule `network/switch-missing`, explained in docs/rules/network/switch-missing.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { Network } from '../../../model/elements';
 import { isConnected } from '../../../model/networks';

@@ -1,3 +1,5 @@
+/** The rule `network/uplink-loop`, explained in docs/rules/network/uplink-loop.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { Switch } from '../../../model/elements';
 import { cutOffSwitches } from '../../../model/single-paths';

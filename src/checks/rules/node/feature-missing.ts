@@ -1,3 +1,5 @@
+/** The rule `node/feature-missing`, explained in docs/rules/node/feature-missing.md. */
+
 import { elementsIn } from '../../queries/elements';
 import { install, lacks } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';

@@ -1,3 +1,5 @@
+/** The rule `node/hyper-v-role-missing`, explained in docs/rules/node/hyper-v-role-missing.md. */
+
 import { elementsIn } from '../../queries/elements';
 import { anyKey } from '../../facts/fact';
 import { install, lacks } from '../../queries/nodes';

@@ -1,3 +1,5 @@
+/** The rule `node/processors-differ`, explained in docs/rules/node/processors-differ.md. */
+
 import type { ClusterNode } from '../../../model/elements';
 import { formatList } from '../../../util/text';
 import type { DesignRule, Found } from '../../rule';

@@ -1,3 +1,5 @@
+/** The rule `node/single`, explained in docs/rules/node/single.md. */
+
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 import { mayMissSome } from '../../queries/unparsed';

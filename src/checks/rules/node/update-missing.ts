@@ -1,3 +1,5 @@
+/** The rule `node/update-missing`, explained in docs/rules/node/update-missing.md. */
+
 import { elementsIn } from '../../queries/elements';
 import { install, lacks } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';

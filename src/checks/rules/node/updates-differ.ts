@@ -1,3 +1,5 @@
+/** The rule `node/updates-differ`, explained in docs/rules/node/updates-differ.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
 import { countOf, shortListOf } from '../../../util/text';

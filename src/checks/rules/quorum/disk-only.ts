@@ -1,3 +1,5 @@
+/** The rule `quorum/disk-only`, explained in docs/rules/quorum/disk-only.md. */
+
 import { modelPlace, quorumsIn } from '../../queries/quorum';
 import type { DeclarationRule } from '../../rule';
 

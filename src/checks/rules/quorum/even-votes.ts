@@ -1,3 +1,5 @@
+/** The rule `quorum/even-votes`, explained in docs/rules/quorum/even-votes.md. */
+
 import { witnessKinds } from '../../../model/quorum';
 import { modelPlace, quorumsIn, type QuorumScope } from '../../queries/quorum';
 import { mayMissSome } from '../../queries/unparsed';

@@ -1,3 +1,5 @@
+/** The rule `quorum/model-unsuitable`, explained in docs/rules/quorum/model-unsuitable.md. */
+
 import type { Fix } from '../../../language/declaration';
 import { setQuorum } from '../../edits/quorum';
 import type { Checked } from '../../facts/types';

@@ -1,3 +1,5 @@
+/** The fixes that add or change a witness, shared by the rules about quorum. */
+
 import type { Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import { modelForWitness } from '../../../model/quorum';

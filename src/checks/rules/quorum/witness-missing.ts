@@ -1,3 +1,5 @@
+/** The rule `quorum/witness-missing`, explained in docs/rules/quorum/witness-missing.md. */
+
 import { witnessKinds } from '../../../model/quorum';
 import { quorumsIn } from '../../queries/quorum';
 import type { DeclarationRule } from '../../rule';

@@ -1,3 +1,5 @@
+/** The rule `quorum/witness-unsuitable`, explained in docs/rules/quorum/witness-unsuitable.md. */
+
 import type { Fix, Related } from '../../../language/declaration';
 import { writeSize } from '../../../language/schema/units';
 import type { Cluster } from '../../../model/cluster';

@@ -1,3 +1,5 @@
+/** The rule `replica/unsupported`, explained in docs/rules/replica/unsupported.md. */
+
 import type { Fix } from '../../../language/declaration';
 import { isAtLeast } from '../../../language/schema/version';
 import { writeName } from '../../../language/tokens';
@@ -90,7 +92,11 @@ function withoutReplicas(availabilityGroup: AvailabilityGroup): readonly Found[]
   return [{ message, place: headerOf(availabilityGroup) }];
 }
 
-function writtenOwners(element: Group | AvailabilityGroup, attribute: string, { name }: AvailabilityGroup): readonly Found[] {
+function writtenOwners(
+  element: Group | AvailabilityGroup,
+  attribute: string,
+  { name }: AvailabilityGroup,
+): readonly Found[] {
   const { block, declaration } = element;
   const written = attributeIn(block, attribute);
   if (!written) return [];

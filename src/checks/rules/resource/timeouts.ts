@@ -1,3 +1,5 @@
+/** The rule `resource/timeouts`, explained in docs/rules/resource/timeouts.md. */
+
 import { writeDuration } from '../../../language/schema/units';
 import { ofEach } from '../../../util/arrays';
 import type { Resource } from '../../../model/elements';
@@ -15,7 +17,7 @@ interface Pair {
   /** The one to report if both are set. */
   readonly blamed: Timeout;
   /** Describes the effect if `shorter` is longer than `longer`. */
-  readonly say: (resource: Resource, shorter: string, longer: string) => string;
+  readonly describe: (resource: Resource, shorter: string, longer: string) => string;
 }
 
 const pairs: readonly Pair[] = [
@@ -23,14 +25,14 @@ const pairs: readonly Pair[] = [
     shorter: 'restart_period',
     longer: 'retry_period_on_failure',
     blamed: 'retry_period_on_failure',
-    say: ({ name }, restart, retry) =>
+    describe: ({ name }, restart, retry) =>
       `${name} is retried ${retry} after its restarts have failed, within the ${restart} in which restarts are counted. Set retry_period_on_failure to at least restart_period.`,
   },
   {
     shorter: 'pending_timeout',
     longer: 'deadlock_timeout',
     blamed: 'pending_timeout',
-    say: ({ name }, pending, deadlock) =>
+    describe: ({ name }, pending, deadlock) =>
       `${name} can be pending for ${pending}, but is terminated after a deadlock_timeout of ${deadlock}: its pending_timeout never takes effect.`,
   },
 ];
@@ -44,13 +46,13 @@ export const timeouts: DeclarationRule = {
   check: (bound) => ofEach(resourcesIn(bound), (resource) => ofEach(pairs, (pair) => contradiction(resource, pair))),
 };
 
-function contradiction(resource: Resource, { shorter, longer, blamed, say }: Pair): readonly Found[] {
+function contradiction(resource: Resource, { shorter, longer, blamed, describe }: Pair): readonly Found[] {
   const { values, block } = resource;
   if (values[shorter] <= values[longer]) return [];
   const written = [blamed, shorter, longer].find((name) => attributeIn(block, name)) ?? blamed;
   return [
     {
-      message: say(resource, writeDuration(values[shorter]), writeDuration(values[longer])),
+      message: describe(resource, writeDuration(values[shorter]), writeDuration(values[longer])),
       place: writtenValueOf(resource, written),
     },
   ];

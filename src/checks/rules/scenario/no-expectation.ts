@@ -1,3 +1,5 @@
+/** The rule `scenario/no-expectation`, explained in docs/rules/scenario/no-expectation.md. */
+
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 import { headerOf, isBroken } from '../../queries/syntax';

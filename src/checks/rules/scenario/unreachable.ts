@@ -1,3 +1,5 @@
+/** The rule `scenario/unreachable`, explained in docs/rules/scenario/unreachable.md. */
+
 import { millisecondsOf, writeDuration } from '../../../language/schema/units';
 import type { ActionPhrase, AtStatement } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
@@ -6,7 +8,7 @@ import { startingNode } from '../../../model/owners';
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import { isBroken } from '../../queries/syntax';
-import { switches } from './switches';
+import { reversibleActions } from './reversible-actions';
 
 /** Finds actions that have no effect, because the element is already in the resulting state. */
 export const unreachable: DeclarationRule = {
@@ -31,7 +33,7 @@ function inScenario(cluster: Cluster, scenario: Scenario): readonly Found[] {
     const atOnce = steps.filter((other) => other !== step && other.timeMs === step.timeMs);
     const reason = atOnce.some(({ action }) => subjectOf(action) === subjectOf(step.action))
       ? undefined
-      : (vainTurn(cluster, step.action, before) ?? vainMove(cluster, step.action, before));
+      : (whyChangeHasNoEffect(cluster, step.action, before) ?? whyMoveHasNoEffect(cluster, step.action, before));
     if (reason === undefined) return [];
     const { declaration } = scenario;
     const written = declaration.text.slice(step.action.span.start, step.action.span.end);
@@ -61,16 +63,16 @@ function subjectOf({ arguments: named }: ActionPhrase): string {
   return named.flatMap(({ words }) => words.map(({ text }) => text.toLowerCase())).join('\n');
 }
 
-function vainTurn(cluster: Cluster, action: ActionPhrase, before: readonly Step[]): string | undefined {
-  const own = switches.find(({ turns, back }) => action.form === turns || action.form === back);
+function whyChangeHasNoEffect(cluster: Cluster, action: ActionPhrase, before: readonly Step[]): string | undefined {
+  const own = reversibleActions.find((one) => action.form === one.action || action.form === one.reverse);
   if (!own || before.some((step) => own.alsoBy?.includes(step.action.form))) return undefined;
   const subject = subjectOf(action);
-  const isOwn = ({ form }: ActionPhrase): boolean => form === own.turns || form === own.back;
+  const isOwn = ({ form }: ActionPhrase): boolean => form === own.action || form === own.reverse;
   const last = before.findLast((step) => isOwn(step.action) && subjectOf(step.action) === subject)?.action;
-  const isTurned = last ? last.form === own.turns : (own.fromStart?.(cluster, subject) ?? false);
-  if (isTurned !== (action.form === own.turns)) return undefined;
+  const isChanged = last ? last.form === own.action : (own.fromStart?.(cluster, subject) ?? false);
+  if (isChanged !== (action.form === own.action)) return undefined;
   if (own.mayEnd === true && before.length > 0) return undefined;
-  return `${nameOf(action)} ${isTurned ? own.turned : own.normal}`;
+  return `${nameOf(action)} ${isChanged ? own.changed : own.normal}`;
 }
 
 function nameOf({ arguments: named }: ActionPhrase): string {
@@ -78,7 +80,7 @@ function nameOf({ arguments: named }: ActionPhrase): string {
 }
 
 /** Reports moves at the beginning of a scenario to the node on which the group starts. */
-function vainMove(
+function whyMoveHasNoEffect(
   cluster: Cluster,
   { form, arguments: named }: ActionPhrase,
   before: readonly Step[],

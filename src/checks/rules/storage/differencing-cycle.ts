@@ -1,3 +1,5 @@
+/** The rule `storage/differencing-cycle`, explained in docs/rules/storage/differencing-cycle.md. */
+
 import type { Vhd, VirtualMachine } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';
 import { anyKey } from '../../facts/fact';

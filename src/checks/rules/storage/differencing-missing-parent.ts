@@ -1,3 +1,5 @@
+/** The rule `storage/differencing-missing-parent`, explained in docs/rules/storage/differencing-missing-parent.md. */
+
 import { ofEach } from '../../../util/arrays';
 import type { Vhd, VirtualMachine } from '../../../model/elements';
 import { namesFile } from '../../queries/files';

@@ -1,3 +1,5 @@
+/** The rule `storage/differencing-parent`, explained in docs/rules/storage/differencing-parent.md. */
+
 import type { Fix } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';

@@ -1,3 +1,5 @@
+/** The rule `storage/disk-in-two-groups`, explained in docs/rules/storage/disk-in-two-groups.md. */
+
 import { isDiskResource, type DiskResource } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
 import { groupsOnDisk } from '../../queries/disks';

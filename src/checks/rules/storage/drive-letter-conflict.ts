@@ -1,3 +1,5 @@
+/** The rule `storage/drive-letter-conflict`, explained in docs/rules/storage/drive-letter-conflict.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
 import { nodesOfDisk } from '../../queries/disks';

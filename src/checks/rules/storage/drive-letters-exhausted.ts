@@ -1,3 +1,5 @@
+/** The rule `storage/drive-letters-exhausted`, explained in docs/rules/storage/drive-letters-exhausted.md. */
+
 import type { ClusterNode, Volume } from '../../../model/elements';
 import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';

@@ -1,3 +1,5 @@
+/** The rule `storage/guid-ambiguous`, explained in docs/rules/storage/guid-ambiguous.md. */
+
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import type { Disk, Volume } from '../../../model/elements';

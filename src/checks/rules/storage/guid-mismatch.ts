@@ -1,3 +1,5 @@
+/** The rule `storage/guid-mismatch`, explained in docs/rules/storage/guid-mismatch.md. */
+
 import type { Fix } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';

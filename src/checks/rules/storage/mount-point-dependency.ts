@@ -1,3 +1,5 @@
+/** The rule `storage/mount-point-dependency`, explained in docs/rules/storage/mount-point-dependency.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import { isDiskResource, type Disk, type DiskResource, type Group, type Resource } from '../../../model/elements';
 import { distinct, ofEach } from '../../../util/arrays';

@@ -1,3 +1,5 @@
+/** The rule `storage/mount-point-group`, explained in docs/rules/storage/mount-point-group.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { Disk, Group, Volume } from '../../../model/elements';
 import { mergeFix } from '../../edits/merge-fix';
@@ -25,7 +27,7 @@ function parted(design: Checked, disk: Disk, volume: Volume): readonly Found[] {
   const host = found.disk;
   const group = groupOfDisk(design, disk);
   const hostGroup = groupOfDisk(design, host);
-  if (group === hostGroup || areTorn(design, [disk, host], [group, hostGroup])) return [];
+  if (group === hostGroup || shareDiskForFiles(design, [disk, host], [group, hostGroup])) return [];
   const where = (one: Group | undefined): string => (one ? `in group ${one.name}` : 'in Available Storage');
   return [
     {
@@ -47,7 +49,7 @@ function isForGroups(design: Checked, disk: Disk): boolean {
 }
 
 /** Checks whether both groups have files on one of the disks. Then that is the cause, and merging the groups resolves both findings. */
-function areTorn(design: Checked, disks: readonly Disk[], groups: readonly (Group | undefined)[]): boolean {
+function shareDiskForFiles(design: Checked, disks: readonly Disk[], groups: readonly (Group | undefined)[]): boolean {
   return disks.some((disk) => {
     const torn = groupsOnDisk(design, disk);
     return groups.every((group) => group !== undefined && torn.includes(group));

@@ -1,3 +1,5 @@
+/** The rule `storage/mount-point-unclustered`, explained in docs/rules/storage/mount-point-unclustered.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
 import { addToCluster } from '../../edits/resources';

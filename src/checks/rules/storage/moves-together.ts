@@ -1,3 +1,5 @@
+/** The rule `storage/moves-together`, explained in docs/rules/storage/moves-together.md. */
+
 import type { Fix } from '../../../language/declaration';
 import { isVirtualMachine, type Group, type VirtualMachine } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';

@@ -1,3 +1,5 @@
+/** The rule `storage/not-shared`, explained in docs/rules/storage/not-shared.md. */
+
 import type { Edit, Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
@@ -26,14 +28,14 @@ export const notShared: DeclarationRule = {
       .flatMap((storage) => unreached(cluster, storage, facts.zoned(storage.key))),
 };
 
-interface Stranded extends DisksOfGroup {
+interface AffectedGroup extends DisksOfGroup {
   /** Possible owners with and without a path to the storage. */
   readonly owners: readonly ClusterNode[];
   readonly cutOff: readonly ClusterNode[];
 }
 
 function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfGroup[]): readonly Found[] {
-  const stranded = groups.flatMap(({ group, disks }): readonly Stranded[] => {
+  const affected = groups.flatMap(({ group, disks }): readonly AffectedGroup[] => {
     // A replica on a wrong storage is reported there, and may be the missing path.
     if (disks.some((disk) => disk.replica && !usableReplicaOf(cluster, disk))) return [];
     const possible = possibleOwners(cluster, group);
@@ -43,18 +45,18 @@ function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfG
     const cutOff = possible.filter((node) => !hasPath(node));
     return cutOff.length > 0 ? [{ group, disks, owners, cutOff }] : [];
   });
-  if (stranded.length === 0) return [];
-  const nodes = cluster.nodes.all.filter((node) => stranded.some(({ cutOff }) => cutOff.includes(node)));
+  if (affected.length === 0) return [];
+  const nodes = cluster.nodes.all.filter((node) => affected.some(({ cutOff }) => cutOff.includes(node)));
   const names = formatList(nodes.map((node) => node.name));
-  const lost = stranded.map(({ group }) => group.name);
+  const lost = affected.map(({ group }) => group.name);
   return [
     {
-      message: `${names} ${nodes.length > 1 ? 'have' : 'has'} no path to storage ${storage.name}, but can own ${shortListOf(lost, maxShown)}: ${whatHappens(stranded)}.`,
+      message: `${names} ${nodes.length > 1 ? 'have' : 'has'} no path to storage ${storage.name}, but can own ${shortListOf(lost, maxShown)}: ${describeEffect(affected)}.`,
       place: writtenValueOf(storage, storage.values.nodes ? 'nodes' : 'networks'),
-      related: stranded.flatMap(({ disks, group }) =>
+      related: affected.flatMap(({ disks, group }) =>
         disks.map((disk) => ({ place: labelOf(disk), message: `Disk ${disk.name} is used by group ${group.name}.` })),
       ),
-      fixes: [connect(storage, nodes), ...narrow(stranded)].filter((fix) => fix !== undefined),
+      fixes: [connect(storage, nodes), ...narrow(affected)].filter((fix) => fix !== undefined),
     },
   ];
 }
@@ -62,10 +64,10 @@ function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfG
 /**
  * Describes the effect: a disk of the group has to come online on the node; a Cluster Shared Volume is accessible through its coordinator node.
  */
-function whatHappens(stranded: readonly Stranded[]): string {
-  const group = stranded.length > 1 ? 'such a group' : 'it';
-  const withOwn = stranded.filter(({ disks }) => disks.some((disk) => !disk.values.shared_volume));
-  if (withOwn.length === stranded.length) {
+function describeEffect(affected: readonly AffectedGroup[]): string {
+  const group = affected.length > 1 ? 'such a group' : 'it';
+  const withOwn = affected.filter(({ disks }) => disks.some((disk) => !disk.values.shared_volume));
+  if (withOwn.length === affected.length) {
     return `if ${group} fails over there, its disk cannot come online, and nothing in it starts`;
   }
   if (withOwn.length === 0) {
@@ -80,7 +82,8 @@ const maxShown = 3;
 function connect(storage: Storage, nodes: readonly ClusterNode[]): Fix | undefined {
   const list = attributeIn(storage.block, 'nodes')?.value;
   // A node that is listed already lacks an adapter instead.
-  if (list?.kind !== 'list' || nodes.some((node) => storage.values.nodes?.some(({ key }) => key === node.key))) return undefined;
+  if (list?.kind !== 'list' || nodes.some((node) => storage.values.nodes?.some(({ key }) => key === node.key)))
+    return undefined;
   const names = nodes.map((node) => node.name);
   const edits = [addToList(storage.declaration, list, names.map(writeName))];
   return { title: `Connect ${formatList(names)} to ${storage.name}`, preferred: false, edits };
@@ -90,15 +93,15 @@ function connect(storage: Storage, nodes: readonly ClusterNode[]): Fix | undefin
  * Returns the fix that restricts the possible owners of the groups to nodes with a path. Not offered if a group would
  * have no owner, or has a list of owners already.
  */
-function narrow(stranded: readonly Stranded[]): readonly Fix[] {
-  const edits = stranded.flatMap(({ group, owners }): readonly Edit[] => {
+function narrow(affected: readonly AffectedGroup[]): readonly Fix[] {
+  const edits = affected.flatMap(({ group, owners }): readonly Edit[] => {
     const resource = group.resources.find(isVirtualMachine) ?? group.resources[0];
     if (!resource || owners.length === 0 || attributeIn(resource.block, 'possible_owners')) return [];
     const list = `[${owners.map((node) => writeName(node.name)).join(', ')}]`;
     const last = resource.block.items.findLast((item) => item.kind === 'attribute') ?? resource.block.items.at(-1);
     return [insertStatements(resource, [attributeText(resource, 'possible_owners', list, last)], last)];
   });
-  if (edits.length < stranded.length) return [];
-  const groups = formatList(stranded.map(({ group }) => group.name));
+  if (edits.length < affected.length) return [];
+  const groups = formatList(affected.map(({ group }) => group.name));
   return [{ title: `Limit the possible owners of ${groups} to nodes with a path`, preferred: false, edits }];
 }

@@ -1,3 +1,5 @@
+/** The rule `storage/passthrough-has-volume`, explained in docs/rules/storage/passthrough-has-volume.md. */
+
 import type { VirtualMachine } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
 import { machinesIn } from '../../queries/elements';

@@ -1,3 +1,5 @@
+/** The rule `storage/passthrough-not-clustered`, explained in docs/rules/storage/passthrough-not-clustered.md. */
+
 import type { Fix } from '../../../language/declaration';
 import {
   isVirtualMachine,
@@ -42,7 +44,7 @@ function leftBehind(
 ): readonly Found[] {
   const { cluster } = design;
   const disk = cluster.disks.get(passthrough.disk.key);
-  if (!disk || isSaidElsewhere(design, disk, machine)) return [];
+  if (!disk || isReportedElsewhere(design, disk, machine)) return [];
   const home = diskHomeOf(cluster, disk);
   const where = placeOf(home, group);
   if (where === undefined || mayBeUnread(design, disk.key, passthrough.declaration)) return [];
@@ -61,7 +63,7 @@ function leftBehind(
  * If several virtual machines use the same disk, another rule reports this. It is then sufficient that one of them has
  * the disk in its group.
  */
-function isSaidElsewhere({ cluster, facts }: Checked, disk: Disk, machine: VirtualMachine): boolean {
+function isReportedElsewhere({ cluster, facts }: Checked, disk: Disk, machine: VirtualMachine): boolean {
   const users = facts.passedTo(disk.key);
   const home = diskHomeOf(cluster, disk);
   const isOwned = home.kind === 'group' && users.some((user) => user.group === home.group.key);

@@ -1,3 +1,5 @@
+/** The rule `storage/passthrough-shared`, explained in docs/rules/storage/passthrough-shared.md. */
+
 import type { VirtualMachine } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
 import { namesOfSome } from '../../phrases';

@@ -1,3 +1,5 @@
+/** The rule `storage/path-not-clustered`, explained in docs/rules/storage/path-not-clustered.md. */
+
 import type { Fix } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';

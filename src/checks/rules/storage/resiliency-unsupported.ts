@@ -1,3 +1,5 @@
+/** The rule `storage/resiliency-unsupported`, explained in docs/rules/storage/resiliency-unsupported.md. */
+
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';

@@ -1,3 +1,5 @@
+/** The rule `storage/shared-disk-groups`, explained in docs/rules/storage/shared-disk-groups.md. */
+
 import type { Disk, Group } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';

@@ -1,3 +1,5 @@
+/** The rule `storage/shared-volume-dependency`, explained in docs/rules/storage/shared-volume-dependency.md. */
+
 import { ofEach } from '../../../util/arrays';
 import type { Dependency, Ref } from '../../../model/values';
 import type { Resource } from '../../../model/elements';

@@ -1,3 +1,5 @@
+/** The rule `storage/single-path`, explained in docs/rules/storage/single-path.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import type { Storage } from '../../../model/elements';
 import { pathNetworksOf } from '../../../model/networks';

@@ -1,3 +1,5 @@
+/** The rule `storage/third-party-unsupported`, explained in docs/rules/storage/third-party-unsupported.md. */
+
 import type { Version } from '../../../language/schema/version';
 import { isDiskResource, type DiskResource } from '../../../model/elements';
 import { groupsIn } from '../../queries/elements';

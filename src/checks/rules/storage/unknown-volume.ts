@@ -1,3 +1,5 @@
+/** The rule `storage/unknown-volume`, explained in docs/rules/storage/unknown-volume.md. */
+
 import type { Edit, Fix } from '../../../language/declaration';
 import { plainInSnippet, writeName, writeString } from '../../../language/tokens';
 import type { BoundDeclaration } from '../../../model/bind/declaration';

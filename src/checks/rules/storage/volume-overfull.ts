@@ -1,3 +1,5 @@
+/** The rule `storage/volume-overfull`, explained in docs/rules/storage/volume-overfull.md. */
+
 import { writeSize } from '../../../language/schema/units';
 import type { Disk } from '../../../model/elements';
 import type { PathValue } from '../../../model/values';

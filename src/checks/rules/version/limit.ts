@@ -1,3 +1,5 @@
+/** The rule `version/limit`, explained in docs/rules/version/limit.md. */
+
 import type { Place } from '../../../language/declaration';
 import { writeSize } from '../../../language/schema/units';
 import type { Version } from '../../../language/schema/version';

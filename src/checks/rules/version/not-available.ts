@@ -1,3 +1,5 @@
+/** The rule `version/not-available`, explained in docs/rules/version/not-available.md. */
+
 import type { Fix, Place } from '../../../language/declaration';
 import { isAtLeast } from '../../../language/schema/version';
 import { withArticle } from '../../../util/text';

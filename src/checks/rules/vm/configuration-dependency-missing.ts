@@ -1,3 +1,5 @@
+/** The rule `vm/configuration-dependency-missing`, explained in docs/rules/vm/configuration-dependency-missing.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { isConfiguration, isVirtualMachine, type Group, type VirtualMachine } from '../../../model/elements';

@@ -1,3 +1,5 @@
+/** The rule `vm/configuration-missing`, explained in docs/rules/vm/configuration-missing.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import {

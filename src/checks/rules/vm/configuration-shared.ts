@@ -1,3 +1,5 @@
+/** The rule `vm/configuration-shared`, explained in docs/rules/vm/configuration-shared.md. */
+
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import {
   isConfiguration,
@@ -39,7 +41,7 @@ function misused(design: Checked, group: Group, configuration: VirtualMachineCon
   const owner = machines.find((one) => one.group === group.key) ?? machines[0];
   const wrong = machines.find((one) => one !== owner) ?? machines.find((one) => one.group !== group.key);
   if (!owner || !wrong) return [];
-  if (machines.length === 1 && isTorn(design, group, configuration, wrong)) return [];
+  if (machines.length === 1 && isDiskNeededByBoth(design, group, configuration, wrong)) return [];
   const names = formatList(machines.map(({ name }) => name));
   return [
     {
@@ -63,7 +65,7 @@ function whereIs({ cluster }: Checked, { group }: VirtualMachine): string {
 }
 
 /** Checks whether the groups of the virtual machine and its configuration both need the disk with the file. This is reported for the disk. */
-function isTorn(
+function isDiskNeededByBoth(
   design: Checked,
   group: Group,
   { values }: VirtualMachineConfiguration,

@@ -1,3 +1,5 @@
+/** The rule `vm/failover-disabled`, explained in docs/rules/vm/failover-disabled.md. */
+
 import { isVirtualMachine } from '../../../model/elements';
 import { ofResources } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';

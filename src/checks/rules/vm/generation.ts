@@ -1,3 +1,5 @@
+/** The rule `vm/generation`, explained in docs/rules/vm/generation.md. */
+
 import { writeSize } from '../../../language/schema/units';
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';

@@ -1,3 +1,5 @@
+/** The rule `vm/not-highly-available`, explained in docs/rules/vm/not-highly-available.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { VirtualMachine } from '../../../model/elements';
 import type { Checked } from '../../facts/types';

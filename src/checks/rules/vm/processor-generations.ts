@@ -1,3 +1,5 @@
+/** The rule `vm/processor-generations`, explained in docs/rules/vm/processor-generations.md. */
+
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type ClusterNode, type Group, type VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';

@@ -1,3 +1,5 @@
+/** The rule `vm/running-while-clustered`, explained in docs/rules/vm/running-while-clustered.md. */
+
 import { looseMachinesIn } from '../../queries/elements';
 import { mustBeStopped } from '../../high-availability/parts';
 import { releaseName } from '../../queries/releases';

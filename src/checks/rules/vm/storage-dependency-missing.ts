@@ -1,3 +1,5 @@
+/** The rule `vm/storage-dependency-missing`, explained in docs/rules/vm/storage-dependency-missing.md. */
+
 import { isVirtualMachine } from '../../../model/elements';
 import { ofResources } from '../../queries/elements';
 import { missingDisk, missingDisks } from '../../queries/needed-disks';

@@ -1,3 +1,5 @@
+/** The rule `vm/switch-missing`, explained in docs/rules/vm/switch-missing.md. */
+
 import type { Edit, Fix, Place } from '../../../language/declaration';
 import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';

@@ -1,3 +1,5 @@
+/** The rule `vm/too-many-processors`, explained in docs/rules/vm/too-many-processors.md. */
+
 import { isVirtualMachine, type ClusterNode, type VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
 import { lacksProcessors } from '../../../model/processors';

@@ -1,3 +1,5 @@
+/** The rule `vm/workload-unmonitored`, explained in docs/rules/vm/workload-unmonitored.md. */
+
 import type { Fix } from '../../../language/declaration';
 import { isVirtualMachine, type VirtualMachine, type Workload } from '../../../model/elements';
 import { attributeIn, attributeText, insertStatements } from '../../edits/text';

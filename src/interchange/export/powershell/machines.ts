@@ -1,3 +1,5 @@
+/** The parts of scripts that create virtual machines. */
+
 import { withoutMemory } from '../../../analysis/tolerance/compare';
 import { machineBlocks } from '../../../language/schema/machine';
 import { writeSize } from '../../../language/schema/units';

@@ -1,3 +1,5 @@
+/** Escapes text from a design for PowerShell, so that none of it is evaluated. */
+
 /** Control characters and line separators. They would end a comment, or change what a terminal shows. */
 const control = /[\p{Cc}\u2028\u2029]/gu;
 

@@ -1,3 +1,5 @@
+/** Pairs of actions that reverse each other, such as `fail node` and `repair node`. */
+
 import type { Cluster } from '../../../model/cluster';
 import { shouldRun } from '../../../model/owners';
 
@@ -5,11 +7,11 @@ import { shouldRun } from '../../../model/owners';
  * An action that changes a state, and the action that reverses it. Actions are identified by their id in the table of
  * actions.
  */
-export interface Switch {
-  readonly turns: string;
-  readonly back: string;
+export interface ReversibleAction {
+  readonly action: string;
+  readonly reverse: string;
   /** Descriptions of the changed and the normal state, for example `HostA has failed` and `HostA is in service`. */
-  readonly turned: string;
+  readonly changed: string;
   readonly normal: string;
   /** Whether the state is already changed at the start of a run. */
   readonly fromStart?: (cluster: Cluster, key: string) => boolean;
@@ -21,46 +23,46 @@ export interface Switch {
 
 const faultDomains: readonly string[] = ['fail site', 'repair site', 'fail rack', 'repair rack'];
 
-const broken = { turned: 'has already failed', normal: 'has not failed' } as const;
+const broken = { changed: 'has already failed', normal: 'has not failed' } as const;
 
 /** The states that scenarios can change. */
-export const switches: readonly Switch[] = [
+export const reversibleActions: readonly ReversibleAction[] = [
   {
-    turns: 'fail node',
-    back: 'repair node',
-    turned: 'is already without power',
+    action: 'fail node',
+    reverse: 'repair node',
+    changed: 'is already without power',
     normal: 'is up',
     fromStart: ({ nodes }, key) => nodes.get(key)?.values.state === 'down',
     alsoBy: ['shutdown node', ...faultDomains],
   },
   {
-    turns: 'pause node',
-    back: 'resume node',
-    turned: 'is already paused',
+    action: 'pause node',
+    reverse: 'resume node',
+    changed: 'is already paused',
     normal: 'is not paused',
     fromStart: ({ nodes }, key) => nodes.get(key)?.values.state === 'paused',
     alsoBy: ['drain node', 'fail node', 'stop node', 'shutdown node', 'restart node', ...faultDomains],
   },
   {
-    turns: 'stop node',
-    back: 'start node',
-    turned: 'is already stopped',
+    action: 'stop node',
+    reverse: 'start node',
+    changed: 'is already stopped',
     normal: 'is already running its cluster service',
     fromStart: ({ nodes }, key) => nodes.get(key)?.values.state === 'down',
     mayEnd: true,
   },
   {
-    turns: 'shutdown node',
-    back: 'start node',
-    turned: 'is already down',
+    action: 'shutdown node',
+    reverse: 'start node',
+    changed: 'is already down',
     normal: 'is up',
     fromStart: ({ nodes }, key) => nodes.get(key)?.values.state === 'down',
     mayEnd: true,
   },
   {
-    turns: 'stop virtual_machine',
-    back: 'start virtual_machine',
-    turned: 'is not running',
+    action: 'stop virtual_machine',
+    reverse: 'start virtual_machine',
+    changed: 'is not running',
     normal: 'is running',
     fromStart: ({ virtualMachines, groups }, key) => {
       const machine = virtualMachines.get(key);
@@ -69,34 +71,34 @@ export const switches: readonly Switch[] = [
     },
     mayEnd: true,
   },
-  { turns: 'isolate node', back: 'rejoin node', turned: 'is already isolated', normal: 'is not isolated' },
-  { turns: 'fail disk', back: 'repair disk', ...broken },
-  { turns: 'fail storage', back: 'repair storage', ...broken, alsoBy: faultDomains },
-  { turns: 'fail network', back: 'repair network', ...broken },
-  { turns: 'fail switch', back: 'repair switch', ...broken, alsoBy: ['restart switch', ...faultDomains] },
-  { turns: 'fail server', back: 'repair server', ...broken, alsoBy: ['restart server', ...faultDomains] },
-  { turns: 'fail adapter', back: 'repair adapter', ...broken },
-  { turns: 'fail witness', back: 'repair witness', ...broken },
-  { turns: 'fail site', back: 'repair site', ...broken },
-  { turns: 'fail rack', back: 'repair rack', ...broken, alsoBy: ['fail site', 'repair site'] },
+  { action: 'isolate node', reverse: 'rejoin node', changed: 'is already isolated', normal: 'is not isolated' },
+  { action: 'fail disk', reverse: 'repair disk', ...broken },
+  { action: 'fail storage', reverse: 'repair storage', ...broken, alsoBy: faultDomains },
+  { action: 'fail network', reverse: 'repair network', ...broken },
+  { action: 'fail switch', reverse: 'repair switch', ...broken, alsoBy: ['restart switch', ...faultDomains] },
+  { action: 'fail server', reverse: 'repair server', ...broken, alsoBy: ['restart server', ...faultDomains] },
+  { action: 'fail adapter', reverse: 'repair adapter', ...broken },
+  { action: 'fail witness', reverse: 'repair witness', ...broken },
+  { action: 'fail site', reverse: 'repair site', ...broken },
+  { action: 'fail rack', reverse: 'repair rack', ...broken, alsoBy: ['fail site', 'repair site'] },
   {
-    turns: 'disconnect storage',
-    back: 'connect storage',
-    turned: 'has already lost this path',
+    action: 'disconnect storage',
+    reverse: 'connect storage',
+    changed: 'has already lost this path',
     normal: 'has not lost this path',
   },
   {
-    turns: 'disconnect network',
-    back: 'connect network',
-    turned: 'has already lost this connection',
+    action: 'disconnect network',
+    reverse: 'connect network',
+    changed: 'has already lost this connection',
     normal: 'has not lost this connection',
   },
-  { turns: 'fail workload', back: 'repair workload', ...broken, mayEnd: true },
-  { turns: 'fail resource', back: 'repair resource', ...broken, mayEnd: true },
+  { action: 'fail workload', reverse: 'repair workload', ...broken, mayEnd: true },
+  { action: 'fail resource', reverse: 'repair resource', ...broken, mayEnd: true },
   {
-    turns: 'offline group',
-    back: 'online group',
-    turned: 'is already offline',
+    action: 'offline group',
+    reverse: 'online group',
+    changed: 'is already offline',
     normal: 'is online',
     fromStart: ({ groups }, key) => {
       const group = groups.get(key);
