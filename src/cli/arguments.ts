@@ -29,6 +29,8 @@ import {
   parseList,
   parseNames,
   parseSize,
+  percentage,
+  processors,
   wholeNumber,
 } from './option-values';
 
@@ -184,17 +186,20 @@ function addAvailability(program: Command, take: Take): void {
 function addCapacity(program: Command, take: Take): void {
   program
     .command('capacity')
-    .description('find out how many more virtual machines fit, and how many hosts are needed')
+    .description('find out which nodes and how much storage are needed, and how many more virtual machines fit')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json']))
     .option(
       '--failures <count>',
-      'hosts that can fail at once (default: tolerates in the design, at least 1)',
+      'nodes that can fail at once (default: tolerates in the design, at least 1)',
       wholeNumber,
     )
     .option('--vm-memory <size>', 'memory of each further virtual machine (default: the most common size)', memory)
-    .option('--host-memory <size>', 'memory of each host when counting the hosts needed (default: the largest)', memory)
-    .option('--replace <host=size>', 'also answer for a host with other memory, for example HV-03=512GB', hostAndMemory)
+    .option('--vm-processors <count>', 'their virtual processors (default: as in machines of that size)', processors)
+    .option('--host-memory <size>', 'memory of each node when counting the nodes needed (default: the largest)', memory)
+    .option('--host-processors <count>', 'logical processors of each of these nodes (default: the most)', processors)
+    .option('--growth <percent>', 'count the nodes and storage needed after this growth, for example 20', percentage)
+    .option('--replace <host=size>', 'also answer for a node with other memory, for example HV-03=512GB', hostAndMemory)
     .action((file: string, options: Omit<CapacityCall, 'command' | 'file'>) => {
       take({ command: 'capacity', file, ...options });
     });
@@ -307,8 +312,11 @@ function addExport(program: Command, take: Take): void {
         .makeOptionMandatory(),
     )
     .option('-o, --output <file>', 'write to a file instead of standard output')
-    .action((file: string, { to, output }: Pick<ExportCall, 'to'> & { output?: string }) => {
-      take({ command: 'export', file, to, output });
+    .option('--growth <percent>', 'markdown, html: size the cluster for this growth, for example 20', percentage)
+    .action((file: string, { to, output, growth }: Omit<ExportCall, 'command' | 'file'>, command: Command) => {
+      if (growth !== undefined && to !== 'markdown' && to !== 'html')
+        command.error('error: --growth is for reports: use --to markdown or html');
+      take({ command: 'export', file, to, output, growth });
     });
 }
 

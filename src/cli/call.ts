@@ -98,8 +98,12 @@ export interface CapacityCall {
   readonly failures: number | undefined;
   /** Bytes; undefined: what most virtual machines have. */
   readonly vmMemory: number | undefined;
+  readonly vmProcessors: number | undefined;
   /** Bytes; undefined: as the largest host. */
   readonly hostMemory: number | undefined;
+  readonly hostProcessors: number | undefined;
+  /** Per cent. */
+  readonly growth: number | undefined;
   /** A host and the memory that it would have, bytes. */
   readonly replace: { readonly host: string; readonly memory: number } | undefined;
 }
@@ -136,6 +140,8 @@ export interface ImportCall {
 
 export interface ExportCall {
   readonly command: 'export';
+  /** Per cent, for the capacity in a report. */
+  readonly growth: number | undefined;
   readonly file: string;
   readonly to: 'json' | 'powershell' | 'markdown' | 'html';
   readonly output: string | undefined;

@@ -1,9 +1,22 @@
+/**
+ * The entry point of the `hacluster` command: reads arguments and standard input, runs the command, prints its outcome.
+ */
+
 import { statSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { importLimits } from '../util/limits';
-import { calledFiles, defect, describeCall, readsStandardInput, refusal, type Call, type CommandOutcome, type OnProgress } from './call';
+import {
+  calledFiles,
+  defect,
+  describeCall,
+  readsStandardInput,
+  refusal,
+  type Call,
+  type CommandOutcome,
+  type OnProgress,
+} from './call';
 import { writeFiles } from './io/write';
 import { visible } from './output';
 import { parseArguments } from './parse';
@@ -29,7 +42,7 @@ function end({ status, stdout, isFileText, stderr }: CommandOutcome): void {
   process.stderr.write(stderr);
 }
 
-/** What comes on standard input, to its end or to where it is too much: then it is refused, however much more would come. */
+/** Reads standard input. It stops past the size limit, because the input is refused then anyway. */
 async function readInput(): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   let length = 0;
@@ -53,10 +66,9 @@ function watchOutput(): void {
 }
 
 /**
- * Runs a call in its own thread, because a thread that computes without a pause does not react to Ctrl-C.
- * The main thread does, and ends the program at once.
+ * Runs a call on a worker thread. A computing thread does not react to Ctrl-C, so the main thread stays free for it.
  */
-function runBeside(work: CommandWork, onProgress: OnProgress): Promise<CommandOutcome> {
+function runInWorker(work: CommandWork, onProgress: OnProgress): Promise<CommandOutcome> {
   return new Promise((resolve) => {
     const broken = (error: unknown): void => {
       resolve(defect(error, describeCall(work.call)));
@@ -73,7 +85,7 @@ function runBeside(work: CommandWork, onProgress: OnProgress): Promise<CommandOu
   });
 }
 
-/** Commands that are done at once for files of up to so many bytes: starting a thread would take a fifth of their time. */
+/** Commands that run without a worker thread for small files: starting one would take a fifth of their time. */
 const quick = { commands: new Set<Call['command']>(['check', 'fix', 'format', 'schema']), bytes: 100_000 } as const;
 
 function isQuick({ call, stdin }: CommandWork): boolean {
@@ -93,12 +105,12 @@ function isQuick({ call, stdin }: CommandWork): boolean {
 }
 
 async function run(work: CommandWork, onProgress: OnProgress): Promise<CommandOutcome> {
-  if (!isQuick(work)) return runBeside(work, onProgress);
+  if (!isQuick(work)) return runInWorker(work, onProgress);
   const { runCall } = await import('./worker');
   return runCall(work.call, work.stdin, onProgress);
 }
 
-/** Shows how far a command has come on one line of a terminal, and keeps the last word of it. */
+/** Shows the progress of a command on one line of a terminal, and remembers the last message. */
 interface ProgressLine {
   readonly tell: OnProgress;
   readonly last: () => string;
@@ -124,7 +136,7 @@ function createProgressLine(): ProgressLine {
   };
 }
 
-/** Becomes the language server. Its library looks among the arguments for the way it is spoken to. */
+/** Starts the language server. Its library reads the kind of connection from the arguments. */
 async function serveEditor(): Promise<void> {
   if (!process.argv.includes(overPipes)) process.argv.push(overPipes);
   await import(serverFile);

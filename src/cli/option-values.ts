@@ -66,3 +66,17 @@ export function hostCount(text: string): number {
   if (count < 1 || count > maxHosts) throw new InvalidArgumentError(`A cluster has 1 to ${maxHosts} hosts.`);
   return count;
 }
+
+/** Reads a number of logical or virtual processors. */
+export function processors(text: string): number {
+  const count = wholeNumber(text);
+  if (count < 1 || count > 2048) throw new InvalidArgumentError('Expected 1 to 2048 processors.');
+  return count;
+}
+
+/** Reads a growth such as `20` or `20%`. */
+export function percentage(text: string): number {
+  const percent = Number(/^(\d{1,4}(?:\.\d{1,2})?) ?%?$/.exec(text)?.[1]);
+  if (!(percent <= 1000)) throw new InvalidArgumentError('Expected 0 to 1000 per cent, for example 20.');
+  return percent;
+}

@@ -32,9 +32,9 @@ export function memoryAttribute(machine: VirtualMachine): 'memory' | 'memory_dem
   return demandMb(machine) > startupMb(machine) ? 'memory_demand' : 'memory';
 }
 
-/** Returns the memory of a node in MB that is available for virtual machines: all except its reserve. */
-export function nodeMb({ values }: Pick<ClusterNode, 'values'>): number {
-  return Math.floor(((values.memory ?? 0) - values.memory_reserve) / bytesPerMb);
+/** Returns the memory of a node in MB that is available for virtual machines: all except its `memory_reserve` and that of its cache. */
+export function nodeMb({ values, cacheReserve }: ClusterNode): number {
+  return Math.floor(((values.memory ?? 0) - values.memory_reserve - cacheReserve) / bytesPerMb);
 }
 
 /**

@@ -6,16 +6,19 @@ import type { PlanAnswer, PlanReason, Explained } from './pages';
 export interface CapacityValues {
   /** Memory of each further virtual machine. */
   readonly vmMemory?: number;
-  /** Hosts that can fail at once. */
+  /** Nodes that can fail at once. */
   readonly failures?: number;
-  /** The host that is replaced, and the memory of the new one. */
+  /** The node that is replaced, and the memory of the new one. */
   readonly host?: string;
   readonly hostMemory?: number;
-  /** Memory of each host when all are new. */
+  /** Memory and logical processors of each node when all are new. 0 processors: as in the design. */
   readonly newMemory?: number;
+  readonly newProcessors?: number;
+  /** Per cent. */
+  readonly growth?: number;
 }
 
-/** Memory of a host after a failure, as shares of the whole. */
+/** Memory of a node after a failure, as shares of the whole. */
 export interface HostBar {
   readonly host: string;
   readonly used: number;
@@ -24,13 +27,15 @@ export interface HostBar {
   readonly free: Explained;
 }
 
+/** How many more virtual machines fit. */
 export interface CapacityMore extends PlanAnswer {
   readonly part: 'more';
   /** `PROD-HV, 4 nodes, 38 VMs` */
   readonly about: string;
   readonly vmMemory: number;
-  readonly failures: number;
   readonly more: number;
+  /** The number with which the design no longer survives. */
+  readonly tooMany: number;
   /** Whether what is stopped now could be started instead; null: everything runs. */
   readonly stopped: string | null;
   /** Whether the failure that prevents one more can be simulated in a copy of the design. */
@@ -40,22 +45,53 @@ export interface CapacityMore extends PlanAnswer {
   /** `With 4 more, after the loss of HV-01` */
   readonly title: string;
   readonly bars: readonly HostBar[];
-  /** Hosts that are not among the bars. */
+  /** Nodes that are not among the bars. */
   readonly others: number;
 }
 
+/** How many more fit if a node is replaced. */
 export interface CapacityReplaced extends PlanAnswer {
   readonly part: 'replaced';
   readonly host: string;
   readonly hostMemory: number;
   readonly hosts: readonly string[];
-  /** The first is the design as it is, the second the one with the new host. */
+  /** The first is the design as it is, the second the one with the new node. */
   readonly rows: readonly { readonly label: string; readonly more: number; readonly why: PlanReason | null }[];
 }
 
+/** The demand for memory, processors or storage, and the supply after the loss of nodes. */
+export interface ResourceRow {
+  readonly name: string;
+  readonly needed: string;
+  /** Null if the design does not declare it. */
+  readonly available: string | null;
+  /** Demand divided by supply; null as `available`. */
+  readonly share: number | null;
+  readonly why: string;
+  /** Whether it decides the number of nodes. */
+  readonly isLimit: boolean;
+}
+
+/** The steps from the drives of a pool to its usable space. */
+export interface PoolSteps {
+  readonly title: string;
+  readonly steps: readonly { readonly name: string; readonly size: string; readonly why: string }[];
+}
+
+/** Which nodes and storage are needed. */
 export interface CapacityHosts extends PlanAnswer {
   readonly part: 'hosts';
+  readonly failures: number;
   readonly newMemory: number;
+  /** 0 if the nodes declare none. */
+  readonly newProcessors: number;
+  /** `With 6 nodes, after the loss of one` */
+  readonly title: string;
+  readonly resources: readonly ResourceRow[];
+  readonly pools: readonly PoolSteps[];
+  /** Further sentences: that smaller nodes would do, and what is not counted. */
+  readonly notes: string;
+  /** The number of nodes for some sizes of memory. */
   readonly rows: readonly {
     readonly memory: number;
     /** Null: no number is enough. */

@@ -29,7 +29,7 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
   const open = async (theme?: string, width?: number): Promise<Page> => {
     const page = await blank(theme, width);
     await answer(page, {});
-    await page.getByText('How many nodes are needed?').waitFor();
+    await page.getByText('What is needed?').waitFor();
     return page;
   };
 
@@ -52,16 +52,18 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
 
   it('sends each value that is changed', async () => {
     const page = await open();
-    await page.locator('.amount input[type=number]').first().focus();
+    await page.locator('[aria-label="How many more VMs fit?"] input[type=number]').focus();
     await page.keyboard.press('Control+A');
     await page.keyboard.type('16');
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: { vmMemory: 16 } });
     await page.getByRole('button', { name: '0', exact: true }).click();
-    const values = { vmMemory: 16, failures: 0 };
+    await page.locator('input[placeholder="0"]').focus();
+    await page.keyboard.type('20');
+    const values = { vmMemory: 16, failures: 0, growth: 20 };
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values });
     await answer(page, values);
     await page
-      .getByText(/The design runs while no node fails/)
+      .getByText(/With 20% growth, you need/)
       .first()
       .waitFor();
   });
@@ -86,6 +88,6 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
     const textsOf = (): Promise<readonly string[]> =>
       page.locator('.reason').evaluateAll((all) => all.map(({ textContent }) => textContent));
     await expect.poll(async () => (await textsOf()).length).toBe(count);
-    expect((await textsOf())[0]).toMatch(/GB for VMs, of which .* are in use/);
+    expect((await textsOf()).join()).toMatch(/GB for VMs, of which .* are in use/);
   });
 });

@@ -1,48 +1,15 @@
-/** The page *Capacity*: how many more virtual machines fit, and which nodes they need. */
-import type { VNode, ComponentChildren } from 'preact';
+/** The page *Capacity*: which nodes and storage are needed, and how many more virtual machines fit. */
+import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { CapacityHosts, CapacityMore, CapacityReplaced } from '../../src/protocol/capacity';
+import type { CapacityMore, CapacityReplaced } from '../../src/protocol/capacity';
 import type { PlanAnswer, PlanReason } from '../../src/protocol/pages';
-import type { PlanAction, PlanValues } from '../../src/protocol/planning';
 import { Button, LinkButton } from '../shared/controls';
 import { figure } from '../shared/parts';
 import { usePlan, type PlanHost } from '../shared/plan-state';
 import { Amount, Choice, ExplainedRow, PlanPage, Why } from '../shared/planning';
+import { Needed } from './Needed';
+import { Question, sizes, type PartProps } from './Question';
 import './capacity.css';
-
-/** Sizes of virtual machines and servers on the sliders, and the most that can be typed, GB. */
-const sizes = {
-  machine: [0.5, 1, 2, 4, 6, 8, 12, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512, 768, 1024],
-  server: [32, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096],
-  most: 24 * 1024,
-} as const;
-
-interface PartProps {
-  readonly values: PlanValues;
-  readonly change: (values: PlanValues) => void;
-  readonly act: (action: PlanAction) => void;
-}
-
-function Failures({ failures, change }: { readonly failures: number } & Pick<PartProps, 'change'>): VNode {
-  const counts = Array.from({ length: Math.max(2, failures) + 1 }, (_, count) => count);
-  return (
-    <div class="number">
-      <span>Nodes that can fail</span>
-      <div class="views" role="group" aria-label="Nodes that can fail">
-        {counts.map((count) => (
-          <button
-            key={count}
-            type="button"
-            aria-pressed={count === failures}
-            onClick={() => change({ failures: count })}
-          >
-            {count}
-          </button>
-        ))}
-      </div>
-    </div>
-  );
-}
 
 function Bars({ title, bars, others }: CapacityMore): VNode {
   const width = (share: number): { readonly width: string } => ({ width: `${share * 100}%` });
@@ -106,7 +73,6 @@ function More({ part, values, change, act }: PartProps & { readonly part: Capaci
             steps={sizes.machine}
             onChange={(vmMemory) => change({ vmMemory })}
           />
-          <Failures failures={values.failures ?? part.failures} change={change} />
         </>
       }
       picture={<Bars {...part} />}
@@ -120,7 +86,7 @@ function More({ part, values, change, act }: PartProps & { readonly part: Capaci
           >{`Add ${figure(more)} ${more === 1 ? 'VM' : 'VMs'} to Design`}</Button>
         )}
         {part.canStepThrough && (
-          <LinkButton onClick={() => act('stepThroughMore')}>{`Step Through with ${figure(more + 1)}`}</LinkButton>
+          <LinkButton onClick={() => act('stepThroughMore')}>{`Step Through with ${figure(part.tooMany)}`}</LinkButton>
         )}
       </div>
     </Question>
@@ -190,88 +156,19 @@ function Replaced({ part, values, change, act }: PartProps & { readonly part: Ca
   );
 }
 
-function Hosts({ part, values, change }: PartProps & { readonly part: CapacityHosts }): VNode {
-  const chosen = values.newMemory ?? part.newMemory;
-  return (
-    <Question
-      title="How many nodes are needed?"
-      fields={
-        <Amount
-          label="Memory of each node"
-          unit="GB"
-          value={chosen}
-          most={sizes.most}
-          steps={sizes.server}
-          onChange={(newMemory) => change({ newMemory })}
-        />
-      }
-      picture={
-        <table class="choices">
-          <thead>
-            <tr>
-              <th scope="col">Each with</th>
-              <th scope="col" class="end">
-                Nodes
-              </th>
-              <th scope="col" class="end">
-                Free after the loss
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {part.rows.map(({ memory, hosts, free }) => (
-              <ExplainedRow key={memory} figure={free} columns={3} class={memory === chosen ? 'chosen' : undefined}>
-                <th scope="row">
-                  <button type="button" aria-pressed={memory === chosen} onClick={() => change({ newMemory: memory })}>
-                    {`${memory} GB`}
-                  </button>
-                </th>
-                <td class="end">{hosts === null ? 'none is enough' : figure(hosts)}</td>
-              </ExplainedRow>
-            ))}
-          </tbody>
-        </table>
-      }
-    >
-      <Reply answer={part} />
-    </Question>
-  );
-}
-
-/** How many more virtual machines fit, and how many nodes they need. */
+/** Shows what is needed first, and the other answers as they arrive. */
 export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
   const [shown, change] = usePlan(host);
   const { answers, values = {} } = shown;
   const { more, replaced, hosts } = answers;
   const parts: PartProps = { values, change, act: (action) => host.send({ type: 'act', action }) };
   return (
-    <PlanPage host={host} shown={shown} verdict={more?.verdict} waiting="Simulating the loss of each node…">
+    <PlanPage host={host} shown={shown} verdict={hosts?.verdict} waiting="Simulating the loss of each node…">
+      {hosts && <Needed part={hosts} {...parts} />}
       {more && <More part={more} {...parts} />}
       {replaced && <Replaced part={replaced} {...parts} />}
-      {hosts && <Hosts part={hosts} {...parts} />}
       <p class="quiet">{more?.about}</p>
     </PlanPage>
-  );
-}
-
-interface QuestionProps {
-  readonly title: string;
-  readonly fields: ComponentChildren;
-  readonly picture: ComponentChildren;
-  readonly children: ComponentChildren;
-}
-
-/** A question with the values it depends on, its answer and a picture of it. */
-function Question({ title, fields, picture, children }: QuestionProps): VNode {
-  return (
-    <section class="question" aria-label={title}>
-      <div class="fields">
-        <h2>{title}</h2>
-        <div>{fields}</div>
-      </div>
-      <div class="reply">{children}</div>
-      <div class="picture">{picture}</div>
-    </section>
   );
 }
 

@@ -1,45 +1,58 @@
 /** Everything that `hacluster capacity` answers about a design. */
 import type { Design, DesignReader } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb } from '../../model/memory';
 import type { Progress } from '../progress';
-import { hostsNeeded, smallestHostMb, type HostsNeeded } from './hosts-needed';
-import { capacity, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
+import { smallestHostMb } from './hosts-needed';
+import { capacity, capacityRequest, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
+import { sizeCluster, sizingRequest, type Sizing, type SizingChoices } from './sizing';
 import { startAll, type AllStarted } from './stopped-machines';
 
-/** Memory in bytes. */
-export interface CapacityQuestions extends CapacityRequest {
-  /** Memory of each node, for the number of nodes that is needed. */
-  readonly hostMemory: number;
+/** What the user has chosen; the design suggests the rest. Memory in bytes. */
+export interface CapacityQuestions extends SizingChoices {
+  readonly vmMemory?: number | undefined;
+  readonly vmProcessors?: number | undefined;
   /** A node that gets another memory. */
-  readonly replace: { readonly node: ClusterNode; readonly memory: number } | undefined;
+  readonly replace?: { readonly node: ClusterNode; readonly memory: number } | undefined;
 }
 
-export interface CapacityAnswers {
-  readonly request: CapacityRequest;
-  readonly now: Capacity;
-  readonly replaced: { readonly host: string; readonly memoryMb: number; readonly capacity: Capacity } | undefined;
-  /** Undefined if no virtual machine is stopped, or the design does not survive as it is. */
-  readonly started: AllStarted | undefined;
-  readonly hosts: HostsNeeded;
+/** Which nodes and storage are needed. */
+export interface SizingAnswers {
+  readonly sizing: Sizing;
   /** The least memory of each node with which as many are enough, MB; undefined if no number is enough. */
   readonly smallestMb: number | undefined;
+  /** Undefined if no virtual machine is stopped, or the design does not survive as it is. */
+  readonly started: AllStarted | undefined;
 }
 
-export function* answerCapacity(
-  design: Design,
+/** How many more virtual machines fit. In a large design, this takes several times as long as the sizing. */
+export interface MoreAnswers {
+  readonly request: CapacityRequest;
+  readonly now: Capacity;
+  /** `memory` in bytes. */
+  readonly replaced: { readonly host: string; readonly memory: number; readonly capacity: Capacity } | undefined;
+}
+
+/** Answers which nodes and storage a design needs. */
+export function* answerSizing(design: Design, choices: SizingChoices): Generator<Progress, SizingAnswers, undefined> {
+  const { cluster } = design;
+  const sizing = yield* sizeCluster(cluster, sizingRequest(cluster, choices));
+  const started = sizing.limit ? undefined : yield* startAll(design, sizing.needed.failures);
+  return { sizing, started, smallestMb: yield* smallestHostMb(cluster, sizing.needed) };
+}
+
+/** Answers how many more virtual machines fit. A `reader` that has read the design saves time. */
+export function* answerMore(
+  { documents, cluster }: Design,
   questions: CapacityQuestions,
   reader?: DesignReader,
-): Generator<Progress, CapacityAnswers, undefined> {
-  const { documents, cluster } = design;
-  const { failures, hostMemory, replace } = questions;
-  const now = yield* capacity(documents, questions, reader);
+): Generator<Progress, MoreAnswers, undefined> {
+  const { replace } = questions;
+  const request = capacityRequest(cluster, questions);
+  const now = yield* capacity(documents, request, reader);
   const replaced = replace && {
     host: replace.node.name,
-    memoryMb: replace.memory / bytesPerMb,
-    capacity: yield* capacity(withNodeMemory(documents, replace.node, replace.memory), questions, reader),
+    memory: replace.memory,
+    capacity: yield* capacity(withNodeMemory(documents, replace.node, replace.memory), request, reader),
   };
-  const started = now.survives ? yield* startAll(design, failures) : undefined;
-  const hosts = yield* hostsNeeded(cluster, hostMemory / bytesPerMb, failures);
-  return { request: questions, now, replaced, started, hosts, smallestMb: yield* smallestHostMb(cluster, hosts) };
+  return { request, now, replaced };
 }

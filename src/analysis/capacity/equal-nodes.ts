@@ -1,4 +1,4 @@
-/** A design with another number of nodes, all with the same memory, in which the cluster places every group itself. */
+/** A design with another number of nodes, all of the same size, in which the cluster places every group itself. */
 import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { ClusterNode, Storage } from '../../model/elements';
@@ -9,12 +9,28 @@ import { siteOf } from '../../model/sites';
 import { withOwners } from '../placement/with-owners';
 
 /** Returns the node with the most memory for virtual machines. */
-export function largestNode(nodes: readonly ClusterNode[]): ClusterNode | undefined {
+function largestNode(nodes: readonly ClusterNode[]): ClusterNode | undefined {
   return nodes.toSorted((one, other) => nodeMb(other) - nodeMb(one))[0];
 }
 
+/** The size of a node. Memory in bytes. */
+export interface NodeSize {
+  readonly memory: number;
+  /** Its `memory_reserve`. */
+  readonly reserve: number;
+  /** Logical processors; undefined if they are not known. */
+  readonly processors: number | undefined;
+}
+
+/** Returns the memory of the largest node of a design, and the most processors in any node. */
+export function nodeSizeOf({ nodes }: Cluster): NodeSize {
+  const { memory = 0, memory_reserve: reserve = 0 } = largestNode(nodes.all)?.values ?? {};
+  const processors = nodes.all.flatMap(({ values }) => values.processors ?? []);
+  return { memory, reserve, processors: processors.length > 0 ? Math.max(...processors) : undefined };
+}
+
 /** Returns names for further nodes that the design does not have yet. */
-export function extraNodeNames({ nodes }: Cluster, count: number): readonly string[] {
+function extraNodeNames({ nodes }: Cluster, count: number): readonly string[] {
   const names: string[] = [];
   for (let number = nodes.all.length + 1; names.length < count; number += 1)
     if (!nodes.get(`new-node-${number}`)) names.push(`NEW-NODE-${number}`);
@@ -66,7 +82,9 @@ function addedNodes(cluster: Cluster, count: number): readonly AddedNode[] {
     const like = location && largestNode(location.nodes);
     if (!like) return [];
     location.size += 1;
-    return [{ node: { ...like, name, key: name.toLowerCase(), values: { ...like.values, node_weight: 1 } }, like }];
+    const key = name.toLowerCase();
+    const adapters = like.adapters.map((adapter) => ({ ...adapter, node: key }));
+    return [{ node: { ...like, name, key, adapters, values: { ...like.values, node_weight: 1 } }, like }];
   });
 }
 
@@ -84,25 +102,22 @@ function withPathsOf(storage: Storage, added: readonly AddedNode[]): Storage {
 export interface EqualNodes {
   /** With fewer nodes, a group would lack possible owners, or a virtual machine its host. */
   readonly minCount: number;
-  /** Memory that each node keeps for itself, bytes: as much as the largest node of the design. */
-  readonly reserve: number;
-  /** Returns the cluster with so many nodes, all of them up. `memory` in bytes. */
-  readonly build: (count: number, memory: number) => Cluster;
+  /** Returns the cluster with so many nodes, all of them up. */
+  readonly build: (count: number, size: NodeSize) => Cluster;
 }
 
 export function equalNodes(cluster: Cluster, failures: number): EqualNodes {
   const existing = cluster.nodes.all;
   const unplaced = withOwners(cluster, () => undefined);
   const removable = removableNodes(cluster, failures);
-  const reserve = largestNode(existing)?.values.memory_reserve ?? 0;
-  const build = (count: number, memory: number): Cluster => {
+  const build = (count: number, { memory, reserve, processors }: NodeSize): Cluster => {
     const removed = removable.slice(0, Math.max(0, existing.length - count));
     const added = addedNodes(cluster, count - existing.length);
     const nodes = [...existing.filter((node) => !removed.includes(node)), ...added.map(({ node }) => node)].map(
       (node, index): ClusterNode => ({
         ...node,
         id: index + 1,
-        values: { ...node.values, memory, memory_reserve: reserve, state: 'up' },
+        values: { ...node.values, memory, memory_reserve: reserve, processors, state: 'up' },
       }),
     );
     return {
@@ -112,5 +127,5 @@ export function equalNodes(cluster: Cluster, failures: number): EqualNodes {
       storages: collectionOf(cluster.storages.all.map((storage) => withPathsOf(storage, added))),
     };
   };
-  return { minCount: existing.length - removable.length, reserve, build };
+  return { minCount: existing.length - removable.length, build };
 }

@@ -14,6 +14,14 @@ import { hostIn, isMachineRunning } from '../placement/snapshot';
 /** The owner of each extra virtual machine; undefined if the cluster places it. */
 export type Owners = readonly (ClusterNode | undefined)[];
 
+/** The size of each extra virtual machine. */
+export interface MachineSize {
+  /** Bytes. */
+  readonly vmMemory: number;
+  /** Undefined if processors are not counted, because the nodes do not declare theirs. */
+  readonly vmProcessors?: number | undefined;
+}
+
 /** Returns names that the design does not have yet. */
 export function extraNames({ groups, resources, virtualMachines }: Cluster, count: number): readonly string[] {
   const names: string[] = [];
@@ -24,12 +32,17 @@ export function extraNames({ groups, resources, virtualMachines }: Cluster, coun
   return names;
 }
 
-/** Writes a line for each extra virtual machine. `memory` in bytes. */
-export function extraMachines(cluster: Cluster, owners: Owners, memory: number): readonly string[] {
+/** Writes a line for each extra virtual machine. */
+export function extraMachines(
+  cluster: Cluster,
+  owners: Owners,
+  { vmMemory, vmProcessors }: MachineSize,
+): readonly string[] {
+  const size = `memory = ${writeSize(vmMemory)}${vmProcessors === undefined ? '' : `  processors = ${vmProcessors}`}`;
   return extraNames(cluster, owners.length).map((name, index) => {
     const node = owners[index];
     const owner = node ? `owner = ${writeString(node.name)}  ` : '';
-    return `group "${name}" { ${owner}virtual_machine "${name}" { memory = ${writeSize(memory)} } }\n`;
+    return `group "${name}" { ${owner}virtual_machine "${name}" { ${size} } }\n`;
   });
 }
 
@@ -43,7 +56,7 @@ function append(document: Document, from: number, text: string): Document {
  */
 export function createExtender(
   { documents, cluster }: Design,
-  memory: number,
+  size: MachineSize,
   reader: DesignReader,
 ): (owners: Owners) => Cluster {
   const [first, ...included] = documents;
@@ -51,7 +64,7 @@ export function createExtender(
   let document = append(first, first.length, '\n');
   let written: readonly string[] = [];
   return (owners) => {
-    const lines = extraMachines(cluster, owners, memory);
+    const lines = extraMachines(cluster, owners, size);
     const differing = written.findIndex((line, index) => line !== lines[index]);
     const kept = differing < 0 ? written.length : differing;
     document = append(document, document.length - written.slice(kept).join('').length, lines.slice(kept).join(''));

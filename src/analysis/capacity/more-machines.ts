@@ -4,8 +4,8 @@ import { edited } from '../../checks/fix';
 import type { Document } from '../../language/document';
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
-import { createDesignReader, type DesignReader } from '../../model/design';
-import type { ClusterNode } from '../../model/elements';
+import { createDesignReader, type Design, type DesignReader } from '../../model/design';
+import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineOverheadMb, mbPerGb } from '../../model/memory';
 import { setsOf } from '../failures/combinations';
 import { faultsOf, type Fault } from '../failures/faults';
@@ -14,15 +14,15 @@ import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, snapshotOf } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { distributions } from './distribution';
-import { createExtender, extraNames, type Owners } from './extra-machines';
+import { createExtender, extraNames, type MachineSize, type Owners } from './extra-machines';
 import { createLimitFinder, type Limit } from './limit';
+import { processorSupply, type ProcessorSupply } from './resources';
 import { findBoundary } from './search';
+import { virtualProcessors } from './totals';
 
-export interface CapacityRequest {
+export interface CapacityRequest extends MachineSize {
   /** Nodes that may fail at once. */
   readonly failures: number;
-  /** Memory of each extra virtual machine, bytes. */
-  readonly vmMemory: number;
 }
 
 export interface Capacity {
@@ -36,9 +36,11 @@ export interface Capacity {
   readonly withoutPlacement: number;
   /** The free memory after the worst loss holds no more than this many. */
   readonly bound: number;
-  /** Why the design does not survive as it is, or with `tooMany`; undefined if a cluster cannot have more. */
+  /** Why the design does not survive as it is, or with `tooMany`; undefined if a cluster cannot have more, or `processors` limit it. */
   readonly limit: Limit | undefined;
-  /** One more than fit. */
+  /** Set if one more would exceed the ratio of processors. `used`: the virtual processors with `more`. */
+  readonly processors?: { readonly supply: ProcessorSupply; readonly used: number };
+  /** More than fit: one more, unless there are hundreds with a placement. */
   readonly tooMany: Owners;
 }
 
@@ -60,18 +62,33 @@ export function usualMemory(cluster: Cluster): number {
   );
 }
 
+/** Returns the virtual processors of a typical virtual machine with about this memory: the median of those that come closest. */
+function usualProcessors(cluster: Cluster, memory: number): number {
+  const distanceOf = ({ values }: VirtualMachine): number => Math.abs((values.memory ?? 0) - memory);
+  const running = runningMachines(cluster);
+  const least = running.reduce((distance, machine) => Math.min(distance, distanceOf(machine)), Infinity);
+  const counts = running.filter((machine) => distanceOf(machine) === least).map(({ values }) => values.processors);
+  return counts.sort((one, other) => one - other)[counts.length >> 1] ?? 1;
+}
+
 /** Completes a request with what the design suggests. */
 export function capacityRequest(
   cluster: Cluster,
-  failures: number | undefined,
-  vmMemory: number | undefined,
+  chosen: { readonly [Name in keyof CapacityRequest]?: number | undefined },
 ): CapacityRequest {
-  return { failures: failures ?? Math.max(1, cluster.tolerates), vmMemory: vmMemory ?? usualMemory(cluster) };
+  const { failures = Math.max(1, cluster.tolerates), vmMemory = usualMemory(cluster) } = chosen;
+  const { vmProcessors = processorSupply(cluster, failures) && usualProcessors(cluster, vmMemory) } = chosen;
+  return { failures, vmMemory, vmProcessors };
 }
 
 /** Returns the documents of a design in which a node has another memory, bytes. */
 export function withNodeMemory(documents: readonly Document[], node: ClusterNode, memory: number): readonly Document[] {
   return documents.map((document) => edited(document, [setAttribute(node, 'memory', writeSize(memory))]));
+}
+
+/** Returns the smallest number of extra virtual machines that is known not to fit. */
+export function tooManyOf({ more, tooMany }: Capacity): number {
+  return Math.max(more + 1, tooMany.length);
 }
 
 /** Counts the extra virtual machines on each node, in the order of the nodes. */
@@ -96,6 +113,9 @@ function plannedLosses(cluster: Cluster, failures: number): readonly (readonly F
 /** A placement is only worth following, and searching for, if this share more fit with it. */
 const minGain = 0.05;
 
+/** The number that fit with a placement is searched to this share. Each further step would cost a verification. */
+const placementResolution = 0.02;
+
 function withoutOwners(count: number): Owners {
   return Array.from({ length: count }, () => undefined);
 }
@@ -110,27 +130,45 @@ function ownersChosen(before: Cluster, extended: Cluster, count: number): readon
 }
 
 /**
- * Finds out how many more virtual machines can be added so that the design survives the loss of any `failures` nodes: first
- * placed by the cluster, then with owners. A `reader` that has read a similar design saves time.
+ * Finds out how many more virtual machines can be added so that the design survives the loss of any `failures` nodes and keeps its
+ * ratio of processors: first placed by the cluster, then with owners. A `reader` that has read a similar design saves time.
  */
 export function* capacity(
   documents: readonly Document[],
-  { failures, vmMemory }: CapacityRequest,
+  request: CapacityRequest,
   reader: DesignReader = createDesignReader(),
 ): Generator<Progress, Capacity, undefined> {
   const design = reader.read(documents);
   const { cluster } = design;
+  const { failures, vmProcessors = 1 } = request;
+  const supply = processorSupply(cluster, failures);
+  const used = virtualProcessors(cluster);
+  const byProcessors = supply ? Math.max(0, Math.floor((supply.virtual - used) / vmProcessors)) : Infinity;
+  const maxCount = Math.min(byProcessors, maxMachines - cluster.virtualMachines.all.length);
+  const found = yield* fitMachines(design, request, maxCount, reader);
+  const isByProcessors = supply && !found.limit && found.more === byProcessors;
+  return isByProcessors ? { ...found, processors: { supply, used: used + found.more * vmProcessors } } : found;
+}
+
+/** Finds how many of `maxCount` extra virtual machines get memory. */
+function* fitMachines(
+  design: Design,
+  request: CapacityRequest,
+  maxCount: number,
+  reader: DesignReader,
+): Generator<Progress, Capacity, undefined> {
+  const { cluster } = design;
+  const { failures, vmMemory } = request;
   const findLimit = createLimitFinder(failures);
   const none = { more: 0, placement: [], withoutPlacement: 0, bound: 0, tooMany: [] };
   const asItIs = yield* findLimit(cluster);
-  const maxCount = maxMachines - cluster.virtualMachines.all.length;
   if (asItIs || maxCount <= 0) return { ...none, survives: !asItIs, limit: asItIs };
 
   const snapshot = snapshotOf(cluster, stateAtStart(new FailureSimulator(cluster).atRest.run));
   const needsMb = vmMemory / bytesPerMb + machineOverheadMb;
   const losses = plannedLosses(cluster, failures);
   const { bound, evenly, candidates } = distributions(snapshot, { needsMb, maxCount, losses });
-  const extend = createExtender(design, vmMemory, reader);
+  const extend = createExtender(design, request, reader);
 
   const unplaced = yield* findBoundary({ known: 0, last: maxCount, guess: evenly }, (count) =>
     findLimit(extend(withoutOwners(count))),
@@ -143,8 +181,12 @@ export function* capacity(
     const trial = (count: number): ReturnType<typeof findLimit> => findLimit(extend(nodes.slice(0, count)));
     if (yield* trial(worthwhile)) continue;
     const last = Math.min(nodes.length, maxCount);
-    const { value, failure } = yield* findBoundary({ known: worthwhile, last, guess: forecast }, trial);
-    best = { more: value, limit: failure, tooMany: nodes.slice(0, value + 1) };
+    const resolution = Math.max(1, Math.floor(forecast * placementResolution));
+    const { value, next, failure } = yield* findBoundary(
+      { known: worthwhile, last, guess: forecast, resolution },
+      trial,
+    );
+    best = { more: value, limit: failure, tooMany: nodes.slice(0, next) };
   }
 
   const found = { ...best, survives: true, withoutPlacement, bound: Math.max(bound, best.more) };

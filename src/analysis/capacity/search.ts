@@ -3,9 +3,11 @@
 /** Verifies the design for a value. Returns why it fails; undefined if it survives. */
 export type Verifier<S, F> = (value: number) => Generator<S, F | undefined, undefined>;
 
-/** A value that survives, and why the next one does not. */
+/** A value that survives, and why the next one that was tried does not. */
 export interface Boundary<F> {
   readonly value: number;
+  /** The neighbor of `value`, unless the search has a `resolution`. */
+  readonly next: number;
   /** Undefined if `value` is the last of the range. */
   readonly failure: F | undefined;
 }
@@ -17,6 +19,8 @@ interface Range {
   readonly last: number;
   /** A value that is probably near the result. */
   readonly guess?: number;
+  /** The search ends when a value that fails is at most this far from one that survives. Default: 1. */
+  readonly resolution?: number;
 }
 
 /**
@@ -24,7 +28,7 @@ interface Range {
  * monotonic, so only the result and its neighbor are shown, not the values before or beyond them.
  */
 export function* findBoundary<S, F>(
-  { known, last, guess }: Range,
+  { known, last, guess, resolution = 1 }: Range,
   verifier: Verifier<S, F>,
 ): Generator<S, Boundary<F>, undefined> {
   const direction = last < known ? -1 : 1;
@@ -33,7 +37,8 @@ export function* findBoundary<S, F>(
   let [survived, failed] = [0, end];
   let failure: F | undefined;
   let next = guess === undefined ? end >> 1 : (guess - known) * direction;
-  for (let step = guess === undefined ? end : 1; survived + 1 < failed; step *= 3) {
+  const isOpen = (): boolean => failed - survived > (failed === end ? 1 : resolution);
+  for (let step = guess === undefined ? end : resolution; isOpen(); step *= 3) {
     const distance = Math.min(Math.max(next, survived + 1), failed - 1);
     const found = yield* verifier(known + distance * direction);
     if (found === undefined) survived = distance;
@@ -41,5 +46,5 @@ export function* findBoundary<S, F>(
     const middle = (survived + failed) >> 1;
     next = found === undefined ? Math.min(survived + step, middle) : Math.max(failed - step, middle);
   }
-  return { value: known + survived * direction, failure };
+  return { value: known + survived * direction, next: known + failed * direction, failure };
 }

@@ -1,10 +1,11 @@
 /** Remedies for missing memory: larger nodes, smaller virtual machines, or another node. */
-import { setAttribute, addToList, attributeIn, insertion, lineBreakOf, type BlockAt } from '../../checks/edits/text';
+import { addNode } from '../../checks/edits/add-elements';
+import { addToList, attributeIn, setAttribute } from '../../checks/edits/text';
 import type { Edit } from '../../language/declaration';
 import { writeSize } from '../../language/schema/units';
-import { writeName, writeString } from '../../language/tokens';
-import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Resource } from '../../model/elements';
+import { writeName } from '../../language/tokens';
+import type { Design } from '../../model/design';
+import type { Resource } from '../../model/elements';
 import { bytesPerMb, machineOverheadMb, mbPerGb, formatMemory } from '../../model/memory';
 import { machinesOf } from '../../model/owners';
 import type { Candidate } from '../../run/trace';
@@ -73,66 +74,28 @@ export const smallerMachines: RemedyKind = ({ affected }) =>
     ];
   });
 
-/** Returns the next free name after that of a node: HostB2, WARD-4. */
-function freshName(cluster: Cluster, { name }: ClusterNode): string {
-  const [, stem = name, digits = '1'] = /^(.*?)(\d+)$/.exec(name) ?? [];
-  for (let number = Number(digits) + 1; ; number += 1) {
-    const next = stem + String(number).padStart(digits === '1' ? 0 : digits.length, '0');
-    if (!cluster.nodes.get(next.toLowerCase())) return next;
-  }
-}
-
-/** Adds the name `other` to a list of nodes that contains `one`. */
-function alsoIn(at: BlockAt, attribute: string, one: ClusterNode, other: string): readonly Edit[] {
-  const list = attributeIn(at.block, attribute)?.value;
-  if (list?.kind !== 'list') return [];
-  const { text } = at.declaration;
-  const names = list.items.map(({ span }) => text.slice(span.start, span.end).replaceAll('"', '').toLowerCase());
-  return names.includes(one.key) ? [addToList(at.declaration, list, [writeName(other)])] : [];
-}
-
-/** A copy of the largest node under a new name, and the edits that add it. */
-export interface AddedNode {
-  readonly name: string;
-  readonly like: ClusterNode;
-  readonly edits: readonly Edit[];
-}
-
-/** Adds a node like the largest one, with the same networks and paths. It becomes a possible owner of those `resources` that the largest can own. */
-export function addNode(cluster: Cluster, resources: readonly Resource[]): AddedNode | undefined {
-  const usable = cluster.nodes.all.filter(({ values }) => values.state === 'up' && values.memory !== undefined);
-  const [like] = usable.toSorted((one, other) => (other.values.memory ?? 0) - (one.values.memory ?? 0));
-  const label = like?.block.label;
-  if (!like || !label) return undefined;
-  const { block, declaration } = like;
-  const name = freshName(cluster, like);
-  // The copy stays in the same file, whose defaults it needs.
-  const last = cluster.nodes.all.findLast((node) => node.declaration.file === declaration.file) ?? like;
-  const { text } = declaration;
-  const written = text[label.span.start] === '"' ? writeString(name) : writeName(name);
-  const copy = text.slice(block.span.start, label.span.start) + written + text.slice(label.span.end, block.span.end);
-  const edits = [
-    insertStatementAfter(last, copy),
-    ...cluster.storages.all.flatMap((storage) => alsoIn(storage, 'nodes', like, name)),
-    ...resources.flatMap((resource) => alsoIn(resource, 'possible_owners', like, name)),
-  ];
-  return { name, like, edits };
-}
-
-/** Inserts a top-level block on the line after another, behind the comment at its end. */
-function insertStatementAfter({ block, declaration }: BlockAt, statement: string): Edit {
-  const comment = /^[ \t]*#.*/.exec(declaration.text.slice(block.span.end))?.[0] ?? '';
-  return insertion(declaration, block.span.end + comment.length, lineBreakOf(declaration) + statement);
+/** Adds a node, and makes it a possible owner of those `resources` that list theirs. */
+export function addOwnerNode(
+  design: Design,
+  resources: readonly Resource[],
+): { readonly name: string; readonly edits: readonly Edit[] } {
+  const added = addNode(design);
+  if ('refused' in added) return { name: '', edits: [] };
+  const name = added.subject?.name ?? '';
+  const owners = resources.flatMap(({ block, declaration, isImplied }) => {
+    const list = isImplied ? undefined : attributeIn(block, 'possible_owners')?.value;
+    return list?.kind === 'list' && list.items.length > 1 ? addToList(declaration, list, [writeName(name)]) : [];
+  });
+  return { name, edits: [...added.edits, ...owners] };
 }
 
 /** Adds a node that can own the affected groups. */
-export const anotherNode: RemedyKind = ({ cluster, affected }) => {
-  const added = addNode(
-    cluster,
+export const anotherNode: RemedyKind = ({ cluster, documents, affected }) => {
+  const { name, edits } = addOwnerNode(
+    { cluster, documents, bound: cluster.bound },
     affected.flatMap(({ group }) => group.resources),
   );
-  if (!added) return [];
-  const { name, like, edits } = added;
-  const title = `Add a node like ${like.name} (${formatMemory((like.values.memory ?? 0) / bytesPerMb)})`;
-  return [{ title, line: `node ${writeString(name)}`, cost: 'hardware', edits }];
+  return edits.length === 0
+    ? []
+    : [{ title: `Add node ${name}`, line: `node ${writeName(name)}`, cost: 'hardware', edits }];
 };

@@ -84,7 +84,7 @@ export function* findRemedies(
   const before = new FailureSimulator(cluster).evaluate(run);
   if (isFine(before)) return [];
   const affected = affectedGroupsOf(cluster, run, before.down);
-  const context = { cluster, findings, run, snapshot: snapshotOf(cluster, run.initial), affected };
+  const context = { documents, cluster, findings, run, snapshot: snapshotOf(cluster, run.initial), affected };
   const remedies = [...new Map(kinds.flatMap((kind) => kind(context)).map((one) => [one.title, one])).values()];
   const names = new Set(affected.flatMap(({ group }) => [group, ...group.resources].map(({ name }) => name)));
   const repeat = createRepeater(documents, run);

@@ -1,5 +1,6 @@
 /** A remedy is one change of a design that might have prevented the outages of a run. It is looked for among the groups that the run affected. */
 import type { Edit, Finding } from '../../language/declaration';
+import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { candidatesOf } from '../../run/placements';
@@ -22,6 +23,7 @@ export interface Remedy {
 
 /** The design, the run and the groups that remedies are looked for in. */
 export interface RemedyContext {
+  readonly documents: readonly Document[];
   readonly cluster: Cluster;
   readonly findings: readonly Finding[];
   readonly run: Run;

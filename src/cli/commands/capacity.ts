@@ -1,13 +1,14 @@
-/** `hacluster capacity`: says how many nodes are needed, and how many more virtual machines fit. */
-import { answerCapacity, type CapacityAnswers } from '../../analysis/capacity/answers';
-import { largestNode } from '../../analysis/capacity/equal-nodes';
-import { isForQuorum } from '../../analysis/capacity/hosts-needed';
+/** `hacluster capacity`: says which nodes and how much storage are needed, and how many more virtual machines fit. */
+import { answerMore, answerSizing, type MoreAnswers, type SizingAnswers } from '../../analysis/capacity/answers';
+import { isForQuorum, limitingOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import type { Limit } from '../../analysis/capacity/limit';
-import { capacityRequest, countsByNode, type Capacity } from '../../analysis/capacity/more-machines';
+import { countsByNode, type Capacity } from '../../analysis/capacity/more-machines';
+import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
 import { exemptServices } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader } from '../../model/design';
 import { bytesPerMb } from '../../model/memory';
+import { processorRatio } from '../../model/processors';
 import { capacityText, type CapacityTopic } from '../../presentation/capacity/text';
 import { formatAction } from '../../presentation/verdict';
 import { answer, json, Unusable, type CapacityCall, type CommandOutcome, type OnProgress } from '../call';
@@ -27,37 +28,81 @@ function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: L
 }
 
 function capacityReport(found: Capacity): object {
-  const { survives, more, withoutPlacement, limit } = found;
+  const { survives, more, withoutPlacement, limit, processors } = found;
   return {
     survives,
     more,
     placement: countsByNode(found),
     more_without_placement: withoutPlacement,
+    more_limited_by: processors ? 'processors' : limit?.why === 'memory' ? 'memory' : 'design',
     reason: limit ? limitReport(limit) : null,
   };
 }
 
-function report(cluster: Cluster, { request, now, replaced, started, hosts, smallestMb }: CapacityAnswers): object {
+function toMb(bytes: number): number {
+  return Math.round(bytes / bytesPerMb);
+}
+
+function resourcesReport({ totals, built, failures, usableMb }: HostsNeeded): object {
+  const pools = poolSpaces(built, totals).map(({ pool, raw, reserve, footprint, usable }) => ({
+    name: pool.storage.name,
+    nodes: pool.servers.length,
+    raw_mb: toMb(raw),
+    reserve_mb: toMb(reserve),
+    footprint_mb: toMb(footprint),
+    usable_mb: toMb(usable),
+  }));
+  return {
+    memory: { needed_mb: totals.memoryMb, usable_per_host_mb: usableMb },
+    processors: {
+      needed: totals.processors,
+      ratio: processorRatio(built),
+      available: processorSupply(built, failures)?.virtual ?? null,
+    },
+    storage: {
+      provisioned_mb: toMb(totals.provisioned),
+      in_use_mb: totals.inUse === undefined ? null : toMb(totals.inUse),
+      pools,
+    },
+  };
+}
+
+function report(
+  cluster: Cluster,
+  { started, sizing, smallestMb }: SizingAnswers,
+  { request, now, replaced }: MoreAnswers,
+): object {
+  const hosts = sizing.needed;
   return {
     version: 1,
     failures: request.failures,
     vm_memory: request.vmMemory / bytesPerMb,
+    vm_processors: request.vmProcessors ?? null,
     ...capacityReport(now),
     unprotected: exemptServices(cluster).map(({ kind, name, unprotected }) => ({ kind, name, why: unprotected })),
     stopped: started ? { count: started.count, fit: started.limit === undefined } : null,
     hosts_needed: hosts.count ?? null,
     hosts_for_quorum: isForQuorum(hosts),
-    host_memory: hosts.hostMb,
+    limited_by: limitingOf(hosts) ?? null,
+    growth: hosts.growth,
+    host_memory: hosts.node.memory / bytesPerMb,
+    host_processors: hosts.node.processors ?? null,
     smallest_host_memory: smallestMb ?? null,
+    ...resourcesReport(hosts),
     replaced: replaced
-      ? { host: replaced.host, memory: replaced.memoryMb, ...capacityReport(replaced.capacity) }
+      ? { host: replaced.host, memory: replaced.memory / bytesPerMb, ...capacityReport(replaced.capacity) }
       : null,
   };
 }
 
-function topicsOf({ replace, vmMemory, hostMemory }: CapacityCall): readonly CapacityTopic[] {
-  const options = { replaced: replace, more: vmMemory, hosts: hostMemory };
-  return (['replaced', 'more', 'hosts'] as const).filter((topic) => options[topic] !== undefined);
+function firstTopic({ replace, vmMemory, vmProcessors }: CapacityCall): CapacityTopic {
+  if (replace) return 'replaced';
+  return (vmMemory ?? vmProcessors) === undefined ? 'hosts' : 'more';
+}
+
+/** Checks whether the options are only about other nodes or growth. How many more fit on today's nodes is then not asked. */
+function isOnlySizing(call: CapacityCall): boolean {
+  return firstTopic(call) === 'hosts' && (call.hostMemory ?? call.hostProcessors ?? call.growth) !== undefined;
 }
 
 /** The exit status is 0 whatever the answer is. */
@@ -66,14 +111,17 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
   const { design, errors } = readToRun(readSource(call.file, stdin), reader);
   if (errors.length > 0) return notRun(call.format, design.documents[0]?.file ?? call.file, errors);
   const { cluster } = design;
-  const largest = largestNode(cluster.nodes.all);
-  if (!largest) throw new Unusable(`${call.file} has no nodes, so nothing can run there. Add a node block.`);
+  if (cluster.nodes.all.length === 0)
+    throw new Unusable(`${call.file} has no nodes, so nothing can run there. Add a node block.`);
   const questions = {
-    ...capacityRequest(cluster, call.failures, call.vmMemory),
-    hostMemory: call.hostMemory ?? largest.values.memory ?? 0,
+    ...call,
+    memory: call.hostMemory,
+    processors: call.hostProcessors,
     replace: call.replace && { node: hostNamed(cluster, call.replace.host), memory: call.replace.memory },
   };
-  const answers = runWithProgress(answerCapacity(design, questions, reader), 'failures simulated', onProgress);
-  const text = call.format === 'json' ? json(report(cluster, answers)) : capacityText(cluster, answers, topicsOf(call));
-  return answer(text, true);
+  const answers = runWithProgress(answerSizing(design, questions), 'failures simulated', onProgress);
+  const more = (): MoreAnswers =>
+    runWithProgress(answerMore(design, questions, reader), 'failures simulated with more virtual machines', onProgress);
+  if (call.format === 'json') return answer(json(report(cluster, answers, more())), true);
+  return answer(capacityText(cluster, answers, isOnlySizing(call) ? undefined : more(), firstTopic(call)), true);
 }

@@ -1,4 +1,4 @@
-/** *Plan Capacity*: how many more virtual machines fit, and which nodes they need. */
+/** *Plan Capacity*: which nodes and storage are needed, and how many more virtual machines fit. */
 import type { CapacityValues } from '../../protocol/capacity';
 import { numbersWithin, type PlanPageOptions } from '../shared/plan-page';
 
@@ -10,11 +10,13 @@ const limits = {
   failures: [0, 4],
   hostMemory: [1, maxMemory],
   newMemory: [1, maxMemory],
+  newProcessors: [0, 2048],
+  growth: [0, 1000],
 } as const;
 
 /** The answers, buttons and values of the capacity page. */
 export const capacityPlan: PlanPageOptions = {
-  parts: ['more', 'hosts', 'replaced'],
+  parts: ['hosts', 'more', 'replaced'],
   actions: ['addMachines', 'stepThroughMore', 'changeHost'],
   parseValues: (values): CapacityValues => {
     const { host } = values;

@@ -1,7 +1,8 @@
 /** The answers of the page *Plan Capacity*. */
 import type { MemoryUse } from '../../analysis/capacity/extra-machines';
-import { memoryInUse, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import type { Capacity, CapacityRequest } from '../../analysis/capacity/more-machines';
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
+import type { Sizing } from '../../analysis/capacity/sizing';
 import type { AllStarted } from '../../analysis/capacity/stopped-machines';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
@@ -11,38 +12,37 @@ import type { Verdict } from '../../protocol/interchange';
 import type { PlanReason } from '../../protocol/pages';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { describeUncountedMemory } from '../verdict';
+import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
   describeAllStarted,
-  describeDemand,
   describeFailure,
   describePlacement,
-  describeShortage,
   describeSmaller,
   describeSurvival,
   describeWhyNotMore,
-  formatLoss,
-  formatNodes,
+  formatMachineSize,
   paragraph,
-  shortageQuestion,
+  whyNotFewer,
 } from './sentences';
+import { sizingVerdict } from './summary';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
 
 /** What the page shows at most. */
 const maxShown = { bars: 12, sizes: 12 } as const;
 
-function whyNotMore(found: Capacity): PlanReason {
+function whyNotMore(found: Capacity, request: CapacityRequest): PlanReason {
   return {
-    question: found.survives ? `Why not ${formatNumber(found.more + 1)}?` : 'Why?',
-    text: describeWhyNotMore(found),
+    question: found.survives ? `Why not ${formatNumber(tooManyOf(found))}?` : 'Why?',
+    text: describeWhyNotMore(found, request),
   };
 }
 
-function moreVerdict(cluster: Cluster, found: Capacity, { failures, vmMemory }: CapacityRequest): Verdict {
+function moreVerdict(cluster: Cluster, found: Capacity, request: CapacityRequest): Verdict {
   const { survives, more, limit } = found;
   if (!survives && limit) return { state: 'failed', title: 'No more VMs', detail: `${describeFailure(limit)}.` };
-  const size = formatMemory(vmMemory / bytesPerMb);
-  const survival = describeSurvival(cluster, failures);
+  const size = formatMachineSize(request);
+  const survival = describeSurvival(cluster, request.failures);
   if (more === 0) return { state: 'pending', title: 'No more VMs', detail: `Not one of ${size} fits. ${survival}` };
   const detail = paragraph(`With ${size} each.`, survival, describePlacement(found));
   return { state: 'online', title: formatCount(more, 'more VM'), detail };
@@ -70,7 +70,7 @@ function barOf({ node, usedMb, extraMb, freeMb }: MemoryUse, today: readonly Mem
   const todayMb = today.find((one) => one.node.key === node.key)?.freeMb ?? freeMb;
   const why = paragraph(
     `${formatMemory(nodeMb(node))} for VMs, of which ${formatMemory(usedMb + extraMb)} are in use.`,
-    `The node keeps ${formatMemory(node.values.memory_reserve / bytesPerMb)} for itself.`,
+    `The node keeps ${formatMemory((node.values.memory_reserve + node.cacheReserve) / bytesPerMb)} for itself.`,
     todayMb !== freeMb && `As the design is now, and without a failure, ${formatMemory(todayMb)} are free.`,
   );
   return {
@@ -81,7 +81,7 @@ function barOf({ node, usedMb, extraMb, freeMb }: MemoryUse, today: readonly Mem
   };
 }
 
-/** The numbers behind the first question of the page. */
+/** The numbers behind the question how many more fit. */
 export interface MoreAnswer {
   readonly request: CapacityRequest;
   readonly found: Capacity;
@@ -106,10 +106,10 @@ export function moreView(cluster: Cluster, answer: MoreAnswer): CapacityMore {
     part: 'more',
     about: `${cluster.name}, ${formatCount(cluster.nodes.all.length, 'node')}, ${formatCount(cluster.virtualMachines.all.length, 'VM')}`,
     verdict: moreVerdict(cluster, found, request),
-    why: whyNotMore(found),
+    why: whyNotMore(found, request),
     vmMemory: request.vmMemory / bytesPerGb,
-    failures: request.failures,
     more,
+    tooMany: tooManyOf(found),
     stopped: started ? describeAllStarted(started, 'VM') : null,
     canStepThrough,
     like: sizesIn(cluster),
@@ -150,9 +150,9 @@ function replacedVerdict({ request, now, replaced: { node, found } }: ReplacedAn
   return { state: gained > 0 ? 'online' : 'failed', title, detail: `${change} than today.` };
 }
 
-/** What a larger node gains, beside one more node like the largest. */
+/** What a larger node gains, beside one more node. */
 export function replacedView(cluster: Cluster, answer: ReplacedAnswer): CapacityReplaced {
-  const { now, replaced, added } = answer;
+  const { request, now, replaced, added } = answer;
   const rows = [
     ['As it is', now],
     [`${replaced.node.name} with ${formatMemory(replaced.memory / bytesPerMb)}`, replaced.found],
@@ -161,50 +161,41 @@ export function replacedView(cluster: Cluster, answer: ReplacedAnswer): Capacity
   return {
     part: 'replaced',
     verdict: replacedVerdict(answer),
-    why: whyNotMore(replaced.found),
+    why: whyNotMore(replaced.found, request),
     host: replaced.node.name,
     hostMemory: replaced.memory / bytesPerGb,
     hosts: cluster.nodes.all.map(({ name }) => name),
-    rows: rows.map(([label, found]) => ({ label, more: found.more, why: whyNotMore(found) })),
+    rows: rows.map(([label, found]) => ({ label, more: found.more, why: whyNotMore(found, request) })),
   };
 }
 
-function hostsRow(totalMb: number, { count, failures, hostMb, usableMb }: HostsNeeded): CapacityHosts['rows'][number] {
-  const memory = hostMb / mbPerGb;
+function hostsRow({ count, failures, node, usableMb, totals }: HostsNeeded): CapacityHosts['rows'][number] {
+  const memory = node.memory / bytesPerGb;
   if (count === undefined) return { memory, hosts: null, free: null };
   const left = count - failures;
-  const why = `${formatCount(left, 'remaining node')} ${left === 1 ? 'has' : 'have'} ${formatMemory(left * usableMb)} for VMs, and all running VMs need ${formatMemory(totalMb)}. Each node keeps ${formatMemory(hostMb - usableMb)} for itself.`;
-  return { memory, hosts: count, free: { text: formatMemory(Math.max(0, left * usableMb - totalMb)), why } };
+  const why = `${formatCount(left, 'remaining node')} ${left === 1 ? 'has' : 'have'} ${formatMemory(left * usableMb)} for VMs, and all running VMs need ${formatMemory(totals.memoryMb)}. Each node keeps ${formatMemory(node.memory / bytesPerMb - usableMb)} for itself.`;
+  return { memory, hosts: count, free: { text: formatMemory(Math.max(0, left * usableMb - totals.memoryMb)), why } };
 }
 
-/** How many equal nodes the design needs: with the chosen memory, and with each of `sizes`. */
+/** Which nodes and storage the design needs: with the chosen memory, and with each of `sizes`. */
 export function hostsView(
   cluster: Cluster,
-  chosen: HostsNeeded,
+  sizing: Sizing,
   smallestMb: number | undefined,
   sizes: readonly HostsNeeded[],
 ): CapacityHosts {
-  const { count, failures, hostMb, shortage } = chosen;
-  const demand = paragraph(describeDemand(cluster, 'VM'), ...describeUncountedMemory(cluster));
-  const holds = failures === 0 ? 'everything runs while no node fails' : `it survives ${formatLoss(failures)}`;
-  const verdict: Verdict =
-    count === undefined
-      ? { state: 'failed', title: `No number of nodes with ${formatMemory(hostMb)} is enough`, detail: demand }
-      : {
-          state: 'online',
-          title: formatNodes(count, hostMb),
-          detail: paragraph(
-            `If the cluster places all roles itself, ${holds}.`,
-            demand,
-            describeSmaller(chosen, smallestMb),
-          ),
-        };
-  const totalMb = memoryInUse(cluster);
+  const { needed } = sizing;
   return {
     part: 'hosts',
-    verdict,
-    why: shortage ? { question: shortageQuestion(chosen, shortage), text: describeShortage(shortage, chosen) } : null,
-    newMemory: hostMb / mbPerGb,
-    rows: sizes.map((needed) => hostsRow(totalMb, needed)),
+    verdict: sizingVerdict(cluster, sizing),
+    why: whyNotFewer(sizing) ?? null,
+    failures: needed.failures,
+    newMemory: needed.node.memory / bytesPerGb,
+    newProcessors: needed.node.processors ?? 0,
+    title: resourcesTitle(needed),
+    resources: resourceRows(needed),
+    pools: poolSteps(needed),
+    notes: paragraph(describeSmaller(needed, smallestMb), ...describeUncountedMemory(cluster)),
+    rows: sizes.map(hostsRow),
   };
 }

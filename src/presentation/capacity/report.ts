@@ -1,4 +1,6 @@
-/** Memory in the report of a design: in use and free on each node, today and after the loss of one node. */
+/** Capacity in the report of a design: what is needed, and the memory of each node today and after the loss of one node. */
+import type { Sizing } from '../../analysis/capacity/sizing';
+import { servicesOf } from '../../analysis/failures/services';
 import { reasons } from '../../analysis/failures/reasons';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
@@ -7,6 +9,9 @@ import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
 import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
 import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
+import { poolSteps, resourceRows, resourcesTitle } from './resources';
+import { paragraph, whyNotFewer } from './sentences';
+import { describeLimiting, describeNeed, sizingVerdict } from './summary';
 
 /** The memory today, or after the failure of a node. */
 interface MemoryCase {
@@ -40,6 +45,32 @@ function tightestOf(losses: readonly NodeLoss[]): NodeLoss | undefined {
 
 function areAlike(losses: readonly NodeLoss[], figureOf: (loss: NodeLoss) => number): boolean {
   return losses.length > 1 && new Set(losses.map(figureOf)).size === 1;
+}
+
+/** Returns the sentence about what is needed, for the top of the report; nothing if the design has no services. */
+export function sizingSentences(cluster: Cluster, sizing: Sizing | undefined): readonly string[] {
+  if (!sizing || servicesOf(cluster).length === 0) return [];
+  return [paragraph(`${describeNeed(sizing.needed)}.`, describeLimiting(sizing.needed))];
+}
+
+/** Returns the section *What is needed*; nothing if the design has no services. */
+export function sizingSections(cluster: Cluster, sizing: Sizing | undefined): readonly ReportSection[] {
+  if (!sizing || servicesOf(cluster).length === 0) return [];
+  const { needed } = sizing;
+  const why = whyNotFewer(sizing);
+  const { title, detail } = sizingVerdict(cluster, sizing);
+  const resources = {
+    head: [resourcesTitle(needed), 'Needed', 'Available', 'Basis'],
+    numbers: [1, 2],
+    rows: resourceRows(needed).map((row) => [row.name, row.needed, row.available ?? '', row.why]),
+  };
+  const pools = poolSteps(needed).map((pool) => ({
+    head: [pool.title, 'Space', 'Basis'],
+    numbers: [1],
+    rows: pool.steps.map(({ name, size, why }) => [name, size, why]),
+  }));
+  const list = why ? [`${why.question} ${why.text}`] : [];
+  return [{ title: 'What is needed', lead: `${title}. ${detail}`, tables: [resources, ...pools], list }];
 }
 
 /** Returns the section *Capacity*. */
@@ -96,7 +127,7 @@ export function capacitySection(cluster: Cluster, failures: ReportedFailures): R
     ].join(' '),
     tables: [{ head, numbers: [...head.keys()].slice(1), rows, sums: 2 }],
     list: [
-      'For virtual machines: the memory of the node, less what it keeps for itself (memory_reserve).',
+      'For virtual machines: the memory of the node, less what it keeps for itself (memory_reserve, and 4 GB for each TB of cache drives).',
       `In use: the memory of each running virtual machine, plus ${formatMemory(machineOverheadMb)} for Hyper-V.`,
     ],
   };

@@ -1,12 +1,17 @@
 /** The sentences about capacity that the command line, the page and the review of an import share. */
-import { memoryInUse, type HostsNeeded, type Shortage } from '../../analysis/capacity/hosts-needed';
+import type { NodeSize } from '../../analysis/capacity/equal-nodes';
+import type { MachineSize } from '../../analysis/capacity/extra-machines';
+import type { HostsNeeded, Shortage } from '../../analysis/capacity/hosts-needed';
 import type { Limit } from '../../analysis/capacity/limit';
-import { countsByNode, maxMachines, type Capacity } from '../../analysis/capacity/more-machines';
+import { countsByNode, maxMachines, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
+import type { ProcessorSupply, ResourceShortage } from '../../analysis/capacity/resources';
+import type { Sizing } from '../../analysis/capacity/sizing';
 import type { AllStarted } from '../../analysis/capacity/stopped-machines';
 import { reasons } from '../../analysis/failures/reasons';
-import { exemptServices, runningMachines, servicesOf } from '../../analysis/failures/services';
+import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
-import { formatMemory, machineOverheadMb } from '../../model/memory';
+import { bytesPerMb, formatMemory, machineOverheadMb } from '../../model/memory';
+import { formatSpace } from '../../model/pool-space';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { afterSettling, describeUnprotected, serviceNouns } from '../verdict';
 
@@ -19,7 +24,7 @@ export function paragraph(...sentences: readonly (string | false | undefined)[])
 }
 
 /** Returns `the loss of any one node`. */
-export function formatLoss(failures: number): string {
+function formatLoss(failures: number): string {
   return `the loss of any ${failures === 1 ? 'one node' : `${failures} nodes`}`;
 }
 
@@ -66,7 +71,12 @@ export function describeLimit(limit: Limit): string {
 }
 
 /** Says why not one more virtual machine fits. */
-export function describeWhyNotMore({ more, bound, limit }: Capacity): string {
+export function describeWhyNotMore(
+  { more, bound, limit, processors }: Capacity,
+  { failures, vmProcessors = 1 }: CapacityRequest,
+): string {
+  if (processors)
+    return `Processors are the limit. ${describeProcessorShortage(processors.supply, `${formatNumber(processors.used + vmProcessors)} would be`, failures)}`;
   if (!limit) return `A cluster can have ${formatNumber(maxMachines)} virtual machines.`;
   const isOpen = more > 0 && more < bound && limit.why === 'memory';
   return paragraph(
@@ -96,25 +106,48 @@ export function describeAllStarted({ count, limit }: AllStarted, machine: Machin
     : `If the ${those} started, the design would still survive.`;
 }
 
-/** Says how much memory the running virtual machines need; undefined if there are none. */
-export function describeDemand(cluster: Cluster, machine: MachineWord): string | undefined {
-  const { length } = runningMachines(cluster);
-  if (length === 0) return undefined;
-  const overhead = `${formatMemory(machineOverheadMb)}${length === 1 ? '' : ' each'}`;
-  return `${formatCount(length, `running ${machine}`)} ${length === 1 ? 'needs' : 'need'} ${formatMemory(memoryInUse(cluster))}, including ${overhead} for Hyper-V.`;
+/** Returns `768 GB and 64 processors`. */
+export function formatNodeSize({ memory, processors }: NodeSize): string {
+  return `${formatMemory(memory / bytesPerMb)}${processors === undefined ? '' : ` and ${formatCount(processors, 'processor')}`}`;
 }
 
-/** Returns `4 nodes with 64 GB`. */
-export function formatNodes(count: number, hostMb: number): string {
-  return `${formatCount(count, 'node')} with ${formatMemory(hostMb)}`;
+/** Returns `8 GB and 2 processors`. */
+export function formatMachineSize({ vmMemory, vmProcessors }: MachineSize): string {
+  return formatNodeSize({ memory: vmMemory, reserve: 0, processors: vmProcessors });
+}
+
+/** Returns `5 remaining nodes`, or `6 nodes` if none fails. */
+function formatRemaining(count: number, failures: number): string {
+  return formatCount(count, failures === 0 ? 'node' : 'remaining node');
+}
+
+function describeProcessorShortage(
+  { logical, ratio, virtual }: ProcessorSupply,
+  needed: string,
+  failures: number,
+): string {
+  const nodes =
+    failures === 0 ? 'The nodes' : `After the loss of ${failures === 1 ? 'a node' : `${failures} nodes`}, the others`;
+  return `${nodes} have ${formatCount(logical, 'logical processor')}: enough for ${formatNumber(virtual)} virtual ones at ${ratio} for each, but ${needed} needed.`;
+}
+
+/** Says how many processors or how much pool space a cluster has, and how much it needs. */
+export function describeResourceShortage(shortage: ResourceShortage, failures: number): string {
+  if (shortage.kind === 'processors')
+    return describeProcessorShortage(shortage.supply, `${formatNumber(shortage.needed)} are`, failures);
+  const { pool, raw, reserve, footprint } = shortage.space;
+  return `With ${formatCount(pool.servers.length, 'node')}, pool ${pool.storage.name} has ${formatSpace(raw - reserve, Math.floor)} beside its reserve, but its volumes and their copies need ${formatSpace(footprint, Math.ceil)}.`;
 }
 
 /** Says why a number of nodes is not enough. */
-export function describeShortage(shortage: Shortage, { failures, usableMb }: HostsNeeded): string {
-  const remaining = formatCount(shortage.count - failures, failures === 0 ? 'node' : 'remaining node');
+function describeShortage(shortage: Shortage, { failures, usableMb }: HostsNeeded): string {
+  const remaining = formatRemaining(shortage.count - failures, failures);
   switch (shortage.kind) {
     case 'memory':
-      return `${remaining} would have ${formatMemory(shortage.haveMb)} for virtual machines, and ${formatMemory(shortage.needsMb)} have to run there. A node has ${formatMemory(usableMb)} without its memory_reserve.`;
+      return `${remaining} would have ${formatMemory(shortage.haveMb)} for virtual machines, and ${formatMemory(shortage.needsMb)} have to run there. A node has ${formatMemory(usableMb)} beside its reserve.`;
+    case 'processors':
+    case 'pool':
+      return describeResourceShortage(shortage, failures);
     case 'volume':
       return `Disk ${shortage.disk} cannot be a ${shortage.resiliency}: ${shortage.reason}.`;
     case 'named':
@@ -128,13 +161,31 @@ export function describeShortage(shortage: Shortage, { failures, usableMb }: Hos
   }
 }
 
-/** Returns the question that `describeShortage` answers. */
-export function shortageQuestion({ count }: HostsNeeded, shortage: Shortage): string {
-  return count === undefined ? `Why not even ${shortage.count}?` : `Why not ${shortage.count}?`;
+/** Says that smaller nodes would do; undefined if they would not. */
+export function describeSmaller({ count, node }: HostsNeeded, smallestMb: number | undefined): string | undefined {
+  if (count === undefined || smallestMb === undefined || smallestMb >= node.memory / bytesPerMb) return undefined;
+  return `${formatMemory(smallestMb)} in each node would be enough too, with little to spare.`;
 }
 
-/** Says that smaller nodes would do; undefined if they would not. */
-export function describeSmaller({ count, hostMb }: HostsNeeded, smallestMb: number | undefined): string | undefined {
-  if (count === undefined || smallestMb === undefined || smallestMb >= hostMb) return undefined;
-  return `${formatNodes(count, smallestMb)} would be enough too, with little to spare.`;
+/** Marks a sentence about the design as it is written, if the nodes were counted with growth. */
+export function withoutGrowth({ growth }: Pick<HostsNeeded, 'growth'>, text: string): string {
+  return growth > 0 ? `Without growth, ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text;
+}
+
+/** Says why not one node fewer is enough, without repeating what is said about the design as it is; undefined if nothing is left to say. */
+export function whyNotFewer({
+  needed,
+  limit,
+  shortages,
+}: Sizing): { readonly question: string; readonly text: string } | undefined {
+  const { shortage, count, failures } = needed;
+  if (!shortage) return undefined;
+  const said = [
+    ...(limit ? [describeLimit(limit)] : []),
+    ...shortages.map((one) => describeResourceShortage(one, failures)),
+  ];
+  const text = said.reduce((rest, sentence) => rest.replace(sentence, ''), describeShortage(shortage, needed)).trim();
+  return text === ''
+    ? undefined
+    : { question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}?`, text };
 }

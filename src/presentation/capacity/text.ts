@@ -1,103 +1,114 @@
 /** The text of `hacluster capacity`. */
-import type { CapacityAnswers } from '../../analysis/capacity/answers';
-import type { Capacity, CapacityRequest } from '../../analysis/capacity/more-machines';
+import type { MoreAnswers, SizingAnswers } from '../../analysis/capacity/answers';
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import { formatCount, formatNumber } from '../../util/text';
 import { describeDynamicMemory } from '../verdict';
+import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import {
   describeAllStarted,
-  describeDemand,
   describeFailure,
   describeLimit,
   describePlacement,
-  describeShortage,
   describeSmaller,
-  describeSurvival,
   describeWhyNotMore,
-  formatNodes,
+  formatMachineSize,
   formatSurvives,
   paragraph,
-  shortageQuestion,
+  whyNotFewer,
+  withoutGrowth,
 } from './sentences';
+import { sizingVerdict } from './summary';
 
-/** The answer that the options ask for. It comes first; without any, whether the nodes are enough. */
-export type CapacityTopic = 'more' | 'replaced' | 'hosts';
+/** The answer that comes first. */
+export type CapacityTopic = 'hosts' | 'more' | 'replaced';
 
-const machine = 'virtual machine';
-
-function moreText(cluster: Cluster, found: Capacity, { vmMemory, failures }: CapacityRequest): string {
+function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest): string {
   const { more, survives, limit } = found;
-  const size = formatMemory(vmMemory / bytesPerMb);
+  const size = formatMachineSize(request);
   if (!survives && limit) return `No more virtual machines fit. ${describeFailure(limit)}. ${describeLimit(limit)}`;
-  if (more === 0) return `No more virtual machines of ${size} fit. ${describeWhyNotMore(found)}`;
+  if (more === 0) return `No more virtual machines of ${size} fit. ${describeWhyNotMore(found, request)}`;
   const fit = `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}`;
-  const answer = paragraph(`${fit}: the design still ${formatSurvives(cluster, failures)}.`, describePlacement(found));
-  return `${answer}\nWhy not ${formatNumber(more + 1)}? ${describeWhyNotMore(found)}`;
+  const answer = paragraph(
+    `${fit}: the design still ${formatSurvives(cluster, request.failures)}.`,
+    describePlacement(found),
+  );
+  return `${answer}\nWhy not ${formatNumber(tooManyOf(found))}? ${describeWhyNotMore(found, request)}`;
 }
 
-function verdictText(cluster: Cluster, { now: { survives, limit }, request }: CapacityAnswers): string {
-  if (survives || !limit) return describeSurvival(cluster, request.failures);
-  return `${describeFailure(limit)}. ${describeLimit(limit)}`;
+/** Formats rows of a name, a figure and an explanation in aligned columns. */
+function table(title: string, rows: readonly (readonly [string, string, string])[]): string {
+  const [names, figures] = [0, 1].map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
+  const lines = rows.map(
+    ([name, figure, why]) => `  ${name.padEnd(names ?? 0)}  ${figure.padStart(figures ?? 0)}  ${why}`,
+  );
+  return [`${title}:`, ...lines].join('\n');
 }
 
-/** Says how many nodes with the chosen memory are needed. */
-function neededText({ hosts: { count, hostMb } }: CapacityAnswers): string {
-  if (count === undefined) return `No number of nodes with ${formatMemory(hostMb)} is enough`;
-  return `You need ${formatNodes(count, hostMb)}`;
-}
-
-/** Compares the nodes that are needed with those of the design. The number holds for equal nodes and the cluster's own placement. */
-function enoughText(cluster: Cluster, answers: CapacityAnswers): string {
-  const { now, hosts } = answers;
-  const { count, hostMb } = hosts;
-  const have = cluster.nodes.all.length;
-  const verdict = verdictText(cluster, answers);
-  const isShort = count === undefined || count > have;
-  if (servicesOf(cluster).length === 0) return verdict;
-  if (now.survives && isShort) {
-    const needed = count === undefined ? 'no number of them would be' : `${formatNodes(count, hostMb)} would be needed`;
-    return `Your ${formatCount(have, 'node')} ${have === 1 ? 'is' : 'are'} enough, but only as the groups are placed now. ${verdict}\nIf the cluster placed all groups itself, ${needed}.`;
-  }
-  if (count === undefined) return `${neededText(answers)}. ${verdict}`;
-  if (now.survives || isShort) return `${neededText(answers)} and have ${have}. ${verdict}`;
-  return `${verdict}\nYou have enough nodes: ${formatNodes(count, hostMb)} each would do, if all were up and the cluster placed all groups itself.`;
-}
-
-function hostsDetails(cluster: Cluster, { now, hosts, smallestMb }: CapacityAnswers): readonly (string | undefined)[] {
-  const { shortage } = hosts;
-  const why = shortage && describeShortage(shortage, hosts);
-  const isSaid = !now.survives && now.limit !== undefined && why === describeLimit(now.limit);
+function tables(needed: HostsNeeded): readonly string[] {
+  const resources = resourceRows(needed).map(
+    ({ name, needed: amount, available, why }) =>
+      [name, available === null ? amount : `${amount} of ${available}`, why] as const,
+  );
   return [
-    shortage && !isSaid ? `${shortageQuestion(hosts, shortage)} ${why ?? ''}` : undefined,
-    paragraph(describeDemand(cluster, machine), ...describeDynamicMemory(cluster), describeSmaller(hosts, smallestMb)),
+    table(resourcesTitle(needed), resources),
+    ...poolSteps(needed).map(({ title, steps }) =>
+      table(
+        title,
+        steps.map(({ name, size, why }) => [name, size, why]),
+      ),
+    ),
   ];
 }
 
-/** Formats the answers. `topics`: what the options have asked for, the most specific first. */
-export function capacityText(cluster: Cluster, answers: CapacityAnswers, topics: readonly CapacityTopic[]): string {
-  const { request, now, replaced, started } = answers;
-  const details = servicesOf(cluster).length === 0 ? [] : hostsDetails(cluster, answers);
-  const asksForHosts = topics.includes('hosts');
-  const parts = {
-    enough: [
-      ...(asksForHosts ? [verdictText(cluster, answers)] : [enoughText(cluster, answers), ...details]),
-      started && describeAllStarted(started, machine),
-    ],
-    more: now.survives
-      ? [moreText(cluster, now, request)]
-      : topics[0] === 'more'
-        ? ['No more virtual machines fit.']
-        : [],
-    replaced: replaced
-      ? [
-          `With ${formatMemory(replaced.memoryMb)} in ${replaced.host}: ${moreText(cluster, replaced.capacity, request)}`,
-        ]
-      : [],
-    hosts: asksForHosts ? [`${neededText(answers)}, if the cluster places all groups itself.`, ...details] : [],
+function hostsText(cluster: Cluster, { sizing, started, smallestMb }: SizingAnswers): readonly string[] {
+  const { needed } = sizing;
+  const { title, detail } = sizingVerdict(cluster, sizing);
+  const why = whyNotFewer(sizing);
+  const hasServices = servicesOf(cluster).length > 0;
+  const lines = [
+    `${title}.`,
+    detail,
+    hasServices && why && `${why.question} ${why.text}`,
+    paragraph(describeSmaller(needed, smallestMb), ...describeDynamicMemory(cluster)),
+    started && describeAllStarted(started, 'virtual machine'),
+  ];
+  return [lines.filter(Boolean).join('\n'), ...(hasServices ? tables(needed) : [])];
+}
+
+function moreTexts(
+  cluster: Cluster,
+  { request, now, replaced }: MoreAnswers,
+  first: CapacityTopic,
+): Partial<Record<CapacityTopic, string>> {
+  const withNewNode =
+    replaced &&
+    `With ${formatMemory(replaced.memory / bytesPerMb)} in ${replaced.host}: ${moreText(cluster, replaced.capacity, request)}`;
+  return {
+    ...(first === 'more' && { more: 'No more virtual machines fit.' }),
+    ...(now.survives && { more: moreText(cluster, now, request) }),
+    ...(withNewNode && { replaced: withNewNode }),
   };
-  const order = new Set([...topics.slice(0, 1), 'enough', 'more', 'replaced', 'hosts'] as const);
-  const paragraphs = [...order].map((topic) => parts[topic].filter(Boolean).join('\n')).filter(Boolean);
+}
+
+/** Formats the answers. `more` is undefined if the options only ask what is needed. */
+export function capacityText(
+  cluster: Cluster,
+  answers: SizingAnswers,
+  more: MoreAnswers | undefined,
+  first: CapacityTopic,
+): string {
+  const others = more ? moreTexts(cluster, more, first) : {};
+  const paragraphs = [...new Set([first, 'hosts', 'more', 'replaced'] as const)].flatMap((topic) => {
+    const text = others[topic];
+    return topic === 'hosts'
+      ? hostsText(cluster, answers)
+      : text === undefined
+        ? []
+        : withoutGrowth(answers.sizing.needed, text);
+  });
   return `${paragraphs.join('\n\n')}\n`;
 }

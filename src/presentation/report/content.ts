@@ -1,4 +1,5 @@
 /** The report of a design. It answers what a manager, an auditor or a colleague asks: does it survive failures, how much memory is free, what is weak. */
+import type { Sizing } from '../../analysis/capacity/sizing';
 import { stoppedMachines } from '../../analysis/failures/services';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { size } from '../../diagram/labels';
@@ -8,7 +9,7 @@ import { isOtherRole } from '../../model/elements';
 import { isConnected } from '../../model/networks';
 import { disksOfMachine } from '../../model/owners';
 import { countOf, formatList, formatNumber } from '../../util/text';
-import { capacitySection, memoryFigure, reserveFigure } from '../capacity/report';
+import { capacitySection, memoryFigure, reserveFigure, sizingSections, sizingSentences } from '../capacity/report';
 import { describeFailures, longestFailoverSections, singlePointsSection, testsSection } from '../tolerance/report';
 import { nodeVerdict } from '../tolerance/single-faults';
 import { formatRange, formatServiceNames } from '../verdict';
@@ -142,6 +143,7 @@ export function clusterReport(
   cluster: Cluster,
   failures: ReportedFailures,
   diagnostics: readonly Diagnostic[],
+  sizing?: Sizing,
 ): ReportDocument {
   const { survives, text } = nodeVerdict(cluster, failures);
   return {
@@ -150,7 +152,11 @@ export function clusterReport(
     subtitle: `Windows Server ${cluster.version}, ${countOf(cluster.nodes.all.length, 'node')}`,
     isSound: survives,
     verdict: `${cluster.name} ${text}`,
-    sentences: [...describeFailures(cluster, failures), ...describeStart(cluster, failures)],
+    sentences: [
+      ...sizingSentences(cluster, sizing),
+      ...describeFailures(cluster, failures),
+      ...describeStart(cluster, failures),
+    ],
     figures: [
       machinesFigure(cluster, failures),
       memoryFigure(cluster, failures),
@@ -158,6 +164,7 @@ export function clusterReport(
       findingsFigure(diagnostics),
     ],
     sections: [
+      ...sizingSections(cluster, sizing),
       placementSection(cluster, failures),
       capacitySection(cluster, failures),
       testsSection(cluster, failures),

@@ -1,7 +1,11 @@
 /** Runs the analyses behind the three questions of the page *Plan Capacity*. */
-import { extraNodeNames, largestNode } from '../../analysis/capacity/equal-nodes';
 import { createExtender, memoryUseAfter, extraMachines, type Owners } from '../../analysis/capacity/extra-machines';
-import { hostsNeeded, smallestHostMb, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import {
+  hostsNeeded,
+  smallestHostMb,
+  type HostsNeeded,
+  type SizingRequest,
+} from '../../analysis/capacity/hosts-needed';
 import {
   capacity,
   capacityRequest,
@@ -9,14 +13,17 @@ import {
   type Capacity,
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
+import { sizeCluster, sizingRequest, type Sizing } from '../../analysis/capacity/sizing';
 import { startAll, type AllStarted } from '../../analysis/capacity/stopped-machines';
+import { addOwnerNode } from '../../analysis/remedies/capacity';
 import { setAttribute } from '../../checks/edits/text';
-import { createDocument, type Document } from '../../language/document';
+import { edited } from '../../checks/fix';
+import type { Document } from '../../language/document';
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
-import { bytesPerMb, mbPerGb, nodeMb } from '../../model/memory';
+import { bytesPerMb, mbPerGb, nodeMb, serverMemoryGb } from '../../model/memory';
 import { hostsView, moreView, replacedView } from '../../presentation/capacity/plan';
 import { formatAction } from '../../presentation/verdict';
 import type {
@@ -31,13 +38,10 @@ import { appendDeclarations, createCache, planOutdated, type PlanActions, type P
 
 const bytesPerGb = mbPerGb * bytesPerMb;
 
-/** Memory that servers are sold with, GB. */
-const serverSizes = [64, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096, 6144, 8192] as const;
-
 /** Returns the chosen memory among sizes of servers: one smaller, two larger. */
 function sizesAround(chosen: number): readonly number[] {
-  const smaller = serverSizes.filter((size) => size < chosen).slice(-1);
-  return [...smaller, chosen, ...serverSizes.filter((size) => size > chosen).slice(0, 3 - smaller.length)];
+  const smaller = serverMemoryGb.filter((size) => size < chosen).slice(-1);
+  return [...smaller, chosen, ...serverMemoryGb.filter((size) => size > chosen).slice(0, 3 - smaller.length)];
 }
 
 /** Returns the owners of the extra virtual machines that fit. */
@@ -60,13 +64,14 @@ export class CapacityPlanner {
   readonly #reader = createDesignReader();
   readonly #capacities = createCache<Capacity>();
   readonly #starts = createCache<AllStarted | undefined>();
+  readonly #sizings = createCache<Sizing>();
   readonly #hosts = createCache<HostsNeeded>();
   readonly #smallest = createCache<number | undefined>();
 
   constructor(readonly design: Design) {}
 
   request({ failures, vmMemory }: CapacityValues): CapacityRequest {
-    return capacityRequest(this.design.cluster, failures, vmMemory && vmMemory * bytesPerGb);
+    return capacityRequest(this.design.cluster, { failures, vmMemory: vmMemory && vmMemory * bytesPerGb });
   }
 
   /** The capacity of the design as it is. */
@@ -87,11 +92,11 @@ export class CapacityPlanner {
     const { design } = this;
     const { cluster } = design;
     const request = this.request(values);
-    const { failures, vmMemory } = request;
+    const { failures } = request;
     const found = yield* this.capacity(values);
     const started = found.survives ? yield* this.#starts(failures, () => startAll(design, failures)) : undefined;
     const after = found.limit?.after ?? [];
-    const extended = found.more === 0 ? cluster : createExtender(design, vmMemory, this.#reader)(ownersOf(found));
+    const extended = found.more === 0 ? cluster : createExtender(design, request, this.#reader)(ownersOf(found));
     return moreView(cluster, {
       request,
       found,
@@ -106,14 +111,14 @@ export class CapacityPlanner {
   *replaced(values: CapacityValues): PlanWork<CapacityReplaced | undefined> {
     const { cluster, documents } = this.design;
     const replacement = replacementOf(cluster, values);
-    const largest = largestNode(cluster.nodes.all);
-    if (!replacement || !largest) return undefined;
+    if (!replacement) return undefined;
     const { node, memory } = replacement;
-    const { memory: size = 0, memory_reserve } = largest.values;
-    const extra = `node "${extraNodeNames(cluster, 1).join()}" { memory = ${writeSize(size)}  memory_reserve = ${writeSize(memory_reserve)} }`;
+    const extra = addOwnerNode(this.design, []);
+    const extended = documents.map((document) => edited(document, extra.edits));
+    const size = this.#reader.read(extended).cluster.nodes.get(extra.name.toLowerCase())?.values.memory ?? 0;
     const now = yield* this.capacity(values);
     const replaced = yield* this.#capacityOf(values, [node.key, memory], () => withNodeMemory(documents, node, memory));
-    const added = yield* this.#capacityOf(values, [extra], () => [...documents, createDocument('', extra)]);
+    const added = yield* this.#capacityOf(values, [extra.name], () => extended);
     return replacedView(cluster, {
       request: this.request(values),
       now,
@@ -122,17 +127,20 @@ export class CapacityPlanner {
     });
   }
 
-  *hosts(values: CapacityValues): PlanWork<CapacityHosts> {
+  *hosts({ failures, growth, newMemory, newProcessors = 0 }: CapacityValues): PlanWork<CapacityHosts> {
     const { cluster } = this.design;
-    const { failures } = this.request(values);
-    const chosenGb = values.newMemory ?? (largestNode(cluster.nodes.all)?.values.memory ?? 0) / bytesPerGb;
-    const needed = (gb: number): PlanWork<HostsNeeded> =>
-      this.#hosts([gb, failures], () => hostsNeeded(cluster, gb * mbPerGb, failures));
-    const chosen = yield* needed(chosenGb);
-    const smallestMb = yield* this.#smallest([chosenGb, failures], () => smallestHostMb(cluster, chosen));
+    const processors = newProcessors >= 1 ? Math.floor(newProcessors) : undefined;
+    const requestFor = (gb: number | undefined): SizingRequest =>
+      sizingRequest(cluster, { failures, growth, processors, memory: gb && gb * bytesPerGb });
+    const chosen = requestFor(newMemory);
+    const sizing = yield* this.#sizings(chosen, () => sizeCluster(cluster, chosen));
+    const smallestMb = yield* this.#smallest(chosen, () => smallestHostMb(cluster, sizing.needed));
     const sizes: HostsNeeded[] = [];
-    for (const gb of sizesAround(chosenGb)) sizes.push(yield* needed(gb));
-    return hostsView(cluster, chosen, smallestMb, sizes);
+    for (const request of sizesAround(chosen.node.memory / bytesPerGb).map(requestFor)) {
+      const isChosen = request.node.memory === chosen.node.memory;
+      sizes.push(isChosen ? sizing.needed : yield* this.#hosts(request, () => hostsNeeded(cluster, request)));
+    }
+    return hostsView(cluster, sizing, smallestMb, sizes);
   }
 }
 
@@ -140,12 +148,12 @@ export class CapacityPlanner {
 export const capacityActions: PlanActions<CapacityAction, CapacityPlanner> = {
   *addMachines(planner, { values, document, edit }) {
     const found = yield* planner.capacity(values);
-    const lines = extraMachines(planner.design.cluster, ownersOf(found), planner.request(values).vmMemory);
+    const lines = extraMachines(planner.design.cluster, ownersOf(found), planner.request(values));
     return lines.length > 0 ? edit(appendDeclarations(document, lines.join(''))) : planOutdated;
   },
   *stepThroughMore(planner, { values, document }) {
     const { limit, tooMany } = yield* planner.capacity(values);
-    const lines = extraMachines(planner.design.cluster, tooMany, planner.request(values).vmMemory);
+    const lines = extraMachines(planner.design.cluster, tooMany, planner.request(values));
     return {
       kind: 'simulate',
       name: `With ${lines.length} more VMs`,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { answerCapacity } from '../../../src/analysis/capacity/answers';
-import { largestNode } from '../../../src/analysis/capacity/equal-nodes';
+import { answerMore, answerSizing } from '../../../src/analysis/capacity/answers';
+import type { NodeSize } from '../../../src/analysis/capacity/equal-nodes';
 import { extraMachines, type Owners } from '../../../src/analysis/capacity/extra-machines';
 import { faultsOf } from '../../../src/analysis/failures/faults';
 import { findService } from '../../../src/analysis/failures/services';
@@ -9,7 +9,7 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { verify } from '../../../src/analysis/tolerance/verify';
 import { attributeIn, removeStatement, setAttribute } from '../../../src/checks/edits/text';
 import { edited } from '../../../src/checks/fix';
-import { sizeUnits } from '../../../src/language/schema/units';
+import { sizeUnits, writeSize } from '../../../src/language/schema/units';
 import type { Cluster } from '../../../src/model/cluster';
 import { readDesign } from '../../../src/model/design';
 import { capacityText } from '../../../src/presentation/capacity/text';
@@ -48,33 +48,32 @@ function expectSurvival(text: string, failures: number): void {
  * Rewrites a design for equal nodes without owners, as a user would. Undefined if it takes a decision: which nodes to remove,
  * or where to put further ones.
  */
-function withEqualNodes(text: string, count: number, memoryMb: number): string | undefined {
+function withEqualNodes(text: string, count: number, { memory, reserve, processors }: NodeSize): string | undefined {
   const document = documentOf(text);
   const { cluster } = readDesign([document]);
   const nodes = cluster.nodes.all;
-  const largest = largestNode(nodes);
-  const isPlain = !/possible_owners|host =|site|rack|nodes =|networks|virtual_switches|processor_|local_volumes/.test(
-    text,
-  );
-  if (!largest || (count !== nodes.length && !isPlain)) return undefined;
-  const reserve = `${largest.values.memory_reserve / sizeUnits.MB}MB`;
+  const isPlain =
+    !/possible_owners|host =|site|rack|nodes =|networks|virtual_switches|processor_|local_volumes|adapter|replica/.test(
+      text,
+    );
+  if (count !== nodes.length && !isPlain) return undefined;
+  const size = {
+    memory: writeSize(memory),
+    memory_reserve: writeSize(reserve),
+    ...(processors && { processors: `${processors}` }),
+  };
+  const attributes = Object.entries({ ...size, state: 'up' });
   const edits = [
     ...cluster.groups.all.flatMap(({ block, declaration }) => {
       const owner = attributeIn(block, 'owner');
       return owner ? [removeStatement(declaration, owner.span)] : [];
     }),
     ...nodes.slice(count).map(({ block, declaration }) => removeStatement(declaration, block.span)),
-    ...nodes
-      .slice(0, count)
-      .flatMap((node) => [
-        setAttribute(node, 'memory', `${memoryMb}MB`),
-        setAttribute(node, 'memory_reserve', reserve),
-        setAttribute(node, 'state', 'up'),
-      ]),
+    ...nodes.slice(0, count).flatMap((node) => attributes.map(([name, value]) => setAttribute(node, name, value))),
   ];
   const added = Array.from(
     { length: Math.max(0, count - nodes.length) },
-    (_, index) => `node Added${index} { memory = ${memoryMb}MB  memory_reserve = ${reserve} }`,
+    (_, index) => `node Added${index} { ${attributes.map((pair) => pair.join(' = ')).join('  ')} }`,
   );
   return [edited(document, edits).text(), ...added].join('\n');
 }
@@ -87,10 +86,12 @@ describe('capacity', () => {
         const design = designOf(text);
         const { cluster } = design;
         const vmMemory = gb * sizeUnits.GB;
-        const hostMemory = largestNode(cluster.nodes.all)?.values.memory ?? 0;
-        const answers = runToEnd(answerCapacity(design, { failures, vmMemory, hostMemory, replace: undefined }));
-        const { now, hosts, smallestMb } = answers;
-        const extended = (owners: Owners): string => `${text}\n${extraMachines(cluster, owners, vmMemory).join('')}`;
+        const answers = runToEnd(answerSizing(design, { failures }));
+        const more = runToEnd(answerMore(design, { failures, vmMemory }));
+        const { now, request } = more;
+        const { sizing, smallestMb } = answers;
+        const hosts = sizing.needed;
+        const extended = (owners: Owners): string => `${text}\n${extraMachines(cluster, owners, request).join('')}`;
         const unplaced = (length: number): Owners => Array.from({ length }, () => undefined);
 
         expect(now.survives).toBe(passesVerify(cluster, failures));
@@ -103,15 +104,15 @@ describe('capacity', () => {
         } else expect(now.more).toBe(0);
         seen[now.survives ? 'fits' : 'fails'] += 1;
 
-        for (const memoryMb of hosts.count === undefined ? [] : [hosts.hostMb, smallestMb ?? 0]) {
-          const built = withEqualNodes(text, hosts.count ?? 0, memoryMb);
+        for (const memoryMb of hosts.count === undefined ? [] : [hosts.node.memory / sizeUnits.MB, smallestMb ?? 0]) {
+          const built = withEqualNodes(text, hosts.count ?? 0, { ...hosts.node, memory: memoryMb * sizeUnits.MB });
           if (built === undefined) continue;
           expectSurvival(built, failures);
           seen.built += 1;
         }
 
-        const [, needed, have] = /^You need (\d+) .*? and have (\d+)\./.exec(capacityText(cluster, answers, [])) ?? [];
-        if (needed !== undefined) expect(Number(needed) <= Number(have)).toBe(now.survives);
+        const said = capacityText(cluster, answers, more, 'hosts');
+        expect(/design survives|nothing to lose/.test(said), said).toBe(now.survives);
       }),
       { seed: 39, numRuns: propertyRuns(30) },
     );

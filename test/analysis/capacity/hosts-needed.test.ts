@@ -1,5 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { hostsNeeded, isForQuorum, smallestHostMb } from '../../../src/analysis/capacity/hosts-needed';
+import {
+  hostsNeeded,
+  isForQuorum,
+  limitingOf,
+  smallestHostMb,
+  type HostsNeeded,
+  type Limiting,
+} from '../../../src/analysis/capacity/hosts-needed';
+import { proposeNodes, sizingRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
+import { sizeUnits } from '../../../src/language/schema/units';
+import type { Cluster } from '../../../src/model/cluster';
 import { mbPerGb } from '../../../src/model/memory';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
@@ -16,6 +26,19 @@ const apart = smallDesign(4, ['4@H1', '4@H2', '4@H3'])
 const onSan = (name: string): string =>
   `disk ${name} { storage = SAN  volume "${name}:" }
 group ${name} { physical_disk ${name}  virtual_machine VM-${name} { memory = 40GB  vhd "${name}:\\vm.vhdx"  depends_on = ${name} } }`;
+
+function neededFor(cluster: Cluster, choices: SizingChoices): HostsNeeded {
+  return runToEnd(hostsNeeded(cluster, sizingRequest(cluster, choices)));
+}
+
+/** Four virtual machines of 10 GB and 16 processors on nodes of 64 GB. */
+const busy = smallDesign(3, ['10', '10', '10', '10']).replaceAll('memory = 10GB', 'memory = 10GB  processors = 16');
+
+/** A pool with 8 TB in each node, and a three-way mirror. */
+const sizedPool = (volume: string, file = ''): string =>
+  smallDesign(3, [], pool('three_way_mirror', 'drives = 4  drive_size = 2TB'))
+    .replace('shared_volume', `size = ${volume}  shared_volume`)
+    .replace('vhdx"', `vhdx" { ${file} }`);
 
 describe('hostsNeeded', () => {
   it.each<readonly [string, string, failures: number, count: number | undefined, shortage: string | undefined]>([
@@ -49,7 +72,7 @@ describe('hostsNeeded', () => {
       'memory',
     ],
   ])('%s', (_, text, failures, count, why) => {
-    const needed = runToEnd(hostsNeeded(clusterOf(text), 64 * mbPerGb, failures));
+    const needed = neededFor(clusterOf(text), { failures });
     const { shortage } = needed;
     expect([needed.count, shortage?.kind === 'failure' ? `failure: ${shortage.limit.why}` : shortage?.kind]).toEqual([
       count,
@@ -58,9 +81,68 @@ describe('hostsNeeded', () => {
     expect(isForQuorum(needed)).toBe(why === 'failure: quorum');
   });
 
+  it.each<readonly [string, string, SizingChoices, count: number | undefined, Limiting | undefined]>([
+    ['processors that are not declared', busy, {}, 2, undefined],
+    [
+      'the default ratio of 8',
+      busy.replaceAll('processors = 16', 'processors = 4').replaceAll('64GB', '64GB  processors = 4'),
+      {},
+      2,
+      undefined,
+    ],
+    [
+      'the ratio of the design',
+      busy.replace('quorum', 'processor_ratio = 1  quorum'),
+      { processors: 16 },
+      5,
+      'processors',
+    ],
+    [
+      'the growth of processors',
+      busy.replace('quorum', 'processor_ratio = 1  quorum'),
+      { processors: 16, growth: 25 },
+      6,
+      'processors',
+    ],
+    ['a virtual machine with more processors than a node', busy, { processors: 8 }, undefined, 'processors'],
+    ['the growth of memory', busy, { growth: 60 }, 3, 'memory'],
+    ['the demand of dynamic memory', busy.replaceAll('processors = 16', 'memory_demand = 14GB'), {}, 3, 'memory'],
+    ['the memory for a cache', `${busy}storage P { kind = storage_spaces_direct  cache_size = 6TB }`, {}, 3, 'memory'],
+    ['a pool that is exactly full', sizedPool('6TB'), {}, 3, 'design'],
+    ['a larger volume', sizedPool('10TB'), {}, 5, 'storage'],
+    ['growth that fits in its volume', sizedPool('6TB', 'size = 4TB'), { growth: 50 }, 3, 'design'],
+    ['growth beyond its volume', sizedPool('6TB', 'size = 4TB'), { growth: 100 }, 4, 'storage'],
+    ['a volume that no pool holds', sizedPool('100TB'), {}, undefined, 'storage'],
+  ])('counts %s', (_, text, choices, count, limiting) => {
+    const needed = neededFor(clusterOf(text), choices);
+    expect([needed.count, limitingOf(needed)]).toEqual([count, limiting]);
+  });
+
   it('finds the smallest memory with the placement of the cluster, not with the best one', () => {
     const cluster = clusterOf(smallDesign(3, ['16', '16', '32']));
-    const needed = runToEnd(hostsNeeded(cluster, 64 * mbPerGb, 1));
+    const needed = neededFor(cluster, {});
     expect([needed.count, runToEnd(smallestHostMb(cluster, needed))]).toEqual([3, 51 * mbPerGb]);
+  });
+});
+
+describe('proposeNodes', () => {
+  const machines = (count: number, gb: string): string =>
+    smallDesign(
+      1,
+      Array.from({ length: count }, () => gb),
+    );
+
+  it.each<readonly [string, string, SizingChoices, readonly number[] | undefined]>([
+    ['the smallest servers for a few virtual machines', machines(4, '8'), {}, [2, 64, 6, 16]],
+    ['larger servers rather than many', machines(60, '8'), {}, [4, 192, 16, 16]],
+    ['servers that hold the largest virtual machine twice', machines(1, '100'), {}, [2, 256, 21, 16]],
+    ['enough processors for the ratio', busy.replace('quorum', 'processor_ratio = 1  quorum'), {}, [2, 64, 6, 64]],
+    ['the chosen size', busy, { memory: 32 * sizeUnits.GB, processors: 16 }, [3, 32, 4, 16]],
+    ['nothing if that is too small', busy, { memory: 8 * sizeUnits.GB }, undefined],
+  ])('proposes %s', (_, text, choices, expected) => {
+    const found = runToEnd(proposeNodes(clusterOf(text), choices));
+    expect(found && [found.count, found.memory / sizeUnits.GB, found.reserve / sizeUnits.GB, found.processors]).toEqual(
+      expected,
+    );
   });
 });

@@ -49,7 +49,7 @@ const local = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';
 
 /** Checks by simulation whether a virtual machine fits on a host. */
 function fitsOn(documents: readonly Document[], host: ClusterNode, vmMemory: number): boolean {
-  const cluster = createExtender(readDesign(documents), vmMemory, createDesignReader())([host]);
+  const cluster = createExtender(readDesign(documents), { vmMemory: vmMemory }, createDesignReader())([host]);
   return runToEnd(findCounterexample(new FailureSimulator(cluster), 1)) === undefined;
 }
 

@@ -45,7 +45,7 @@ describe('what would have saved a run', () => {
         'HV-02: 39 GB of memory instead of 32 GB',
         'HV-03: 39 GB of memory instead of 32 GB',
         'ERP: 17 GB instead of 24 GB',
-        'Add a node like HV-01 (32 GB)',
+        'Add node HV-04',
       ],
     ],
     [
@@ -55,7 +55,7 @@ describe('what would have saved a run', () => {
         machineGroup({ name: 'ERP', group: 'owner = HV-01', machine: 'possible_owners = [HV-01, HV-02]' }),
         'scenario "S" {\n  at 0s fail node HV-01\n  at 0s fail node HV-02\n}',
       ].join('\n'),
-      ['Allow HV-03 to own ERP', 'Allow HV-04 to own ERP', 'Add a node like HV-01 (32 GB)'],
+      ['Allow HV-03 to own ERP', 'Allow HV-04 to own ERP', 'Add node HV-05'],
     ],
     [
       'two nodes without a witness lose quorum',
@@ -64,7 +64,7 @@ describe('what would have saved a run', () => {
         machineGroup({ name: 'ERP', group: 'owner = HV-01' }),
         'scenario "S" { at 0s fail node HV-01  expect ERP online within 10m }',
       ].join('\n'),
-      ['Use a file share witness on another server', 'Add a node like HV-01 (32 GB)'],
+      ['Use a file share witness on another server', 'Add node HV-03'],
     ],
     [
       'a machine that is not restarted when it fails',
@@ -94,7 +94,7 @@ describe('what would have saved a run', () => {
   it('a new node takes its place in the lists that name the one it is like', () => {
     const text = `storage "SAN2" { nodes = [HV-01, HV-02, HV-03] }\n${full('')}`;
     const { found, texts } = remediesOf(text);
-    const last = texts[found.findIndex(({ remedy }) => remedy.title.startsWith('Add a node'))];
+    const last = texts[found.findIndex(({ remedy }) => remedy.title.startsWith('Add node'))];
     expect(last).toContain('nodes = [HV-01, HV-02, HV-03, HV-04]');
     expect(last).toMatch(/node "HV-04" \{ memory = 32GB +\}/);
   });

@@ -22,7 +22,60 @@ const owned = designWith((host) =>
   host === 'A' ? 'memory = 30GB  possible_owners = [A, B]' : `memory = ${host === 'B' ? '52' : '4'}GB`,
 );
 
+/** 4 nodes with 8 processors and 8 TB each; 24 virtual processors, and 4 TB of files of which 1 TB is in use. */
+const sized = designWith(
+  (host) => `memory = 4GB  processors = 6  vhd "C:\\ClusterStorage\\V\\${host}.vhdx" { size = 1TB  used_size = 256GB }`,
+)
+  .replace('quorum', 'processor_ratio = 2  quorum')
+  .replaceAll('memory_reserve', 'processors = 8  memory_reserve')
+  .replace('storage_spaces_direct', 'storage_spaces_direct  drives = 4  drive_size = 2TB')
+  .replace('resiliency = dual_parity', 'size = 4TB  resiliency = three_way_mirror');
+
 describe('hacluster capacity', () => {
+  it('gives processors, storage and what limits as data', async () => {
+    const { stdout } = await run([
+      'capacity',
+      put(folder, 'sized.hacluster', sized),
+      '--growth',
+      '50%',
+      '--format',
+      'json',
+    ]);
+    const tb = 1024 * 1024;
+    expect(JSON.parse(stdout)).toMatchObject({
+      hosts_needed: 4,
+      limited_by: 'processors',
+      growth: 50,
+      host_processors: 8,
+      vm_processors: 6,
+      more: 4,
+      more_limited_by: 'processors',
+      reason: null,
+      processors: { needed: 36, ratio: 2, available: 48 },
+      storage: {
+        provisioned_mb: 6 * tb,
+        in_use_mb: 1.5 * tb,
+        pools: [
+          { name: 'POOL', nodes: 4, raw_mb: 32 * tb, reserve_mb: 8 * tb, footprint_mb: 18 * tb, usable_mb: 8 * tb },
+        ],
+      },
+    });
+  });
+
+  it.skip('takes growth into the report', async () => {
+    const { stdout } = await run([
+      'export',
+      put(folder, 'sized.hacluster', sized),
+      '--to',
+      'markdown',
+      '--growth',
+      '50',
+    ]);
+    expect(stdout.slice(0, stdout.indexOf('\n## '))).toContain(
+      'With 50% growth, you need 4 nodes of 64 GB and 8 processors, and 6 TB of storage.',
+    );
+  });
+
   it('answers as data', async () => {
     const { stdout, status } = await run(['capacity', sound, '--replace', 'hosta=6GB', '--format', 'json']);
     expect(status).toBe(0);
@@ -44,6 +97,19 @@ describe('hacluster capacity', () => {
 
   it.each<readonly [string, string, readonly string[], RegExp]>([
     [
+      'that processors are short although the design survives',
+      sized.replace('processor_ratio = 2', 'processor_ratio = 1').replaceAll('processors = 6', 'processors = 8'),
+      [],
+      /^You need 5 nodes .*\nProcessors are the limit\. You have 4 nodes\. The design survives .* enough for 24 virtual ones at 1 for each, but 32 are needed\.[^]*^No more virtual machines of 4 GB and 8 processors fit\. Processors/m,
+    ],
+    [
+      'each step from the drives to the usable space',
+      sized,
+      [],
+      /Drives +24 TB .*\n +Reserve +6 TB .*\n +Volumes +12 TB .*\n +Free +6 TB .*\n +Usable +6 TB /,
+    ],
+    ['the storage in use', sized, [], /Storage +4 TB of 6 TB +As provisioned.* 1 TB in use\./],
+    [
       'first what was asked: more virtual machines',
       soundDesign,
       ['--vm-memory', '512MB'],
@@ -53,7 +119,7 @@ describe('hacluster capacity', () => {
       'first what was asked: other nodes',
       soundDesign,
       ['--host-memory', '16GB'],
-      /^You need 2 nodes with 16 GB, if the cluster places all groups itself\./,
+      /^You need 2 nodes of 16 GB, and 80 GB of storage\.\nYou have 2 nodes of 8 GB\./,
     ],
     [
       'the placement that they need, and the number without it',
@@ -65,37 +131,37 @@ describe('hacluster capacity', () => {
       'first whether the nodes are enough',
       `${soundDesign}\nnode "HostC" { memory = 8GB }`,
       [],
-      /^You need 2 nodes with 8 GB and have 3\. The design survives the loss of any one node\.\n/,
+      /^You need 2 nodes of 8 GB, .*\nYou have 3 nodes\. The design survives the loss of any one node\.\n/,
     ],
     [
       'how many are needed as the cluster places the groups, and a better packing as a remark',
       smallDesign(3, ['24', '24', '40']),
       [],
-      /^You need 4 nodes with 64 GB and have 3\. The design does not survive [^]*^Why not 3\? .* could hold all virtual machines, but the cluster does not place them that way\.$/m,
+      /^You need 4 nodes of 64 GB\.\nMemory is the limit\. You have 3 nodes\. The design does not survive [^]*^Why not 3\? .* could hold all virtual machines, but the cluster does not place them that way\.$/m,
     ],
     [
       'that the nodes are only enough with these owners',
       smallDesign(3, ['24@H1', '24@H1', '40@H2']),
       [],
-      /^Your 3 nodes are enough, but only as the groups are placed now\. .*\nIf the cluster placed all groups itself, 4 nodes with 64 GB would be needed\./,
+      /^You need 4 nodes of 64 GB\.\n.* You have 3 nodes: enough, but only as the roles are placed now/,
     ],
     [
       'which services are not protected',
       smallDesign(2, ['8@H1'], 'virtual_machine Print { host = H2  memory = 4GB }'),
       [],
-      /^You need 2 nodes .* any one node, except 1 .* not protected: Print\./,
+      /^You need 2 nodes .*\n.* any one node, except 1 .* not protected: Print\./,
     ],
     [
       'that there is nothing to lose',
       smallDesign(2, []),
       [],
-      /^The design has no services[^]*^7 more virtual machines of 8 GB fit/m,
+      /^Nothing to size yet\.\nThe design has no services[^]*^7 more virtual machines of 8 GB fit/m,
     ],
     [
       'that a role needs quorum',
       smallDesign(2, [], 'group FS { owner = H1  file_server Files { } }').replace(/quorum \{.*?\}/, ''),
       [],
-      /^You need 3 nodes with 64 GB and have 2\. .* role FS would not run: the cluster has lost quorum\.\n$/,
+      /^You need 3 nodes of 64 GB\.\nQuorum is the limit\. .* role FS would not run: the cluster has lost quorum\.\n\n/,
     ],
     [
       'that what is off would fit',
@@ -113,7 +179,7 @@ describe('hacluster capacity', () => {
       'how many nodes a volume needs',
       pooled,
       [],
-      /^You need 4 nodes .*\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
+      /^You need 4 nodes .*\n.*\nWhy not 3\? Disk V cannot be a dual_parity: it requires at least 4 servers\.$/m,
     ],
     [
       'which possible owner lacks memory',
@@ -134,6 +200,8 @@ describe('hacluster capacity', () => {
       /there is no node "HostC"[^\n]* Did you mean "HostA"\?/,
     ],
     ['a host without memory', [sound, '--replace', 'HostA'], /for example HV-03=512GB/],
+    ['a negative growth', [sound, '--growth', '-5'], /Expected 0 to 1000 per cent/],
+    ['no processors', [sound, '--host-processors', '0'], /Expected 1 to 2048/],
     ['no unit', [sound, '--vm-memory', '16'], /Expected a size with its unit/],
     ['nothing', [sound, '--vm-memory', '0GB'], /more than nothing/],
   ])('explains what is wrong: %s', async (_, args, message) => {

@@ -28,17 +28,14 @@ describe('the answers of Plan Capacity', () => {
     expect(found?.rows[2]?.more).toBeGreaterThan(found?.rows[0]?.more ?? 0);
   });
 
-  it.each<readonly [string, PlanValues, string, RegExp]>([
-    [
-      'hosts as they are',
-      {},
-      '3 nodes with 32 GB',
-      /survives the loss of any one node\. 3 running VMs need 36\.2 GB, .* 3 nodes with 27 GB would be enough/,
-    ],
-    ['larger ones', { newMemory: 64 }, '2 nodes with 64 GB', /2 nodes with 39 GB would be enough too/],
-    ['too small', { newMemory: 8 }, 'No number of nodes with 8 GB is enough', /need 36\.2 GB/],
-  ])('counts the hosts that are needed: %s', (_, values, title, detail) => {
+  it.each<readonly [PlanValues, title: string, state: string, notes: RegExp]>([
+    [{}, 'You need 3 nodes of 32 GB', 'online', /^27 GB in each node would be enough/],
+    [{ newMemory: 64, newProcessors: 16 }, 'You need 2 nodes of 64 GB and 16 processors', 'online', /^39 GB/],
+    [{ growth: 50 }, 'With 50% growth, you need 4 nodes of 32 GB', 'pending', /^21 GB/],
+    [{ newMemory: 8 }, 'No number of nodes of 8 GB is enough', 'pending', /^$/],
+  ])('counts the nodes that are needed for %o', (values, title, state, notes) => {
     const found = runToEnd(new CapacityPlanner(designWith([12, 12, 12])).hosts(values));
-    expect(found.verdict).toMatchObject({ title, detail: expect.stringMatching(detail) as string });
+    expect(found.verdict).toMatchObject({ title, state });
+    expect(found.notes).toMatch(notes);
   });
 });

@@ -23,7 +23,7 @@ import { findBoundary } from '../../capacity/search';
 import { runningMachines } from '../../failures/services';
 import { FailureSimulator } from '../../failures/simulator';
 import type { Progress } from '../../progress';
-import { addNode } from '../../remedies/capacity';
+import { addOwnerNode } from '../../remedies/capacity';
 import { checkTolerance } from '../tolerance';
 
 type Work<T> = Generator<Progress, T, undefined>;
@@ -114,9 +114,10 @@ function* largerNodes(tester: ChangeTester): Work<readonly Fix[]> {
 }
 
 function* oneMoreNode(tester: ChangeTester): Work<readonly Fix[]> {
-  const { cluster } = tester.design;
-  const added = addNode(cluster, cluster.resources.all);
-  return added ? yield* tester.verified(`Add node ${added.name}`, added.edits) : [];
+  const { design } = tester;
+  const ofHosts = design.cluster.groups.all.flatMap(({ resources }) => resources);
+  const { name, edits } = addOwnerNode(design, ofHosts);
+  return yield* tester.verified(`Add node ${name}`, edits);
 }
 
 /** Returns a virtual machine that has more than twice the memory of at least half of the others. */

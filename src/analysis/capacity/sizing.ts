@@ -1,0 +1,101 @@
+/** The answer to "what do I need?": the nodes that a design needs, beside those that it has. Also proposes nodes for an inventory. */
+import { sizeUnits } from '../../language/schema/units';
+import type { Cluster } from '../../model/cluster';
+import { bytesPerMb, machineMb, recommendedReserve, serverMemoryGb } from '../../model/memory';
+import { processorRatio } from '../../model/processors';
+import { runningMachines } from '../failures/services';
+import type { Progress } from '../progress';
+import { nodeSizeOf, type NodeSize } from './equal-nodes';
+import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
+import { createLimitFinder, type Limit } from './limit';
+import { resourceShortages, type ResourceShortage } from './resources';
+import { totalsOf } from './totals';
+
+/** What the user has chosen. Memory in bytes, growth in per cent. */
+export interface SizingChoices {
+  readonly failures?: number | undefined;
+  readonly memory?: number | undefined;
+  readonly reserve?: number | undefined;
+  readonly processors?: number | undefined;
+  readonly growth?: number | undefined;
+}
+
+/** Completes the choices with the largest node of the design, and with its `tolerates`, but at least one failure. */
+export function sizingRequest(cluster: Cluster, choices: SizingChoices = {}): SizingRequest {
+  const own = nodeSizeOf(cluster);
+  const { memory = own.memory, processors = own.processors, growth = 0 } = choices;
+  // A reserve that follows the recommendation grows with the node.
+  const { reserve = own.reserve === recommendedReserve(own.memory) ? recommendedReserve(memory) : own.reserve } =
+    choices;
+  return {
+    node: { memory, reserve, processors },
+    failures: choices.failures ?? Math.max(1, cluster.tolerates),
+    growth,
+  };
+}
+
+/** The nodes that are needed, and what the design lacks with its own nodes and without growth. */
+export interface Sizing {
+  readonly needed: HostsNeeded;
+  /** The loss of nodes that the design does not survive. */
+  readonly limit: Limit | undefined;
+  readonly shortages: readonly ResourceShortage[];
+}
+
+/** Finds the nodes that a design needs, and verifies those that it has. */
+export function* sizeCluster(
+  cluster: Cluster,
+  request = sizingRequest(cluster),
+): Generator<Progress, Sizing, undefined> {
+  const limit = yield* createLimitFinder(request.failures)(cluster);
+  const shortages = resourceShortages(cluster, totalsOf(cluster), request.failures);
+  return { needed: yield* hostsNeeded(cluster, request), limit, shortages };
+}
+
+/** Logical processors that servers are sold with. */
+const serverProcessors = [16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 2048] as const;
+
+/** Returns the most nodes of a size that are proposed before a larger size is. A judgement: few small nodes, and 16 as in a pool. */
+function maxProposed(gb: number): number {
+  if (gb < 768) return 4;
+  return gb < 2048 ? 16 : 64;
+}
+
+/** Returns a usual size of a server that holds the largest virtual machine twice, and of which not too many are needed. */
+function usualMemory(cluster: Cluster, failures: number): number {
+  const sizesMb = runningMachines(cluster).map(machineMb);
+  const totalMb = sizesMb.reduce((sum, mb) => sum + mb, 0);
+  const largestMb = sizesMb.reduce((most, mb) => Math.max(most, mb), 0);
+  const suitable = serverMemoryGb.find((gb) => {
+    const usableMb = (gb * sizeUnits.GB - recommendedReserve(gb * sizeUnits.GB)) / bytesPerMb;
+    return usableMb >= 2 * largestMb && Math.ceil(totalMb / usableMb) + failures <= maxProposed(gb);
+  });
+  return (suitable ?? Math.max(...serverMemoryGb)) * sizeUnits.GB;
+}
+
+/** New nodes for a design. */
+export interface ProposedNodes extends NodeSize {
+  readonly count: number;
+  readonly processors: number;
+}
+
+/**
+ * Proposes new nodes, with usual sizes for what is not chosen; undefined if no number is enough. The design needs at least one node of any
+ * size, whose networks and storage the new ones get.
+ */
+export function* proposeNodes(
+  cluster: Cluster,
+  choices: SizingChoices = {},
+): Generator<Progress, ProposedNodes | undefined, undefined> {
+  const { failures, growth } = sizingRequest(cluster, choices);
+  const { memory = usualMemory(cluster, failures), reserve = recommendedReserve(memory), processors } = choices;
+  const { count, totals } = yield* hostsNeeded(cluster, { node: { memory, reserve, processors }, failures, growth });
+  if (count === undefined) return undefined;
+  const least = leastProcessors(cluster, totals, count - failures);
+  return { count, memory, reserve, processors: processors ?? serverProcessors.find((one) => one >= least) ?? least };
+}
+
+/** Returns the logical processors that each of the remaining nodes needs. */
+export function leastProcessors(cluster: Cluster, totals: HostsNeeded['totals'], remaining: number): number {
+  return Math.max(totals.maxProcessors, Math.ceil(totals.processors / processorRatio(cluster) / remaining));
+}

@@ -1,0 +1,109 @@
+/** What the virtual machines and roles of a design need in total: memory, processors and disk space, today or after growth. */
+import type { Cluster } from '../../model/cluster';
+import { collectionOf } from '../../model/collection';
+import { isVirtualMachine, type Resource, type VirtualMachine } from '../../model/elements';
+import { bytesPerMb, machineMb } from '../../model/memory';
+import { resolvePath } from '../../model/paths';
+import { runningMachines } from '../failures/services';
+
+/** Disk space in bytes. */
+export interface StorageTotals {
+  /** The sizes of all virtual hard disks, and of the disks that have none with a size. */
+  readonly provisioned: number;
+  /** The same with `used_size` where it is declared; undefined if it is declared nowhere. */
+  readonly inUse: number | undefined;
+  /** The part of `provisioned` on each disk, by its key. */
+  readonly byDisk: ReadonlyMap<string, number>;
+  /** Number of virtual hard disks that are not counted, because they have no size. */
+  readonly uncounted: number;
+}
+
+/** Memory and processors are those of the running virtual machines. Disk space includes the stopped ones. */
+export interface Totals extends StorageTotals {
+  readonly machines: number;
+  readonly running: number;
+  /** Includes the memory that Hyper-V needs for each virtual machine. */
+  readonly memoryMb: number;
+  readonly processors: number;
+  /** The most virtual processors in one virtual machine. */
+  readonly maxProcessors: number;
+}
+
+function grow(amount: number, percent: number): number {
+  return Math.ceil(amount + (amount * percent) / 100);
+}
+
+function storageTotals(cluster: Cluster, growth: number): StorageTotals {
+  const files = new Map(
+    cluster.virtualMachines.all.flatMap(({ vhds, key, group }) =>
+      vhds.map(({ path, values }) => {
+        const found = resolvePath(cluster, path.text);
+        const disk = found.kind === 'volume' ? found.disk.key : undefined;
+        // Several virtual machines can share a file, but the same path on the local drives of two hosts is two files.
+        const id = `${disk === undefined && group === '' ? key : ''} ${path.text.toLowerCase()}`;
+        return [id, { disk, size: values.size, used: values.used_size }] as const;
+      }),
+    ),
+  );
+  const sized = [...files.values()].filter(({ size, used }) => (size ?? used) !== undefined);
+  const withFiles = new Set(sized.map(({ disk }) => disk));
+  const witness = cluster.quorum?.values.witness?.key;
+  const whole = cluster.disks.all
+    .filter(({ key, values }) => !withFiles.has(key) && key !== witness && values.size !== undefined)
+    .map(({ key, values }) => ({ disk: key, size: values.size, used: undefined }));
+  const byDisk = new Map<string, number>();
+  let [provisioned, inUse] = [0, 0];
+  for (const { disk, used, size = used ?? 0 } of [...sized, ...whole]) {
+    provisioned += size;
+    inUse += used ?? size;
+    if (disk !== undefined) byDisk.set(disk, (byDisk.get(disk) ?? 0) + size);
+  }
+  const countedWhole = new Set<string | undefined>(whole.map(({ disk }) => disk));
+  return {
+    provisioned: grow(provisioned, growth),
+    inUse: sized.some(({ used }) => used !== undefined) ? grow(inUse, growth) : undefined,
+    byDisk: new Map([...byDisk].map(([disk, size]) => [disk, grow(size, growth)])),
+    uncounted: [...files.values()].filter(({ disk }) => !countedWhole.has(disk)).length - sized.length,
+  };
+}
+
+/** Returns the virtual processors of the running virtual machines. */
+export function virtualProcessors(cluster: Cluster): number {
+  return runningMachines(cluster).reduce((sum, { values }) => sum + values.processors, 0);
+}
+
+/** Adds up what a design needs after a `growth` in per cent. */
+export function totalsOf(cluster: Cluster, growth = 0): Totals {
+  const running = runningMachines(cluster);
+  return {
+    machines: cluster.virtualMachines.all.length,
+    running: running.length,
+    memoryMb: running.reduce((sum, machine) => sum + machineMb(grownMachine(machine, growth)), 0),
+    processors: grow(virtualProcessors(cluster), growth),
+    maxProcessors: running.reduce((most, { values }) => Math.max(most, values.processors), 0),
+    ...storageTotals(cluster, growth),
+  };
+}
+
+function grownMachine(machine: VirtualMachine, growth: number): VirtualMachine {
+  if (growth === 0) return machine;
+  const { values } = machine;
+  const [memory, memory_demand, maximum_memory] = [values.memory, values.memory_demand, values.maximum_memory].map(
+    (bytes) => bytes && grow(bytes / bytesPerMb, growth) * bytesPerMb,
+  );
+  return { ...machine, values: { ...values, memory, memory_demand, maximum_memory } };
+}
+
+/** Returns a cluster in which every virtual machine has more memory by `growth` per cent. */
+export function withGrownMemory(cluster: Cluster, growth: number): Cluster {
+  if (growth === 0) return cluster;
+  const { groups, resources, virtualMachines } = cluster;
+  const grown = new Map(virtualMachines.all.map((machine) => [machine, grownMachine(machine, growth)]));
+  const replace = (one: Resource): Resource => (isVirtualMachine(one) ? (grown.get(one) ?? one) : one);
+  return {
+    ...cluster,
+    groups: collectionOf(groups.all.map((group) => ({ ...group, resources: group.resources.map(replace) }))),
+    resources: collectionOf(resources.all.map(replace)),
+    virtualMachines: collectionOf([...grown.values()]),
+  };
+}

@@ -1,0 +1,154 @@
+/** The three resources that capacity counts, each with its demand and its supply, and the steps from the drives of a pool to its usable space. */
+import { limitingOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
+import { leastProcessors } from '../../analysis/capacity/sizing';
+import { sizeUnits } from '../../language/schema/units';
+import { machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
+import { formatSpace, usualMirrorShare, type PoolSpace, type VolumeSpace } from '../../model/pool-space';
+import { isPool } from '../../model/pools';
+import { processorRatio } from '../../model/processors';
+import type { PoolSteps, ResourceRow } from '../../protocol/capacity';
+import { formatCount, formatNumber, someOf } from '../../util/text';
+import { paragraph } from './sentences';
+
+type Row = Omit<ResourceRow, 'isLimit'>;
+
+function shareOf(needed: number, available: number): number {
+  return available > 0 ? needed / available : 1;
+}
+
+function memoryRow(needed: HostsNeeded): Row {
+  const { totals, built, failures, usableMb } = needed;
+  const sizesMb = built.nodes.all.map((node) => Math.max(0, nodeMb(node))).sort((one, other) => other - one);
+  const haveMb = sizesMb.slice(failures).reduce((sum, mb) => sum + mb, 0);
+  const { running, memoryMb } = totals;
+  return {
+    name: 'Memory',
+    needed: formatMemory(memoryMb),
+    available: formatMemory(haveMb),
+    share: shareOf(memoryMb, haveMb),
+    why: paragraph(
+      running > 0 &&
+        `${formatCount(running, 'running VM')}, ${running === 1 ? '' : 'each '}with ${formatMemory(machineOverheadMb)} for Hyper-V.`,
+      `A node has ${formatMemory(usableMb)} beside its reserve.`,
+      memoryMb > haveMb && needed.count !== undefined && 'VMs that are not protected stay down with their node.',
+    ),
+  };
+}
+
+function processorsRow(needed: HostsNeeded): Row {
+  const { totals, built, failures } = needed;
+  const supply = processorSupply(built, failures);
+  const row = { name: 'Processors', needed: `${formatNumber(totals.processors)} virtual` };
+  if (!supply) {
+    const least = Math.max(1, leastProcessors(built, totals, Math.max(1, built.nodes.all.length - failures)));
+    return {
+      ...row,
+      available: null,
+      share: null,
+      why: `The nodes declare no processors. Each needs at least ${least}, at ${processorRatio(built)} virtual ones for each.`,
+    };
+  }
+  return {
+    ...row,
+    available: formatNumber(supply.virtual),
+    share: shareOf(totals.processors, supply.virtual),
+    why: `${formatNumber(supply.logical)} logical processors, at ${supply.ratio} virtual ones for each (processor_ratio).`,
+  };
+}
+
+function storageRow({ totals, built }: HostsNeeded): Row {
+  const { provisioned, inUse, uncounted, byDisk } = totals;
+  const spaces = poolSpaces(built, totals);
+  const counted = new Set(spaces.map(({ pool }) => pool.storage.key));
+  const disks = [...byDisk.keys()]
+    .flatMap((key) => built.disks.get(key) ?? [])
+    .filter(({ values }) => !counted.has(values.storage?.key ?? ''));
+  const available = disks.reduce(
+    (sum, { values }) => sum + (values.size ?? NaN),
+    spaces.reduce((sum, { usable }) => sum + usable, 0),
+  );
+  const isKnown = available > 0;
+  // Rounding must not make enough space look too little.
+  const isJustEnough = provisioned <= available && available - provisioned < sizeUnits.TB / 10;
+  const withoutDrives = built.storages.all
+    .filter((one) => isPool(one) && !counted.has(one.key))
+    .map(({ name }) => name);
+  const holders = [
+    ...(spaces.length > 0 ? ['the usable space of the pool'] : []),
+    ...(disks.length > 0 ? ['the size of the disks'] : []),
+  ];
+  return {
+    name: 'Storage',
+    needed: provisioned > 0 ? formatSpace(provisioned, Math.ceil) : 'no sizes',
+    available: isKnown ? formatSpace(available, isJustEnough ? Math.ceil : Math.floor) : null,
+    share: isKnown ? shareOf(provisioned, available) : null,
+    why: paragraph(
+      provisioned === 0 && 'The design declares no size of a disk.',
+      provisioned > 0 && `As provisioned${isKnown ? `, against ${holders.join(' and ')}` : ''}.`,
+      isKnown && provisioned > available && `${formatSpace(provisioned - available, Math.ceil)} missing.`,
+      inUse !== undefined && `${formatSpace(inUse, Math.ceil)} in use.`,
+      provisioned > 0 && uncounted > 0 && `Not counted: ${formatCount(uncounted, 'virtual hard disk')} without a size.`,
+      withoutDrives.length > 0 &&
+        `Set drives and drive_size in ${someOf(withoutDrives)} to check the size of the pool.`,
+    ),
+  };
+}
+
+/** Returns memory, processors and storage of the cluster that is needed or, if no number is enough, of as many nodes as the design has. */
+export function resourceRows(needed: HostsNeeded): readonly ResourceRow[] {
+  const limiting = limitingOf(needed);
+  return [
+    { ...memoryRow(needed), isLimit: limiting === 'memory' },
+    { ...processorsRow(needed), isLimit: limiting === 'processors' },
+    { ...storageRow(needed), isLimit: limiting === 'storage' },
+  ];
+}
+
+function volumesStep({ resiliency, disks, size, footprint }: VolumeSpace): PoolSteps['steps'][number] {
+  const mirrored = resiliency === 'mirror_accelerated_parity' ? `, if ${usualMirrorShare * 100}% is mirrored` : '';
+  const efficiency = `${Math.round((size / footprint) * 1000) / 10}% efficiency${mirrored}`;
+  return {
+    name: 'Volumes',
+    size: formatSpace(footprint),
+    why: `${someOf(disks.map(({ name }) => name))}: ${formatSpace(size)} as ${resiliency}, ${efficiency}`,
+  };
+}
+
+function stepsOf({ pool, drives, driveSize, raw, reserve, volumes, footprint, usable }: PoolSpace): PoolSteps {
+  const servers = formatCount(pool.servers.length, 'node');
+  const free = raw - reserve - footprint;
+  return {
+    title: `Storage ${pool.storage.name} with ${servers}`,
+    steps: [
+      {
+        name: 'Drives',
+        size: formatSpace(raw),
+        why: `${servers} × ${formatCount(drives, 'drive')} × ${formatSpace(driveSize)}`,
+      },
+      { name: 'Reserve', size: formatSpace(reserve), why: 'for repairs: one drive in each node, at most four' },
+      ...volumes.filter(({ size }) => size > 0).map(volumesStep),
+      {
+        name: free < 0 ? 'Missing' : 'Free',
+        size: formatSpace(Math.abs(free)),
+        why: 'drives less reserve and volumes',
+      },
+      {
+        name: 'Usable',
+        size: formatSpace(usable, Math.floor),
+        why: `for volumes${footprint > 0 ? ' like these' : ''}, in total`,
+      },
+    ],
+  };
+}
+
+/** Returns the steps of each pool that declares its drives, for the same cluster as `resourceRows`. */
+export function poolSteps({ built, totals }: HostsNeeded): readonly PoolSteps[] {
+  return poolSpaces(built, totals).map(stepsOf);
+}
+
+/** Returns `With 6 nodes, after the loss of one`, the caption of `resourceRows`. */
+export function resourcesTitle({ built, failures }: HostsNeeded): string {
+  const loss = failures === 0 ? '' : `, after the loss of ${failures === 1 ? 'one' : failures}`;
+  return `With ${formatCount(built.nodes.all.length, 'node')}${loss}`;
+}

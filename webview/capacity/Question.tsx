@@ -1,0 +1,38 @@
+/** The card of a question on the capacity page, and what all cards share. */
+import type { ComponentChildren, VNode } from 'preact';
+import type { PlanAction, PlanValues } from '../../src/protocol/planning';
+
+/** Sizes of virtual machines and servers on the sliders, and the most that can be typed, GB. */
+export const sizes = {
+  machine: [0.5, 1, 2, 4, 6, 8, 12, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512, 768, 1024],
+  server: [32, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096],
+  most: 24 * 1024,
+} as const;
+
+/** The values of the page, and how a card changes them or presses a button. */
+export interface PartProps {
+  readonly values: PlanValues;
+  readonly change: (values: PlanValues) => void;
+  readonly act: (action: PlanAction) => void;
+}
+
+interface QuestionProps {
+  readonly title: string;
+  readonly fields: ComponentChildren;
+  readonly picture: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+/** A question with the values it depends on, its answer and a picture of it. */
+export function Question({ title, fields, picture, children }: QuestionProps): VNode {
+  return (
+    <section class="question" aria-label={title}>
+      <div class="fields">
+        <h2>{title}</h2>
+        <div>{fields}</div>
+      </div>
+      <div class="reply">{children}</div>
+      <div class="picture">{picture}</div>
+    </section>
+  );
+}
