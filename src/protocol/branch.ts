@@ -1,3 +1,5 @@
+/** The comparison of a simulation with its branch, and the messages of its page. */
+
 import { RequestType } from 'vscode-jsonrpc';
 import type { Step } from './diagram';
 

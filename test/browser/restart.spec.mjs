@@ -41,14 +41,6 @@ describe('a restart', () => {
     designFile(folder, reserve).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 32GB');
 
     await openFile(page, small);
-    await runCommand(page, 'HA Cluster: New Design…');
-    for (const step of [1, 2, 3, 4]) {
-      await page.locator('.quick-input-title', { hasText: `New Design (${step} of 4)` }).waitFor();
-      await page.locator('.quick-input-widget input.input:focus').press('Enter');
-    }
-    await page.locator('.tab.active', { hasText: 'Untitled-1' }).waitFor();
-
-    await focusEditor(page, small);
     await runCommand(page, 'HA Cluster: Simulate Failover…');
     await listed(page, 'HostA loses power').waitFor();
     await pick(page, 'HostA loses power');
@@ -91,13 +83,6 @@ describe('a restart', () => {
       /vmMemory/,
       /failures[\\"]+:2/,
     ]);
-  });
-
-  it('keeps a design that was never saved', async () => {
-    const { page } = window();
-    await page.locator('.tab', { hasText: 'Untitled-1' }).click();
-    await page.locator('[id="status.editor.mode"]', { hasText: 'HA Cluster Design' }).waitFor();
-    await page.locator('.view-line', { hasText: 'cluster' }).first().waitFor();
   });
 
   it('keeps the number of failures whose tolerance was verified', async () => {

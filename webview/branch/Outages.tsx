@@ -1,3 +1,5 @@
+/** The table of the outages that differ between two runs. */
+
 import type { VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { panelInk } from '../../src/diagram/paint/theme';

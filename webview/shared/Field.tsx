@@ -1,3 +1,5 @@
+/** The input field of the pages. */
+
 import type { VNode } from 'preact';
 
 interface FieldProps {

@@ -1,3 +1,5 @@
+/** The icons of elements, drawn as in the diagrams. */
+
 import type { VNode } from 'preact';
 import { icon } from '../../src/diagram/paint/icons';
 import { panelInk } from '../../src/diagram/paint/theme';

@@ -1,3 +1,5 @@
+/** The menu with the further actions of a page. */
+
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from './icons';

@@ -1,3 +1,5 @@
+/** The time axis of a run. It gives busy periods more space, and folds long waits. */
+
 /** Sizes of the time axis in px. A section is a time between two folds, which leave out time without events. */
 const sizes = {
   fold: 36,

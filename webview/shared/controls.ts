@@ -1,7 +1,7 @@
+/** The buttons and fields of all pages. Only this file imports the library that provides them. */
+
 import { provideVSCodeDesignSystem, vsCodeButton, vsCodeTextField } from '@vscode/webview-ui-toolkit';
 import { h, type ComponentChildren, type JSX } from 'preact';
-
-/** The controls of the panel. Only this file imports the library that provides them. */
 
 /** Registers the controls. Must run before the first one is rendered. */
 export function registerControls(): void {

@@ -1,3 +1,5 @@
+/** Renders the SVG trees that the server draws. */
+
 import { h, type VNode } from 'preact';
 import type { Tree } from '../../src/diagram/paint/tree';
 

@@ -63,13 +63,3 @@ export function usePageState<State, Action>(
   }, [host]);
   return [state, dispatch];
 }
-
-/** Like {@link connectWebview}, for a page that filters its messages. */
-export function connectPage<To extends PageMessage, From>(
-  parse: (data: unknown) => To | undefined,
-  kept: object | undefined,
-): WebviewHost<To, From> {
-  const host = connectWebview<To, From>();
-  if (kept) host.keep(kept);
-  return { ...host, listen: (receive) => host.listen((message) => parse(message) && receive(message)) };
-}

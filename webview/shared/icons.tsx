@@ -1,3 +1,5 @@
+/** The icons of the pages. */
+
 import type { VNode } from 'preact';
 
 const paths = {

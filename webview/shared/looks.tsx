@@ -1,3 +1,5 @@
+/** The colors and patterns of the bars in a time line. */
+
 import type { VNode } from 'preact';
 import { stateLook, type StateLook } from '../../src/diagram/paint/states';
 import { panelInk } from '../../src/diagram/paint/theme';

@@ -1,3 +1,5 @@
+/** Measures the visible part of a scrolling element. */
+
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 

@@ -1,3 +1,5 @@
+/** The labels of a time axis. */
+
 import { widthOf } from '../../src/diagram/paint/text';
 import { formatDuration } from '../../src/diagram/labels';
 import type { Axis, AxisPart } from './axis';

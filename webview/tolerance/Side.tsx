@@ -16,10 +16,6 @@ function CellDetails({ cell, details, send }: DetailsProps): VNode {
   return (
     <>
       <h2>{title}</h2>
-      {sentences.map((sentence) => (
-        <p key={sentence}>{sentence}</p>
-      ))}
-      <DeclarationLinks links={links} goTo={(place) => send({ type: 'place', ...place })} />
       <div class="actions">
         {actions.length > 0 && (
           <Button primary title={actions.join(', ')} onClick={() => send({ type: 'simulate', ...cell })}>
@@ -30,6 +26,10 @@ function CellDetails({ cell, details, send }: DetailsProps): VNode {
           Add Scenario
         </Button>
       </div>
+      {sentences.map((sentence) => (
+        <p key={sentence}>{sentence}</p>
+      ))}
+      <DeclarationLinks links={links} goTo={(place) => send({ type: 'place', ...place })} />
       {steps.length > 0 && (
         <ol class="outage" aria-label="Why so long">
           {steps.map(({ time, text }, index) => (

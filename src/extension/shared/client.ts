@@ -1,3 +1,5 @@
+/** Starts the language server, and sends it the requests of the features. */
+
 import * as vscode from 'vscode';
 import {
   State,

@@ -4,14 +4,21 @@ import { plainMarkdown as plain } from '../../model/markdown';
 import { capitalised } from '../../util/text';
 import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
 
-/** The style sheet of an HTML report: light or dark as the reader's system, always light on paper. */
+const lightColors =
+  '--text: #3b3b3b; --muted: #616161; --page: #fff; --desk: #f8f8f8; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --bad: #cd3131; --accent: #005fb8;';
+const darkColors =
+  '--text: #ccc; --muted: #9d9d9d; --page: #1f1f1f; --desk: #181818; --line: #3a3a3a; --rule: #2e2e2e; --good: #89d185; --bad: #f14c4c; --accent: #4daafc;';
+
+/** The style sheet of an HTML report: light or dark as the reader's system or editor, always light on paper. */
 const reportStyle = `
-:root { color-scheme: light dark; --text: #3b3b3b; --muted: #616161; --page: #fff; --desk: #f8f8f8; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --bad: #cd3131; --accent: #005fb8; }
+:root { color-scheme: light dark; ${lightColors} }
 @media (prefers-color-scheme: dark) {
-  :root { --text: #ccc; --muted: #9d9d9d; --page: #1f1f1f; --desk: #181818; --line: #3a3a3a; --rule: #2e2e2e; --good: #89d185; --bad: #f14c4c; --accent: #4daafc; }
+  :root { ${darkColors} }
 }
 * { box-sizing: border-box; }
-body { margin: 0; background: var(--desk); color: var(--text); font: 13px/20px "Segoe UI", "Open Sans", system-ui, sans-serif; font-variant-numeric: tabular-nums; }
+body.vscode-light, body.vscode-high-contrast-light { ${lightColors} }
+body.vscode-dark, body.vscode-high-contrast:not(.vscode-high-contrast-light) { ${darkColors} }
+body { margin: 0; padding: 0; background: var(--desk); color: var(--text); font: 13px/20px "Segoe UI", "Open Sans", system-ui, sans-serif; font-variant-numeric: tabular-nums; }
 .layout { display: grid; grid-template-columns: 200px minmax(0, 880px); gap: 32px; justify-content: center; padding: 32px 24px; }
 nav { position: sticky; top: 32px; align-self: start; font-size: 12px; }
 nav a { display: block; padding: 4px 8px; border-radius: 4px; color: inherit; text-decoration: none; }

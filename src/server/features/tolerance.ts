@@ -1,4 +1,4 @@
-/** Answers the page *Verify Failure Tolerance…*, and sends it the table while it is filled. */
+/** Answers the page *Verify Failure Tolerance*, and sends it the table while it is filled. */
 
 import { faultKinds } from '../../analysis/failures/fault-kinds';
 import type { ToleranceStep } from '../../analysis/tolerance/downtimes';

@@ -42,7 +42,7 @@ function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Co
   const advice =
     code === 'quorum'
       ? 'Give more nodes a vote, or add a node or a witness.'
-      : 'Run Verify Failure Tolerance… to see what happens.';
+      : 'Run Verify Failure Tolerance to see what happens.';
   const message = `${ifTheyFail(first)}, ${namesOfSome(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${reasons[why]}.${otherSets(others.length, 'not be survived either')} ${advice}`;
   return [analysisFinding(`${code}/not-tolerant`, { message, place })];
 }
@@ -86,6 +86,6 @@ export function unexplainedFailures(
 export function notVerified(cluster: Cluster, tolerance: Tolerance): readonly Finding[] {
   const place = claimPlace(cluster);
   if (tolerance.isComplete || !isTolerant(tolerance) || !place) return [];
-  const message = `Not every combination of ${cluster.tolerates} node failures was checked, because the design is too large for that here. Run Verify Failure Tolerance… or hacluster verify.`;
+  const message = `Not every combination of ${cluster.tolerates} node failures was checked, because the design is too large for that here. Run Verify Failure Tolerance or hacluster verify.`;
   return [analysisFinding('design/not-verified', { message, place })];
 }

@@ -33,7 +33,9 @@ export const registerInterchange: Feature = (services) => {
   const { designs, log } = services;
   const disposables = createDisposables();
   disposables.add(
-    registerCommand(log, commands.importCluster, 'import the cluster', (given) => importCluster(services, given)),
+    registerCommand(log, commands.importCluster, 'import the cluster', (given, selected) =>
+      importCluster(services, selected ?? given),
+    ),
   );
   disposables.add(
     registerCommand(log, commands.compareWith, 'compare the design', (given, files) =>
