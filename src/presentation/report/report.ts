@@ -1,3 +1,5 @@
+/** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. */
+import { sizeCluster, sizingRequest, type Sizing } from '../../analysis/capacity/sizing';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { simulationFindings } from '../../analysis/rules/rules';
@@ -20,26 +22,31 @@ import { htmlReport, markdownReport } from './render';
 export interface ReportSource {
   readonly cluster: Cluster;
   readonly failures: ReportedFailures;
+  /** Undefined if the design has no nodes. */
+  readonly sizing: Sizing | undefined;
   readonly files: readonly FileDiagnostics[];
   readonly origin: string;
 }
 
 /**
  * Simulates the failures of a design, and adds the findings that require simulations to `found`, which can contain them already. `hidden`: codes of
- * rules that the user has turned off.
+ * rules that the user has turned off. `growth`: per cent, for the nodes that are needed.
  */
 export function* simulateForReport(
   design: Design,
   found: readonly Finding[],
   hidden: ReadonlySet<string> = new Set(),
+  growth = 0,
 ): Generator<Progress, Omit<ReportSource, 'origin'>, undefined> {
   const { cluster, documents } = design;
   const failures = yield* reportedFailures(new FailureSimulator(cluster));
+  const sizing =
+    cluster.nodes.all.length > 0 ? yield* sizeCluster(cluster, sizingRequest(cluster, { growth })) : undefined;
   const simulated = yield* simulationFindings(design, found);
   const isKnown = ({ code, message }: Finding): boolean =>
     hidden.has(code) || found.some((one) => one.code === code && one.message === message);
   const late = simulated.filter((finding) => !isKnown(finding));
-  return { cluster, failures, files: diagnosticsOf(documents, [...found, ...late]) };
+  return { cluster, failures, sizing, files: diagnosticsOf(documents, [...found, ...late]) };
 }
 
 /** Width of the diagrams on the page, in px. */
@@ -47,14 +54,14 @@ const diagramWidth = 860;
 
 /** Creates the report of a design. */
 export async function writeReport(
-  { cluster, failures, files, origin }: ReportSource,
+  { cluster, failures, sizing, files, origin }: ReportSource,
   format: ReportFormat,
   layout: LayoutEngine,
 ): Promise<string> {
   const diagnostics = files.flatMap(({ file, diagnostics: own }) =>
     own.map((one) => (files.length > 1 ? { file, ...one } : one)),
   );
-  const report = clusterReport(cluster, failures, diagnostics);
+  const report = clusterReport(cluster, failures, diagnostics, sizing);
   if (format === 'markdown') return markdownReport(report, origin);
   const source = sourceAtStart(cluster);
   const views: readonly ViewName[] = hasAdapters(cluster) ? ['overview', 'network'] : ['overview'];
