@@ -1,3 +1,4 @@
+/** The requests and page messages of *Import*, *Compare* and *Export Design*. */
 import { RequestType } from 'vscode-jsonrpc';
 import type { WireRange } from './files';
 
@@ -7,10 +8,10 @@ export interface ChosenFile {
   readonly data: string;
 }
 
-/** New hosts in place of those of the input. Memory in GB. Null: the default, or not known. */
+/** New nodes in place of the hosts of the input. Memory in GB. Null: the review proposes a value. */
 export interface HostChoice {
-  readonly count: number;
-  readonly memory: number;
+  readonly count: number | null;
+  readonly memory: number | null;
   /** Memory that each host keeps for itself. */
   readonly reserve: number | null;
   readonly processors: number | null;
@@ -23,6 +24,8 @@ export interface ImportChoices {
   /** The cluster in the files. Null: the first one. */
   readonly cluster: string | null;
   readonly hosts: HostChoice | null;
+  /** Names of virtual machines to leave out, separated by commas, with the wildcards `*` and `?`. */
+  readonly exclude: string | null;
   /** Name of the new cluster. */
   readonly name: string | null;
   /** Windows Server release. */
@@ -49,13 +52,15 @@ export interface ImportReview {
   readonly clusters: readonly string[];
   /** Hosts in the files, which new ones can replace. */
   readonly hostsInFiles: number;
-  /** Name and release that the design has, and the releases there are. */
+  /** The new nodes that the design has, chosen or proposed. Null: it has the hosts of the files. */
+  readonly hosts: HostChoice | null;
+  /** The name and release of the design, and all releases. */
   readonly name: string;
   readonly version: string;
   readonly versions: readonly string[];
   readonly verdict: Verdict;
-  /** What the design has: `300`, `virtual machines`. */
-  readonly found: readonly { readonly count: number; readonly what: string }[];
+  /** The totals, such as `300`, `virtual machines`, `285 running`. */
+  readonly totals: readonly { readonly amount: string; readonly what: string; readonly detail: string }[];
   readonly remarks: readonly {
     readonly kind: 'missing' | 'left_out' | 'assumed';
     readonly text: string;
@@ -180,7 +185,7 @@ export interface InterchangeState {
   readonly design: string | null;
 }
 
-export const noChoices: ImportChoices = { cluster: null, hosts: null, name: null, version: null };
+export const noChoices: ImportChoices = { cluster: null, hosts: null, exclude: null, name: null, version: null };
 
 /** Messages from both pages: other choices, or the wish to select other files. */
 export type InputMessage = { readonly type: 'choose'; readonly choices: ImportChoices } | { readonly type: 'files' };

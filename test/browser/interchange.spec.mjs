@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { examplesFolder } from '../../scripts/lib/project.mjs';
-import { notification, pick, runCommand } from './driver/commands.mjs';
+import { pick, runCommand } from './driver/commands.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
@@ -34,23 +34,23 @@ describe('import and compare', () => {
     },
   });
 
-  it('says how many hosts are enough for the virtual machines of an inventory', async () => {
+  it('proposes the nodes for the virtual machines of an inventory', async () => {
     const { page } = window();
     // The commands are there as soon as a design is.
     await openFile(page, designed);
     await runCommand(page, 'HA Cluster: Import Cluster…');
     await pick(page, inventory);
     const frame = panel(page);
-    await frame.getByRole('heading', { name: 'Choose the hosts' }).waitFor();
-    await frame.getByLabel('Hosts', { exact: true }).fill('4');
+    await frame.getByRole('heading', { name: /^You need \d nodes/ }).waitFor();
     await frame.getByLabel('Memory of each').fill('128');
-    await frame.getByRole('heading', { name: '3 of 4 hosts are enough' }).waitFor();
-    await frame.getByText('20 running virtual machines need 321.3 GB').waitFor();
+    await frame.getByRole('heading', { name: /^You need 4 nodes of 128 GB/ }).waitFor();
+    await frame.getByLabel('Leave out virtual machines').fill('vm2*');
+    await frame.getByRole('heading', { name: /^You need 3 nodes of 128 GB/ }).waitFor();
+    await frame.getByText('160 GB', { exact: true }).waitFor();
     await screenshot(page, 'import');
     await frame.getByRole('button', { name: 'Create Design' }).click();
-    // Its votes may be between the name and the block already.
-    await page.locator('.view-line', { hasText: /node\s"HV04".*memory\s=\s128GB/ }).waitFor();
-    await notification(page, '3 of 4 hosts are enough').getByRole('button', { name: 'Simulate Failover…' }).waitFor();
+    await page.locator('.tab', { hasText: 'PROD.hacluster' }).first().waitFor();
+    await page.locator('.view-line', { hasText: /node\s"HV03".*memory\s=\s128GB/ }).waitFor();
   });
 
   it('shows what differs from a design, and leads to the declaration', async () => {

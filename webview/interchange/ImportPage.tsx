@@ -1,12 +1,13 @@
+/** The page *Import*: the verdict, the totals, the choices and the report, beside the design that they give. */
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { ImportChoices, ImportReview } from '../../src/protocol/interchange';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { figure, Notice, VerdictLine } from '../shared/parts';
+import { Notice, VerdictLine } from '../shared/parts';
 import { useContent, type PageProps, type Send } from './content';
 import { Preview, type ShownLine } from './Preview';
-import { Choice, Hosts, NewCluster } from './choices';
+import { Choice, Exclude, NewCluster, Nodes } from './choices';
 
 const headings = [
   ['missing', 'Not in the files', 'The design has a comment where each belongs.'],
@@ -54,7 +55,7 @@ interface ReviewProps {
 }
 
 function Review({ review, choices, send, show }: ReviewProps): VNode {
-  const { cluster, clusters, verdict, found, remarks, hostsInFiles } = review;
+  const { cluster, clusters, verdict, totals, remarks } = review;
   // The newest choices, which the page may not show yet.
   const newest = useRef(choices);
   const choose = (changes: Partial<ImportChoices>): void => {
@@ -81,29 +82,27 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
           </div>
         </section>
       )}
-      <Hosts
-        key={`hosts of ${cluster}`}
-        count={hostsInFiles}
-        hosts={choices.hosts}
-        choose={(hosts) => choose({ hosts })}
-      />
-      <NewCluster key={`name of ${cluster}`} review={review} choose={choose} />
       <section>
-        <h3>In the design</h3>
-        <ul class="found">
-          {found.map(({ count, what }) => (
+        <h3>
+          Totals <span>Check them against the source.</span>
+        </h3>
+        <ul class="totals">
+          {totals.map(({ amount, what, detail }) => (
             <li key={what}>
-              <b>{figure(count)}</b> {what}
+              <b>{amount}</b> {what} <small>{detail}</small>
             </li>
           ))}
         </ul>
+        <Exclude chosen={choices.exclude} choose={(exclude) => choose({ exclude })} />
       </section>
+      <Nodes key={`nodes of ${cluster}`} review={review} chosen={choices.hosts} choose={(hosts) => choose({ hosts })} />
+      <NewCluster key={`name of ${cluster}`} review={review} choose={choose} />
       <Remarks remarks={remarks} show={show} />
     </div>
   );
 }
 
-/** What the files contain and what is missing, before a design is made from them. */
+/** Shows what the files contain and what is missing, before a design is made from them. */
 export function ImportPage(props: PageProps): VNode {
   const { content, isWorking, refused } = useContent(props, 'review');
   const send: Send = (message) => props.host.send(message);

@@ -1,8 +1,9 @@
+/** The fields of the page *Import*: the nodes, the virtual machines to leave out, and the name and release of the cluster. */
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { HostChoice, ImportChoices, ImportReview } from '../../src/protocol/interchange';
+import { formatCount } from '../../src/util/text';
 import { Field } from '../shared/Field';
-import { figure } from '../shared/parts';
 
 /** How long to wait after a keystroke before the fields are sent, ms. */
 const pause = 400;
@@ -24,6 +25,7 @@ interface ChoiceProps {
   readonly onChoose: () => void;
 }
 
+/** A radio button as a card. */
 export function Choice({ name, isChosen, title, detail, onChoose }: ChoiceProps): VNode {
   return (
     <label class={isChosen ? 'choice chosen' : 'choice'}>
@@ -37,89 +39,114 @@ export function Choice({ name, isChosen, title, detail, onChoose }: ChoiceProps)
 }
 
 /** Largest values of the fields; memory in GB. */
-const most = { count: 64, memory: 24 * 1024, reserve: 1024, processors: 2048 } as const;
+const max = { count: 64, memory: 24 * 1024, reserve: 1024, processors: 2048 } as const;
 
-/** What applies to fields that are empty. */
-const usual: Readonly<Record<string, string>> = { reserve: '2', first: 'HV01' };
-
-/** The number in a field; null if it is empty or cannot be. */
+/** Returns the number in a field; null if it is empty or out of range. */
 function numberIn(text: string, limit: number): number | null {
   const value = Number(text);
   return text !== '' && value >= 0 && value <= limit ? value : null;
 }
 
-interface HostsProps {
-  readonly count: number;
-  readonly hosts: HostChoice | null;
+interface NodesProps {
+  readonly review: ImportReview;
+  readonly chosen: HostChoice | null;
   readonly choose: (hosts: HostChoice | null) => void;
 }
 
-/** Whether the hosts of the input stay, or which new ones replace them. */
-export function Hosts({ count, hosts, choose }: HostsProps): VNode {
+/** Whether the hosts of the input stay, or which new nodes replace them. An empty field shows the proposed value. */
+export function Nodes({ review: { hostsInFiles, hosts }, chosen, choose }: NodesProps): VNode {
   const later = useLater();
-  const [isNew, setNew] = useState(hosts !== null || count === 0);
+  const [isNew, setNew] = useState(chosen !== null || hostsInFiles === 0);
   const [fields, setFields] = useState({
-    count: String(hosts?.count ?? ''),
-    memory: String(hosts?.memory ?? ''),
-    reserve: String(hosts?.reserve ?? ''),
-    processors: String(hosts?.processors ?? ''),
-    first: hosts?.first ?? '',
+    count: String(chosen?.count ?? ''),
+    memory: String(chosen?.memory ?? ''),
+    reserve: String(chosen?.reserve ?? ''),
+    processors: String(chosen?.processors ?? ''),
+    first: chosen?.first ?? '',
   });
-  const change = (next: typeof fields): void => {
-    setFields(next);
-    const [number, memory] = [numberIn(next.count, most.count), numberIn(next.memory, most.memory)];
-    if (number === null || !Number.isInteger(number) || number < 1 || memory === null || memory < 1) return;
-    const reserve = numberIn(next.reserve, most.reserve);
-    const processors = numberIn(next.processors, most.processors);
-    later(() => choose({ count: number, memory, reserve, processors, first: next.first || null }));
-  };
+  const choiceIn = (texts: typeof fields): HostChoice => ({
+    count: numberIn(texts.count, max.count),
+    memory: numberIn(texts.memory, max.memory),
+    reserve: numberIn(texts.reserve, max.reserve),
+    processors: numberIn(texts.processors, max.processors),
+    first: texts.first || null,
+  });
   const field = (name: keyof typeof fields, label: string, unit?: string): VNode => (
     <Field
       label={label}
       value={fields[name]}
-      {...(name !== 'first' && { most: most[name] })}
+      {...(name !== 'first' && { most: max[name] })}
       {...(unit !== undefined && { unit })}
-      {...(name in usual && { usual: usual[name] })}
-      onInput={(value) => change({ ...fields, [name]: value })}
+      usual={name === 'first' ? 'HV01' : String(hosts?.[name] ?? '')}
+      onInput={(value) => {
+        const next = { ...fields, [name]: value };
+        setFields(next);
+        later(() => choose(choiceIn(next)));
+      }}
     />
   );
+  const select = (wantsNew: boolean): void => {
+    setNew(wantsNew);
+    later(() => choose(wantsNew ? choiceIn(fields) : null));
+  };
   return (
     <section>
-      <h3>Hosts</h3>
-      <div class="choices">
-        {count > 0 && (
+      <h3>Nodes {isNew && <span>Empty fields take the proposed value.</span>}</h3>
+      {hostsInFiles > 0 && (
+        <div class="choices">
           <Choice
             name="hosts"
             isChosen={!isNew}
-            title={`Keep the ${figure(count)} hosts`}
+            title={`Keep the ${formatCount(hostsInFiles, 'host')}`}
             detail="as they are in the files"
-            onChoose={() => {
-              setNew(false);
-              choose(null);
-            }}
+            onChoose={() => select(false)}
           />
-        )}
-        <Choice
-          name="hosts"
-          isChosen={isNew}
-          title={count > 0 ? 'Replace them with new hosts' : 'Plan new hosts'}
-          detail="to see how many you need"
-          onChoose={() => {
-            setNew(true);
-            change(fields);
-          }}
-        />
-      </div>
+          <Choice
+            name="hosts"
+            isChosen={isNew}
+            title="Plan new nodes"
+            detail="to see what to buy"
+            onChoose={() => select(true)}
+          />
+        </div>
+      )}
       {isNew && (
         <div class="numbers">
-          {field('count', 'Hosts')}
+          {field('count', 'Nodes')}
           {field('memory', 'Memory of each', 'GB')}
-          {field('reserve', 'Reserved for the host', 'GB')}
           {field('processors', 'Processors')}
+          {field('reserve', 'Reserved for the host', 'GB')}
           {field('first', 'Name of the first')}
         </div>
       )}
     </section>
+  );
+}
+
+interface ExcludeProps {
+  readonly chosen: string | null;
+  readonly choose: (exclude: string | null) => void;
+}
+
+/** The names of the virtual machines that do not move to the new cluster. */
+export function Exclude({ chosen, choose }: ExcludeProps): VNode {
+  const later = useLater();
+  const [text, setText] = useState(chosen ?? '');
+  return (
+    <div class="numbers">
+      <label class="number exclude">
+        <span>Leave out virtual machines</span>
+        <input
+          type="text"
+          value={text}
+          placeholder="Names or patterns, such as vcenter*, test-??"
+          onInput={({ currentTarget: { value } }) => {
+            setText(value);
+            later(() => choose(value.trim() || null));
+          }}
+        />
+      </label>
+    </div>
   );
 }
 

@@ -27,19 +27,32 @@ function review(files: readonly ChosenFile[], choices: Partial<ImportChoices> = 
   return reviewImport({ uri: '', files, choices: { ...noChoices, ...choices } });
 }
 
-function hosts(count: number, memory: number, more: Partial<HostChoice> = {}): HostChoice {
+function hosts(count: number | null, memory: number | null, more: Partial<HostChoice> = {}): HostChoice {
   return { count, memory, reserve: null, processors: null, first: null, ...more };
 }
 
 describe('the review of an import', () => {
-  it.each<readonly [hosts: HostChoice | null, title: string, detail: RegExp]>([
-    [null, 'Choose the hosts', /^6 running virtual machines need 96\.4 GB, including 64 MB each for Hyper-V\./],
-    [hosts(3, 64), '2 of 3 hosts are enough', /The design survives the loss of any one node\.$/],
-    [hosts(3, 48), 'You need 4 hosts and have 3', /After the loss of HV01, .* 1 other service would stay down too\./],
-    [hosts(1, 512), 'One host cannot take over from another', /Add a second host/],
-  ])('says what fits with %o', (chosen, title, detail) => {
+  it.each<readonly [hosts: HostChoice | null, state: string, title: RegExp, nodes: Partial<HostChoice>]>([
+    [null, 'online', /^You need \d nodes of \d+ GB and \d+ processors/, {}],
+    [hosts(null, 48), 'online', /^You need 4 nodes of 48 GB/, { count: 4, memory: 48, reserve: 4 }],
+    [hosts(3, 64), 'online', /^You need 3 nodes of 64 GB/, { count: 3, memory: 64, reserve: 6 }],
+    [hosts(3, 48), 'failed', /^You need 4 nodes of 48 GB/, { count: 3, memory: 48 }],
+    [hosts(null, 8), 'failed', /^No number of nodes of 8 GB/, { memory: 8 }],
+  ])('proposes what the user has not chosen, and says whether it is enough: %o', (chosen, state, title, nodes) => {
     const result = review([six], { hosts: chosen });
-    expect(result).toMatchObject({ verdict: { title, detail: expect.stringMatching(detail) as string } });
+    expect(result).toMatchObject({ verdict: { state, title: expect.stringMatching(title) as string }, hosts: nodes });
+  });
+
+  it('keeps the hosts of the files until the user plans new ones', () => {
+    const files = [fileOf('cluster.json', JSON.stringify(collected()))];
+    expect(review(files)).toMatchObject({ hostsInFiles: 2, hosts: null });
+    expect(review(files, { hosts: hosts(null, 256) })).toMatchObject({ hostsInFiles: 2, hosts: { memory: 256 } });
+  });
+
+  it('leaves out the virtual machines that the user names', () => {
+    expect(review([six], { exclude: 'vm0, VM?1; *5,' })).toMatchObject({
+      totals: expect.arrayContaining([{ amount: '4', what: 'virtual machines', detail: '4 running' }]) as unknown,
+    });
   });
 
   it('offers the clusters of the input and shows the first', () => {
@@ -47,7 +60,7 @@ describe('the review of an import', () => {
     const first = review(files);
     expect(first).toMatchObject({ cluster: 'PROD', clusters: ['PROD', 'LAB'] });
     expect(review(files, { cluster: 'LAB' })).toMatchObject({
-      found: expect.arrayContaining([{ count: 2, what: 'virtual machines' }]) as unknown,
+      totals: expect.arrayContaining([{ amount: '2', what: 'virtual machines', detail: '2 running' }]) as unknown,
     });
   });
 

@@ -9,26 +9,12 @@ import {
   type ImportReview,
   type InterchangeState,
 } from '../../../protocol/interchange';
-import { languageId } from '../../../protocol/server';
-import { commands } from '../../shared/commands';
+import { createDesign } from '../../shared/open-design';
 import type { PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
 import { InterchangePanel, parseInputMessage, chooseFiles, fileNamesOf, readAll, type PagePlace } from './page';
 
-const simulate = 'Simulate Failover…';
 const importTitle = 'Import Cluster';
-
-/** Opens the imported design without saving it, and says whether one node may fail. */
-async function createDesign({ text, verdict }: ImportReview): Promise<void> {
-  const document = await vscode.workspace.openTextDocument({ language: languageId, content: text });
-  await vscode.window.showTextDocument(document);
-  const message = `${verdict.title}. ${verdict.detail}`;
-  const actions = verdict.state === 'pending' ? [] : [simulate];
-  // Not awaited: the message can stay for a long time.
-  void vscode.window.showInformationMessage(message, ...actions).then(async (chosen) => {
-    if (chosen === simulate) await vscode.commands.executeCommand(commands.simulateFailover, document.uri);
-  });
-}
 
 const parseFromImport: PageParser<FromImportPage> = (message) =>
   message['type'] === 'create' ? { type: 'create' } : parseInputMessage(message);
@@ -67,7 +53,7 @@ export async function showImport(services: Services, place: PagePlace, start: In
       run: async () => {
         if (!shown) return;
         page.dispose();
-        await createDesign(shown);
+        await createDesign(shown.name, shown.text);
       },
     },
   });

@@ -12,6 +12,7 @@ import {
   type ToInterchangePage,
 } from '../../../protocol/interchange';
 import { isRecord } from '../../../protocol/parse';
+import { importLimits } from '../../../util/limits';
 import { messageOf, UserError } from '../../shared/errors';
 import { fileNameOf } from '../../shared/files';
 import { PagePanel, type PageParser } from '../../shared/page-panel';
@@ -64,27 +65,29 @@ function numberOrNull(value: unknown): number | null {
   return typeof value === 'number' && value >= 0 && Number.isFinite(value) ? value : null;
 }
 
+function countOrNull(value: unknown, max: number): number | null {
+  return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= max ? value : null;
+}
+
 function parseHosts(value: unknown): HostChoice | null {
   if (!isRecord(value)) return null;
   const { count, memory, reserve, processors, first } = value;
-  const isCount = typeof count === 'number' && Number.isInteger(count) && count >= 1 && count <= 64;
-  if (!isCount) return null;
-  const [known, kept, logical] = [memory, reserve, processors].map(numberOrNull);
   return {
-    count,
-    memory: known ?? 0,
-    reserve: kept ?? null,
-    processors: logical === undefined || logical === null || !Number.isInteger(logical) || logical < 1 ? null : logical,
+    count: countOrNull(count, 64),
+    memory: memory === 0 ? null : numberOrNull(memory),
+    reserve: numberOrNull(reserve),
+    processors: countOrNull(processors, 2048),
     first: textOrNull(first),
   };
 }
 
 function parseChoices(value: unknown): ImportChoices {
   if (!isRecord(value)) return noChoices;
-  const { cluster, hosts, name, version } = value;
+  const { cluster, hosts, exclude, name, version } = value;
   return {
     cluster: textOrNull(cluster),
     hosts: parseHosts(hosts),
+    exclude: textOrNull(exclude),
     name: textOrNull(name),
     version: textOrNull(version),
   };
@@ -107,9 +110,6 @@ export const parseInputMessage: PageParser<InputMessage> = ({ type, choices }) =
 
 const megabyte = 1024 ** 2;
 
-/** The limits of `hacluster import`. */
-const limits = { fileBytes: 64 * megabyte, totalBytes: 256 * megabyte } as const;
-
 const extensions = ['xlsx', 'xlsm', 'json', 'xml', 'clixml', 'csv', 'tsv', 'zip'];
 
 /** Characters that are converted at a time: more arguments than this can exhaust the stack. */
@@ -130,28 +130,31 @@ export async function readAll(addresses: readonly string[]): Promise<readonly Ch
     const uri = vscode.Uri.parse(address);
     const { size } = await vscode.workspace.fs.stat(uri);
     total += size;
-    if (size > limits.fileBytes || total > limits.totalBytes)
+    if (size > importLimits.fileBytes || total > importLimits.totalBytes)
       throw new UserError(
-        `${fileNameOf(uri)} is too large: a file can have ${limits.fileBytes / megabyte} MB, all together ${limits.totalBytes / megabyte} MB. Export fewer virtual machines at a time.`,
+        `${fileNameOf(uri)} is too large: a file can have ${importLimits.fileBytes / megabyte} MB, all together ${importLimits.totalBytes / megabyte} MB. Export fewer virtual machines at a time.`,
       );
     files.push({ name: fileNameOf(uri), data: base64Of(await vscode.workspace.fs.readFile(uri)) });
   }
   return files;
 }
 
-/** Asks for files of a cluster or an inventory; undefined if the user cancels. A command of a test or extension can name them. */
+/** Asks for files of a cluster or an inventory; undefined if the user cancels. The Explorer, a test or an extension can give them. */
 export async function chooseFiles(
   title: string,
   given: unknown,
   others: readonly string[] = [],
 ): Promise<readonly string[] | undefined> {
-  const named = Array.isArray(given) ? given.filter((one) => one instanceof vscode.Uri) : [];
+  const named = [given].flat().filter((one) => one instanceof vscode.Uri);
   if (named.length > 0) return named.map(String);
   const chosen = await vscode.window.showOpenDialog({
-    title,
+    title: `${title}: a table of VMs (RVTools, Excel, CSV) or the file of the collector script`,
     openLabel: 'Open',
     canSelectMany: true,
-    filters: { 'RVTools, PowerShell output, diagnostic archives': [...extensions, ...others], 'All files': ['*'] },
+    filters: {
+      'Tables of virtual machines, PowerShell output, diagnostic archives': [...extensions, ...others],
+      'All files': ['*'],
+    },
   });
   return chosen?.map(String);
 }

@@ -1,8 +1,11 @@
-/** The review of an import: what the files contain, what is missing, and whether the hosts are enough. */
+/** The review of an import: what the files contain, what is missing, and which nodes are needed. */
+import { proposeNodes } from '../../../analysis/capacity/sizing';
 import {
+  describeTotals,
   importBlocks,
   ImportError,
   writeImport,
+  type ImportedBlocks,
   type ImportOptions,
   type InputFile,
   type NewHosts,
@@ -11,7 +14,9 @@ import {
 import { createDocument } from '../../../language/document';
 import { isVersion, versions } from '../../../language/schema/version';
 import { writeString } from '../../../language/tokens';
+import type { Cluster } from '../../../model/cluster';
 import { readDesign } from '../../../model/design';
+import { recommendedReserve } from '../../../model/memory';
 import { reviewVerdict } from '../../../presentation/capacity/review';
 import type {
   ChosenFile,
@@ -44,44 +49,82 @@ function remarksOf(report: readonly Remark[], text: string): ImportReview['remar
   });
 }
 
-function newHosts({ count, memory, reserve, processors, first }: HostChoice): NewHosts {
+function clusterIn(text: string): Cluster {
+  return readDesign([createDocument('', text)]).cluster;
+}
+
+const inBytes = (gigabytes: number | null): number | undefined =>
+  gigabytes === null ? undefined : gigabytes * gigabyte;
+
+/** A proposal needs a design with nodes of any size. These also stay if no number of nodes is enough. */
+const placeholder = { count: 2, memory: 512 * gigabyte, processors: undefined } as const;
+
+/** Completes the choice of the user with the nodes that the virtual machines need. `importWith` imports them on the given hosts. */
+function completeHosts(choice: HostChoice, importWith: (hosts: NewHosts) => ImportedBlocks): NewHosts {
+  const chosen = {
+    memory: inBytes(choice.memory),
+    reserve: inBytes(choice.reserve),
+    processors: choice.processors ?? undefined,
+  };
+  const isComplete = choice.count !== null && choice.memory !== null && choice.processors !== null;
+  const proposed = isComplete
+    ? undefined
+    : runToEnd(proposeNodes(clusterIn(writeImport(importWith(placeholder))), chosen));
+  const memory = chosen.memory ?? proposed?.memory ?? placeholder.memory;
   return {
-    count,
-    memory: memory > 0 ? memory * gigabyte : undefined,
-    reserve: reserve === null ? undefined : reserve * gigabyte,
-    processors: processors ?? undefined,
-    first: first ?? undefined,
+    count: choice.count ?? proposed?.count ?? placeholder.count,
+    memory,
+    reserve: chosen.reserve ?? recommendedReserve(memory),
+    processors: chosen.processors ?? proposed?.processors,
+    first: choice.first ?? undefined,
   };
 }
 
-/** Converts the files and says what was found, what is missing, and whether one host may fail. */
+function choiceOf({ count, memory = 0, reserve = 0, processors, first }: NewHosts): HostChoice {
+  return {
+    count,
+    memory: memory / gigabyte,
+    reserve: reserve / gigabyte,
+    processors: processors ?? null,
+    first: first ?? null,
+  };
+}
+
+const nothingChosen: HostChoice = { count: null, memory: null, reserve: null, processors: null, first: null };
+
+/** Converts the files and says what was found, what is missing, and which nodes are needed. Files without hosts get new nodes. */
 export function reviewImport({ files, choices }: ImportReviewParams): ImportReviewResult {
   try {
     const { name, version } = choices;
     const inputs = inputFiles(files);
-    const hosts = choices.hosts ? newHosts(choices.hosts) : undefined;
+    const exclude = (choices.exclude ?? '')
+      .split(/[,;]/)
+      .map((one) => one.trim())
+      .filter((one) => one !== '');
     const planned = { name: name ?? undefined, version: version !== null && isVersion(version) ? version : undefined };
-    const { imported, clusters, chosen } = importChosen(
-      (one) => importBlocks(inputs, { decode: decodeText, cluster: one, hosts, planned }),
-      choices.cluster,
-    );
+    const importWith = (hosts: NewHosts | undefined): ChosenImport<ImportedBlocks> =>
+      importChosen(
+        (one) => importBlocks(inputs, { decode: decodeText, cluster: one, hosts, exclude, planned }),
+        choices.cluster,
+      );
+    const asFound = choices.hosts ? undefined : importWith(undefined);
+    const keepsHosts = asFound !== undefined && asFound.imported.hosts > 0;
+    const hosts = keepsHosts
+      ? undefined
+      : completeHosts(choices.hosts ?? nothingChosen, (some) => importWith(some).imported);
+    const { imported, clusters, chosen } = keepsHosts ? asFound : importWith(hosts);
     const text = writeImport(imported);
-    const { cluster } = readDesign([createDocument('', text)]);
-    const counts: ImportReview['found'] = [
-      { count: cluster.nodes.all.length, what: 'host' },
-      { count: cluster.virtualMachines.all.length, what: 'virtual machine' },
-      { count: cluster.disks.all.length, what: 'clustered disk' },
-      { count: cluster.networks.all.length, what: 'network' },
-    ].map(({ count, what }) => ({ count, what: count === 1 ? what : `${what}s` }));
+    const cluster = clusterIn(text);
     return {
       cluster: chosen ?? cluster.name,
       clusters,
       hostsInFiles: imported.hosts,
+      hosts: hosts ? choiceOf(hosts) : null,
       name: cluster.name,
       version: cluster.version,
       versions,
       verdict: runToEnd(reviewVerdict(cluster)),
-      found: counts,
+      totals: describeTotals(imported.totals),
       remarks: remarksOf(imported.report, text),
       text,
     };
@@ -98,6 +141,7 @@ function bytesOf(data: string): Uint8Array {
   return bytes;
 }
 
+/** Decodes the files that a page has sent. */
 export function inputFiles(files: readonly ChosenFile[]): readonly InputFile[] {
   return files.map(({ name, data }) => ({ name, bytes: bytesOf(data) }));
 }
@@ -124,7 +168,7 @@ export function decodeText(bytes: Uint8Array): string {
   }
 }
 
-/** What was imported, and which cluster that is if the files have several. */
+/** An import, and its cluster if the files have several. */
 export interface ChosenImport<T> {
   readonly imported: T;
   readonly clusters: readonly string[];
