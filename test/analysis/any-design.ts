@@ -172,10 +172,11 @@ group SQL { ${role}  physical_disk Data  ${networks > 0 ? 'ip_address Address { 
 /** Half of the designs are larger and more uniform: there, shortcuts take the place of runs. */
 const anyParameters = fc.oneof(parameters(6, [2, 4]), parameters(20, [4, 7]));
 
-/** The text of a design that can be simulated. One in three has switches, replicas or domain controllers. */
-export const anyDesign: fc.Arbitrary<string> = fc
-  .tuple(anyParameters, fc.oneof({ weight: 2, arbitrary: fc.constant(undefined) }, anyInfrastructure))
-  .map(textOf);
+/** The text of a design that can be simulated, without switches, replicas and domain controllers. */
+export const anyPlainDesign: fc.Arbitrary<string> = fc.tuple(anyParameters, fc.constant(undefined)).map(textOf);
 
-/** The text of a design that has them. */
+/** The text of a design with some of them. */
 export const anyDesignWithInfrastructure: fc.Arbitrary<string> = fc.tuple(anyParameters, anyInfrastructure).map(textOf);
+
+/** The text of any design that can be simulated. */
+export const anyDesign: fc.Arbitrary<string> = fc.oneof({ weight: 2, arbitrary: anyPlainDesign }, anyDesignWithInfrastructure);

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { expectAvailability } from '../../src/analysis/availability/availability';
 import { cutSets } from '../../src/analysis/availability/cut-sets';
 import { setsOf, someSubset } from '../../src/analysis/failures/combinations';
-import { faultKinds } from '../../src/analysis/failures/fault-kinds';
+import { faultKinds, type FaultKind } from '../../src/analysis/failures/fault-kinds';
 import { faultsOf, type Fault } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../src/analysis/rules/rules';
@@ -21,7 +21,7 @@ import { simulate } from '../../src/simulation/simulate';
 import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
-import { anyDesign } from './any-design';
+import { anyDesignWithInfrastructure, anyPlainDesign } from './any-design';
 import { Oracle } from './oracle';
 
 function names(elements: readonly { readonly name: string }[]): string {
@@ -40,9 +40,25 @@ function upToTwo(faults: readonly Fault[], ordered = false): readonly (readonly 
   return [[], ...setsOf(faults, 1), ...(ordered ? inOrder : setsOf(faults, 2))];
 }
 
+/** A design, and the kinds of faults that are combined in it: at the same time, and one after the other. */
+interface Sample {
+  readonly text: string;
+  readonly kinds: readonly FaultKind[];
+  readonly orderedKinds: readonly FaultKind[];
+}
+
+const plainSamples = anyPlainDesign.map(
+  (text): Sample => ({ text, kinds: faultKinds, orderedKinds: ['node', 'witness', 'disk', 'network'] }),
+);
+
+/** All pairs of all faults would take seconds for each design, so each gets a few kinds. */
+const samplesWithInfrastructure = fc
+  .tuple(anyDesignWithInfrastructure, fc.shuffledSubarray([...faultKinds], { minLength: 2, maxLength: 2 }))
+  .map(([text, kinds]): Sample => ({ text, kinds: [...new Set([...kinds, 'switch'] as const)], orderedKinds: kinds }));
+
 /** What has to hold for every design. All checks of a design share the runs of its oracle. */
-const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Oracle, text: string) => void>> = {
-  'the generator writes designs that can be simulated': (_simulator, _oracle, text) => {
+const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Oracle, sample: Sample) => void>> = {
+  'the generator writes designs that can be simulated': (_simulator, _oracle, { text }) => {
     expect(
       checkDesign(designOf(text)).flatMap(({ code, message }) => (blocksSimulation(code) ? [message] : [])),
     ).toEqual([]);
@@ -51,9 +67,10 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
   'verify and the tolerance table name exactly the smallest sets of faults that simulate does not survive': (
     simulator,
     oracle,
+    { kinds },
   ) => {
-    const request = { failures: 2, kinds: faultKinds };
-    const faults = faultsOf(simulator.cluster, faultKinds);
+    const request = { failures: 2, kinds };
+    const faults = faultsOf(simulator.cluster, kinds);
     const expected = minimal(upToTwo(faults), (set) => !oracle.survives(set));
     const { counterexamples } = runToEnd(verify(simulator, { ...request, ordered: false }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(expected);
@@ -63,8 +80,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     expect(minimal(failing, () => true)).toEqual(expected);
   },
 
-  'verify --ordered names exactly the shortest sequences that simulate does not survive': (simulator, oracle) => {
-    const kinds = ['node', 'witness', 'disk', 'network'] as const;
+  'verify --ordered names exactly the shortest sequences that simulate does not survive': (simulator, oracle, { orderedKinds: kinds }) => {
     const sequences = upToTwo(faultsOf(simulator.cluster, kinds), true);
     const { counterexamples } = runToEnd(verify(simulator, { failures: 2, kinds, ordered: true }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(
@@ -86,11 +102,12 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
   'cutsets names exactly the smallest sets of faults after which simulate leaves a service down': (
     simulator,
     oracle,
+    { kinds },
   ) => {
-    const sets = upToTwo(faultsOf(simulator.cluster, faultKinds));
+    const sets = upToTwo(faultsOf(simulator.cluster, kinds));
     // The first and the last are mostly of different kinds.
     for (const { kind, name } of simulator.services.filter((_, at, all) => at === 0 || at === all.length - 1)) {
-      const found = runToEnd(cutSets(simulator, { of: { kind, name }, order: 2, kinds: faultKinds }));
+      const found = runToEnd(cutSets(simulator, { of: { kind, name }, order: 2, kinds }));
       expect([name, found.sets.map(names)]).toEqual([name, minimal(sets, (set) => oracle.down(set).has(name))]);
     }
   },
@@ -99,8 +116,9 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     simulator,
     oracle,
   ) => {
-    const { subjects, unrated } = runToEnd(expectAvailability(simulator, ['node', 'storage']));
-    const rated = faultsOf(simulator.cluster, ['node', 'storage']).filter(
+    const kinds = ['node', 'storage', 'switch', 'server'] as const;
+    const { subjects, unrated } = runToEnd(expectAvailability(simulator, kinds));
+    const rated = faultsOf(simulator.cluster, kinds).filter(
       ({ name }) => !names(unrated).split(' ').includes(name),
     );
     const services = subjects.filter(({ subject }) => subject.kind !== 'workload');
@@ -122,7 +140,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     }
   },
 
-  'check, the report and compare agree with verify on the failure of nodes': (simulator, oracle, text) => {
+  'check, the report and compare agree with verify on the failure of nodes': (simulator, oracle, { text }) => {
     const { cluster } = simulator;
     const tolerates = (failures: number): boolean =>
       runToEnd(verify(simulator, { failures, kinds: ['node'], ordered: false })).counterexamples.length === 0;
@@ -148,18 +166,21 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
 };
 
 describe('every command agrees with simulate and with the others', () => {
-  it('on random designs', () => {
-    const property = fc.property(anyDesign, (text) => {
-      const { cluster } = designOf(text);
+  it.each([
+    ['on random designs', plainSamples, 40],
+    ['with switches, replicas and domain controllers', samplesWithInfrastructure, 20],
+  ])('%s', (_, samples, runs) => {
+    const property = fc.property(samples, (sample) => {
+      const { cluster } = designOf(sample.text);
       const [simulator, oracle] = [new FailureSimulator(cluster), new Oracle(cluster)];
       for (const [title, check] of Object.entries(checks)) {
         try {
-          check(simulator, oracle, text);
+          check(simulator, oracle, sample);
         } catch (cause) {
           throw new Error(`It is not true that ${title}.`, { cause });
         }
       }
     });
-    fc.assert(property, { numRuns: propertyRuns(40) });
+    fc.assert(property, { numRuns: propertyRuns(runs) });
   });
 });
