@@ -100,9 +100,10 @@ export function describeMissingSites(cluster: Cluster): readonly string[] {
   ];
 }
 
-/** Says how much more memory running virtual machines can take than they are counted with; nothing if none has dynamic memory. */
+/** Says how much more memory running virtual machines can take than they are counted with; those with a `memory_demand` count with that. */
 export function describeDynamicMemory(cluster: Cluster): readonly string[] {
-  const extraOf = ({ values: { memory = 0, maximum_memory = 0 } }: VirtualMachine): number => maximum_memory - memory;
+  const extraOf = ({ values: { memory = 0, maximum_memory = 0, memory_demand } }: VirtualMachine): number =>
+    memory_demand === undefined ? maximum_memory - memory : 0;
   const growing = runningMachines(cluster).filter((machine) => extraOf(machine) > 0);
   if (growing.length === 0) return [];
   const extraMb = growing.reduce((sum, machine) => sum + extraOf(machine), 0) / bytesPerMb;

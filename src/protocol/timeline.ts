@@ -20,7 +20,18 @@ export interface TimelineBar {
 /** One row of the time line. `rest` stands for the roles that the run does not affect. */
 export interface TimelineRow {
   readonly kind:
-    'node' | 'quorum' | 'group' | 'virtual_machine' | 'guest_cluster' | 'nlb_cluster' | 'workload' | 'rest';
+    | 'node'
+    | 'quorum'
+    | 'group'
+    | 'virtual_machine'
+    | 'guest_cluster'
+    | 'nlb_cluster'
+    | 'workload'
+    | 'switch'
+    | 'adapter'
+    | 'server'
+    | 'replica'
+    | 'rest';
   readonly name: string;
   /** The first bar begins at step 0. */
   readonly bars: readonly TimelineBar[];

@@ -22,12 +22,12 @@ export type Why = WhyOffline | 'not_clustered' | 'guest_quorum' | 'too_few_hosts
 /** Each reason in a few words, to follow the name of a service. Findings, commands, pages and reports all use these. */
 export const reasons: Readonly<Record<Why, string>> = {
   memory: 'no node has enough free memory',
-  affinity: 'every node that could host it has a group of the same anti-affinity class',
+  affinity: 'every node that could host it has a role of the same anti-affinity class',
   no_path: 'no remaining node has a path to the disk',
   no_network: 'no remaining node has the network',
   too_few_processors: 'no remaining node has enough logical processors',
   not_possible_owner: 'no remaining node is a possible owner',
-  threshold: 'its group has reached its failover threshold',
+  threshold: 'its role has reached its failover threshold',
   already_tried: 'it failed on every node that could host it',
   down: 'every node that could host it is down',
   paused: 'the nodes that could host it are paused',

@@ -47,7 +47,7 @@ export function* listSingleFaults(
   onOutcome?: (outcome: FailureOutcome) => void,
 ): Generator<Progress, SingleFaults, undefined> {
   const { cluster, atRest } = simulator;
-  const all = kinds.flatMap((kind) => faultsOf(cluster, [kind]));
+  const all = faultsOf(cluster, kinds);
   const redundant = new Set(all.filter((fault) => isRedundant(cluster, fault)));
   const others = all.filter((fault) => !redundant.has(fault));
   const skipped = kinds.filter((kind) => others.filter((fault) => fault.kind === kind).length > maxFaultsOfKind);

@@ -80,13 +80,13 @@ export interface InterruptionGroup {
 }
 
 const explanations: Readonly<Record<InterruptionReason, string>> = {
-  quorum: 'The cluster has no quorum while the node is off, and stops all its groups.',
+  quorum: 'The cluster has no quorum while the node is off, and stops all its roles.',
   storage: 'The pool or Cluster Shared Volume with the data is offline while the node is off.',
   stuck: 'What a drain cannot move stops when its node shuts down, and starts again when a node can take it.',
   preempted: 'The memory is needed for roles of higher priority.',
   not_running: 'The outage is there before the plan begins.',
   other: 'A resource fails, or something that it needs does, such as a file server. Simulate the plan to see why.',
-  saved: 'A group with other resources than virtual machines and disks cannot move live: it goes offline to move.',
+  saved: 'A role with other resources than virtual machines and disks cannot move live: it goes offline to move.',
   moved: 'Roles without virtual machines cannot move live: they go offline, and come online on the other node.',
   member: 'A guest cluster or NLB cluster is unavailable while too many of its virtual machines are interrupted.',
 };
@@ -107,7 +107,7 @@ function explanationOf(cluster: Cluster, interruption: PlannedOutage): string {
   if (why === 'stuck' && !service.group)
     return 'A virtual machine that is not clustered is saved when its node shuts down, and restored when the node is back.';
   if (why === 'saved' && !cluster.profile.drains)
-    return 'This release cannot drain a node: groups that do not move live go offline, move, and come online again.';
+    return 'This release cannot drain a node: roles that do not move live go offline, move, and come online again.';
   if (!isSavedForPriority(cluster, interruption)) return explanations[why];
   return describePriority(service.group?.values.priority ?? 'low');
 }
@@ -206,7 +206,7 @@ export function describeOrder({ orderedBy, steps }: Maintenance): string | undef
   if (orderedBy === 'request' || steps.length < 2) return undefined;
   return orderedBy === 'file'
     ? 'The nodes are in the order of the design.'
-    : 'Nodes with the fewest groups of high priority come first.';
+    : 'Nodes with the fewest roles of high priority come first.';
 }
 
 /** Says which groups are not back on their node after the maintenance; undefined if all are. */
@@ -214,7 +214,7 @@ export function describeDisplaced({ displaced, isBalanced }: Maintenance): strin
   if (displaced.length === 0) return undefined;
   const shown = displaced.slice(0, maxNamed).map(({ group, host }) => `${group} is on ${host}`);
   const rest = displaced.length - shown.length;
-  const all = rest > 0 ? [...shown, `${formatCount(rest, 'other group')} on another node`] : shown;
+  const all = rest > 0 ? [...shown, `${formatCount(rest, 'other role')} on another node`] : shown;
   const advice = `move ${displaced.length === 1 ? 'it' : 'them'} back`;
   return `Afterwards ${formatList(all)}: ${isBalanced ? 'the load balancer moves virtual machines too' : advice}.`;
 }
@@ -237,7 +237,7 @@ export function describePhases({ steps }: Maintenance): string {
   const phases: readonly (readonly [string, number])[] = [
     ['for drains', sum(({ from_ms, drained_ms }) => drained_ms - from_ms)],
     ['for updates and restarts', sum(({ drained_ms, resumed_ms }) => resumed_ms - drained_ms)],
-    ['until the groups are back', sum(({ resumed_ms, returned_ms }) => returned_ms - resumed_ms)],
+    ['until the roles are back', sum(({ resumed_ms, returned_ms }) => returned_ms - resumed_ms)],
     ['for storage repairs', sum(({ returned_ms, to_ms }) => to_ms - returned_ms)],
   ];
   const parts = phases.filter(([, ms]) => ms >= 1000).map(([what, ms]) => `${formatSeconds(ms)} ${what}`);

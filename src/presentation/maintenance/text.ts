@@ -66,7 +66,7 @@ function stepLines(cluster: Cluster, { breakdowns }: Maintenance, step: Maintena
     `  Update and restart, ${formatSeconds(resumed_ms - drained_ms)}${broken.length > 0 ? '' : warning(step.risk)}`,
     ...broken.map(({ text }) => `    ${text}.`),
     returned_ms > resumed_ms &&
-      `  ${returns ? 'Return of the groups' : 'Return to the cluster'}, ${formatSeconds(returned_ms - resumed_ms)}`,
+      `  ${returns ? 'Return of the roles' : 'Return to the cluster'}, ${formatSeconds(returned_ms - resumed_ms)}`,
     to_ms > returned_ms &&
       `  ${hasReplicas(cluster) ? 'Synchronization' : 'Storage repair'}, ${formatSeconds(to_ms - returned_ms)}: no other node can restart before its end${warning(step.repairRisk)}`,
   ];

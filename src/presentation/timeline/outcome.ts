@@ -1,10 +1,12 @@
 /** Describes how a run ends, or the state before the next action: what is down, and why. */
 
-import { reasons } from '../../analysis/failures/reasons';
+import { needsAnyDisk, reasons } from '../../analysis/failures/reasons';
 import { faultsOf } from '../../analysis/failures/faults';
+import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { untestedAmong } from '../../analysis/failures/untested';
 import type { Cluster } from '../../model/cluster';
+import { availabilityGroupOf } from '../../model/replicas';
 import { roleState } from '../../run/subjects';
 import type { RuleId } from '../../simulation/rules';
 import { capitalised, countOf, formatList, someOf } from '../../util/text';
@@ -81,12 +83,27 @@ function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: readon
   };
 }
 
+/** Returns what the run says about the replicas that did not take over for a service, such as that one is outdated. */
+function whyNoReplica(cluster: Cluster, { events }: Run, service: Service): string | undefined {
+  const { group } = service;
+  const isDatabase = group !== undefined && availabilityGroupOf(group) !== undefined;
+  const event = events.findLast(({ kind, subject, details }) =>
+    isDatabase
+      ? kind === 'placement' && subject.name === group.name
+      : details?.['waits_for_failover'] === true &&
+        needsAnyDisk(cluster, service, new Set([subject.name.toLowerCase()])),
+  );
+  const detail = event?.text.slice(event.text.lastIndexOf(': ') + 2);
+  return detail && `${reasons.no_replica}: ${detail}`;
+}
+
 /** Says why the services of a run stay down, in the words of every other verdict; undefined if only applications do. */
 function describeWhyDown(cluster: Cluster, run: Run): string | undefined {
   const { down, unprotected, whyDown } = new FailureSimulator(cluster).evaluate(run);
   const [first] = [...down, ...unprotected];
   if (!first) return undefined;
-  const why = reasons[whyDown(first)];
+  const cause = whyDown(first);
+  const why = (cause === 'no_replica' ? whyNoReplica(cluster, run, first) : undefined) ?? reasons[cause];
   const reason = down.length + unprotected.length > 1 ? `${first.name}: ${why}.` : `${capitalised(why)}.`;
   return unprotected.length > 0 ? `${reason} Not protected: ${formatServiceNames(unprotected)}.` : reason;
 }

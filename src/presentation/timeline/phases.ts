@@ -6,6 +6,7 @@
 import { countWhile } from '../../run/columns';
 import { isAvailable } from '../../run/outages';
 import type { Run, TraceEvent } from '../../run/trace';
+import type { RuleId } from '../../simulation/rules';
 
 /** In the order in which they follow an action. */
 const kinds = ['action', 'detected', 'waits', 'moves', 'outcome'] as const;
@@ -60,12 +61,24 @@ export function isClusterStop({ kind, subject, to }: TraceEvent): boolean {
   return kind === 'quorum' && subject.kind === 'cluster' && to === 'stopped';
 }
 
+/** Whether an event makes a replica the primary. */
+export function isNewPrimary({ subject, to }: TraceEvent): boolean {
+  return subject.kind === 'replica' && to === 'primary';
+}
+
+/** Events with these rules belong to the detection of a fault, however late they come. */
+const detectionRules: ReadonlySet<unknown> = new Set<RuleId>([
+  'witness-arbitration',
+  'held-io',
+  'machines-stop-with-cluster',
+]);
+
 /** Returns the earliest phase that an event can belong to. */
 function earliestKind(event: TraceEvent, previous: TraceEvent | undefined, action_ms: number): PhaseKind {
   const { kind, to, time_ms } = event;
   if (kind === 'placement' || to === 'online_pending' || isOwnerChange(event)) return 'moves';
   if (time_ms <= action_ms) return 'action';
-  if (event.details?.['rule'] === 'witness-arbitration') return 'detected';
+  if (detectionRules.has(event.details?.['rule']) || isNewPrimary(event)) return 'detected';
   const isLate = time_ms - (previous?.time_ms ?? 0) >= minWait_ms;
   return isLate && kind !== 'membership' && to !== 'failed' ? 'waits' : 'detected';
 }

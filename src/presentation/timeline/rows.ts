@@ -1,5 +1,5 @@
 /**
- * The rows of the time line: one for each node, role and other service that a run affects, and one for the rest. Many
+ * The rows of the time line: one for each device, node, replica, role and other service that a run affects, and one for the rest. Many
  * rows that end alike are merged.
  */
 
@@ -10,13 +10,14 @@ import type { TimelineBar, TimelineRow } from '../../protocol/timeline';
 import { historyOf, type History } from '../../run/history';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
+import { declaredSubjects } from '../../run/subjects';
 import { subjectOf, type Run, type Subject } from '../../run/trace';
 import { countOf, formatState } from '../../util/text';
 import { formatOutage } from '../verdict';
 import { outageTotals } from './outcome';
 
 /** More rows of a kind than this are merged. */
-const maxRows = { node: 3, role: 6, workload: 3 } as const;
+const maxRows = { node: 3, device: 2, replica: 2, role: 6, workload: 3 } as const;
 
 /** Number of roles to read before other requests can run. */
 const rolesInSlice = 500;
@@ -84,7 +85,7 @@ function quorumRow(cluster: Cluster, history: History): Row {
 }
 
 /** If there are too many rows, merges those that end alike. A merged row shows the one that changed last. */
-function merged(rows: readonly Row[], max: number, noun: string): readonly Row[] {
+function merged(rows: readonly Row[], max: number, noun: string, plural?: string): readonly Row[] {
   if (rows.length <= max) return rows;
   const alike = new Map<string, Row[]>();
   for (const row of rows) {
@@ -100,7 +101,7 @@ function merged(rows: readonly Row[], max: number, noun: string): readonly Row[]
     const longest = members.reduce((most, { outage_ms = 0 }) => Math.max(most, outage_ms), 0);
     return {
       ...slowest,
-      name: countOf(members.length, noun),
+      name: countOf(members.length, noun, plural),
       outage_ms: slowest.outage_ms === undefined ? undefined : longest,
     };
   });
@@ -149,9 +150,19 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     return totalOf(subjectOf('workload', name)) > totalOf(host);
   });
   const others = roles.filter((row) => !isAffected(row) && row.bars[0]?.state === 'online');
+  const affectedRows = (kind: 'switch' | 'adapter' | 'server' | 'replica'): readonly Row[] =>
+    declaredSubjects[kind](cluster)
+      .all.map(({ name }) => rowOf(kind, { kind, name }, undefined))
+      .filter(isAffected);
+  // That a replica has become the primary shows in the row of its role.
+  const outdated = affectedRows('replica').filter(({ bars }) => bars.some(({ state }) => state === 'outdated'));
   const affected = [
+    ...merged(affectedRows('switch'), maxRows.device, 'switch', 'switches'),
+    ...merged(affectedRows('adapter'), maxRows.device, 'adapter'),
+    ...merged(affectedRows('server'), maxRows.device, 'server'),
     ...merged(nodes.filter(isAffected), maxRows.node, 'node'),
     ...(quorum.bars.some(({ state }) => state === 'down') ? [quorum] : []),
+    ...merged(outdated, maxRows.replica, 'replica'),
     ...merged(roles.filter(isAffected), maxRows.role, 'role'),
     ...clusters.map(({ kind, name }) => serviceRow(kind, name)).filter(isAffected),
     ...merged(

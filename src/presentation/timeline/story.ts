@@ -2,11 +2,13 @@
 
 import type { Cluster } from '../../model/cluster';
 import type { PhaseView } from '../../protocol/timeline';
+import { historyOf } from '../../run/history';
+import { isAvailable } from '../../run/outages';
 import type { Run, Subject, TraceEvent } from '../../run/trace';
 import { capitalised, countOf, formatList, someOf } from '../../util/text';
 import { formatOutage } from '../verdict';
 import { describeOutcome, serviceNames, withVerb, type PhaseWords } from './outcome';
-import { isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
+import { isClusterStop, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
 
 /** By the first word of an action: what happens to its subject, and the state whose glyph is shown. */
 const verbs: Readonly<Record<string, readonly [words: string, state: string]>> = {
@@ -41,16 +43,16 @@ function describeAction(action: TraceEvent): string {
   const { subject, text } = action;
   const verb = verbOf(action);
   if (verb) return `${subjectName(subject)} ${verb[0]}`;
+  if (/^force\s+failover\b/i.test(text)) return `${subject.name} is forced to fail over`;
   return /^partition\b/i.test(text) ? 'The cluster is partitioned' : capitalised(text);
 }
 
 /** Returns `HostA and HostB fail`, or lists actions of different kinds. */
 function describeAll(actions: readonly TraceEvent[]): string {
-  if (actions.length < 2 || actions.some((action) => verbOf(action) !== verbs['fail'])) {
-    return someOf(actions.map(describeAction), 2);
-  }
+  const verb = ['fail', 'restart'].find((word) => actions.every((action) => verbOf(action) === verbs[word]));
+  if (actions.length < 2 || verb === undefined) return someOf(actions.map(describeAction), 2);
   const names = actions.map(({ subject }) => subjectName(subject));
-  return `${someOf(names, 2)} fail`;
+  return `${someOf(names, 2)} ${verb}`;
 }
 
 /** Returns the title of a run: the name of its scenario, or what its actions do. */
@@ -93,7 +95,12 @@ function describeLosses({ cluster, run, phase }: Context): string | undefined {
   const begun = run.outages.filter(({ from_ms }) => from_ms === time_ms);
   const names = serviceNames(cluster, begun);
   if (names.length === 0) return undefined;
-  const isCutOff = begun.every(({ reason }) => reason === 'cut_off');
+  const state = historyOf(run).at(phase.stop);
+  const states = begun.map(({ subject: { kind, name } }) => state.get(kind, name, 'state'));
+  // An outage counts from the time at which I/O began to wait.
+  if (states.every(isAvailable) && run.events[phase.stop - 1]?.details?.['rule'] === 'held-io')
+    return `${withVerb(names, 'waits', 'wait')} for storage.`;
+  const isCutOff = begun.every(({ reason }, index) => reason === 'cut_off' || states[index] === 'cut_off');
   return isCutOff ? `${withVerb(names, 'is', 'are')} cut off from clients.` : `${withVerb(names, 'stops', 'stop')}.`;
 }
 
@@ -131,13 +138,18 @@ function describeDetection(context: Context): PhaseWords {
     owners.length > 0 && owners.length <= 2
       ? `${formatList(owners.map(({ node = '', subject }) => `${node} takes ${subject.name}`))}.`
       : undefined,
+    ...events
+      .filter(isNewPrimary)
+      .slice(0, 2)
+      .map((event) => (event === first ? undefined : `${event.text}.`)),
     describeLosses(context),
   ];
   const gone = [...new Set(removed)];
+  const reaction = events.some(isClusterStop) ? 'The cluster stops' : 'The cluster reacts';
   return {
     label: 'Detected',
     state: 'isolated',
-    headline: gone.length > 0 ? `The heartbeats of ${someOf(gone, 2)} are missed` : 'The cluster reacts',
+    headline: gone.length > 0 ? `The heartbeats of ${someOf(gone, 2)} are missed` : reaction,
     sentence: parts.filter((part) => part !== undefined).join(' '),
   };
 }
@@ -150,6 +162,14 @@ function awaitedNode({ events }: Run, id: number): string | undefined {
 
 function describeWait({ run, phase, events }: Context): PhaseWords {
   const node = awaitedNode(run, phase.first);
+  const [event] = events;
+  if (event?.to === 'up' && (event.subject.kind === 'switch' || event.subject.kind === 'server'))
+    return {
+      label: 'Waits',
+      state: 'queued',
+      headline: `${event.subject.name} has started`,
+      sentence: `${event.text}.`,
+    };
   return {
     label: 'Waits',
     state: 'queued',

@@ -90,7 +90,8 @@ function reviewTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number): 
   } else if (isLost && !set.isWaitReported) {
     set.isWaitReported = true;
     const text = `Disk ${subject.name} waits for ${source.name} or a forced failover: ${whyNotAutomatic(set) ?? ''}`;
-    recordDisk(engine, set, cause, text);
+    const details = { waits_for_failover: true, ...ruleDetails['replica-takeover'] };
+    record(engine, { kind: 'storage', subject, cause, text, details });
   }
 }
 

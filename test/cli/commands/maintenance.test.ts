@@ -47,7 +47,7 @@ describe('hacluster maintenance', () => {
     [
       'another order',
       design.replace('owner', 'priority = high  owner'),
-      'Nodes with the fewest groups of high priority come first.',
+      'Nodes with the fewest roles of high priority come first.',
     ],
   ])('explains %s', async (_, text, said) => {
     const { stdout } = await run(['maintenance', put(folder, 'explained.hacluster', text)]);

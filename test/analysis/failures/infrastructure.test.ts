@@ -1,0 +1,111 @@
+import { describe, expect, it } from 'vitest';
+import { expectAvailability } from '../../../src/analysis/availability/availability';
+import type { FaultKind } from '../../../src/analysis/failures/fault-kinds';
+import { faultsOf } from '../../../src/analysis/failures/faults';
+import { SurvivalProof } from '../../../src/analysis/failures/proof';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { planMaintenance } from '../../../src/analysis/maintenance/plan';
+import { simulationFindings } from '../../../src/analysis/rules/rules';
+import { verify, type Verification } from '../../../src/analysis/tolerance/verify';
+import { runToEnd } from '../../../src/util/slices';
+import {
+  converged,
+  sql,
+  stretched,
+  switchless,
+  twoPaths,
+  virtualDomain,
+} from '../../simulation/infrastructure-designs';
+import { clusterOf, designOf } from '../../support/design';
+import { cabledDesign, edited } from '../../support/infrastructure';
+
+function verified(design: string, kinds: readonly FaultKind[], failures = 1): Verification {
+  return runToEnd(verify(new FailureSimulator(clusterOf(design)), { failures, kinds, ordered: false }));
+}
+
+function names(faults: readonly { readonly name: string }[]): string {
+  return faults.map(({ name }) => name).join(' + ');
+}
+
+const manual = edited(sql, ['replica DB2', 'replica DB2 { failover_mode = manual }']);
+
+const pathsUnknown = edited(twoPaths, ['networks = [iSCSI-A, iSCSI-B]', '']);
+
+describe('verify', () => {
+  it.each<[string, string, readonly FaultKind[], number, readonly string[]]>([
+    ['two switches and their adapters', converged, ['switch', 'adapter'], 1, []],
+    ['both switches', converged, ['switch'], 2, ['ToR1 + ToR2: quorum']],
+    ['the only switch', switchless, ['switch', 'server'], 1, ['Office: cut_off']],
+    ['both storage switches', twoPaths, ['switch'], 2, ['LAN1: cut_off', 'SAN1 + SAN2: disk']],
+    ['a site with an asynchronous replica', stretched, ['site'], 1, ['North: no_replica']],
+    ['an automatic replica', sql, ['node'], 1, []],
+    ['a manual replica', manual, ['node'], 1, ['DB1: no_replica']],
+    [
+      'the host of the only domain controller',
+      edited(virtualDomain, ['witness = Witness', 'witness = "cloud"']),
+      ['node'],
+      1,
+      ['H1: quorum'],
+    ],
+  ])('judges %s', (_, design, kinds, failures, expected) => {
+    const { counterexamples } = verified(design, kinds, failures);
+    expect(counterexamples.map(({ faults, lost }) => `${names(faults)}: ${lost[0]?.why ?? ''}`)).toEqual(expected);
+  });
+
+  it('does not judge the switches of an iSCSI storage that names no networks', () => {
+    expect(verified(pathsUnknown, ['switch'], 2).untested.map(({ faults }) => names(faults))).toEqual(['SAN1 + SAN2']);
+  });
+});
+
+describe('the proof', () => {
+  const simulator = new FailureSimulator(
+    clusterOf(edited(cabledDesign(), ['server DC1 { switch = LAN1 }', 'server DC1'])),
+  );
+  const faults = faultsOf(simulator.cluster, ['node', 'switch', 'adapter', 'server']);
+
+  it.each([
+    [['LAN1', 'SAN2'], true],
+    [['NIC1 on H1', 'NIC2 on H2', 'H3'], true],
+    [['NIC1 on H1', 'NIC2 on H1'], false],
+    [['NIC3 on H2', 'SAN2'], false],
+    [['DC1', 'H1'], false],
+  ])('covers %j: %s', (set, isProved) => {
+    const [proof] = SurvivalProof.fromStarts(simulator) ?? [];
+    expect(proof?.addsNoLoss(faults.filter(({ name }) => set.includes(name)))).toBe(isProved);
+  });
+});
+
+describe('single points of failure', () => {
+  it.each([
+    [switchless, 'Switch Office is a single point of failure: if it fails, POS stays offline until it is repaired'],
+    [stretched, 'Archive stays offline until it is repaired or an administrator forces a failover'],
+  ])('case %# is found', (design, expected) => {
+    const findings = runToEnd(simulationFindings(designOf(design), []));
+    expect(findings.map(({ message }) => message).join('\n')).toContain(expected);
+  });
+});
+
+describe('availability', () => {
+  it('counts the repair and the boot of the only switch', () => {
+    const design = edited(switchless, ['boot_time = 2m', 'boot_time = 2m  mtbf = 365d  mttr = 1h']);
+    const { subjects } = runToEnd(expectAvailability(new FailureSimulator(clusterOf(design)), ['switch']));
+    expect(subjects.map(({ downtime_ms }) => downtime_ms)).toEqual([62 * 60_000]);
+  });
+});
+
+describe('maintenance', () => {
+  it('fails an availability group over before the drain, and waits until the replica has caught up', () => {
+    const plan = runToEnd(planMaintenance(clusterOf(manual), { order: ['DB1', 'DB2'], update_ms: 600_000 }));
+    expect(plan.isPossible).toBe(true);
+    expect(plan.steps.map(({ failovers }) => failovers)).toEqual([
+      [{ group: 'Sales', to: 'DB2' }],
+      [{ group: 'Sales', to: 'DB1' }],
+    ]);
+    expect(plan.steps.map(({ returned_ms, to_ms }) => to_ms - returned_ms)).toEqual([1_800_000, 1_800_000]);
+  });
+
+  it('is not possible if the only other replica is asynchronous', () => {
+    const design = edited(sql, ['replica DB2', 'replica DB2 { mode = asynchronous }']);
+    expect(runToEnd(planMaintenance(clusterOf(design), { order: ['DB1'], update_ms: 600_000 })).isPossible).toBe(false);
+  });
+});
