@@ -187,7 +187,7 @@ export interface InterchangeState {
 
 export const noChoices: ImportChoices = { cluster: null, hosts: null, exclude: null, name: null, version: null };
 
-/** Messages from both pages: other choices, or the wish to select other files. */
+/** Changes the input of an import: its choices, or its files. */
 export type InputMessage = { readonly type: 'choose'; readonly choices: ImportChoices } | { readonly type: 'files' };
 
 /** Messages from the page *Import*. */
@@ -195,8 +195,9 @@ export type FromImportPage = InputMessage | { readonly type: 'create' };
 
 /** Messages from the page *Compare*. */
 export type FromComparePage =
-  | InputMessage
-  | { readonly type: 'again' }
+  | { readonly type: 'files' | 'again' }
+  /** Selects one of several clusters in the files. */
+  | { readonly type: 'cluster'; readonly name: string }
   | ({ readonly type: 'place' } & DesignLine)
   | { readonly type: 'copy'; readonly text: string }
   | { readonly type: 'saveFixes' }

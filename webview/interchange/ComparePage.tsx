@@ -1,18 +1,12 @@
 /** The page *Compare*: how a design differs from a real cluster or another design. */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import {
-  noChoices,
-  type ComparisonView,
-  type Outcome,
-  type SettingGroup,
-  type SettingVerdict,
-} from '../../src/protocol/interchange';
+import type { ComparisonView, Outcome, SettingGroup, SettingVerdict } from '../../src/protocol/interchange';
+import { StateGlyph } from '../shared/StateGlyph';
 import { Button, FilterField, LinkButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { figure, Notice, VerdictLine } from '../shared/parts';
 import { useContent, type PageProps, type Send } from './content';
-import { StateGlyph } from '../shared/StateGlyph';
 
 interface PartProps {
   readonly comparison: ComparisonView;
@@ -236,9 +230,7 @@ export function ComparePage(props: PageProps): VNode {
           <select
             aria-label="Cluster in the files"
             value={comparison.other}
-            onChange={({ currentTarget }) =>
-              send({ type: 'choose', choices: { ...noChoices, cluster: currentTarget.value } })
-            }
+            onChange={({ currentTarget }) => send({ type: 'cluster', name: currentTarget.value })}
           >
             {comparison.others.map((name) => (
               <option key={name} value={name}>

@@ -15,7 +15,7 @@ import { UserError } from '../../shared/errors';
 import { parsePlace, placeHandler, columnOfPages, type PageParser } from '../../shared/page-panel';
 import { saveBeside } from '../../shared/save';
 import type { Services } from '../../shared/services';
-import { InterchangePanel, parseInputMessage, chooseFiles, fileNamesOf, readAll, type PagePlace } from './page';
+import { InterchangePanel, chooseFiles, fileNamesOf, readAll, type PagePlace } from './page';
 
 const title = 'Compare with a Cluster or Design';
 
@@ -28,8 +28,11 @@ async function apply({ uri, range: { start, end }, newText }: DesignEdit): Promi
 }
 
 const parseFromCompare: PageParser<FromComparePage> = (message) => {
-  const { type, action, text, edit } = message;
+  const { type, name, action, text, edit } = message;
   switch (type) {
+    case 'cluster':
+      return typeof name === 'string' ? { type, name } : undefined;
+    case 'files':
     case 'again':
     case 'saveFixes':
       return { type };
@@ -42,7 +45,7 @@ const parseFromCompare: PageParser<FromComparePage> = (message) => {
     case 'edit':
       return isPosition(edit) ? { type, edit } : undefined;
     default:
-      return parseInputMessage(message);
+      return undefined;
   }
 };
 
@@ -84,7 +87,7 @@ export async function showComparison(
   };
   page.handle(parseFromCompare, {
     again: { task: 'compare the design', run: () => compare() },
-    choose: { task: 'compare the design', run: ({ choices }) => compare({ choices }) },
+    cluster: { task: 'compare the design', run: ({ name }) => compare({ choices: { ...noChoices, cluster: name } }) },
     files: {
       task: 'open the files',
       run: async () => {
