@@ -2,9 +2,11 @@
  * The space of a Storage Spaces Direct pool: from its drives through reserve and resiliency to the size of its volumes. Sizes in bytes.
  * Sources: "Plan volumes", "Fault tolerance and storage efficiency" and "Nested resiliency" (Microsoft).
  */
+import type { Cluster } from './cluster';
 import type { ClusterNode, Disk, Storage } from './elements';
 import { reaches } from './owners';
-import { defaultResiliency, isPool, type Pool, type Resiliency } from './pools';
+import { defaultResiliency, isPool, poolsOf, type Pool, type Resiliency } from './pools';
+import { usableReplicaOf } from './replicas';
 
 /** The hardware on which the efficiency of a volume depends. */
 export interface PoolHardware {
@@ -79,6 +81,16 @@ export interface PoolSpace {
   readonly footprint: number;
   /** The total size of volumes that fit beside the reserve, with the same mix of resiliencies. */
   readonly usable: number;
+}
+
+/** Returns the pools of a design, each with its own volumes and the replicas that it holds of other disks. */
+export function poolsWithReplicas(cluster: Cluster): readonly Pool[] {
+  return poolsOf(cluster, cluster.nodes.all).map((pool) => {
+    const replicas = cluster.disks.all
+      .filter((disk) => usableReplicaOf(cluster, disk)?.key === pool.storage.key)
+      .map((disk) => ({ disk, resiliency: disk.values.resiliency ?? defaultResiliency(pool) }));
+    return { ...pool, volumes: [...pool.volumes, ...replicas] };
+  });
 }
 
 /** Calculates the space of a pool; undefined if its drives are not declared. `sizeOf` replaces the declared size of a volume. */

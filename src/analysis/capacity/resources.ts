@@ -1,8 +1,7 @@
 /** Whether a cluster has enough processors and pool space. Unlike memory, these never prevent a failover, so they are calculated, not simulated. */
 import type { Cluster } from '../../model/cluster';
 import type { Disk } from '../../model/elements';
-import { missingSpace, poolSpace, type PoolSpace } from '../../model/pool-space';
-import { poolsOf } from '../../model/pools';
+import { missingSpace, poolSpace, poolsWithReplicas, type PoolSpace } from '../../model/pool-space';
 import { processorRatio } from '../../model/processors';
 import type { Totals } from './totals';
 
@@ -28,7 +27,7 @@ export function processorSupply(cluster: Cluster, failures: number): ProcessorSu
 /** Returns the space of the pools that declare their drives. A volume counts with its size, or with its contents if these are larger. */
 export function poolSpaces(cluster: Cluster, { byDisk }: Totals): readonly PoolSpace[] {
   const sizeOf = ({ key, values }: Disk): number => Math.max(values.size ?? 0, byDisk.get(key) ?? 0);
-  return poolsOf(cluster, cluster.nodes.all).flatMap((pool) => poolSpace(pool, sizeOf) ?? []);
+  return poolsWithReplicas(cluster).flatMap((pool) => poolSpace(pool, sizeOf) ?? []);
 }
 
 /** Too few processors, or too little space in a pool. */

@@ -24,20 +24,21 @@ interface Exported {
   readonly stderr?: string;
 }
 
-async function contentOf(checked: LoadedDesign, to: ExportCall['to'], onProgress: OnProgress): Promise<Exported> {
+async function contentOf(checked: LoadedDesign, { to, growth }: ExportCall, onProgress: OnProgress): Promise<Exported> {
   if (to === 'json') return { content: json(designToJson(checked.design.cluster)) };
   if (to !== 'powershell')
-    return { content: await reportText(checked, to, new Date().toISOString().slice(0, 10), onProgress) };
+    return { content: await reportText(checked, to, new Date().toISOString().slice(0, 10), onProgress, growth) };
   const { text, missing } = buildScript(checked.design);
   const lines = missing.map((one) => `  - ${one}\n`);
   return { content: text, stderr: lines.length > 0 ? `Not in the script:\n${lines.join('')}` : '' };
 }
 
 export async function exportCommand(
-  { file, to, output }: ExportCall,
+  call: ExportCall,
   stdin: Uint8Array,
   onProgress: OnProgress,
 ): Promise<CommandOutcome> {
+  const { file, to, output } = call;
   const checked = checkSource(readSource(file, stdin));
   const { documents } = checked.design;
   refuseInputAsOutput(
@@ -48,7 +49,7 @@ export async function exportCommand(
   const errors = isReport ? errorsBeforeRun(checked) : errorsBeforeExport(checked);
   if (errors.length > 0)
     return notRun(to === 'json' ? 'json' : 'text', documents[0]?.file ?? file, errors, 'Not exported');
-  const { content, stderr = '' } = await contentOf(checked, to, onProgress);
+  const { content, stderr = '' } = await contentOf(checked, call, onProgress);
   if (output === undefined)
     return { ...answer(content, true), ...(to === 'powershell' && { isFileText: true }), stderr };
   return { ...answer('', true), stderr, writes: [{ file: output, bytes: new TextEncoder().encode(content) }] };
@@ -60,8 +61,13 @@ export function reportText(
   format: ReportFormat,
   today: string,
   onProgress: OnProgress,
+  growth = 0,
 ): Promise<string> {
-  const simulated = runWithProgress(simulateForReport(design, findings), 'failures simulated', onProgress);
+  const simulated = runWithProgress(
+    simulateForReport(design, findings, new Set(), growth),
+    'failures simulated',
+    onProgress,
+  );
   const origin = `Made with HA Cluster Designer ${version} on ${today}.`;
   return writeReport({ ...simulated, origin }, format, inlineLayout());
 }

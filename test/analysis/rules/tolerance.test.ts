@@ -185,19 +185,18 @@ describe('the rules about what a design tolerates', () => {
       `cluster "C" { version = "2022"  tolerates = «1»\n quorum { model = node_and_disk_majority  witness = Witness } }`,
     ],
     ['the header', `«cluster "C"» { version = "2022"\n quorum { model = node_and_disk_majority  witness = Witness } }`],
-  ])('point to %s from the virtual machine, and offer to tolerate less as the last fix', (_, head) => {
+  ])('mark %s if no single virtual machine is the cause, and offer to tolerate less as the last fix', (_, head) => {
     const whole = designOf({ nodes: 2, version: '2022' }, two).split('\n').slice(3).join('\n');
     const { text, spans } = unmark(`${head}\n${whole}`);
     const { document, late } = lateOf(text);
     const [finding] = late;
     if (!finding) throw new Error('nothing was found');
-    expect(finding.related.map(({ place }) => offsetsOf(document, place))).toContainEqual(spans[0]);
+    expect(offsetsOf(document, finding.place)).toEqual(spans[0]);
     expect(finding.message).toBe(
       'If HV-01 fails, VM1 finds no node with enough memory: the groups of HV-01 need 20.1 GB, but the remaining nodes have only 9.9 GB free, at most 9.9 GB on one node. 1 other combination of node failures that the cluster should tolerate would leave virtual machines offline.',
     );
     expect(finding.related.map(({ message }) => message)).toEqual([
       'VM1 needs 20.1 GB and finds no node with enough memory if HV-01 fails.',
-      'Cluster C should tolerate the failure of one node.',
     ]);
     expect(finding.fixes.at(-1)).toMatchObject({ title: 'Set tolerates to 0', preferred: false });
     expect(codes(applyEdits(document, finding.fixes.at(-1)?.edits ?? []))).toEqual([]);

@@ -32,6 +32,12 @@ describe('the size of a pool', () => {
       ['30TB', '30TB', '30TB'],
       [['error', '16', 'Use 35 drives in each node']],
     ],
+    [
+      'is too small for the replica of another disk',
+      `${drives} }\nstorage SAN\ndisk Far { storage = SAN  size = 44TB  replica Pool`,
+      [],
+      [['error', '44TB', 'Use 18 drives in each node', 'Reduce Far to 40TB']],
+    ],
     ['comes from a label in TB', 'drives = 4  drive_size = 3.84TB', [], [['hint', '3.84TB', 'Use 3576GB']]],
     ['comes from a label in GB', 'drives = 4  drive_size = 960GB', [], [['hint', '960GB', 'Use 894GB']]],
   ])('%s', (_, attributes, sizes, expected) => {

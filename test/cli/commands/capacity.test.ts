@@ -62,7 +62,7 @@ describe('hacluster capacity', () => {
     });
   });
 
-  it.skip('takes growth into the report', async () => {
+  it('takes growth into the report', async () => {
     const { stdout } = await run([
       'export',
       put(folder, 'sized.hacluster', sized),

@@ -120,13 +120,14 @@ function* oneMoreNode(tester: ChangeTester): Work<readonly Fix[]> {
   return yield* tester.verified(`Add node ${name}`, edits);
 }
 
-/** Returns a virtual machine that has more than twice the memory of at least half of the others. */
-function unusuallyLarge(
-  machine: VirtualMachine | undefined,
-  all: readonly VirtualMachine[],
-): VirtualMachine | undefined {
-  const smaller = all.filter((one) => machine && 2 * machineMb(one) < machineMb(machine));
-  return 2 * smaller.length >= all.length - 1 ? machine : undefined;
+/** Checks whether a virtual machine has more than twice the memory of at least half of the others. */
+function isUnusuallyLarge(machine: VirtualMachine, all: readonly VirtualMachine[]): boolean {
+  return 2 * all.filter((one) => 2 * machineMb(one) < machineMb(machine)).length >= all.length - 1;
+}
+
+/** Among several ordinary virtual machines of one size, none is the mistake: the cluster is just too full. */
+function isSingledOut(machine: VirtualMachine, all: readonly VirtualMachine[]): boolean {
+  return isUnusuallyLarge(machine, all) || all.every((one) => one === machine || machineMb(one) !== machineMb(machine));
 }
 
 /**
@@ -137,13 +138,17 @@ export function* withMemoryFixes(design: Design, finding: Finding, lost: readonl
   // A comment at `tolerates` hides the finding, wherever it would move.
   if (shownLater(design, [finding]).length === 0) return finding;
   const running = runningMachines(design.cluster);
+  const largestLost = largestOf(lost);
   const tester = running.length <= maxMachines ? new ChangeTester(design) : undefined;
-  let [tooLarge, reduce]: [VirtualMachine | undefined, readonly Fix[]] = [unusuallyLarge(largestOf(lost), running), []];
+  let [tooLarge, reduce]: [VirtualMachine | undefined, readonly Fix[]] = [
+    largestLost && isUnusuallyLarge(largestLost, running) ? largestLost : undefined,
+    [],
+  ];
   // The largest of all can keep smaller ones from starting. Of equal ones, one that stays down is taken.
-  for (const machine of new Set([largestOf([...lost, ...running]), largestOf(lost)])) {
+  for (const machine of new Set([largestOf([...lost, ...running]), largestLost])) {
     if (!tester || !machine || reduce.length > 0) break;
     reduce = yield* smallerMachine(tester, machine);
-    if (reduce.length > 0) tooLarge = machine;
+    if (reduce.length > 0 && isSingledOut(machine, running)) tooLarge = machine;
   }
   const hardware = tester ? [...(yield* largerNodes(tester)), ...(yield* oneMoreNode(tester))] : [];
   const fixes = [...reduce, ...hardware, ...finding.fixes];

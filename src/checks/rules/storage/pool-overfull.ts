@@ -2,8 +2,8 @@
 import type { Fix } from '../../../language/declaration';
 import { sizeUnits, writeSize } from '../../../language/schema/units';
 import type { Disk } from '../../../model/elements';
-import { formatSpace, missingSpace, poolSpace, type PoolSpace } from '../../../model/pool-space';
-import { isPool, poolsOf } from '../../../model/pools';
+import { formatSpace, missingSpace, poolSpace, poolsWithReplicas, type PoolSpace } from '../../../model/pool-space';
+import { isPool } from '../../../model/pools';
 import { setAttribute } from '../../edits/text';
 import { isBroken, writtenValueOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
@@ -14,7 +14,7 @@ export const poolOverfull: DesignRule = {
   checkAll: ({ cluster }) => {
     // Without this test, the rule would read all disks, and run again whenever one changes.
     if (!cluster.storages.all.some((one) => isPool(one) && one.values.drives !== undefined)) return [];
-    return poolsOf(cluster, cluster.nodes.all).flatMap((pool) => {
+    return poolsWithReplicas(cluster).flatMap((pool) => {
       const space = poolSpace(pool);
       return space && pool.servers.length > 0 && missingSpace(space) > 0 ? [overfull(space)] : [];
     });
