@@ -40,17 +40,33 @@ describe('the diagram panel', () => {
   });
 
   it('has the menu of the side bar on a shape, for mouse and keyboard', async () => {
-    const { page } = window();
+    const { page, folder } = window();
     const node = shape(frame, 'node:HostB');
     const openers = [() => node.click({ button: 'right', position: { x: 60, y: 14 } }), () => node.press('Shift+F10')];
     for (const open of openers) {
       await open();
       await page.getByRole('menuitem', { name: 'Drain' }).waitFor();
       assert.equal(await page.getByRole('menuitem', { name: 'Paste' }).count(), 0);
+      await node.and(frame.locator('[aria-current="true"]')).waitFor();
+      const hasText = String(designFile(folder, name).lineOf('node "HostB"'));
+      await page.locator('.active-line-number', { hasText }).waitFor();
       await screenshot(page, 'menu of a shape');
+      assert.ok(await page.getByRole('menuitem', { name: 'Drain' }).isVisible());
       await page.keyboard.press('Escape');
       await page.getByRole('menuitem', { name: 'Drain' }).waitFor({ state: 'detached' });
     }
+  });
+
+  it('says what a drop would do, and cancels a drag with Escape', async () => {
+    const { page } = window();
+    await shape(frame, 'resource:VM1').hover();
+    await page.mouse.down();
+    await shape(frame, 'node:HostB').hover({ position: { x: 40, y: 60 } });
+    await frame.getByText('Make HostB the owner').waitFor();
+    await screenshot(page, 'dragging a role');
+    await page.keyboard.press('Escape');
+    await frame.locator('.drag').waitFor({ state: 'detached' });
+    await page.mouse.up();
   });
 
   it('keeps its shapes in place while a line is changed', async () => {

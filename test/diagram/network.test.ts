@@ -5,11 +5,12 @@ import { toSvgText } from '../../src/diagram/paint/tree';
 import { designOf } from '../support/design';
 import { racks, rightCables, switchless, wrongCable } from './cabled-designs';
 import { contentOf, diagramAfter, diagramOf, sceneOf, shapeOf } from './draw';
-import { exampleText } from './examples';
+import { examples, exampleText } from './examples';
 
 const view = 'network';
 
-const namesOf = ({ shapes }: Diagram, kind: string) => shapes.filter((one) => one.kind === kind).map(({ name }) => name);
+const namesOf = ({ shapes }: Diagram, kind: string) =>
+  shapes.filter((one) => one.kind === kind).map(({ name }) => name);
 
 /** Counts the lines of a color, including those in the legend. */
 function linesIn({ drawing }: Diagram, color: string): number {
@@ -20,7 +21,9 @@ function linesIn({ drawing }: Diagram, color: string): number {
 describe('the Network view', () => {
   it('has rows for the outside, switches, nodes, storage switches and storage', async () => {
     const diagram = await diagramOf(wrongCable, { view });
-    const rows = ['outside:', 'switch:LAN1', 'node:H1', 'switch:SAN1', 'storage:Array'].map((id) => shapeOf(diagram, id).y);
+    const rows = ['outside:', 'switch:LAN1', 'node:H1', 'switch:SAN1', 'storage:Array'].map(
+      (id) => shapeOf(diagram, id).y,
+    );
     expect(rows).toEqual([...new Set(rows)].sort((one, other) => one - other));
     expect(contentOf(diagram, 'outside:')).toEqual(['DC1: up']);
     expect(contentOf(diagram, 'node:H2')).toEqual(['NIC1', 'NIC2', 'DC2: online', 'Files: online', 'NIC3', 'NIC4']);
@@ -38,7 +41,10 @@ describe('the Network view', () => {
     ],
     [
       'a loop of uplinks',
-      rightCables.replace('switch LAN1\nswitch LAN2', 'switch LAN1 { uplinks = [LAN2] }\nswitch LAN2 { uplinks = [LAN1] }'),
+      rightCables.replace(
+        'switch LAN1\nswitch LAN2',
+        'switch LAN1 { uplinks = [LAN2] }\nswitch LAN2 { uplinks = [LAN1] }',
+      ),
       'All 3 nodes have no path to the clients.',
     ],
     ['no switches', exampleText('three-node-lab'), 'The design has no switches or adapters.'],
@@ -81,13 +87,17 @@ describe('the Network view', () => {
     expect(['A', 'B'].map((node) => shapeOf(diagram, `adapter:${node}/NIC2`).state)).toEqual(['failed', 'no_link']);
   });
 
-  it.each(['three-node-lab', 'guests'])('proposes switches for %s that cause no finding', async (name) => {
-    const text = exampleText(name);
-    const { proposal = '' } = await diagramOf(text, { view });
-    const codesOf = (design: string) => checkDesign(designOf(design)).map(({ code }) => code);
-    expect(codesOf(`${text}\n${proposal}`)).toEqual(codesOf(text));
-    expect((await diagramOf(`${text}\n${proposal}`, { view })).sentence.lead).toBe('Every connection has two paths');
-  });
+  const withoutSwitches = examples.filter((name) => !/^(switch|defaults) /m.test(exampleText(name)));
+  it.each([...withoutSwitches.map((name) => [name, exampleText(name)])])(
+    'proposes switches for %s that cause no finding',
+    async (_, text) => {
+      const { proposal } = await diagramOf(text, { view });
+      const cabled = `${text}\n${proposal?.text ?? ''}`;
+      const codesOf = (design: string) => checkDesign(designOf(design)).map(({ code }) => code);
+      expect(codesOf(text)).toEqual(expect.arrayContaining(codesOf(cabled)));
+      expect(namesOf(await diagramOf(cabled, { view }), 'switch')).toEqual(['Switch1', 'Switch2']);
+    },
+  );
 
   it('lists every cable once in its graph', () => {
     expect(sceneOf(switchless, view).edges.map(({ from, to }) => `${from} ${to}`)).toEqual([

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { faultOf } from '../../webview/diagram/faults';
 import { shapeAfterKey } from '../../webview/diagram/navigation';
+import { wrongCable } from '../diagram/cabled-designs';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, obstacles } from './obstacles';
 import { exampleText, lastOf, send, unreadable, usePanels } from './panel-page';
@@ -42,6 +43,7 @@ describe('the fault of an element', () => {
     ['node:HV-01', 'fail node "HV-01"'],
     ['disk:A "B": C', 'fail disk "A ""B"": C"'],
     ['witness:\\\\FS\\W', 'fail witness'],
+    ['adapter:H1/Slot 1/2', 'fail adapter "Slot 1/2" on node "H1"'],
     ['group:SQL', undefined],
     ['constructor:x', undefined],
   ])('%s is %s', (element, action) => {
@@ -61,6 +63,14 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
       await page.locator(`.drawing[aria-label*="${view}" i]`).waitFor();
       expect(await obstacles(page)).toEqual([]);
     }
+  });
+
+  it.each(allThemes)('shows a wrong cable accessibly in a narrow panel in the %s theme', async (theme) => {
+    const page = await open(wrongCable, { view: 'network', theme, size: [460, 600] });
+    await button(page, 'Fail LAN1').first().click();
+    expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: 'fail switch "LAN1"' });
+    expect(await obstacles(page)).toEqual([]);
+    expect(await unreadable(page)).toEqual([]);
   });
 
   it.each([460, 540, 1100])('fits into %d px', async (width) => {

@@ -41,7 +41,13 @@ function useMotion(diagram: Diagram, step: number | undefined): void {
 }
 
 /** Only one shape is a tab stop; the arrow keys lead to the others. */
-function asButton(tree: Tree, shape: Shape, isTabStop: boolean, selected: string | undefined, menu: string | undefined): Tree {
+function asButton(
+  tree: Tree,
+  shape: Shape,
+  isTabStop: boolean,
+  selected: string | undefined,
+  menu: string | undefined,
+): Tree {
   const { accessibleName, toggle, element, state } = shape;
   const attributes = {
     ...tree.attributes,
@@ -136,6 +142,7 @@ export function Drawing({ uri, diagram, selection, step, act, send }: DrawingPro
       onClick: (event: MouseEvent) => activate(shapeOf(event)),
       onDblClick: (event: MouseEvent) => goToText(shapeOf(event)),
       onPointerDown: (event: PointerEvent) => press(event, shapeOf(event)),
+      onContextMenu: (event: MouseEvent) => act({ type: 'select', id: shapeOf(event)?.element }),
       onKeyDown,
       onKeyUp: (event: KeyboardEvent) => setFocused(shapeOf(event)?.id),
     },

@@ -112,7 +112,7 @@ function Empty({ send }: { readonly send: Send }): VNode {
     <div class="empty">
       <Icon name="group" size={32} />
       <h1>Nothing to draw yet</h1>
-      <p>Declare nodes, disks and groups in the design, or start a new one.</p>
+      <p>Declare nodes, disks and roles in the design, or start a new one.</p>
       <Button primary onClick={() => send({ type: 'command', command: 'newDesign' })}>
         New Design…
       </Button>
@@ -126,8 +126,8 @@ function NoSwitches({ proposal, send }: { readonly proposal: string | undefined;
     <div class="empty">
       <h1>The design has no switches or adapters</h1>
       <p>
-        Its networks count as independent of each other. Declare the cabling to see what fails with a switch, and to find
-        a wrong cable.
+        Its networks count as independent of each other. Declare the cabling to see what fails with a switch, and to
+        find a wrong cable.
       </p>
       {proposal !== undefined && (
         <>
@@ -137,7 +137,9 @@ function NoSwitches({ proposal, send }: { readonly proposal: string | undefined;
           </Button>
         </>
       )}
-      <LinkButton onClick={() => send({ type: 'manual', page: 'language.md#switch' })}>How to Declare Switches</LinkButton>
+      <LinkButton onClick={() => send({ type: 'manual', page: 'language.md#switch' })}>
+        How to Declare Switches
+      </LinkButton>
     </div>
   );
 }
@@ -176,7 +178,11 @@ export function Panel({ host }: { readonly host: Host }): VNode {
   const drawing =
     diagram &&
     (diagram.shapes.length === 0 ? (
-      diagram.view === 'network' ? <NoSwitches proposal={run ? undefined : diagram.proposal} send={send} /> : <Empty send={send} />
+      diagram.view === 'network' ? (
+        <NoSwitches proposal={run ? undefined : diagram.proposal?.text} send={send} />
+      ) : (
+        <Empty send={send} />
+      )
     ) : (
       <Drawing uri={uri} diagram={diagram} selection={selection} step={run?.moment.step} act={act} send={send} />
     ));
@@ -184,7 +190,10 @@ export function Panel({ host }: { readonly host: Host }): VNode {
   const onView = (next: typeof view): void => act({ type: 'view', view: next });
   const onFind = (): void => act({ type: 'search', search: '' });
   return (
-    <div class={layout.isCompact ? 'panel compact' : 'panel'} data-vscode-context={menuContext(uri, undefined, run !== undefined)}>
+    <div
+      class={layout.isCompact ? 'panel compact' : 'panel'}
+      data-vscode-context={menuContext(uri, undefined, run !== undefined)}
+    >
       <header class="controls">
         {search === undefined ? (
           <ViewTabs view={view} asList={run !== undefined && !layout.isWide} onView={onView} />

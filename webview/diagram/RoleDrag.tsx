@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Box, Diagram, Shape } from '../../src/diagram/diagram';
 import { widthOf } from '../../src/diagram/paint/text';
+import './drag.css';
 
 interface Point {
   readonly x: number;

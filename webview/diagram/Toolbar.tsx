@@ -6,6 +6,7 @@ import type { Diagram, ViewName } from '../../src/protocol/diagram';
 import { Menu } from '../shared/Menu';
 import { Button, IconButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
+import { Tabs } from '../shared/Tabs';
 import { scrollToShape } from './Drawing';
 import type { Send } from './host';
 import type { Action } from './state';
@@ -41,21 +42,7 @@ export function ViewTabs({ view, asList, onView }: ViewTabsProps): VNode {
       </select>
     );
   }
-  return (
-    <nav class="tabs" aria-label="View">
-      {views.map(([name, label]) => (
-        <button
-          key={name}
-          type="button"
-          data-label={label}
-          aria-current={name === view ? 'page' : undefined}
-          onClick={() => onView(name)}
-        >
-          {label}
-        </button>
-      ))}
-    </nav>
-  );
+  return <Tabs label="View" tabs={views} selected={view} onSelect={onView} />;
 }
 
 /** A text field has Cut, Copy and Paste instead of the menu of the diagram. */

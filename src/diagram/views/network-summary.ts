@@ -27,7 +27,12 @@ function connectionsOf(cluster: Cluster, node: ClusterNode): readonly Connection
     const networks = all.filter((network) => isConnected(node, network));
     const teams = networks.map(({ key }) => adaptersOn(node, key));
     const adapters = teams.some((team) => team.length === 0) ? [] : [...new Set(teams.flat())];
-    const connection = { node, target, adapters, works: (links: Connectivity) => networks.some((one) => works(links, one)) };
+    const connection = {
+      node,
+      target,
+      adapters,
+      works: (links: Connectivity) => networks.some((one) => works(links, one)),
+    };
     return all.length === 0 ? [] : [connection];
   };
   const networks = cluster.networks.all;
@@ -60,7 +65,12 @@ export function summarizeCabling(cluster: Cluster): View['sentence'] {
   const missing = connections.filter((connection) => !connection.works(intact));
   const target = missing[0]?.target;
   if (target !== undefined) {
-    const nodes = nodesThat(missing.filter((one) => one.target === target), cluster, 'has', 'have');
+    const nodes = nodesThat(
+      missing.filter((one) => one.target === target),
+      cluster,
+      'has',
+      'have',
+    );
     return { lead: `${nodes} no path to ${target}`, rest: '.' };
   }
   const weakPoints = [
@@ -72,7 +82,8 @@ export function summarizeCabling(cluster: Cluster): View['sentence'] {
   ].filter(({ lost }) => lost.length > 0);
   const isComplete = connections.length > 0 && connections.every(({ adapters }) => adapters.length > 0);
   const [first] = weakPoints;
-  if (!first && !isComplete) return { lead: 'Some networks have no adapters', rest: ', so their cables are not shown.' };
+  if (!first && !isComplete)
+    return { lead: 'Some networks have no adapters', rest: ', so their cables are not shown.' };
   if (!first) return { lead: 'Every connection has two paths', rest: '; no single switch or adapter cuts off a node.' };
   const lead = `${nodesThat(first.lost, cluster, 'depends', 'depend')} on ${first.name}`;
   const further = new Set(weakPoints.flatMap(({ lost }) => lost).filter((one) => !first.lost.includes(one))).size;
@@ -81,13 +92,20 @@ export function summarizeCabling(cluster: Cluster): View['sentence'] {
   return { lead, rest: hasOthers ? '; every other connection has two paths.' : '.' };
 }
 
-/** Returns declarations that put the networks which all nodes share on two switches; undefined if there is no such network. */
-export function proposeSwitches({ networks, nodes }: Cluster): string | undefined {
+/**
+ * Returns declarations that put the networks which all nodes share on two switches. Returns undefined if there is no such
+ * network, or if the nodes are in several files, because `defaults` applies to one file.
+ */
+export function proposeSwitches({ networks, nodes }: Cluster): View['proposal'] {
   const shared = networks.all.filter(
     (network) => network.values.role !== 'none' && nodes.all.every((node) => isConnected(node, network)),
   );
-  if (shared.length === 0 || nodes.all.length === 0) return undefined;
+  const [file, otherFile] = new Set(nodes.all.map(({ declaration }) => declaration.file));
+  if (shared.length === 0 || file === undefined || otherFile !== undefined) return undefined;
   const list = shared.map(({ name }) => writeName(name)).join(', ');
-  const adapters = [1, 2].map((number) => `    adapter NIC${number} { switch = Switch${number}  networks = [${list}] }`);
-  return ['switch Switch1', 'switch Switch2', '', 'defaults {', '  node {', ...adapters, '  }', '}'].join('\n');
+  const adapters = [1, 2].map(
+    (number) => `    adapter NIC${number} { switch = Switch${number}  networks = [${list}] }`,
+  );
+  const lines = ['switch Switch1', 'switch Switch2', '', 'defaults {', '  node {', ...adapters, '  }', '}'];
+  return { file, text: lines.join('\n') };
 }

@@ -45,11 +45,7 @@ export async function appendText(uri: vscode.Uri, text: string): Promise<void> {
 }
 
 /** Performs an action that was requested in the panel, which shows the design `uri`. */
-export async function actOn(
-  message: Action,
-  uri: vscode.Uri,
-  { server }: Pick<Services, 'server' | 'extensionUri'>,
-): Promise<void> {
+export async function actOn(message: Action, uri: vscode.Uri, { server }: Pick<Services, 'server'>): Promise<void> {
   switch (message.type) {
     case 'why':
     case 'reveal': {

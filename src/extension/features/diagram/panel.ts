@@ -121,8 +121,11 @@ export function createDiagramPanel(
         await vscode.commands.executeCommand(command, { uri: uri.toString(), element: message.id }, message.node);
         return;
       }
-      case 'addProposal':
-        return feed.diagram?.proposal === undefined ? undefined : appendText(uri, feed.diagram.proposal);
+      case 'addProposal': {
+        const proposal = feed.diagram?.proposal;
+        if (proposal) await appendText(vscode.Uri.parse(proposal.file), proposal.text);
+        return;
+      }
       case 'retry':
         await server.start();
         feed.draw();

@@ -143,7 +143,7 @@ describe('faults', () => {
       ['fail node HostB', 'owns VM1'],
       ['fail witness', 'Witness'],
     ]);
-    expect(faults.find(({ action }) => action === 'fail disk LUN2')?.description).toBe('in the group of VM2');
+    expect(faults.find(({ action }) => action === 'fail disk LUN2')?.description).toBe('used by VM2');
     expect(faults.map(({ action }) => action)).toContain('move group VM2 to HostB');
     expect(faults.at(-1)).toMatchObject({ group: 'scenario', label: 'HostA loses power' });
   });
