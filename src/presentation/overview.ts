@@ -9,11 +9,12 @@ import type { VerdictRow } from '../protocol/side-bar';
 import { formatList, someOf } from '../util/text';
 import { failureVerdicts } from './side-bar/verdicts';
 import { presentSingleFaults } from './tolerance/single-faults';
+import { pluralOfKind } from './tolerance/verdict';
 import { describeMissingSites } from './verdict';
 
 function notesOf(cluster: Cluster, { results, redundant, skipped }: SingleFaults): readonly string[] {
   const names = someOf(redundant.map(({ name }) => name));
-  const kinds = formatList(skipped.map((kind) => `${kind}s`));
+  const kinds = formatList(skipped.map(pluralOfKind));
   return [
     ...(results.some(({ fault }) => fault.kind === 'site') ? describeMissingSites(cluster) : []),
     ...(redundant.length > 0 ? [`Not listed, because the data is in several places: ${names}.`] : []),

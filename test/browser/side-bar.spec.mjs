@@ -96,7 +96,8 @@ describe('the side bar, with the mouse alone', () => {
   it('adds the repair to the running simulation', async () => {
     const { page } = window();
     await fromContextMenu(page, treeRow(page, 'HV-01', 'down'), 'Repair');
-    await headline(panel(page), /HV-01.*(power|repair|join|start)/);
+    await panel(page).locator('.phases', { hasText: 'HV-01 is repaired' }).waitFor();
+    await treeRow(page, 'HV-01', 'up · 0 roles').waitFor();
     await endSimulation(panel(page));
     await treeRow(page, 'VM-01', 'online on HV-01').waitFor();
   });

@@ -46,6 +46,7 @@ const icons: Readonly<Record<string, string>> = {
   disk: 'database',
   shared_volume: 'database',
   replica: 'copy',
+  availability_group: 'database',
   witness: 'law',
   network: 'type-hierarchy-sub',
   switch: 'arrow-swap',
@@ -103,7 +104,7 @@ function replicaEntry(input: ViewInput, owner: string, { name, isSynchronous, is
   const subject = replicaSubject(owner, name);
   const state = input.observed(subject.kind, subject.name);
   const description = line(state, isSynchronous ? 'synchronous' : 'asynchronous', isAutomatic ? 'automatic' : 'manual');
-  const row = elementRow(input, { id: `replica:${owner}/${name}`, kind: 'replica', name, state }, description);
+  const row = elementRow(input, { id: ids.replica(owner, name), kind: 'replica', name, state }, description);
   return { row: { ...row, label: `Replica on ${name}`, tone: state === 'outdated' ? 'warning' : row.tone } };
 }
 
@@ -157,7 +158,7 @@ function serviceEntries(input: ViewInput): readonly TreeEntry[] {
 function adapterEntry(input: ViewInput, node: ClusterNode, { name, values }: Adapter): TreeEntry {
   const subject = adapterSubject(node.name, name);
   const element = {
-    id: `adapter:${node.name}/${name}`,
+    id: ids.adapter(node.name, name),
     kind: 'adapter',
     name,
     state: input.observed(subject.kind, subject.name),
@@ -207,7 +208,11 @@ function nodeEntries(input: ViewInput, roles: readonly Role[]): readonly TreeEnt
 
 function diskEntry(input: ViewInput, owned: OwnedDisk): TreeEntry {
   const { disk, owner, kind } = owned;
-  const row = plainRow(input, owned, line(kind === 'witness' ? 'witness' : undefined, owner && `owner ${owner}`));
+  const row = plainRow(
+    input,
+    owned,
+    line(kind === 'witness' && disk.key !== 'witness' ? 'witness' : undefined, owner && `owner ${owner}`),
+  );
   return entryOf(row, disk.replica ? [replicaEntry(input, disk.name, disk.replica)] : [], 'expanded');
 }
 
@@ -243,7 +248,7 @@ function storageEntries(input: ViewInput): readonly TreeEntry[] {
 function networkEntries(input: ViewInput): readonly TreeEntry[] {
   const { networks, switches, servers } = input.cluster;
   const entry = (kind: 'network' | 'switch' | 'server', name: string, description: string): TreeEntry => ({
-    row: plainRow(input, { id: `${kind}:${name}`, kind, name, state: input.observed(kind, name) }, description),
+    row: plainRow(input, { id: ids[kind](name), kind, name, state: input.observed(kind, name) }, description),
   });
   return [
     ...networks.all.map(({ name, values }) => entry('network', name, networkRoles[values.role])),
@@ -263,7 +268,7 @@ function section(
 
 function scenarioSection({ cluster, source }: ViewInput, outcomes: ReadonlyMap<string, ScenarioOutcome>): TreeEntry {
   const entries = cluster.scenarios.all.map(({ name, key }): TreeEntry => {
-    const element = `scenario:${name}`;
+    const element = ids.scenario(name);
     const menu = elementMenu({ element, kind: 'scenario' }, source.run !== undefined);
     return { row: { key: element, element, menu, label: name, ...scenarioVerdict(outcomes.get(key)) } };
   });

@@ -4,9 +4,10 @@ import type { Fault } from '../../analysis/failures/faults';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import { singlePointsAmong } from '../../analysis/tolerance/single-faults';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
+import { ids } from '../../diagram/ids';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
-import { formatCount, formatNumber, formatList, someOf } from '../../util/text';
+import { formatCount, formatList, someOf } from '../../util/text';
 import type { Verdict } from '../../protocol/interchange';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
 import { nodeVerdict } from '../tolerance/single-faults';
@@ -66,9 +67,8 @@ function nodeFailureVerdict(cluster: Cluster, found: SingleFaults): VerdictRow {
   return row('warning', `Survives one node, except ${formatServiceCount(exempt, 'VM')}`, 'not protected');
 }
 
-/** An adapter is named `NIC1 on N1` in faults, and `adapter:N1/NIC1` in diagrams. */
-function elementOf({ kind, name }: Fault): string {
-  return kind.startsWith('adapter') ? `adapter:${name.split(' on ').reverse().join('/')}` : `${kind}:${name}`;
+function elementOf({ kind, name, adapter }: Fault): string {
+  return adapter ? ids.adapter(adapter.node, adapter.name) : `${kind}:${name}`;
 }
 
 function pointRow({ fault, lost }: SingleFault): SideBarRow {
@@ -94,8 +94,9 @@ function singlePointsVerdict(cluster: Cluster, { lostAtRest, results, skipped }:
   ];
   const detail = gaps.length > 0 ? gaps.join(' ') : undefined;
   if (points.length > 0) {
-    const label = `Single points of failure: ${formatNumber(points.length)}${detail === undefined ? '' : ' or more'}`;
-    const row = verdictRow('singlePoints', 'info', label, someOf(points.map(({ fault }) => fault.name)));
+    const label = formatCount(points.length, 'single point of failure', 'single points of failure');
+    const names = someOf(points.map(({ fault }) => fault.name));
+    const row = verdictRow('singlePoints', 'info', label, detail === undefined ? names : `${names} · not all tested`);
     return { ...row, detail, children: 'collapsed', rows: points.slice(0, maxPoints).map(pointRow) };
   }
   if (servicesOf(cluster).length === 0) return verdictRow('singlePoints', 'open', titles.singlePoints, 'no roles yet');

@@ -15,7 +15,7 @@ interface TreeRow extends ElementTarget {
 
 const colors: Readonly<Record<RowTone, string | undefined>> = {
   normal: undefined,
-  good: 'testing.iconPassed',
+  good: 'charts.green',
   info: 'problemsInfoIcon.foreground',
   warning: 'problemsWarningIcon.foreground',
   bad: 'problemsErrorIcon.foreground',

@@ -3,7 +3,13 @@
 import { tryInSlices } from '../../../analysis/scenarios';
 import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
-import { calculatingVerdict, skippedVerdict, type ScenarioOutcome } from '../../../presentation/side-bar/verdicts';
+import { capacitySummary } from '../../../presentation/capacity/summary';
+import {
+  calculatingVerdict,
+  capacityVerdict,
+  skippedVerdict,
+  type ScenarioOutcome,
+} from '../../../presentation/side-bar/verdicts';
 import type { VerdictRow } from '../../../protocol/side-bar';
 import { inSlices } from '../../jobs/scheduling';
 
@@ -76,6 +82,6 @@ export class DesignVerdicts {
       this.scenarios.set(scenario.key, yield* outcomeOf(cluster, scenario));
       yield;
     }
-    this.capacity = skippedVerdict('capacity', 'Select the row to calculate it.');
+    this.capacity = capacityVerdict(yield* capacitySummary(cluster));
   }
 }

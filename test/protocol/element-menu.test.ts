@@ -1,0 +1,42 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { elementMenu } from '../../src/protocol/element-menu';
+
+interface Entry {
+  readonly command: string;
+  readonly when: string;
+  readonly group: string;
+}
+
+describe('the context menu of an element', () => {
+  it.each<[element: string, kind: string, state: string | undefined, isSimulating: boolean, items: string]>([
+    ['node:A', 'node', 'up', true, 'fail drain shutDown restart isolate showInStorage goToText'],
+    ['node:A', 'node', 'paused', true, 'fail resume shutDown restart isolate showInStorage goToText'],
+    ['node:A', 'node', 'down', true, 'repair showInStorage goToText'],
+    ['resource:IP', 'ip_address', 'online', false, 'fail rename showInDependencies goToText'],
+    [
+      'resource:VM',
+      'virtual_machine',
+      'offline',
+      false,
+      'repair moveTo changeOwner changeMemory rename delete showInDependencies showInStorage goToText',
+    ],
+    ['replica:Data/Far', 'replica', 'outdated', true, 'forceFailover goToText'],
+    ['file:c:\\a.vhdx', 'vhd', undefined, false, 'goToText'],
+  ])('%s (%s, %s, simulating: %s) has: %s', (element, kind, state, isSimulating, items) => {
+    expect(elementMenu({ element, kind, state }, isSimulating)).toBe(items);
+  });
+
+  it('is the same for rows and shapes in the manifest', () => {
+    const { contributes } = JSON.parse(readFileSync('package.json', 'utf8')) as {
+      contributes: { menus: Record<string, readonly Entry[]> };
+    };
+    const itemsOf = (menu: string): readonly string[] =>
+      (contributes.menus[menu] ?? [])
+        // Scenarios have no shapes.
+        .filter(({ command, group }) => group !== 'inline' && command !== 'hacluster.stepThrough')
+        .map(({ command, group, when }) => `${command} ${group} ${when.split('=~')[1] ?? ''}`);
+    expect(itemsOf('webview/context')).toContain('hacluster.fail 1_simulate@1  /\\bfail\\b/');
+    expect(itemsOf('webview/context')).toEqual(itemsOf('view/item/context'));
+  });
+});
