@@ -1,28 +1,25 @@
-// Creates the image in the README: a failover in the middle of its move, beside the text of its design.
+// Creates the image in the README: side bar, text and diagram in the middle of a failover.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { runCommand } from '../test/browser/driver/commands.mjs';
-import { openFile } from '../test/browser/driver/editor.mjs';
-import { goToPhase, showPicture } from '../test/browser/driver/picture.mjs';
+import { pick } from '../test/browser/driver/commands.mjs';
+import { drawn, goToPhase } from '../test/browser/driver/picture.mjs';
 import { closeWorkbench, openWindow } from '../test/browser/driver/workbench.mjs';
 import { buildProject, installWorkbench } from './lib/prepare.mjs';
 import { inProject } from './lib/project.mjs';
 import { runMain } from './lib/run.mjs';
 
 const file = inProject('media/readme/failover.png');
-const size = { width: 1200, height: 830 };
+const size = { width: 1380, height: 830 };
 const fontFamily = 'Design Mono';
 
-/** Hides everything except the text and the panel. */
+/** Hides everything except the side bar, the text and the panel. */
 const settings = {
   'breadcrumbs.enabled': false,
   'editor.codeLens': false,
   'editor.fontFamily': `'${fontFamily}', monospace`,
   'editor.fontSize': 12,
   'editor.inlayHints.enabled': 'off',
-  'editor.wordWrap': 'on',
-  'workbench.activityBar.location': 'hidden',
   'workbench.layoutControl.enabled': false,
   'workbench.statusBar.visible': false,
 };
@@ -46,9 +43,10 @@ await runMain(async () => {
     const { page } = await openWindow({ settings, isResized: true });
     await page.setViewportSize(size);
     await addMonospaceFont(page);
-    await openFile(page, 'three-node-lab.hacluster');
-    await runCommand(page, 'View: Toggle Primary Side Bar Visibility');
-    const frame = await showPicture(page, 'overview');
+    await page.locator('.activitybar [aria-label^="HA Cluster"]').first().click();
+    await page.locator('.sidebar').getByRole('button', { name: 'Open Example…' }).click();
+    await pick(page, 'three-node-lab');
+    const frame = await drawn(page, 'overview');
     await frame.locator('.single-faults button', { hasText: 'LAB-02' }).click();
     await goToPhase(frame, 'Fails over');
     await frame.locator('.candidates').waitFor();

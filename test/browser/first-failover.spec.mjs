@@ -10,7 +10,9 @@ import { applyFix, line, openFile, problems, squiggles } from './driver/editor.m
 import { panel } from './driver/panel.mjs';
 import { drawn, goToPhase, headline, shape } from './driver/picture.mjs';
 import { largeDesign } from './driver/made-designs.mjs';
+import { answerNewDesign } from './driver/new-design.mjs';
 import { screenshot } from './driver/screenshot.mjs';
+import { treeRow } from './driver/side-bar.mjs';
 import { until as untilSoon } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
@@ -29,6 +31,7 @@ const machine = {
   file: '4GB\n    vhd "',
   rest: String.raw`C:\ClusterStorage\Volume9\VM-12\os.vhdx"` + '\n  }\n}\n',
 };
+const fileName = 'HV-CLUSTER-2.hacluster';
 const large = 'large.hacluster';
 const guestCluster = String.raw`
 storage "Guest iSCSI" { kind = iscsi }
@@ -67,8 +70,7 @@ describe('the first failover of somebody new', function () {
   /** Brings the text to the front. */
   const showText = () =>
     window()
-      .page.locator('.tab', { hasText: 'Untitled-2' })
-      .first()
+      .page.locator(`.tab[data-resource-name="${fileName}"]`)
       .click({ position: { x: 20, y: 12 } });
   /** The diagram: the walkthrough, which has a page of its own, must be covered. */
   const diagram = () => panel(window().page);
@@ -82,19 +84,6 @@ describe('the first failover of somebody new', function () {
     await input.press('Enter');
   };
 
-  /** Answers the questions of a new design; an empty answer takes the default. @param {readonly string[]} answers */
-  const answerFour = async (answers) => {
-    const { page } = window();
-    const input = page.locator('.quick-input-widget input.input');
-    for (const [index, answer] of answers.entries()) {
-      await page.locator('.quick-input-title', { hasText: `New Design (${index + 1} of 4)` }).waitFor();
-      // The question has the keyboard, and keeps it: nothing else may take it.
-      await page.locator('.quick-input-widget input.input:focus').waitFor();
-      if (answer !== '') await input.fill(answer);
-      await input.press('Enter');
-    }
-    await page.locator('.view-line', { hasText: 'cluster' }).first().waitFor();
-  };
   const text = () => window().page.locator('.editor-instance .monaco-editor .view-lines');
   /** Gives the keyboard to the end of the text. */
   const typeAtEnd = async () => {
@@ -156,12 +145,23 @@ describe('the first failover of somebody new', function () {
       (all) => all.every((one) => one.includes('single point of failure')),
     );
 
-  it('makes a design in an empty folder from four questions, each with a default', async () => {
-    await follow('Write a design', 'New Design…');
-    await answerFour(['', '', '', '']);
-    await runCommand(window().page, 'HA Cluster: New Design…');
-    await answerFour(['', '3 x 96GB', '', '10']);
-    await window().page.locator('.tab.active', { hasText: 'Untitled-2' }).waitFor();
+  it('creates a design from the walkthrough, with side bar, text and Overview', async () => {
+    const { page } = window();
+    await follow('Start with a cluster', 'New Design…');
+    await answerNewDesign(page);
+    await treeRow(page, 'Survives any one node').waitFor();
+    await page.locator('.tab.active[data-resource-name="HV-CLUSTER.hacluster"]').waitFor();
+    await shape(diagram(), 'node:HV-02').waitFor();
+  });
+
+  it('goes back, takes typed answers, and does not replace the first design', async () => {
+    const { page } = window();
+    await runCommand(page, 'HA Cluster: New Design…');
+    await pick(page, 'File server cluster');
+    await page.locator('.quick-input-widget').getByRole('button', { name: 'Back' }).click();
+    await answerNewDesign(page, ['', '', '3 x 96GB', '', '10']);
+    await page.locator(`.tab.active[data-resource-name="${fileName}"]`).waitFor();
+    await shape(diagram(), 'node:HV-03').waitFor();
   });
 
   it('completes a whole virtual machine with a name, host and volume of the design', async () => {
@@ -235,11 +235,8 @@ describe('the first failover of somebody new', function () {
     await runCommand(page, 'View: Hide Panel');
   });
 
-  it('draws the design in front, not the one that was opened earlier', async () => {
+  it('draws what was typed', async () => {
     const { page } = window();
-    await follow('Show the owners', 'Show Overview');
-    await page.locator('.tab', { hasText: 'Diagram: Untitled-2' }).waitFor();
-    await showText();
     for (const node of ['HV-01', 'HV-02', 'HV-03']) await shape(diagram(), `node:${node}`).waitFor();
     await shape(diagram(), 'guest_cluster:SQL-FC').waitFor();
     await screenshot(page, 'first failover overview');
@@ -256,7 +253,7 @@ describe('the first failover of somebody new', function () {
 
   it('simulates the host that is highlighted when Enter is pressed, on the Overview', async () => {
     const { page } = window();
-    await follow('Simulate a host failure', 'Simulate Failover…');
+    await follow('Fail a node', 'Simulate Failover…');
     await chooseFault('Simulate Failover', 'HV-01');
     await isDebugging(page).waitFor();
     await showText();
@@ -298,7 +295,7 @@ describe('the first failover of somebody new', function () {
     await showText();
     await runCommand(page, 'Test: Run Tests in Current File');
     await runCommand(page, 'Testing: Focus on Test Explorer View');
-    const test = page.locator('.test-explorer .monaco-list-row', { hasText: 'Untitled-2' });
+    const test = page.locator('.test-explorer .monaco-list-row', { hasText: 'HV-CLUSTER-2' });
     await test.filter({ hasText: /\d ?ms|\ds/ }).waitFor();
   });
 
@@ -316,7 +313,7 @@ describe('the first failover of somebody new', function () {
       (name) => name.endsWith('.hacluster'),
     );
     await answer(page, file);
-    await page.locator('.tab', { hasText: 'Diagram: first' }).waitFor();
+    await page.locator('.tab[data-resource-name="first.hacluster"]').waitFor();
     await shape(diagram(), 'node:HV-03').waitFor();
     const report = execFileSync(process.execPath, ['dist/cli.js', 'test', '--reporter', 'junit', file], {
       cwd: inProject('.'),
@@ -331,7 +328,6 @@ describe('the first failover of somebody new', function () {
     await openFile(page, large);
     await page.keyboard.type('# typed at once\n');
     await line(page, '# typed at once').waitFor();
-    await page.locator('.tab', { hasText: 'Diagram: large' }).waitFor();
     await shape(diagram(), 'node:HV-02', 'down').waitFor();
     await screenshot(page, 'first failover large');
   });

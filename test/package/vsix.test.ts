@@ -52,6 +52,7 @@ describe('the VSIX', () => {
     'dist/webview/planning.js',
     'dist/webview/branch.js',
     'media/Get-HaClusterDesign.ps1',
+    'examples/three-node-lab.hacluster',
   ])('holds %s, which the extension loads by itself', (file) => {
     expect(packed).toContain(file);
   });
