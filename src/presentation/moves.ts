@@ -6,14 +6,8 @@ import { formatDuration } from '../model/duration';
 import type { ClusterNode, Group, Resource } from '../model/elements';
 import { bytesPerMb, formatMemory } from '../model/memory';
 import { possibleOwners, startingMachines } from '../model/owners';
-import {
-  verdictLetter,
-  type MoveDetails,
-  type MoveProgress,
-  type MoveTable,
-  type MoveTableRow,
-  type MoveVerdict,
-} from '../protocol/moves';
+import type { MoveDetails, MoveProgress, MoveTable, MoveTableRow, MoveVerdict } from '../protocol/moves';
+import { verdictLetter } from '../protocol/pages';
 import { candidatesOf } from '../run/placements';
 import type { Run, TraceEvent } from '../run/trace';
 import { formatList } from '../util/text';

@@ -37,22 +37,6 @@ export interface MoveTable {
   readonly verdicts: readonly MoveVerdict[];
 }
 
-/** Character code of the letter for the first result. The others follow. */
-const firstLetter = 'a'.charCodeAt(0);
-
-/** Returns the letter for the result at an index in `verdicts`. */
-export function verdictLetter(place: number): string {
-  return String.fromCharCode(firstLetter + place);
-}
-
-/**
- * Returns the index in `verdicts` for a column, from the letters of its row. undefined if the result has not arrived
- * yet.
- */
-export function verdictPlace(letters: string, column: number): number | undefined {
-  return column < letters.length ? letters.charCodeAt(column) - firstLetter : undefined;
-}
-
 /**
  * Starts to simulate the moves in the current design. Cancels earlier work on the same design.
  */

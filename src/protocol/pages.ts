@@ -26,6 +26,8 @@ export interface PlanAnswer {
   /** `Why not 5?` and the reason; null where nothing limits it. */
   readonly why: PlanReason | null;
 }
+
+/** A question such as `Why not 5?`, and its answer. */
 export interface PlanReason {
   readonly question: string;
   readonly text: string;
@@ -61,3 +63,19 @@ export type FromPlanningTab = PlanningMessage<unknown>;
 
 /** Type of the webview panel of the planning tab. */
 export const planningPanelType = 'hacluster.planning';
+
+/** Character code of the letter for the first result of a move. The others follow. */
+const firstLetter = 'a'.charCodeAt(0);
+
+/** Returns the letter with which a row of moves refers to an index in `MoveTable.verdicts`. */
+export function verdictLetter(place: number): string {
+  return String.fromCharCode(firstLetter + place);
+}
+
+/**
+ * Returns the index in `MoveTable.verdicts` for a column, from the letters of its row. undefined if the result has not arrived
+ * yet.
+ */
+export function verdictPlace(letters: string, column: number): number | undefined {
+  return column < letters.length ? letters.charCodeAt(column) - firstLetter : undefined;
+}

@@ -1,15 +1,14 @@
 /** The state of the page of moves, and the sentences about its progress. */
 import type { Refusal } from '../../src/protocol/jobs';
-import {
-  verdictLetter,
-  verdictPlace,
-  type MoveDetails,
-  type MoveProgress,
-  type MovesTriedParams,
-  type MoveTable,
-  type MoveVerdict,
-  type ToMovesPage,
+import type {
+  MoveDetails,
+  MoveProgress,
+  MovesTriedParams,
+  MoveTable,
+  MoveVerdict,
+  ToMovesPage,
 } from '../../src/protocol/moves';
+import { verdictLetter, verdictPlace } from '../../src/protocol/pages';
 import type { CellAt } from '../shared/Grid';
 import { figure, type PageVerdict } from '../shared/parts';
 

@@ -10,9 +10,9 @@ import {
 } from 'vscode-languageclient';
 import { languageId, type ServerOptions } from '../../protocol/server';
 import { createDisposables, type Disposable } from './async';
+import { commands } from './commands';
 import { UserError } from './errors';
 import { answerForFiles } from './files';
-import { uriFromServer } from './manual';
 
 /** The language server. It starts when the first design is opened or the first request is sent. */
 export interface DesignServer extends Disposable {
@@ -109,4 +109,15 @@ export function createDesignServer(
       if (started && !hasDied()) void client.dispose();
     },
   };
+}
+
+/**
+ * Converts a URI from the server. The link from a finding to its rule becomes a command, because VS Code would open the
+ * page as Markdown source.
+ */
+function uriFromServer(address: string, rulePages: vscode.Uri): vscode.Uri {
+  const folder = `${rulePages.toString()}/`;
+  if (!address.startsWith(folder)) return vscode.Uri.parse(address);
+  const query = JSON.stringify([`rules/${address.slice(folder.length)}`]);
+  return vscode.Uri.from({ scheme: 'command', path: commands.openManual, query });
 }

@@ -1,7 +1,6 @@
 /** Finds the pages of the manual, and shows Markdown rendered. */
 
 import * as vscode from 'vscode';
-import { commands } from './commands';
 import { columnOfPages } from './page-panel';
 
 /** URI scheme of pages that the extension provides to the editor. */
@@ -24,17 +23,6 @@ export function manualOf(extensionUri: vscode.Uri): vscode.Uri {
 /** Returns the URI with which links to rule pages begin. */
 export function rulePagesOf(extensionUri: vscode.Uri): vscode.Uri {
   return vscode.Uri.joinPath(manualOf(extensionUri), 'rules');
-}
-
-/**
- * Converts a URI from the server. The link from a finding to its rule becomes a command, because VS Code would open the
- * page as Markdown source.
- */
-export function uriFromServer(address: string, rulePages: vscode.Uri): vscode.Uri {
-  const folder = `${rulePages.toString()}/`;
-  if (!address.startsWith(folder)) return vscode.Uri.parse(address);
-  const query = JSON.stringify([`rules/${address.slice(folder.length)}`]);
-  return vscode.Uri.from({ scheme: 'command', path: commands.openManual, query });
 }
 
 /** Shows a Markdown file rendered, beside the design. */

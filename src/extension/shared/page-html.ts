@@ -1,57 +1,70 @@
 /** The HTML document that loads a page, with its content security policy. */
 
-import type * as vscode from 'vscode';
-import { createDisposables, type Disposable } from './async';
+import * as vscode from 'vscode';
 
-/** Receives the events of a webview panel. */
-export interface PanelPageOwner {
-  /** The page has sent a message, which has not been validated. */
-  readonly receive: (value: unknown) => void;
-  /** The panel was activated, deactivated, shown or hidden. */
-  readonly activity: () => void;
-  readonly closed: () => void;
+const nonceBytes = 24;
+
+const entities: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  "'": '&#39;',
+};
+
+function escaped(text: string): string {
+  return text.replace(/[&<>"']/g, (mark) => entities[mark] ?? mark);
 }
 
-/** The page in a webview panel. VS Code unloads it while the panel is hidden. */
-export interface PanelPage<To> {
-  /** Whether the page can receive messages. */
-  readonly loaded: boolean;
-  /** Call this when the page has reported that it is ready. */
-  noteReady(): void;
-  /** Sends a message to the page, if it is loaded. */
-  readonly post: (message: To) => void;
-  /** Disposes of the item when the panel is closed. */
-  add<T extends Disposable>(item: T): T;
+function newNonce(): string {
+  const bytes = crypto.getRandomValues(new Uint8Array(nonceBytes));
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** Tracks whether the page of a panel is loaded, until the panel is closed. */
-export function pageInPanel<To>(panel: vscode.WebviewPanel, owner: PanelPageOwner): PanelPage<To> {
-  const disposables = createDisposables();
-  let loaded = false;
-  disposables.add(panel.webview.onDidReceiveMessage(owner.receive));
-  disposables.add(
-    panel.onDidChangeViewState(() => {
-      loaded &&= panel.visible;
-      owner.activity();
-    }),
-  );
-  disposables.add(
-    panel.onDidDispose(() => {
-      loaded = false;
-      disposables.dispose();
-      owner.closed();
-    }),
-  );
-  return {
-    get loaded() {
-      return loaded;
-    },
-    noteReady: () => {
-      loaded = true;
-    },
-    post: (message) => {
-      if (loaded) void panel.webview.postMessage(message);
-    },
-    add: (item) => disposables.add(item),
-  };
+/** Returns the folder with all files that a page can load. */
+export function pageFolder(extensionUri: vscode.Uri): vscode.Uri {
+  return vscode.Uri.joinPath(extensionUri, 'dist', 'webview');
+}
+
+/**
+ * The control library inserts an empty style element and adds its rules with a script. This is the hash of the empty
+ * element.
+ */
+const emptyStyle = "'sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU='";
+
+/** The scripts in dist/webview. */
+export type PageBundle = 'panel' | 'planning' | 'branch' | 'interchange';
+
+/**
+ * Returns the HTML of a page. `bundle` is its only script, which is allowed by a nonce. The page can only load files
+ * from its own folder. It gets `data` as attributes of its body. Blob images are allowed for the export to PNG.
+ */
+export function pageHtml(
+  webview: vscode.Webview,
+  extensionUri: vscode.Uri,
+  bundle: PageBundle,
+  data: Readonly<Record<string, string>>,
+): string {
+  const folder = pageFolder(extensionUri);
+  const script = webview.asWebviewUri(vscode.Uri.joinPath(folder, `${bundle}.js`)).toString();
+  const style = webview.asWebviewUri(vscode.Uri.joinPath(folder, `${bundle}.css`)).toString();
+  const nonce = newNonce();
+  const own = webview.cspSource;
+  const policy = `default-src 'none'; img-src ${own} blob:; style-src ${own} ${emptyStyle}; font-src ${own}; script-src 'nonce-${nonce}'`;
+  const attributes = Object.entries(data).map(([name, value]) => ` data-${name}="${escaped(value)}"`);
+  return `<!DOCTYPE html>
+<html lang="en">
+<head>
+<meta charset="UTF-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta property="csp-nonce" content="${nonce}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<link rel="stylesheet" href="${escaped(style)}">
+<title>HA Cluster</title>
+</head>
+<body${attributes.join('')}>
+<div id="root"></div>
+<script nonce="${nonce}" src="${escaped(script)}"></script>
+</body>
+</html>`;
 }

@@ -6,32 +6,8 @@ import { isPosition, isRecord } from '../../protocol/parse';
 import { createDisposables, type Disposable } from './async';
 import { revealLine } from './designs';
 import { guard } from './errors';
-import { pageInPanel, type PanelPage } from './page-html';
+import { pageFolder, pageHtml, type PageBundle } from './page-html';
 import type { Services } from './services';
-
-const nonceBytes = 24;
-
-const entities: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&#39;',
-};
-
-function escaped(text: string): string {
-  return text.replace(/[&<>"']/g, (mark) => entities[mark] ?? mark);
-}
-
-function newNonce(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(nonceBytes));
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-}
-
-/** Returns the folder with all files that a page can load. */
-export function pageFolder(extensionUri: vscode.Uri): vscode.Uri {
-  return vscode.Uri.joinPath(extensionUri, 'dist', 'webview');
-}
 
 /** Returns the options of a page: it can run scripts, and only load files from its own folder. */
 export function pageOptions(extensionUri: vscode.Uri): vscode.WebviewOptions {
@@ -55,48 +31,6 @@ function pageIcon(extensionUri: vscode.Uri): { readonly light: vscode.Uri; reado
   return { light: icon('light'), dark: icon('dark') };
 }
 
-/**
- * The control library inserts an empty style element and adds its rules with a script. This is the hash of the empty
- * element.
- */
-const emptyStyle = "'sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU='";
-
-type PageBundle = 'panel' | 'planning' | 'branch' | 'interchange';
-
-/**
- * Returns the HTML of a page. `bundle` is its only script, which is allowed by a nonce. The page can only load files
- * from its own folder. It gets `data` as attributes of its body. Blob images are allowed for the export to PNG.
- */
-function pageOf(
-  webview: vscode.Webview,
-  extensionUri: vscode.Uri,
-  bundle: PageBundle,
-  data: Readonly<Record<string, string>>,
-): string {
-  const folder = pageFolder(extensionUri);
-  const script = webview.asWebviewUri(vscode.Uri.joinPath(folder, `${bundle}.js`)).toString();
-  const style = webview.asWebviewUri(vscode.Uri.joinPath(folder, `${bundle}.css`)).toString();
-  const nonce = newNonce();
-  const own = webview.cspSource;
-  const policy = `default-src 'none'; img-src ${own} blob:; style-src ${own} ${emptyStyle}; font-src ${own}; script-src 'nonce-${nonce}'`;
-  const said = Object.entries(data).map(([name, value]) => ` data-${name}="${escaped(value)}"`);
-  return `<!DOCTYPE html>
-<html lang="en">
-<head>
-<meta charset="UTF-8">
-<meta http-equiv="Content-Security-Policy" content="${policy}">
-<meta property="csp-nonce" content="${nonce}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<link rel="stylesheet" href="${escaped(style)}">
-<title>HA Cluster</title>
-</head>
-<body${said.join('')}>
-<div id="root"></div>
-<script nonce="${nonce}" src="${escaped(script)}"></script>
-</body>
-</html>`;
-}
-
 /** Shows a page in a panel, a new one or one that VS Code has restored. */
 export function fillPanel(
   panel: vscode.WebviewPanel,
@@ -108,7 +42,7 @@ export function fillPanel(
   panel.title = title;
   panel.iconPath = pageIcon(extensionUri);
   panel.webview.options = pageOptions(extensionUri);
-  panel.webview.html = pageOf(panel.webview, extensionUri, bundle, data);
+  panel.webview.html = pageHtml(panel.webview, extensionUri, bundle, data);
 }
 
 /** How a page reacts to each type of message. `task` completes the sentence "Could not …". */
@@ -268,3 +202,56 @@ export const placeHandler: PageHandlers<PlaceMessage>['place'] = {
   task: 'go to the declaration',
   run: ({ uri, line }) => revealLine(vscode.Uri.parse(uri), line),
 };
+
+/** Receives the events of a webview panel. */
+export interface PanelPageOwner {
+  /** The page has sent a message, which has not been validated. */
+  readonly receive: (value: unknown) => void;
+  /** The panel was activated, deactivated, shown or hidden. */
+  readonly activity: () => void;
+  readonly closed: () => void;
+}
+
+/** The page in a webview panel. VS Code unloads it while the panel is hidden. */
+export interface PanelPage<To> {
+  /** Whether the page can receive messages. */
+  readonly loaded: boolean;
+  /** Call this when the page has reported that it is ready. */
+  noteReady(): void;
+  /** Sends a message to the page, if it is loaded. */
+  readonly post: (message: To) => void;
+  /** Disposes of the item when the panel is closed. */
+  add<T extends Disposable>(item: T): T;
+}
+
+/** Tracks whether the page of a panel is loaded, until the panel is closed. */
+export function pageInPanel<To>(panel: vscode.WebviewPanel, owner: PanelPageOwner): PanelPage<To> {
+  const disposables = createDisposables();
+  let loaded = false;
+  disposables.add(panel.webview.onDidReceiveMessage(owner.receive));
+  disposables.add(
+    panel.onDidChangeViewState(() => {
+      loaded &&= panel.visible;
+      owner.activity();
+    }),
+  );
+  disposables.add(
+    panel.onDidDispose(() => {
+      loaded = false;
+      disposables.dispose();
+      owner.closed();
+    }),
+  );
+  return {
+    get loaded() {
+      return loaded;
+    },
+    noteReady: () => {
+      loaded = true;
+    },
+    post: (message) => {
+      if (loaded) void panel.webview.postMessage(message);
+    },
+    add: (item) => disposables.add(item),
+  };
+}

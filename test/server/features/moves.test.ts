@@ -8,10 +8,10 @@ import {
   verifyMovesRequest,
   movesOutdatedNotification,
   movesTriedNotification,
-  verdictPlace,
   type MovesTriedParams,
   type MoveTable,
 } from '../../../src/protocol/moves';
+import { verdictPlace } from '../../../src/protocol/pages';
 import { JobRunner } from '../../../src/server/jobs/runner';
 import { headOf, machineGroup } from '../../simulation/support';
 import { startClient, type TestClient } from '../client';
