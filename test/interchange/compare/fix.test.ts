@@ -220,7 +220,7 @@ if ([string] $group.State -eq 'Offline') { $group | Move-ClusterGroup -Node '${n
     ['a group that the cluster lacks', { more: 'group "WEB" { priority = high }' }, {}, "if (Get-ClusterGroup | Where-Object Name -eq 'WEB') { throw 'The group WEB exists already. Compare again.' } else {\n    Add-ClusterGroup -Name 'WEB'\n    (Get-ClusterGroup -Name 'WEB').Priority = 3000\n}"],
     ['a resource that a running group lacks', { more: 'group "P" { generic_service "S" { service_name = "S" } }' }, { more: 'group "P" { }' }, "Add-ClusterResource -Name 'S' -ResourceType 'Generic Service' -Group 'P'\nGet-ClusterResource -Name 'S' | Set-ClusterParameter -Multiple @{ ServiceName = 'S' }\nif ((Get-ClusterGroup -Name 'P').State -ne 'Offline') { Get-ClusterResource -Name 'S' | Start-ClusterResource }"],
     ['a resource that a stopped group lacks', { more: 'group "P" { state = offline  generic_service "S" { } }' }, { more: 'group "P" { state = offline }' }, "Add-ClusterResource -Name 'S' -ResourceType 'Generic Service' -Group 'P'"],
-    ['hardware', { node: 'processors = 16' }, { node: 'processors = 8' }, '# This is the hardware of the host. Change it, or correct the design.'],
+    ['hardware', { node: 'processors = 16' }, { node: 'processors = 8' }, '# This is the hardware of the node. Change it, or correct the design.'],
   ])('is for %s', (_, design, real, fix) => {
     expect(fixesOf(design, real)).toEqual([fix]);
   }); // prettier-ignore
@@ -308,7 +308,7 @@ describe('the script with all fixes', () => {
       '}',
       '',
       '# processors of node A: from 8 to 16',
-      '# This is the hardware of the host. Change it, or correct the design.',
+      '# This is the hardware of the node. Change it, or correct the design.',
       '',
       '# group WEB',
       '# Only the cluster has this. Add it to the design, or remove it: its applications stop, and their names and addresses are gone.',
