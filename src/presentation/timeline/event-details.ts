@@ -104,11 +104,9 @@ const rejections: Readonly<Record<Rejection, string>> = {
   ranked_lower: 'possible, ranked lower',
 };
 
-const ordinals: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd', other: 'th' };
-const ordinalRules = new Intl.PluralRules('en', { type: 'ordinal' });
-
 function ordinal(number: number): string {
-  return `${number}${ordinals[ordinalRules.select(number)] ?? 'th'}`;
+  const isTeen = Math.floor(number / 10) % 10 === 1;
+  return `${number}${(isTeen ? undefined : ['th', 'st', 'nd', 'rd'][number % 10]) ?? 'th'}`;
 }
 
 /** Returns the position of a node among the preferred owners of the group, from 1; 0 if it is not among them. */
