@@ -123,11 +123,12 @@ export function outagesOf({ cluster, log, initial, stalls }: RunRecord): readonl
     return subject && hasOutages(cluster, subject) ? bySubject.of(subject) : null;
   };
   log.eachChangeOf([at.state, at.reachable], (time_ms, subjectNumber, property, recorded, value) => {
+    const isState = property === at.state;
+    if (isState && !isAvailable(recorded) && !isAvailable(value) && recorded !== 'cut_off') return;
     let watched = known.get(subjectNumber);
     if (watched === undefined) known.set(subjectNumber, (watched = watchedAt(subjectNumber)));
     if (!watched) return;
-    const isState = property === at.state;
-    watched.state ??= isState ? recorded : initial.get('group', watched.subject.name, 'state');
+    watched.state = isState ? recorded : (watched.state ?? initial.get('group', watched.subject.name, 'state'));
     const before = roleState(watched.state, watched.reachable);
     if (isState) watched.state = value;
     else watched.reachable = value;

@@ -17,6 +17,7 @@ import { blocksSimulation } from '../../src/checks/codes';
 import { inputOfActions } from '../../src/cli/commands/common';
 import { clusterReport } from '../../src/presentation/report/content';
 import { formatAction } from '../../src/presentation/verdict';
+import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
@@ -47,9 +48,11 @@ interface Sample {
   readonly orderedKinds: readonly FaultKind[];
 }
 
-const plainSamples = anyPlainDesign.map(
-  (text): Sample => ({ text, kinds: faultKinds, orderedKinds: ['node', 'witness', 'disk', 'network'] }),
-);
+const plainSamples = anyPlainDesign.map((text): Sample => ({
+  text,
+  kinds: faultKinds,
+  orderedKinds: ['node', 'witness', 'disk', 'network'],
+}));
 
 /** All pairs of all faults would take seconds for each design, so each gets a few kinds. */
 const samplesWithInfrastructure = fc
@@ -80,7 +83,11 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     expect(minimal(failing, () => true)).toEqual(expected);
   },
 
-  'verify --ordered names exactly the shortest sequences that simulate does not survive': (simulator, oracle, { orderedKinds: kinds }) => {
+  'verify --ordered names exactly the shortest sequences that simulate does not survive': (
+    simulator,
+    oracle,
+    { orderedKinds: kinds },
+  ) => {
     const sequences = upToTwo(faultsOf(simulator.cluster, kinds), true);
     const { counterexamples } = runToEnd(verify(simulator, { failures: 2, kinds, ordered: true }));
     expect(counterexamples.map((one) => names(one.faults))).toEqual(
@@ -118,9 +125,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
   ) => {
     const kinds = ['node', 'storage', 'switch', 'server'] as const;
     const { subjects, unrated } = runToEnd(expectAvailability(simulator, kinds));
-    const rated = faultsOf(simulator.cluster, kinds).filter(
-      ({ name }) => !names(unrated).split(' ').includes(name),
-    );
+    const rated = faultsOf(simulator.cluster, kinds).filter(({ name }) => !names(unrated).split(' ').includes(name));
     const services = subjects.filter(({ subject }) => subject.kind !== 'workload');
     expect(names(services.map(({ subject }) => subject))).toBe(names(simulator.services));
     const sorted = (faults: readonly Fault[]): string =>
@@ -165,6 +170,18 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
   },
 };
 
+/** Lets the checks of a design share the runs of its simulator, too: many ask for the same faults. */
+function sharingRuns(simulator: FailureSimulator): FailureSimulator {
+  const [run, runs] = [simulator.run.bind(simulator), new Map<string, Run>()];
+  simulator.run = (actions, events) => {
+    const key = [...actions.map(formatAction), events].join();
+    const known = runs.get(key) ?? run(actions, events);
+    runs.set(key, known);
+    return known;
+  };
+  return simulator;
+}
+
 describe('every command agrees with simulate and with the others', () => {
   it.each([
     ['on random designs', plainSamples, 40],
@@ -172,7 +189,7 @@ describe('every command agrees with simulate and with the others', () => {
   ])('%s', (_, samples, runs) => {
     const property = fc.property(samples, (sample) => {
       const { cluster } = designOf(sample.text);
-      const [simulator, oracle] = [new FailureSimulator(cluster), new Oracle(cluster)];
+      const [simulator, oracle] = [sharingRuns(new FailureSimulator(cluster)), new Oracle(cluster)];
       for (const [title, check] of Object.entries(checks)) {
         try {
           check(simulator, oracle, sample);

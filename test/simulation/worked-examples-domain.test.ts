@@ -92,6 +92,14 @@ const cases: readonly Case[] = [
     outages: { POS: [[80, null]] },
     events: ['0 The witness \\\\NAS\\Witness is unavailable', '80 The cluster stops'],
   },
+  {
+    says: 'so does the witness of a guest cluster',
+    design: `${virtualDomain}server NAS
+guest_cluster G { members = [DC, APP]  quorum { witness = "\\\\NAS\\G" }  group DB { generic_service Database } }`,
+    actions: ['0s fail server NAS', '1m stop virtual_machine APP'],
+    outages: { APP: [[60, null]], G: [[60, null]] },
+    events: ['0 G: The witness \\\\NAS\\G is unavailable'],
+  },
 ];
 
 describe('domain controllers and servers', () => it.each(cases)('$says', checkCase));

@@ -127,6 +127,13 @@ const databases: readonly Case[] = [
     never: ['on DB2 is outdated'],
   },
   {
+    says: 'a primary with a majority does so before the partition is resolved',
+    design: edited(sql, ['node DR { node_weight = 0 }', 'node DR']),
+    actions: ['0s isolate node DB2', '15s fail node DB1', '16s rejoin node DB2'],
+    outages: { Sales: [[15, null]] },
+    events: ['10 The replica of AG on DB2 is outdated'],
+  },
+  {
     says: 'a manual replica takes over by a planned failover, also after a crash',
     design: manual,
     actions: ['0s fail node DB1', '5m move group Sales to DB2'],

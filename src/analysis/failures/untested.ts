@@ -6,6 +6,7 @@ import { carriesClients, carriesHeartbeats } from '../../model/networks';
 import { isShare, quorumSetup, serverOfShare } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
 import { networksBySwitch } from '../../model/virtual-switches';
+import { witnessServerOf } from '../../simulation/structure/infrastructure';
 import { setsOf } from './combinations';
 import { devicesFailedBy, isAssumedMirrored, type Fault } from './faults';
 import { needsAnyDisk } from './reasons';
@@ -117,7 +118,9 @@ export function missingSites(cluster: Cluster): MissingSites {
   const { witness, disk } = quorumSetup(cluster);
   const hasSites = new Set(cluster.nodes.all.flatMap((node) => siteOf(cluster, node) ?? [])).size > 1;
   const isShareWitness = witness !== undefined && disk === undefined && isShare(witness);
-  const isUnplaced = hasSites && isShareWitness && !cluster.settings?.values.witness_site;
+  const server = witnessServerOf(cluster);
+  const isPlaced = (cluster.settings?.values.witness_site ?? (server && siteOf(cluster, server))) !== undefined;
+  const isUnplaced = hasSites && isShareWitness && !isPlaced;
   return {
     storages: cluster.storages.all.filter((storage) => isAssumedMirrored(cluster, storage)),
     witness: isUnplaced && !serverOfShare(cluster, witness) ? witness : undefined,

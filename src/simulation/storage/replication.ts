@@ -4,7 +4,8 @@
  */
 import { formatDuration } from '../../model/duration';
 import type { ReplicaState } from '../../run/trace';
-import { hasLostSomeContact } from '../questions/nodes';
+import { hasLostSomeContact, haveLostContact } from '../questions/nodes';
+import { tallyOf, voters } from '../questions/quorum';
 import { ruleDetails, timings } from '../rules';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
@@ -63,6 +64,14 @@ export function promote(engine: Engine, set: ReplicaSet, next: ReplicaRun, cause
   return event;
 }
 
+/** Checks whether a node is sure to keep quorum. In a partition that the witness decides, that is known only afterwards. */
+function keepsQuorum(engine: Engine, node: NodeRun): boolean {
+  if (!hasLostSomeContact(engine, node)) return true;
+  const side = voters(engine).filter((other) => !haveLostContact(engine, node, other));
+  const { present, needed } = tallyOf(engine, side, false);
+  return present >= needed;
+}
+
 function catchUp(engine: Engine, set: ReplicaSet, replica: ReplicaRun, cause: number): void {
   const time = replica.settings.values.repair_time;
   const what = `catches up, which takes ${formatDuration(time)}`;
@@ -93,8 +102,8 @@ export function reviewSecondary(
   // One that is missing when the run starts has been so for long.
   if (cause === 0 && !hasContact && replica.state === 'secondary') replica.isOverdue = true;
   if (replica.isOverdue) {
-    // Only a primary with quorum can go on without the secondary, and a partition has not decided that yet.
-    if (primaryNodes.some((node) => hasLostSomeContact(engine, node))) return;
+    // Only a primary with quorum can go on without the secondary.
+    if (!primaryNodes.some((node) => keepsQuorum(engine, node))) return;
     setState(replica, 'outdated');
     const what = 'is outdated: the primary has lost contact with it';
     last = recordReplica(engine, set, replica, { cause, what, rule: 'replica-outdated' });

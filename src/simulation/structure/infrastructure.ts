@@ -60,9 +60,9 @@ export function replicaVolumeKey(disk: string): string {
   return `${disk}\nreplica`;
 }
 
-/** Returns the declared server that provides the witness share. */
-export function witnessServerOf(cluster: Cluster): Server | undefined {
-  const { witness = '' } = quorumSetup(cluster);
+/** Returns the declared server with the witness share of a cluster, or of one of its guest clusters. */
+export function witnessServerOf(cluster: Cluster, voter = cluster): Server | undefined {
+  const { witness = '' } = quorumSetup(voter);
   const host = isShare(witness) ? (witness.slice(2).split('\\')[0] ?? '').toLowerCase() : undefined;
   return cluster.servers.get(host) ?? cluster.servers.get(host?.split('.')[0]);
 }
