@@ -51,6 +51,8 @@ describe('import and compare', () => {
     await frame.getByRole('button', { name: 'Create Design' }).click();
     await page.locator('.tab', { hasText: 'PROD.hacluster' }).first().waitFor();
     await page.locator('.view-line', { hasText: /node\s"HV03".*memory\s=\s128GB/ }).waitFor();
+    // The side bar now shows the design, and the next tests open files.
+    await runCommand(page, 'View: Show Explorer');
   });
 
   it('shows what differs from a design, and leads to the declaration', async () => {
