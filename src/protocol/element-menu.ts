@@ -18,6 +18,7 @@ export type MenuItem =
   | ElementAction
   | 'stepThrough'
   | 'addNode'
+  | 'addSwitches'
   | 'addVirtualMachine'
   | 'addRole'
   | 'addDisk'

@@ -79,7 +79,7 @@ export const elementChoicesRequest = new RequestType<ElementTarget, ElementChoic
 
 /** A change of the design. For an addition, the element of the request is the node or storage that gets it, if any. */
 export type DesignChange =
-  | { readonly kind: 'addNode' | 'delete' }
+  | { readonly kind: 'addNode' | 'addSwitches' | 'delete' }
   | { readonly kind: 'addVirtualMachine' | 'changeMemory'; readonly memory: number }
   | { readonly kind: 'addRole'; readonly role: 'fileServer' | 'sqlServer' }
   | { readonly kind: 'addDisk'; readonly size: number }

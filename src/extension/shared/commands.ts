@@ -27,6 +27,7 @@ export const commands = {
   runAgain: 'hacluster.runAgain',
   moveGroup: 'hacluster.moveGroup',
   moveTo: 'hacluster.moveTo',
+  addSwitches: 'hacluster.addSwitches',
   changeOwner: 'hacluster.changeOwner',
   performAction: 'hacluster.performAction',
   verifyMoves: 'hacluster.verifyMoves',

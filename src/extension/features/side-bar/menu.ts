@@ -155,6 +155,7 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
   showInStorage: ['show the storage', (element) => element.showIn(commands.showStorage)],
   goToText: ['go to the text', (element) => element.goToText()],
   addNode: ['add the node', (element) => element.change({ kind: 'addNode' })],
+  addSwitches: ['add the switches', (element) => element.change({ kind: 'addSwitches' })],
   addVirtualMachine: ['add the virtual machine', (element) => element.addVirtualMachine()],
   addRole: ['add the role', (element) => element.addRole()],
   addDisk: ['add the disk', (element) => element.addDisk()],

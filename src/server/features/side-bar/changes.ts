@@ -1,6 +1,7 @@
 /** Plans the changes that the side bar and the diagrams make to the text: finds the element, and creates the edits. */
 
 import { addDisk, addNode, addRole, addVirtualMachine } from '../../../checks/edits/add-elements';
+import { addSwitches } from '../../../checks/edits/add-switches';
 import { changeMemory, changeOwner, withoutNewErrors, type DesignEdit } from '../../../checks/edits/change-element';
 import { deleteElement, type DeletableElement } from '../../../checks/edits/delete-element';
 import type { BlockAt } from '../../../checks/edits/text';
@@ -84,6 +85,8 @@ function editFor(
   switch (change.kind) {
     case 'addNode':
       return addNode(design);
+    case 'addSwitches':
+      return addSwitches(design);
     case 'addVirtualMachine':
       return addVirtualMachine(design, change.memory, kind === 'node' ? cluster.nodes.get(key) : undefined);
     case 'addRole':
