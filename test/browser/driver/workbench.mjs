@@ -26,6 +26,8 @@ const usualSettings = {
   'editor.cursorBlinking': 'solid',
   'editor.minimap.enabled': false,
   'editor.stickyScroll.enabled': false,
+  // Tests find a line by its text, which a wrapped line has in two elements.
+  '[hacluster]': { 'editor.wordWrap': 'off' },
   // Keys follow each other faster than a person presses them, so the editor adds nothing of its own between them.
   'editor.acceptSuggestionOnEnter': 'off',
   'editor.autoClosingBrackets': 'never',
