@@ -68,6 +68,7 @@ function storageRow({ totals, built }: HostsNeeded): Row {
     (sum, { values }) => sum + (values.size ?? NaN),
     spaces.reduce((sum, { usable }) => sum + usable, 0),
   );
+  const volumes = spaces.flatMap((space) => space.volumes).reduce((sum, { size }) => sum + size, 0);
   const isKnown = available > 0;
   // Rounding must not make enough space look too little.
   const isJustEnough = provisioned <= available && available - provisioned < sizeUnits.TB / 10;
@@ -87,6 +88,7 @@ function storageRow({ totals, built }: HostsNeeded): Row {
       provisioned === 0 && 'The design declares no size of a disk.',
       provisioned > 0 && `As provisioned${isKnown ? `, against ${holders.join(' and ')}` : ''}.`,
       isKnown && provisioned > available && `${formatSpace(provisioned - available, Math.ceil)} missing.`,
+      volumes > provisioned && `With their free space, the volumes have ${formatSpace(volumes)}.`,
       inUse !== undefined && `${formatSpace(inUse, Math.ceil)} in use.`,
       provisioned > 0 && uncounted > 0 && `Not counted: ${formatCount(uncounted, 'virtual hard disk')} without a size.`,
       withoutDrives.length > 0 &&
