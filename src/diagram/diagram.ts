@@ -135,8 +135,6 @@ export interface Diagram {
   readonly selected: string | undefined;
   /** The number of elements that match the search, including those that are still merged. */
   readonly matches: number;
-  /** Network view of a design without switches: declarations that would connect its nodes to two, and the file for them. */
-  readonly proposal: { readonly file: string; readonly text: string } | undefined;
   /** Dependencies view: what needs the selected element. `listed` holds at most 50 of `count`. */
   readonly dependents:
     { readonly name: string; readonly count: number; readonly listed: readonly Dependent[] } | undefined;

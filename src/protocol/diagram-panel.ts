@@ -38,7 +38,7 @@ export type ToPanel =
   | { readonly type: 'rasterize'; readonly svg: string };
 
 /** Commands of the extension that the page may run. */
-export type PanelCommand = 'newDesign' | 'simulateFailover' | 'exportPicture' | 'showLog';
+export type PanelCommand = 'newDesign' | 'addSwitches' | 'simulateFailover' | 'exportPicture' | 'showLog';
 
 export type FromPanel =
   | RunFromPanel
@@ -56,8 +56,6 @@ export type FromPanel =
   | { readonly type: 'why'; readonly id: string }
   /** Start a simulation with an action such as `fail node HostA`, which can have a time, or add it to the one that is shown. */
   | { readonly type: 'simulate'; readonly action: string }
-  /** Add the `proposal` of the diagram to the design. */
-  | { readonly type: 'addProposal' }
   /** Apply the quick fix with this title. */
   | { readonly type: 'fix'; readonly uri: string; readonly range: WireRange; readonly title: string }
   /** Open the documentation of a rule. */

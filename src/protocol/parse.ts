@@ -6,7 +6,13 @@ import type { SessionAction } from './timeline';
 import type { WireRange } from './files';
 
 const views: readonly ViewName[] = ['overview', 'dependencies', 'storage', 'network'];
-const panelCommands: readonly PanelCommand[] = ['newDesign', 'simulateFailover', 'exportPicture', 'showLog'];
+const panelCommands: readonly PanelCommand[] = [
+  'newDesign',
+  'addSwitches',
+  'simulateFailover',
+  'exportPicture',
+  'showLog',
+];
 const sessionActions: readonly SessionAction[] = [
   'nextPhase',
   'previousPhase',
@@ -66,7 +72,6 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
   switch (type) {
     case 'ready':
     case 'retry':
-    case 'addProposal':
     case 'result':
     case 'savings':
     case 'report':

@@ -1,11 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { checkDesign } from '../../src/checks/check';
 import type { Diagram } from '../../src/diagram/diagram';
 import { toSvgText } from '../../src/diagram/paint/tree';
-import { designOf } from '../support/design';
 import { racks, rightCables, switchless, wrongCable } from './cabled-designs';
 import { contentOf, diagramAfter, diagramOf, sceneOf, shapeOf } from './draw';
-import { examples, exampleText } from './examples';
+import { exampleText } from './examples';
 
 const view = 'network';
 
@@ -86,18 +84,6 @@ describe('the Network view', () => {
     const diagram = await diagramAfter(switchless, ['0s fail adapter NIC2 on node A'], { view });
     expect(['A', 'B'].map((node) => shapeOf(diagram, `adapter:${node}/NIC2`).state)).toEqual(['failed', 'no_link']);
   });
-
-  const withoutSwitches = examples.filter((name) => !/^(switch|defaults) /m.test(exampleText(name)));
-  it.each([...withoutSwitches.map((name) => [name, exampleText(name)])])(
-    'proposes switches for %s that cause no finding',
-    async (_, text) => {
-      const { proposal } = await diagramOf(text, { view });
-      const cabled = `${text}\n${proposal?.text ?? ''}`;
-      const codesOf = (design: string) => checkDesign(designOf(design)).map(({ code }) => code);
-      expect(codesOf(text)).toEqual(expect.arrayContaining(codesOf(cabled)));
-      expect(namesOf(await diagramOf(cabled, { view }), 'switch')).toEqual(['Switch1', 'Switch2']);
-    },
-  );
 
   it('lists every cable once in its graph', () => {
     expect(sceneOf(switchless, view).edges.map(({ from, to }) => `${from} ${to}`)).toEqual([

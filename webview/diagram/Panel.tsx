@@ -120,8 +120,8 @@ function Empty({ send }: { readonly send: Send }): VNode {
   );
 }
 
-/** The Network view of a design without switches. `proposal` is the text that one click adds. */
-function NoSwitches({ proposal, send }: { readonly proposal: string | undefined; readonly send: Send }): VNode {
+/** The Network view of a design without switches. The text cannot be edited during a simulation. */
+function NoSwitches({ canEdit, send }: { readonly canEdit: boolean; readonly send: Send }): VNode {
   return (
     <div class="empty">
       <h1>The design has no switches or adapters</h1>
@@ -129,13 +129,10 @@ function NoSwitches({ proposal, send }: { readonly proposal: string | undefined;
         Its networks count as independent of each other. Declare the cabling to see what fails with a switch, and to
         find a wrong cable.
       </p>
-      {proposal !== undefined && (
-        <>
-          <pre>{proposal}</pre>
-          <Button primary onClick={() => send({ type: 'addProposal' })}>
-            Add These Two Switches
-          </Button>
-        </>
+      {canEdit && (
+        <Button primary onClick={() => send({ type: 'command', command: 'addSwitches' })}>
+          Add Two Switches
+        </Button>
       )}
       <LinkButton onClick={() => send({ type: 'manual', page: 'language.md#switch' })}>
         How to Declare Switches
@@ -179,7 +176,7 @@ export function Panel({ host }: { readonly host: Host }): VNode {
     diagram &&
     (diagram.shapes.length === 0 ? (
       diagram.view === 'network' ? (
-        <NoSwitches proposal={run ? undefined : diagram.proposal?.text} send={send} />
+        <NoSwitches canEdit={!run} send={send} />
       ) : (
         <Empty send={send} />
       )

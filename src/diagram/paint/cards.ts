@@ -105,7 +105,9 @@ function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
 function paintState({ kind, state, width }: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const look = stateLook(state);
   if (!look) return [];
-  return [kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, width - x + 8, height / 2 - 7, ink)];
+  return [
+    kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, width - x + 8, height / 2 - 7, ink),
+  ];
 }
 
 /** Draws the number of findings around `x`, 0: errors in a red disc, warnings in a triangle, notes as a blue "i". */
@@ -133,7 +135,11 @@ export function paintCard(card: PlacedCard, { findings, isSelected, isMatch }: C
   const { text, width, height } = card;
   const parts = [...paintBox(card)];
   if (text) {
-    const title = [...paintIcon(card, text), ...text.lines.map((line) => paintLine(card, text.x, line)), ...paintState(card, text)];
+    const title = [
+      ...paintIcon(card, text),
+      ...text.lines.map((line) => paintLine(card, text.x, line)),
+      ...paintState(card, text),
+    ];
     parts.push(...(text.top ? [element('g', { transform: `translate(0 ${text.top})` }, title)] : title));
   }
   parts.push(...card.marks);
@@ -145,6 +151,6 @@ export function paintCard(card: PlacedCard, { findings, isSelected, isMatch }: C
     );
   }
   // The corner of an adapter can be that of its node, which may have a badge too.
-  if (findings) parts.push(paintBadge(findings, width - (card.kind === 'adapter' ? 16 : 3)));
+  if (findings) parts.push(paintBadge(findings, width - (card.kind === 'adapter' ? 11 : 3)));
   return parts;
 }

@@ -76,7 +76,7 @@ export interface ViewInput {
 }
 
 /** A view that is ready to be placed. */
-export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents' | 'proposal'>> {
+export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents'>> {
   readonly block: Block;
 }
 

@@ -1,9 +1,5 @@
-/**
- * What the Network view says in words: which nodes one switch or adapter can cut off from clients, nodes or storage, and
- * what to write in a design that has no switches.
- */
+/** The sentence above the Network view: which nodes one switch or adapter can cut off from clients, nodes or storage. */
 
-import { writeName } from '../../language/tokens';
 import { Connectivity, storagePaths } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { Adapter, ClusterNode, Network } from '../../model/elements';
@@ -90,22 +86,4 @@ export function summarizeCabling(cluster: Cluster): View['sentence'] {
   if (further > 0) return { lead, rest: `; ${formatCount(further, 'other connection')} can be cut by one fault too.` };
   const hasOthers = isComplete && first.lost.length < connections.length;
   return { lead, rest: hasOthers ? '; every other connection has two paths.' : '.' };
-}
-
-/**
- * Returns declarations that put the networks which all nodes share on two switches. Returns undefined if there is no such
- * network, or if the nodes are in several files, because `defaults` applies to one file.
- */
-export function proposeSwitches({ networks, nodes }: Cluster): View['proposal'] {
-  const shared = networks.all.filter(
-    (network) => network.values.role !== 'none' && nodes.all.every((node) => isConnected(node, network)),
-  );
-  const [file, otherFile] = new Set(nodes.all.map(({ declaration }) => declaration.file));
-  if (shared.length === 0 || file === undefined || otherFile !== undefined) return undefined;
-  const list = shared.map(({ name }) => writeName(name)).join(', ');
-  const adapters = [1, 2].map(
-    (number) => `    adapter NIC${number} { switch = Switch${number}  networks = [${list}] }`,
-  );
-  const lines = ['switch Switch1', 'switch Switch2', '', 'defaults {', '  node {', ...adapters, '  }', '}'];
-  return { file, text: lines.join('\n') };
 }

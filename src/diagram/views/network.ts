@@ -10,16 +10,36 @@ import type { Server, Storage, Switch } from '../../model/elements';
 import { formatCount } from '../../util/text';
 import { groupBy } from '../../util/arrays';
 import { deviceId, ids } from '../ids';
-import { cardBlock, cardGap, cardGrid, columnsFor, frame, padding, stack, stretchedCard, type Block, type LineStyle } from '../layout/blocks';
+import {
+  cardBlock,
+  cardGap,
+  cardGrid,
+  columnsFor,
+  frame,
+  padding,
+  stack,
+  stretchedCard,
+  type Block,
+  type LineStyle,
+} from '../layout/blocks';
 import { cabledRows, type Cable, type CabledBox } from '../layout/cables';
 import { naturalWidth, wordWidth, type Card } from '../layout/card';
 import { legend, type LegendItem } from '../layout/legend';
-import { adaptersBySwitch, cabledStorages, linkEndId, linksOf, networkNames, storageSwitches, type Link, type LinkEnd } from '../links';
+import {
+  adaptersBySwitch,
+  cabledStorages,
+  linkEndId,
+  linksOf,
+  networkNames,
+  storageSwitches,
+  type Link,
+  type LinkEnd,
+} from '../links';
 import { formatRange, line } from '../labels';
 import { deviceCard, storageCard } from './elements';
 import type { View, ViewInput } from './input';
 import { mergeCabledAlike, mergedNodesCard, minNodeWidth, nodeBox, type Cabling, type NodeBox } from './network-nodes';
-import { proposeSwitches, summarizeCabling } from './network-summary';
+import { summarizeCabling } from './network-summary';
 import { nodesWithRoles } from './overview-nodes';
 import { rolesOf, stateDetail } from './roles';
 
@@ -36,7 +56,9 @@ type Row = readonly CabledBox[];
 /** Splits items into rows that are about equally full. */
 function splitIntoRows<T>(items: readonly T[], width: number, minWidth: number): readonly (readonly T[])[] {
   const columns = columnsFor(items.length, width, minWidth, gap);
-  return Array.from({ length: Math.ceil(items.length / columns) }, (_, row) => items.slice(row * columns, (row + 1) * columns));
+  return Array.from({ length: Math.ceil(items.length / columns) }, (_, row) =>
+    items.slice(row * columns, (row + 1) * columns),
+  );
 }
 
 /** Returns the width of `count` boxes in equal columns, and the left edge of each in the middle of its column. */
@@ -56,7 +78,13 @@ function cardRows(cards: readonly Card[], width: number, ends: 'ports' | 'straig
 
 /** The outside, with the servers in it that have no switch. They are behind its name if they fit there. */
 function outsideBlock(servers: readonly Card[], width: number): Block {
-  const card: Card = { id: ids.outside, kind: 'outside', name: 'Outside', detail: 'clients', description: 'never fails' };
+  const card: Card = {
+    id: ids.outside,
+    kind: 'outside',
+    name: 'Outside',
+    detail: 'clients',
+    description: 'never fails',
+  };
   if (servers.length === 0) return stretchedCard({ ...card, style: 'bar', state: 'up' }, width);
   const title: Card = { ...card, style: 'outline' };
   const blocks = servers.map((server) => stretchedCard(server, naturalWidth(server)));
@@ -82,7 +110,12 @@ function outsideRows(input: ViewInput): readonly Row[] {
   const cardOf = (server: Server): Card => deviceCard(server, input);
   const plugged = cluster.servers.all.filter(isPlugged).map(cardOf);
   const unplugged = cluster.servers.all.filter((server) => !isPlugged(server)).map(cardOf);
-  const outside = (own: number): CabledBox => ({ id: ids.outside, block: outsideBlock(unplugged, own), x: 0, ends: 'straight' });
+  const outside = (own: number): CabledBox => ({
+    id: ids.outside,
+    block: outsideBlock(unplugged, own),
+    x: 0,
+    ends: 'straight',
+  });
   const each = Math.max(switchWidths.min, ...plugged.map(naturalWidth));
   const left = width - plugged.length * (each + gap);
   if (left < width / 2) return [[outside(width)], ...cardRows(plugged, width, 'ports', switchWidths.max)];
@@ -94,7 +127,9 @@ function outsideRows(input: ViewInput): readonly Row[] {
 
 /** Returns how many uplinks lie between each switch and the outside. Switches that never reach it get 0. */
 function switchDepths(cluster: Cluster, links: readonly Link[]): ReadonlyMap<LinkEnd, number> {
-  const depths = new Map<LinkEnd, number>(cluster.switches.all.filter((one) => isConnectedToOutside(cluster, one)).map((one) => [one, 0]));
+  const depths = new Map<LinkEnd, number>(
+    cluster.switches.all.filter((one) => isConnectedToOutside(cluster, one)).map((one) => [one, 0]),
+  );
   const uplinks = links.filter(({ from, to }) => from?.kind === 'switch' && to.kind === 'switch');
   // The loop also visits the switches that it adds.
   for (const [reached, depth] of depths) {
@@ -123,7 +158,8 @@ function rowsOf(nodes: readonly NodeBox[], links: readonly Link[], cabling: Cabl
   const { cluster, width } = input;
   const widest = Math.max(minNodeWidth, ...nodes.map(({ minWidth }) => minWidth));
   // Adapters may lose their icons if that lets all nodes share one row.
-  const isTight = nodes.length <= maxUnmerged && nodes.length * (Math.max(minNodeWidth, 0.75 * widest) + gap) <= width + gap;
+  const isTight =
+    nodes.length <= maxUnmerged && nodes.length * (Math.max(minNodeWidth, 0.75 * widest) + gap) <= width + gap;
   const nodeRows = isTight ? [nodes].filter((row) => row.length > 0) : splitIntoRows(nodes, width, widest);
   const depths = switchDepths(cluster, links);
   const plugged = adaptersBySwitch(cluster);
@@ -142,7 +178,9 @@ function rowsOf(nodes: readonly NodeBox[], links: readonly Link[], cabling: Cabl
     const usesIt = (row: readonly NodeBox[]): boolean =>
       row.some(({ adapters }) => adapters.some(({ values }) => values.switch?.key === one.key));
     if (!nodeRows.some(usesIt)) return 'above 0';
-    return cabling.storageSwitches.has(one) ? `below ${nodeRows.findLastIndex(usesIt)}` : `above ${nodeRows.findIndex(usesIt)}`;
+    return cabling.storageSwitches.has(one)
+      ? `below ${nodeRows.findLastIndex(usesIt)}`
+      : `above ${nodeRows.findIndex(usesIt)}`;
   });
   const middle = nodeRows.flatMap((row, index) => {
     const { each, leftOf } = columnsOf(row.length, width, Math.max(widest, maxNodeWidth));
@@ -150,16 +188,27 @@ function rowsOf(nodes: readonly NodeBox[], links: readonly Link[], cabling: Cabl
       const { block, sockets } = node.layOut(each);
       return { id: node.id, block, x: leftOf(column), ends: sockets };
     });
-    return [...(index === 0 ? [] : switchRows(places.get(`above ${index}`))), boxes, ...switchRows(places.get(`below ${index}`))];
+    return [
+      ...(index === 0 ? [] : switchRows(places.get(`above ${index}`))),
+      boxes,
+      ...switchRows(places.get(`below ${index}`)),
+    ];
   });
   const storages = cabledStorages(cluster).map((storage) => cabledStorageCard(storage, input));
-  return [...outsideRows(input), ...switchRows(places.get('above 0')), ...middle, ...cardRows(storages, width, 'straight', width)];
+  return [
+    ...outsideRows(input),
+    ...switchRows(places.get('above 0')),
+    ...middle,
+    ...cardRows(storages, width, 'straight', width),
+  ];
 }
 
 function cableStyle({ from, to }: Link, { proposed }: Cabling, input: ViewInput): LineStyle {
   const { cluster, stateView } = input;
   const hasFailed = (end: LinkEnd): boolean =>
-    end?.kind === 'storage' ? input.observed('storage', end.name) === 'failed' : end !== undefined && stateView.isDeviceDown(end);
+    end?.kind === 'storage'
+      ? input.observed('storage', end.name) === 'failed'
+      : end !== undefined && stateView.isDeviceDown(end);
   const isOff = (end: LinkEnd): boolean => {
     const node = end?.kind === 'adapter' ? cluster.nodes.get(end.node) : undefined;
     return node !== undefined && stateView.nodeState(node) === 'down';
@@ -181,7 +230,7 @@ export function networkView(input: ViewInput): View {
   if (!hasAdapters(cluster) && cluster.switches.all.length === 0) {
     const sentence = { lead: 'The design has no switches or adapters', rest: '.' };
     const text = `${sentence.lead}. Declare them to see its cables, and what fails with a switch.`;
-    return { block: legend([{ text }], width), sentence, proposal: proposeSwitches(cluster) };
+    return { block: legend([{ text }], width), sentence };
   }
   const cabling: Cabling = {
     storageSwitches: storageSwitches(cluster),

@@ -34,16 +34,6 @@ async function applyFix(file: vscode.Uri, range: vscode.Range, title: string): P
   await vscode.workspace.applyEdit(edit);
 }
 
-/** Adds declarations at the end of a design, and shows them. */
-export async function appendText(uri: vscode.Uri, text: string): Promise<void> {
-  const document = await vscode.workspace.openTextDocument(uri);
-  const { range, isEmptyOrWhitespace } = document.lineAt(document.lineCount - 1);
-  const edit = new vscode.WorkspaceEdit();
-  edit.insert(uri, range.end, `${isEmptyOrWhitespace ? '\n' : '\n\n'}${text}\n`);
-  await vscode.workspace.applyEdit(edit);
-  editorOf(uri)?.revealRange(document.lineAt(document.lineCount - 1).range);
-}
-
 /** Performs an action that was requested in the panel, which shows the design `uri`. */
 export async function actOn(message: Action, uri: vscode.Uri, { server }: Pick<Services, 'server'>): Promise<void> {
   switch (message.type) {

@@ -10,7 +10,7 @@ import { editorOf, sameUri } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
 import { pageInPanel, fillPanel } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
-import { actOn, appendText, type ResultDocuments, type RunControl } from './actions';
+import { actOn, type ResultDocuments, type RunControl } from './actions';
 import { createPanelFeed, type PanelFeed } from './feed';
 
 export interface DiagramPanel extends Disposable {
@@ -118,11 +118,6 @@ export function createDiagramPanel(
       case 'drop': {
         const command = run.run === undefined ? commands.changeOwner : commands.moveTo;
         await vscode.commands.executeCommand(command, { uri: uri.toString(), element: message.id }, message.node);
-        return;
-      }
-      case 'addProposal': {
-        const proposal = feed.diagram?.proposal;
-        if (proposal) await appendText(vscode.Uri.parse(proposal.file), proposal.text);
         return;
       }
       case 'retry':
@@ -274,7 +269,7 @@ export function outdated(
     if (runRequests.has(type)) return { notice: undefined };
     if (runActions.has(type)) return { notice: 'The panel now shows another simulation. Repeat the action there.' };
   }
-  if ((type === 'fix' || type === 'addProposal') && about.version !== current.version) {
+  if (type === 'fix' && about.version !== current.version) {
     return { notice: 'The design has changed. Check the diagram and try again.' };
   }
   return undefined;
