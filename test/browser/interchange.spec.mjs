@@ -20,7 +20,7 @@ const text = readFileSync(path.join(examplesFolder, 'two-nodes-2008.hacluster'),
 const rebuilt = 'rebuilt.hacluster';
 const other = text
   .replace(/^group "VM1" \{.*?^\}$/ms, 'group "Old" { generic_service "Spooler" { } }')
-  .replace('role = cluster_and_client', 'role = client')
+  .replace('= cluster_and_client', '= client')
   .replace('= 32GB', '= 64GB');
 const changed = text.replace('preferred_owners = [HostA, HostB]', 'preferred_owners = [HostB, HostA]');
 
@@ -131,7 +131,7 @@ describe('import and compare', () => {
       .waitFor();
     await step(/^Role/).getByText("(Get-ClusterNetwork -Name 'LAN').Role = 3", { exact: true }).waitFor();
     await step(/^Memory/)
-      .getByText('This is the hardware of the host. Change it, or correct the design.')
+      .getByText('This is the hardware of the node. Change it, or correct the design.')
       .waitFor();
     const rows = frame.locator('.settings tr:has(th[scope=row])');
     await until(
