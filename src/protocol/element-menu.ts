@@ -16,6 +16,7 @@ export type ElementAction =
 /** The command of an item is `hacluster.` followed by its name. */
 export type MenuItem =
   | ElementAction
+  | 'fix'
   | 'stepThrough'
   | 'addNode'
   | 'addSwitches'
@@ -36,6 +37,8 @@ export interface MenuSubject {
   /** The kind of the shape. It tells a virtual machine from other resources. */
   readonly kind: string;
   readonly state?: string | undefined;
+  /** The most severe of its findings. */
+  readonly findings?: { readonly severity: string } | undefined;
 }
 
 interface KindMenu {
@@ -101,11 +104,12 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
 }
 
 /** Returns the items for an element, separated by spaces, as the `when` clauses in package.json expect them. */
-export function elementMenu({ element, kind, state }: MenuSubject, isSimulating: boolean): string {
+export function elementMenu({ element, kind, state, findings }: MenuSubject, isSimulating: boolean): string {
   const prefix = element.slice(0, element.indexOf(':'));
   const menu = prefix === 'resource' && kind === 'virtual_machine' ? clusteredMachine : menus[prefix];
   if (!menu) return 'goToText';
-  return [...actionsIn(state, menu.actions), ...(isSimulating ? [] : menu.edits), ...menu.views, 'goToText'].join(' ');
+  const edits = findings?.severity === 'error' ? ['fix', ...menu.edits] : menu.edits;
+  return [...actionsIn(state, menu.actions), ...(isSimulating ? [] : edits), ...menu.views, 'goToText'].join(' ');
 }
 
 /**

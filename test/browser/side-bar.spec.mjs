@@ -1,6 +1,6 @@
 // From an empty folder to a failover and a fixed mistake, with the mouse alone: no test here presses a key.
 import assert from 'node:assert/strict';
-import { notification, pick } from './driver/commands.mjs';
+import { listed, notification, pick } from './driver/commands.mjs';
 import { line, squiggles } from './driver/editor.mjs';
 import { answerNewDesign } from './driver/new-design.mjs';
 import { panel } from './driver/panel.mjs';
@@ -108,10 +108,11 @@ describe('the side bar, with the mouse alone', () => {
     await pick(page, '64 GB');
     await squiggles(page, 'error').first().waitFor();
     await treeRow(page, '1 VM cannot run').waitFor();
-    const fix = panel(page).getByRole('button', { name: 'Reduce VM-01 to' }).first();
-    await fix.waitFor();
+    await treeRow(page, 'VM-01', 'cannot start').hover();
+    await treeRow(page, 'VM-01').getByRole('button', { name: 'Fix…' }).click();
+    await listed(page, 'Reduce VM-01 to').waitFor();
     await screenshot(page, 'side bar mistake');
-    await fix.click();
+    await pick(page, 'Reduce VM-01 to');
     await treeRow(page, 'Survives any one node').waitFor();
     await squiggles(page, 'error').first().waitFor({ state: 'detached' });
   });

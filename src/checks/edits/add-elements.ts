@@ -102,10 +102,17 @@ function declareDisk(design: Design, storage: Storage | undefined, { name, size,
     resiliency: writtenValue(others.at(-1), 'resiliency'),
     shared_volume: driveLetters.includes(path) ? undefined : 'true',
   };
+  // Without a replica like that of the other disks, the nodes of the other site could not use it.
+  const replica = others.findLast((disk) => disk.replica)?.replica;
+  const modes = { mode: writtenValue(replica, 'mode'), failover_mode: writtenValue(replica, 'failover_mode') };
+  const blocks = [
+    { keyword: 'volume', label: path },
+    ...(replica ? [{ keyword: 'replica', label: replica.name, attributes: modes }] : []),
+  ];
   const newStorage = { keyword: 'storage', label: storageName, attributes: { kind: 'fibre_channel' } };
   return [
     ...(storage ? [] : addBlock(design, newStorage)),
-    ...addBlock(design, { keyword: 'disk', label: name, attributes, blocks: [{ keyword: 'volume', label: path }] }),
+    ...addBlock(design, { keyword: 'disk', label: name, attributes, blocks }),
   ];
 }
 

@@ -85,7 +85,7 @@ function elementRow(input: ViewInput, { id, kind, name, state }: Element, descri
     detail: finding?.message,
     icon: tone === 'bad' ? 'error' : (icons[kind] ?? 'circle-small'),
     tone,
-    menu: elementMenu({ element: id, kind, state }, isSimulating),
+    menu: elementMenu({ element: id, kind, state, findings: finding }, isSimulating),
   };
 }
 
@@ -134,7 +134,7 @@ function resourceEntry(input: ViewInput, role: Role, resource: Resource): TreeEn
 function roleEntry(input: ViewInput, role: Role): TreeEntry {
   const { id, info, node, state, problem } = role;
   const place = [stateLook(state)?.word, node && `on ${node}`].filter((word) => word !== undefined).join(' ');
-  const description = line(problem, place, info.group ? undefined : 'not clustered');
+  const description = line(problem ?? place, info.group ? undefined : 'not clustered');
   const own = elementRow(input, { id, kind: info.kind, name: info.name, state }, description);
   const row: SideBarRow = problem === undefined ? own : { ...own, tone: 'bad' };
   const machine = info.kind === 'virtual_machine' ? info.machines[0] : undefined;

@@ -14,7 +14,7 @@ import {
   type Refusal,
 } from '../../../protocol/side-bar';
 import { commands, registerCommand } from '../../shared/commands';
-import { applyFiles, revealLine } from '../../shared/designs';
+import { applyFiles, revealLine, revealRange } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 
@@ -73,11 +73,42 @@ class ElementCommands {
     selection.select(this.#uri, element, 'command');
   }
 
-  async goToText(element = this.target.element): Promise<void> {
+  async #locate(
+    element: string,
+  ): Promise<{ readonly file: vscode.Uri; readonly line: number; readonly lastLine: number }> {
     await vscode.workspace.openTextDocument(this.#uri);
     const found = await this.services.server.request(locateRequest, { uri: this.target.uri, id: element });
     if (!found) throw new UserError('This element is not declared in the design.');
-    await revealLine(vscode.Uri.parse(found.uri), found.range.start.line);
+    return { file: vscode.Uri.parse(found.uri), line: found.range.start.line, lastLine: found.range.end.line };
+  }
+
+  async goToText(element = this.target.element): Promise<void> {
+    const { file, line } = await this.#locate(element);
+    await revealLine(file, line);
+  }
+
+  /** Offers the quick fixes of the error in the declaration of the element, or of the one nearest to it. */
+  async fix(): Promise<void> {
+    const { file, line, lastLine } = await this.#locate(this.target.element);
+    await revealLine(file, line);
+    const distanceOf = ({ range }: vscode.Diagnostic): number =>
+      Math.max(0, line - range.end.line, range.start.line - lastLine);
+    const [error] = vscode.languages
+      .getDiagnostics(file)
+      .filter(({ severity }) => severity === vscode.DiagnosticSeverity.Error)
+      .sort((one, other) => distanceOf(one) - distanceOf(other));
+    if (!error) throw new UserError('The error is in another file. See the Problems view.');
+    await revealRange(file, error.range);
+    const actions = await vscode.commands.executeCommand<readonly vscode.CodeAction[]>(
+      'vscode.executeCodeActionProvider',
+      file,
+      error.range,
+      vscode.CodeActionKind.QuickFix.value,
+    );
+    const fixes = actions.flatMap(({ title, edit }) => (edit ? [{ label: title, description: '', value: edit }] : []));
+    if (fixes.length === 0) throw new UserError(error.message);
+    const edit = await pick(error.message, 'Select a fix', fixes);
+    if (edit) await vscode.workspace.applyEdit(edit);
   }
 
   /** `dropped` is the node on which the role was dropped; otherwise the user selects one. */
@@ -150,6 +181,7 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
   isolate: ['isolate the node', (element) => element.perform('isolate')],
   forceFailover: ['force the failover', (element) => element.perform('forceFailover')],
   moveTo: ['move the role', (element, node) => element.moveTo(node)],
+  fix: ['fix the error', (element) => element.fix()],
   stepThrough: ['run the scenario', (element) => element.stepThrough()],
   showInDependencies: ['show the dependencies', (element) => element.showIn(commands.showDependencies)],
   showInStorage: ['show the storage', (element) => element.showIn(commands.showStorage)],
@@ -165,10 +197,11 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
   delete: ['delete the element', (element) => element.change({ kind: 'delete' })],
 };
 
-/** A row or a shape passes its element. From the palette, a command works on the design in front. */
-function targetOf({ designs }: Services, given: unknown): ElementTarget {
+/** A row or a shape passes its element. From the palette, an addition works on the design in front. */
+function targetOf({ designs }: Services, item: MenuItem, given: unknown): ElementTarget {
   const { uri, element } = isRecord(given) ? given : {};
   if (typeof uri === 'string' && typeof element === 'string') return { uri, element };
+  if (!item.startsWith('add')) throw new UserError('The side bar was being updated. Select the item again.');
   return { uri: designs.pick(given).toString(), element: '' };
 }
 
@@ -176,7 +209,7 @@ export function registerMenu(services: Services): readonly vscode.Disposable[] {
   return (Object.keys(handlers) as MenuItem[]).map((item) => {
     const [task, run] = handlers[item];
     return registerCommand(services.log, `hacluster.${item}`, task, (given, node) =>
-      run(new ElementCommands(services, targetOf(services, given)), node),
+      run(new ElementCommands(services, targetOf(services, item, given)), node),
     );
   });
 }

@@ -5,7 +5,7 @@ import { designChangedNotification } from '../../../protocol/diagram';
 import { sideBarChangedNotification } from '../../../protocol/side-bar';
 import { stepNotification } from '../../../protocol/simulation';
 import { createDisposables } from '../../shared/async';
-import { isDesign, sameUri } from '../../shared/designs';
+import { isDesign } from '../../shared/designs';
 import type { Feature } from '../../shared/services';
 import { registerMenu } from './menu';
 import { SideBarTree } from './tree';
@@ -24,7 +24,7 @@ export const registerSideBar: Feature = (services) => {
     timer = undefined;
     const uri = designs.inFront();
     if (!uri !== !tree.uri) void vscode.commands.executeCommand('setContext', 'hacluster.hasDesign', uri !== undefined);
-    tree.show(uri);
+    tree.show(uri?.toString());
   };
   const updateAfterPause = (): void => {
     clearTimeout(timer);
@@ -34,7 +34,7 @@ export const registerSideBar: Feature = (services) => {
     if (timer === undefined) update();
   };
   const followDesign = (): void => {
-    if (designs.inFront()?.toString() !== tree.uri?.toString()) update();
+    if (designs.inFront()?.toString() !== tree.uri) update();
   };
 
   const listeners = [
@@ -47,7 +47,7 @@ export const registerSideBar: Feature = (services) => {
     }),
     // Findings that need simulations arrive after the edit.
     vscode.languages.onDidChangeDiagnostics(({ uris }) => {
-      if (uris.some((uri) => tree.uri && sameUri(uri, tree.uri))) updateUnlessTyping();
+      if (uris.some((uri) => uri.toString() === tree.uri)) updateUnlessTyping();
     }),
     server.on(designChangedNotification, updateAfterPause),
     server.on(sideBarChangedNotification, updateUnlessTyping),

@@ -3,13 +3,21 @@
 import * as vscode from 'vscode';
 import type { ElementTarget } from '../../../protocol/element-menu';
 import { sideBarPathRequest, sideBarRowsRequest, type RowTone, type SideBarRow } from '../../../protocol/side-bar';
+import { latestOnly } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { messageOf } from '../../shared/errors';
 import type { Services } from '../../shared/services';
 
+/** The top of the tree, or a row. `children` is undefined until VS Code asks for them. */
+interface Parent {
+  readonly uri: string;
+  readonly keys: readonly string[];
+  children?: TreeRow[];
+}
+
 /** A row at its place in the tree. Commands of the context menu receive it as their {@link ElementTarget}. */
-interface TreeRow extends ElementTarget {
-  readonly row: SideBarRow;
+interface TreeRow extends Parent, ElementTarget {
+  row: SideBarRow;
   readonly parent: TreeRow | undefined;
 }
 
@@ -29,63 +37,118 @@ const pageCommands: Readonly<Record<NonNullable<SideBarRow['page']>, string>> = 
   problems: 'workbench.panel.markers.view.focus',
 };
 
-function keysOf(item: TreeRow | undefined): readonly string[] {
-  return item ? [...keysOf(item.parent), item.row.key] : [];
+function isRow(parent: Parent): parent is TreeRow {
+  return parent.keys.length > 0;
 }
 
-function treeRow(uri: string, row: SideBarRow, parent: TreeRow | undefined): TreeRow {
-  return { uri, element: row.element ?? '', row, parent };
+function childOf(parent: Parent, row: SideBarRow): TreeRow {
+  const { uri, keys } = parent;
+  return { uri, keys: [...keys, row.key], element: row.element ?? '', row, parent: isRow(parent) ? parent : undefined };
 }
 
+/**
+ * An update fetches the new rows first, and then refreshes only those that differ. VS Code forgets the rows that it is
+ * refreshing, so that an open context menu would lose its element.
+ */
 export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
-  readonly #changed = new vscode.EventEmitter<undefined>();
+  readonly #changed = new vscode.EventEmitter<TreeRow[] | undefined>();
   readonly onDidChangeTreeData = this.#changed.event;
   readonly #view = vscode.window.createTreeView('hacluster.sideBar', { treeDataProvider: this });
   readonly #listeners: readonly vscode.Disposable[];
-  #uri: vscode.Uri | undefined;
-  /** The element that the tree is selecting by itself. VS Code reports that like a click. */
-  #revealing: string | undefined;
+  #top: Parent | undefined;
+  #isOutdated = false;
+  /** The element that was selected elsewhere, until the tree has selected it too. */
+  #toReveal: ElementTarget | undefined;
+  /** The row that the tree has selected by itself. VS Code reports that like a click. */
+  #revealed: TreeRow | undefined;
+
+  readonly #catchUp = latestOnly(async () => {
+    try {
+      if (!this.#view.visible) return;
+      if (this.#isOutdated) await this.#update();
+      if (this.#toReveal) await this.#reveal(this.#toReveal);
+    } catch (error) {
+      this.services.log.warn(`Could not update the side bar: ${messageOf(error)}`);
+    }
+  });
 
   constructor(private readonly services: Services) {
     this.#listeners = [
+      this.#view.onDidChangeVisibility(this.#catchUp),
       this.#view.onDidChangeSelection(({ selection: [item] }) => {
-        if (!item?.element || item.element === this.#revealing) return;
-        services.selection.select(vscode.Uri.parse(item.uri), item.element, 'tree');
+        if (!item || item === this.#revealed) return;
+        this.#revealed = undefined;
+        if (item.element !== '') services.selection.select(vscode.Uri.parse(item.uri), item.element, 'tree');
       }),
       services.selection.onDidChange(({ uri, element, origin }) => {
-        if (origin === 'tree' || element === undefined || !this.#view.visible) return;
-        this.#reveal(uri.toString(), element).catch((error: unknown) => {
-          services.log.warn(`Could not select ${element} in the side bar: ${messageOf(error)}`);
-        });
+        this.#toReveal = origin === 'tree' || element === undefined ? undefined : { uri: uri.toString(), element };
+        // A command has just edited the text.
+        if (origin === 'command') this.#isOutdated = true;
+        this.#catchUp();
       }),
     ];
   }
 
-  get uri(): vscode.Uri | undefined {
-    return this.#uri;
+  get uri(): string | undefined {
+    return this.#top?.uri;
   }
 
-  /** Shows a design, or asks for the rows of the same one again. VS Code waits with that while the view is hidden. */
-  show(uri: vscode.Uri | undefined): void {
-    this.#uri = uri;
+  /** Shows another design, or updates the rows of the same one. */
+  show(uri: string | undefined): void {
+    if (uri === this.uri) {
+      this.#isOutdated = true;
+      this.#catchUp();
+      return;
+    }
+    this.#top = uri === undefined ? undefined : { uri, keys: [] };
+    this.#view.title = 'HA Cluster';
+    this.#view.message = '';
     this.#changed.fire(undefined);
   }
 
-  async getChildren(parent?: TreeRow): Promise<TreeRow[]> {
-    const uri = parent?.uri ?? this.#uri?.toString();
+  async getChildren(row?: TreeRow): Promise<TreeRow[]> {
+    const parent = row ?? this.#top;
+    if (!parent) return [];
+    const rows = parent.children ? [] : await this.#fetch(parent);
+    return (parent.children ??= rows.map((one) => childOf(parent, one)));
+  }
+
+  async #fetch({ uri, keys }: Parent): Promise<readonly SideBarRow[]> {
     try {
-      const answer =
-        uri === undefined
-          ? null
-          : await this.services.server.request(sideBarRowsRequest, { uri, keys: keysOf(parent) });
-      this.#view.title = answer?.cluster ?? 'HA Cluster';
+      const answer = await this.services.server.request(sideBarRowsRequest, { uri, keys });
+      if (answer && uri === this.uri) this.#view.title = answer.cluster;
       this.#view.message = '';
-      return uri === undefined || !answer ? [] : answer.rows.map((row) => treeRow(uri, row, parent));
+      return answer?.rows ?? [];
     } catch (error) {
       // A notification would appear again after each keystroke.
       this.#view.message = `Could not read the design: ${messageOf(error)}`;
       return [];
     }
+  }
+
+  async #update(): Promise<void> {
+    this.#isOutdated = false;
+    const changed = this.#top ? await this.#updateChildren(this.#top) : [];
+    if (changed.length > 0) this.#changed.fire(changed.every(isRow) ? changed : undefined);
+  }
+
+  /** Updates the rows below a parent that VS Code has asked for. Returns those that look different or have other children. */
+  async #updateChildren(parent: Parent): Promise<Parent[]> {
+    // The top may still be loading, from an earlier state.
+    const before = isRow(parent) ? parent.children : await this.getChildren();
+    if (!before) return [];
+    const rows = await this.#fetch(parent);
+    const known = new Map(before.map((child) => [child.row.key, child]));
+    const changed: Parent[] = [];
+    const children = rows.map((row) => {
+      const child = known.get(row.key) ?? childOf(parent, row);
+      if (JSON.stringify(child.row) !== JSON.stringify(row)) changed.push(child);
+      child.row = row;
+      return child;
+    });
+    if (children.length !== before.length || children.some((child, at) => child !== before[at])) changed.push(parent);
+    parent.children = children;
+    return [...changed, ...(await Promise.all(children.map((child) => this.#updateChildren(child)))).flat()];
   }
 
   getParent({ parent }: TreeRow): TreeRow | undefined {
@@ -97,7 +160,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
     const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
     const color = colors[tone];
     return {
-      id: JSON.stringify([item.uri, ...keysOf(item)]),
+      id: JSON.stringify([item.uri, ...item.keys]),
       label,
       description,
       tooltip: [description === '' ? label : `${label}: ${description}`, detail ?? []].flat().join('\n'),
@@ -108,17 +171,17 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
     };
   }
 
-  async #reveal(uri: string, element: string): Promise<void> {
-    if (uri !== this.#uri?.toString()) return;
-    const path = await this.services.server.request(sideBarPathRequest, { uri, element });
-    const item = path.reduce<TreeRow | undefined>((parent, row) => treeRow(uri, row, parent), undefined);
-    if (!item || this.services.selection.current?.element !== element) return;
-    this.#revealing = item.element;
-    try {
-      await this.#view.reveal(item, { select: true, focus: false });
-    } finally {
-      if (this.#revealing === item.element) this.#revealing = undefined;
+  async #reveal(target: ElementTarget): Promise<void> {
+    const path = target.uri === this.uri ? await this.services.server.request(sideBarPathRequest, target) : [];
+    let item: TreeRow | undefined;
+    for (const { key } of path) {
+      item = (await this.getChildren(item)).find(({ row }) => row.key === key);
+      if (!item) break;
     }
+    if (target !== this.#toReveal) return;
+    this.#toReveal = undefined;
+    this.#revealed = item;
+    if (item) await this.#view.reveal(item, { select: true, focus: false });
   }
 
   dispose(): void {

@@ -1,0 +1,145 @@
+// From an empty folder to a failover and a fixed mistake, with the mouse alone: no test here presses a key.
+import { setTheme } from './driver/theme.mjs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { openFile } from './driver/editor.mjs';
+import assert from 'node:assert/strict';
+import { listed, notification, pick } from './driver/commands.mjs';
+import { line, squiggles } from './driver/editor.mjs';
+import { answerNewDesign } from './driver/new-design.mjs';
+import { panel } from './driver/panel.mjs';
+import { drawn, endSimulation, headline, shape } from './driver/picture.mjs';
+import { screenshot } from './driver/screenshot.mjs';
+import { clickMenuItem, fromContextMenu, treeRow } from './driver/side-bar.mjs';
+import { until } from './driver/until.mjs';
+import { useWindow } from './driver/workbench.mjs';
+
+describe('the side bar, with the mouse alone', () => {
+  const window = useWindow({ own: { examples: false, isResized: true } });
+  before(() => window().page.setViewportSize({ width: 1440, height: 900 }));
+
+  it('offers New Design in an empty folder, and shows the verdicts of the new design', async () => {
+    const { page } = window();
+    await page.locator('.activitybar').getByRole('tab', { name: 'HA Cluster' }).click();
+    const button = page.locator('.sidebar').getByRole('button', { name: 'New Design…' });
+    await button.waitFor();
+    await screenshot(page, 'side bar welcome');
+    await button.click();
+    await answerNewDesign(page);
+    await treeRow(page, 'Survives any one node').waitFor();
+    await shape(await drawn(page, 'overview'), 'node:HV-02').waitFor();
+  });
+
+  it('adds a node and a virtual machine to the text and the diagram', async () => {
+    const { page } = window();
+    await treeRow(page, 'Nodes').hover();
+    await treeRow(page, 'Nodes').getByRole('button', { name: 'Add Node' }).click();
+    await line(page, 'node HV-03').waitFor();
+    await fromContextMenu(page, treeRow(page, 'Roles'), 'Add Virtual Machine…');
+    await pick(page, 'like VM-01');
+    await treeRow(page, 'VM-03', 'online on HV-03').waitFor();
+    await shape(panel(page), 'resource:VM-03').waitFor();
+  });
+
+  it('selects in the tree what is selected in the diagram', async () => {
+    const { page } = window();
+    await shape(panel(page), 'resource:VM-02').click();
+    await treeRow(page, 'VM-02').and(page.locator('.selected')).waitFor();
+    await line(page, 'virtual_machine VM-02').waitFor();
+  });
+
+  it('changes the owner of a virtual machine that is dragged to another node', async () => {
+    const { page } = window();
+    const frame = panel(page);
+    const [from, to] = [
+      await shape(frame, 'resource:VM-03').boundingBox(),
+      await shape(frame, 'node:HV-01').boundingBox(),
+    ];
+    assert.ok(from && to);
+    await page.mouse.move(from.x + from.width / 2, from.y + from.height / 2);
+    await page.mouse.down();
+    await page.mouse.move(to.x + to.width / 2, to.y + 12, { steps: 8 });
+    await page.mouse.up();
+    await treeRow(page, 'VM-03', 'online on HV-01').waitFor();
+    await treeRow(page, 'Survives any one node').waitFor();
+  });
+
+  it('refuses to delete the storage, and says who needs it', async () => {
+    const { page } = window();
+    await fromContextMenu(page, treeRow(page, 'SAN'), 'Delete');
+    const message = notification(page, 'SAN is needed by');
+    await message.hover();
+    await message.getByRole('button', { name: 'Clear Notification' }).click();
+  });
+
+  it('fails a node from the menu of its shape, and steps to the result', async () => {
+    const { page } = window();
+    const frame = panel(page);
+    await shape(frame, 'node:HV-01').click({ button: 'right', position: { x: 60, y: 12 } });
+    await page.getByRole('menuitem', { name: 'Fail', exact: true }).waitFor();
+    await screenshot(page, 'side bar menu');
+    await clickMenuItem(page, 'Fail');
+    await headline(frame, 'HV-01');
+    await treeRow(page, 'HV-01', 'down').waitFor();
+    await screenshot(page, 'side bar failure');
+    const current = frame.locator('.phases .current');
+    for (let phase = await current.innerText(); !phase.includes('Available');) {
+      await frame.getByRole('button', { name: 'Next' }).click();
+      const before = phase;
+      phase = await until(
+        'the next phase',
+        () => current.innerText(),
+        (text) => text !== before,
+      );
+    }
+    await treeRow(page, 'VM-01', 'online on HV-0').waitFor();
+    await treeRow(page, 'HV-01', 'down · 0 roles').waitFor();
+    await screenshot(page, 'side bar result');
+  });
+
+  it('adds the repair to the running simulation', async () => {
+    const { page } = window();
+    await fromContextMenu(page, treeRow(page, 'HV-01', 'down'), 'Repair');
+    await panel(page).locator('.phases', { hasText: 'HV-01 is repaired' }).waitFor();
+    await treeRow(page, 'HV-01', 'up · 0 roles').waitFor();
+    await endSimulation(panel(page));
+    await treeRow(page, 'VM-01', 'online on HV-01').waitFor();
+  });
+
+  it('marks a virtual machine that is too large, and fixes it', async () => {
+    const { page } = window();
+    await fromContextMenu(page, treeRow(page, 'VM-01'), 'Change Memory…');
+    await pick(page, '64 GB');
+    await squiggles(page, 'error').first().waitFor();
+    await treeRow(page, '1 VM cannot run').waitFor();
+    await treeRow(page, 'VM-01', 'cannot start').hover();
+    await treeRow(page, 'VM-01').getByRole('button', { name: 'Fix…' }).click();
+    await listed(page, 'Reduce VM-01 to').waitFor();
+    await screenshot(page, 'side bar mistake');
+    await pick(page, 'Reduce VM-01 to');
+    await treeRow(page, 'Survives any one node').waitFor();
+    await squiggles(page, 'error').first().waitFor({ state: 'detached' });
+  });
+
+  it('opens the page behind a verdict', async () => {
+    const { page } = window();
+    await treeRow(page, 'Survives any one node').click();
+    await page.locator('.tab.active', { hasText: /Tolerance|Planning/ }).waitFor();
+    await treeRow(page, 'Survives any one node').waitFor();
+  });
+
+  it('extra', async () => {
+    const { page } = window();
+    page.setDefaultTimeout(30000);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await fromContextMenu(page, treeRow(page, 'VM-02'), 'Rename…');
+    await page.locator('.quick-input-widget input.input').fill('Shop');
+    await page.keyboard.press('Enter');
+    await treeRow(page, 'Shop').and(page.locator('.selected')).waitFor();
+    await treeRow(page, 'CSV1').click();
+    await line(page, 'disk CSV1').waitFor();
+    await fromContextMenu(page, treeRow(page, 'Switch1'), 'Restart');
+    await treeRow(page, 'Switch1', 'down').waitFor();
+    await page.waitForTimeout(2000);
+    await screenshot(page, 'zz small');
+  });
+});
