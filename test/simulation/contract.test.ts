@@ -6,6 +6,7 @@ import { rules } from '../../src/simulation/rules';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 import { farmDesign, guestDesign } from './guests-support';
+import { converged, stretched, twoPaths, virtualDomain } from './infrastructure-designs';
 import { headOf, inputOf, machineGroup, runOf, serviceGroup } from './support';
 
 const two = headOf({ nodes: 2 });
@@ -271,6 +272,14 @@ describe('rules of our own', () => {
     ['partition-cuts-off', [four, address].join('\n'), ['0s partition [HV-01] from [HV-02, HV-03, HV-04]']],
     ['leaves-lost-network', plugged, ['0s disconnect node HV-01 from network LAN']],
     ['guests-share-networks', guestDesign({ hosts: [1, 2, 3] }), ['0s isolate node HV-01']],
+    ['traffic-finds-path', converged, ['0s fail switch ToR1']],
+    ['machines-stop-with-cluster', converged, ['0s fail switch ToR1', '0s fail switch ToR2']],
+    ['held-io', twoPaths, ['0s fail switch SAN1', '0s fail switch SAN2']],
+    ['scale-out', twoPaths, ['0s fail node H2']],
+    ['replica-outdated', stretched, ['0s fail site South']],
+    ['replica-takeover', stretched, ['0s fail site North']],
+    ['needs-domain', virtualDomain, ['0s crash virtual_machine DC']],
+    ['witness-needs-domain', virtualDomain.replace('witness = Witness', 'witness = "cloud"'), ['0s fail node H1']],
   ];
 
   it('are all reached', () => {

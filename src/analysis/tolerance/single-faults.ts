@@ -40,14 +40,19 @@ export interface SingleFaults {
 /** A kind with more elements is only simulated on request: it would take minutes. */
 export const maxFaultsOfKind = 500;
 
-/** Simulates each fault of some kinds alone. `onOutcome` can read more from each run. */
+/** Checks whether a fault is the loss of a network that adapters carry. No one part causes that unless a switch or adapter does. */
+function isCabledNetwork({ nodes }: Cluster, { kind, key }: Fault): boolean {
+  return kind === 'network' && nodes.all.some(({ adapterNetworks }) => adapterNetworks.has(key));
+}
+
+/** Simulates each fault of some kinds alone, except for networks that adapters carry. `onOutcome` can read more from each run. */
 export function* listSingleFaults(
   simulator: FailureSimulator,
   kinds: readonly FaultKind[],
   onOutcome?: (outcome: FailureOutcome) => void,
 ): Generator<Progress, SingleFaults, undefined> {
   const { cluster, atRest } = simulator;
-  const all = faultsOf(cluster, kinds);
+  const all = faultsOf(cluster, kinds).filter((fault) => !isCabledNetwork(cluster, fault));
   const redundant = new Set(all.filter((fault) => isRedundant(cluster, fault)));
   const others = all.filter((fault) => !redundant.has(fault));
   const skipped = kinds.filter((kind) => others.filter((fault) => fault.kind === kind).length > maxFaultsOfKind);
@@ -75,7 +80,9 @@ export function singlePointsAmong<T extends { readonly fault: Fault; readonly lo
   cluster: Cluster,
   results: readonly T[],
 ): readonly T[] {
-  const points = results.filter(({ fault, lost }) => lost.length > 0 && !isRedundant(cluster, fault));
+  const points = results.filter(
+    ({ fault, lost }) => lost.length > 0 && !isRedundant(cluster, fault) && !isCabledNetwork(cluster, fault),
+  );
   const larger = points.map(({ fault }) => fault).filter(({ kind }) => kind !== 'node' && kind !== 'disk');
   const failed = larger.map((fault) => elementsFailedBy(cluster, [fault]));
   return points.filter(({ fault: { kind, key } }) =>

@@ -234,11 +234,15 @@ export function describeLeftOut({ nodes }: Cluster, { steps }: Maintenance): str
 export function describePhases({ steps }: Maintenance): string {
   const sum = (lengthOf: (step: MaintenanceStep) => number): number =>
     steps.reduce((total, step) => total + lengthOf(step), 0);
+  const hasDatabases = steps.some(({ failovers }) => failovers.length > 0);
   const phases: readonly (readonly [string, number])[] = [
     ['for drains', sum(({ from_ms, drained_ms }) => drained_ms - from_ms)],
     ['for updates and restarts', sum(({ drained_ms, resumed_ms }) => resumed_ms - drained_ms)],
     ['until the roles are back', sum(({ resumed_ms, returned_ms }) => returned_ms - resumed_ms)],
-    ['for storage repairs', sum(({ returned_ms, to_ms }) => to_ms - returned_ms)],
+    [
+      hasDatabases ? 'for synchronization' : 'for storage repairs',
+      sum(({ returned_ms, to_ms }) => to_ms - returned_ms),
+    ],
   ];
   const parts = phases.filter(([, ms]) => ms >= 1000).map(([what, ms]) => `${formatSeconds(ms)} ${what}`);
   return `One node at a time: ${formatList(parts)}.`;

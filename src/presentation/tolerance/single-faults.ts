@@ -106,6 +106,13 @@ function rowOf(alike: readonly SingleFault[], total: number): SingleFaultRow {
   };
 }
 
+/** Checks whether faults of one kind with the same outcome share a row. Switches and adapters that cause no outage always do. */
+function isMerged(alike: readonly SingleFault[]): boolean {
+  const isSpare = (one: SingleFault): boolean =>
+    (one.fault.kind === 'switch' || one.fault.kind === 'adapter') && outcomeOf(one) === 'keepsRunning';
+  return alike.length > maxRowsAlike || alike.every(isSpare);
+}
+
 /** Returns the verdict on node failures and the rows of *If it fails*. */
 export function presentSingleFaults(
   cluster: Cluster,
@@ -116,9 +123,7 @@ export function presentSingleFaults(
     const key = `${result.fault.kind} ${outcomeOf(result)} ${result.lost.length > 0 ? 'fails' : ''}`;
     alike.set(key, [...(alike.get(key) ?? []), result]);
   }
-  const merged = new Map(
-    [...alike.values()].flatMap((all) => (all.length > maxRowsAlike ? all.map((one) => [one, all]) : [])),
-  );
+  const merged = new Map([...alike.values()].flatMap((all) => (isMerged(all) ? all.map((one) => [one, all]) : [])));
   const rows = found.results.flatMap((result) => {
     const all = merged.get(result) ?? [result];
     return all[0] === result ? [rowOf(all, servicesOf(cluster).length)] : [];

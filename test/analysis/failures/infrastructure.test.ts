@@ -6,7 +6,9 @@ import { SurvivalProof } from '../../../src/analysis/failures/proof';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { planMaintenance } from '../../../src/analysis/maintenance/plan';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
+import { listSingleFaults } from '../../../src/analysis/tolerance/single-faults';
 import { verify, type Verification } from '../../../src/analysis/tolerance/verify';
+import { presentSingleFaults } from '../../../src/presentation/tolerance/single-faults';
 import { runToEnd } from '../../../src/util/slices';
 import {
   converged,
@@ -82,6 +84,18 @@ describe('single points of failure', () => {
   ])('case %# is found', (design, expected) => {
     const findings = runToEnd(simulationFindings(designOf(design), []));
     expect(findings.map(({ message }) => message).join('\n')).toContain(expected);
+  });
+});
+
+describe('the list of single faults', () => {
+  it('has the switches and adapters of a network in its place, in one row for each kind if they cause no outage', () => {
+    const simulator = new FailureSimulator(clusterOf(switchless));
+    const found = runToEnd(listSingleFaults(simulator, ['network', 'switch', 'adapter']));
+    expect(presentSingleFaults(simulator.cluster, found).rows.map(({ label, outcome }) => [label, outcome])).toEqual([
+      ['Office', 'staysDown'],
+      ['NIC1 on A', 'interrupted'],
+      ['5 adapters', 'keepsRunning'],
+    ]);
   });
 });
 
