@@ -54,7 +54,7 @@ function problemsOf(answers: Answers): readonly string[] {
   const input = scenario && inputOfScenario(scenario);
   const verdicts = input ? simulate(design.cluster, input).verdicts : [];
   const { counterexamples } = runToEnd(
-    verify(new FailureSimulator(design.cluster), { failures: 1, kinds: ['node'], ordered: false }),
+    verify(new FailureSimulator(design.cluster), { failures: 1, kinds: ['node', 'switch'], ordered: false }),
   );
   return [
     ...findings.filter(({ severity }) => severity === 'error' || severity === 'warning').map(({ message }) => message),
@@ -64,7 +64,7 @@ function problemsOf(answers: Answers): readonly string[] {
   ];
 }
 
-describe('a new design has no errors or warnings, passes its scenario and survives any one failure', () => {
+describe('a new design has no errors or warnings, passes its scenario and survives the failure of any node or switch', () => {
   it.each(releases)('$name', { timeout: 120_000 }, (release) => {
     const problems = answersFor(release).flatMap((answers) =>
       problemsOf(answers).map((problem) => `${JSON.stringify({ ...answers, release: undefined })}: ${problem}`),
