@@ -68,7 +68,10 @@ function describeShortfall({
   hasNode,
   isRestricted,
 }: Shortfall): string {
-  const whose = faults.length === 1 ? `the groups of ${faults[0]?.name ?? ''} need` : 'their groups need';
+  const whose =
+    faults.length === 1
+      ? `the groups of ${faults[0]?.name ?? ''} need`
+      : `${faults.length === 0 ? 'the waiting' : 'their'} groups need`;
   const all = isRestricted ? 'possible owners' : 'nodes';
   const where = faults.length === 0 ? `the ${all}` : `the remaining ${all}`;
   if (!hasNode) return `${whose} ${formatMemory(neededMb)}, but every node that could take them is down or paused`;
