@@ -41,13 +41,13 @@ async function openExample(extensionUri: vscode.Uri): Promise<void> {
 
 /** Shows the design of the setting `startupDesign`, unless the window has restored the user's editors. */
 async function showStartupDesign(): Promise<void> {
-  const path = vscode.workspace.getConfiguration('hacluster').get('startupDesign', '');
+  const path = vscode.workspace.getConfiguration('hacluster').get<string>('startupDesign', '');
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
   const hasEditors = vscode.window.tabGroups.all.some(({ tabs }) => tabs.some(({ input }) => input !== undefined));
   if (path !== '' && folder && !hasEditors) await showDesign(vscode.Uri.joinPath(folder, path));
 }
 
-/** Registers the commands that create a design, and shows the startup design. */
+/** Registers the commands that create a design, show the log and restart the server, and shows the startup design. */
 export const registerDesigns: Feature = ({ extensionUri, log, server }) => {
   const disposables = createDisposables();
   disposables.add(registerCommand(log, commands.newDesign, 'create a design', newDesign));
