@@ -69,8 +69,46 @@ describe('hacluster import', () => {
     expect(await next()).toBe(`capacity "${output}"`);
     expect(await next('--hosts', '4', '--host-memory', '96GB')).toBe(`capacity "${output}" --host-memory 96GB`);
     const { stdout } = await run(['capacity', output, '--host-memory', '96GB']);
-    expect(stdout).toMatch(/^You need 2 nodes with 96 GB/);
+    expect(stdout).toMatch(/^You need 2 nodes of 96 GB/);
   });
+
+  it('leaves out virtual machines, and ends its report with the totals of the others', async () => {
+    const list = put(
+      folder,
+      'list.csv',
+      'Name,State,vCPU,RAM GB,Disk GB\nvcenter,on,4,24,500\nSQL,on,8,32,100\nOLD,off,2,4,50\n',
+    );
+    const { stderr } = await run(['import', list, '--exclude', 'vc*']);
+    expect(stderr.slice(stderr.indexOf('Totals:')).split('\n')).toEqual([
+      'Totals:',
+      '  2 virtual machines (1 running)',
+      '  36 GB of memory (32 GB running)',
+      '  10 virtual processors (8 running)',
+      '  150 GB of storage',
+      '',
+    ]);
+  });
+
+  it.each([
+    ['32', 1],
+    ['48', 0],
+  ])(
+    'gives a design in which check finds a virtual machine that no new host can start: %s processors',
+    async (processors, status) => {
+      const list = put(folder, 'large.csv', 'Name,vCPU,RAM GB\nHANA,48,64\n');
+      const { stdout } = await run([
+        'import',
+        list,
+        '--hosts',
+        '3',
+        '--host-memory',
+        '256GB',
+        '--host-processors',
+        processors,
+      ]);
+      expect((await run(['check', put(folder, 'large.hacluster', stdout)])).status).toBe(status);
+    },
+  );
 
   it('leads from an inventory without hosts to an answer', async () => {
     const servers = put(folder, 'servers.csv', '*Server name,*Cores,*Memory (In MB),*OS name\nAPP,4,8192,Linux\n');
@@ -83,7 +121,7 @@ describe('hacluster import', () => {
     });
     const planned = await run(['import', servers, '-o', output, '--hosts', '3', '--host-memory', '64 GiB']);
     expect(planned.stderr).toContain(`hacluster verify ${output}`);
-    expect(readFileSync(output, 'utf8')).toContain('node "HV03" { memory = 64GB }');
+    expect(readFileSync(output, 'utf8')).toContain('node "HV03" { memory = 64GB  memory_reserve = 6GB }');
     expect((await run(['verify', output])).status).toBe(0);
   });
 

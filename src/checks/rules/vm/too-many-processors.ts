@@ -41,6 +41,7 @@ function onNodes(machine: VirtualMachine, nodes: readonly ClusterNode[]): readon
   return [
     {
       message: `${machine.name} has ${machine.values.processors} virtual processors, more than the logical processors of ${shortListOf(names, maxShown)}: it cannot start there. Give it at most ${fewest}.`,
+      ...(tooSmall.length === nodes.length && machine.values.state === 'running' && { severity: 'error' }),
       place: writtenValueOf(machine, 'processors'),
       related: tooSmall.slice(0, maxShown).map((node) => ({
         place: writtenValueOf(node, 'processors'),
