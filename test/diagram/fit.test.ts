@@ -119,7 +119,9 @@ function runsOf(text: string): readonly (readonly string[])[] {
   return [
     ...failures,
     [...(failures[0] ?? []), ...(failures[1] ?? []).map((action) => action.replace('0s', '1h'))],
-    ...scenarios.map((one) => [...one.matchAll(/^ *at ([^#\n]+)/gm)].map(([, action = '']) => action)),
+    ...scenarios.map((one) =>
+      [...one.matchAll(/^ *at ((?:\[[^\]]*\]|[^#\n])+)/gm)].map(([, action = '']) => action.replaceAll(/\s+/g, ' ')),
+    ),
   ];
 }
 
