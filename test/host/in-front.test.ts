@@ -28,7 +28,7 @@ const rows = (table: string): readonly (readonly string[])[] =>
     .map((row) => row.split('|').map((cell) => cell.trim()));
 
 const titles = (): readonly string[] =>
-  ['diagram', 'moves'].flatMap((kind) => tabsOf(`hacluster.${kind}`).map(({ label }) => label));
+  ['diagram', 'planning'].flatMap((kind) => tabsOf(`hacluster.${kind}`).map(({ label }) => label));
 
 async function session(): Promise<vscode.DebugSession> {
   return until('the session', activeSession);

@@ -9,8 +9,9 @@ import type {
   ToMovesPage,
 } from '../../src/protocol/moves';
 import { verdictLetter, verdictPlace } from '../../src/protocol/pages';
+import { formatCount, formatNumber } from '../../src/util/text';
 import type { CellAt } from '../shared/Grid';
-import { figure, type PageVerdict } from '../shared/parts';
+import type { PageVerdict } from '../shared/parts';
 
 /** The results, and the selection and filters of the user. */
 export interface MovesShown {
@@ -101,18 +102,14 @@ export function rowsShown({ table, rows, onlyFailed, words }: MovesShown): reado
   return left;
 }
 
-function counted(count: number, one: string, many: string): string {
-  return `${figure(count)} ${count === 1 ? one : many}`;
-}
-
 /** Returns the verdict for the moves that have been verified so far. */
 export function movesVerdict({ progress, work, table }: MovesShown): PageVerdict {
   if (!progress) return { state: 'queued', title: 'Reading the design…', detail: '' };
   if (typeof work === 'object') return { state: 'failed', title: 'Could not verify the moves', detail: work.problem };
   const { done, total, failed, failedRows } = progress;
-  const roles = counted(table?.rows.length ?? 0, 'role', 'roles');
-  const verified = `${figure(done)} of ${counted(total, 'move', 'moves')} verified.`;
-  const detail = `${verified} ${failed === 0 ? 'All of them succeed.' : `${counted(failed, 'move fails', 'moves fail')}.`}`;
+  const roles = formatCount(table?.rows.length ?? 0, 'role');
+  const verified = `${formatNumber(done)} of ${formatCount(total, 'move')} verified.`;
+  const detail = `${verified} ${failed === 0 ? 'All of them succeed.' : `${formatCount(failed, 'move fails', 'moves fail')}.`}`;
   if (work === 'working')
     return { state: 'queued', title: 'Verifying moves…', detail: failed === 0 ? verified : detail };
   if (work === 'stopped') return { state: 'paused', title: 'Stopped before the end', detail };
@@ -122,7 +119,7 @@ export function movesVerdict({ progress, work, table }: MovesShown): PageVerdict
   const verb = failedRows === 1 ? 'does' : 'do';
   return {
     state: 'failed',
-    title: `${figure(failedRows)} of ${roles} ${verb} not start on every possible owner`,
+    title: `${formatNumber(failedRows)} of ${roles} ${verb} not start on every possible owner`,
     detail,
   };
 }
@@ -136,10 +133,10 @@ export function coverageOf({ progress, rows, table }: MovesShown): readonly stri
   const barred = table.verdicts.findIndex(({ tone }) => tone === 'barred');
   const left = [
     ...(rows.some((row) => row.includes(verdictLetter(barred))) ? ['nodes that are not possible owners'] : []),
-    ...(table.idle > 0 ? [`${counted(table.idle, 'role', 'roles')} without a virtual machine that should run`] : []),
+    ...(table.idle > 0 ? [`${formatCount(table.idle, 'role')} without a virtual machine that should run`] : []),
   ];
   return [
-    `${counted(run, 'move was', 'moves were')} simulated${alike > 0 ? `; ${figure(alike)} more ${isOrAre} equivalent to one of these` : ''}.`,
+    `${formatCount(run, 'move was', 'moves were')} simulated${alike > 0 ? `; ${formatNumber(alike)} more ${isOrAre} equivalent to one of these` : ''}.`,
     ...(left.length > 0 ? [`Not verified: ${left.join(', and ')}.`] : []),
   ];
 }
