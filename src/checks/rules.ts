@@ -95,6 +95,7 @@ import { noExpectation } from './rules/scenario/no-expectation';
 import { notInherited } from './rules/language/not-inherited';
 import { adaptersDiffer } from './rules/network/adapters-differ';
 import { directLink } from './rules/network/direct-link';
+import { noClients } from './rules/network/no-clients';
 import { uplinkLoop } from './rules/network/uplink-loop';
 import { storageSinglePath } from './rules/storage/single-path';
 import { domainInsideCluster } from './rules/domain/inside-cluster';
@@ -121,6 +122,7 @@ export const rules: readonly Rule[] = [
   singlePath,
   directLink,
   uplinkLoop,
+  noClients,
   adaptersDiffer,
   sameSubnet,
   roleUnsupported,

@@ -1,7 +1,7 @@
 /** The cabling of a design: where each cable ends, and what is still connected while switches or adapters are down. */
 import type { Cluster } from './cluster';
 import type { Adapter, ClusterNode, Network, Server, Storage, Switch } from './elements';
-import { adaptersOn, carries, isConnected, pathNetworksOf } from './networks';
+import { adaptersOn, carries, carriesClients, isConnected, pathNetworksOf } from './networks';
 import { reaches } from './owners';
 
 /** A part of the cabling that can fail. An adapter includes its cable and switch port. */
@@ -76,7 +76,9 @@ const sessionTimeoutMs = 60_000;
 /** Returns how long a node holds I/O after it has lost its last path to a storage. */
 export function pathTimeoutMs(node: ClusterNode, storage: Storage): number {
   const { kind, path_timeout } = storage.values;
-  const withoutAdapters = pathNetworksOf(storage).filter((one) => !node.adapterNetworks.has(one.key) && isConnected(node, one));
+  const withoutAdapters = pathNetworksOf(storage).filter(
+    (one) => !node.adapterNetworks.has(one.key) && isConnected(node, one),
+  );
   const paths = storagePaths(node, storage).length + withoutAdapters.length;
   return path_timeout ?? (kind === 'smb' || (kind === 'iscsi' && paths < 2) ? sessionTimeoutMs : multipathTimeoutMs);
 }
@@ -199,4 +201,13 @@ export class Connectivity {
 /** Checks whether a switch is connected to the outside without another switch. An undeclared uplink counts as the outside. */
 export function isConnectedToOutside({ switches }: Cluster, { values: { uplinks = [] } }: Switch): boolean {
   return uplinks.length === 0 || uplinks.some(({ key }) => !switches.get(key));
+}
+
+/** Returns the nodes that no client network connects to the outside, if the cabling connects other nodes to it. */
+export function nodesWithoutClients(cluster: Cluster): readonly ClusterNode[] {
+  if (!hasAdapters(cluster)) return [];
+  const connectivity = new Connectivity(cluster);
+  const networks = cluster.networks.all.filter(carriesClients);
+  const nodes = cluster.nodes.all.filter((node) => !networks.some((one) => connectivity.reachesOutside(node, one)));
+  return nodes.length < cluster.nodes.all.length ? nodes : [];
 }

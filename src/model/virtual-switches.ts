@@ -1,7 +1,9 @@
 /** Virtual switches: which nodes have them, and which networks they connect virtual machines to. */
 
 import type { DeclaredElements } from './bind/declaration';
+import { nodesWithoutClients } from './cabling';
 import type { Cluster } from './cluster';
+import { isOtherRole } from './elements';
 import type { ClusterNode, Group, Network, VirtualMachine } from './elements';
 import { carriesClients, isConnected } from './networks';
 import { machinesOf } from './owners';
@@ -32,9 +34,14 @@ export function missingSwitch(cluster: Cluster, node: ClusterNode, name: string)
 
 const nowhere: ReadonlySet<string> = new Set();
 
+/** Checks whether a group uses the client networks of its node, because no virtual switch names its networks. */
+export function usesClientNetworks(cluster: Cluster, group: Group): boolean {
+  return isOtherRole(group) || machinesOf(group).some((machine) => networksBySwitch(cluster, machine).length === 0);
+}
+
 /**
- * Returns a function that finds the nodes that lack a virtual switch of a group. Its declared owner is never among
- * them.
+ * Returns a function that finds the nodes that lack a virtual switch of a group, or a client network for it. Its
+ * declared owner is never among them.
  */
 export function unpluggedFinder(
   cluster: Cluster,
@@ -48,9 +55,13 @@ export function unpluggedFinder(
     known.set(name, found);
     return found;
   };
+  const withoutClients = nodesWithoutClients(cluster).map(({ key }) => key);
   return (group) => {
+    const unreachable = withoutClients.length > 0 && usesClientNetworks(cluster, group) ? withoutClients : [];
     const names = machinesOf(group).flatMap(({ values }) => values.virtual_switches ?? []);
-    const all = names.flatMap((name) => [...without(name)]).filter((key) => key !== group.values.owner?.key);
+    const all = [...unreachable, ...names.flatMap((name) => [...without(name)])].filter(
+      (key) => key !== group.values.owner?.key,
+    );
     return all.length === 0 ? nowhere : new Set(all);
   };
 }

@@ -4,10 +4,12 @@ import { stoppedMachines } from '../../analysis/failures/services';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { size } from '../../diagram/labels';
 import type { Diagnostic } from '../../interchange/diagnostics';
+import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import { isOtherRole } from '../../model/elements';
+import { isOtherRole, type Adapter, type Server, type Switch } from '../../model/elements';
 import { isConnected } from '../../model/networks';
 import { disksOfMachine } from '../../model/owners';
+import { availabilityGroupOf } from '../../model/replicas';
 import { countOf, formatList, formatNumber } from '../../util/text';
 import { capacitySection, memoryFigure, reserveFigure, sizingSections, sizingSentences } from '../capacity/report';
 import { describeFailures, longestFailoverSections, singlePointsSection, testsSection } from '../tolerance/report';
@@ -89,6 +91,29 @@ function findingsSection(diagnostics: readonly Diagnostic[]): ReportSection {
   };
 }
 
+/** Names the adapters and servers on a switch, such as "NIC1 of H1 and H2; DC1". */
+function pluggedInto(cluster: Cluster, { key }: Switch): string {
+  const isOnSwitch = ({ values }: Adapter | Server): boolean => values.switch?.key === key;
+  const adapters = adaptersOf(cluster).filter(isOnSwitch);
+  const nodesWith = (name: string): readonly string[] =>
+    adapters.filter((one) => one.name === name).map(({ node }) => cluster.nodes.get(node)?.name ?? node);
+  return [
+    ...[...new Set(adapters.map(({ name }) => name))].map((name) => `${name} of ${formatList(nodesWith(name))}`),
+    ...cluster.servers.all.filter(isOnSwitch).map(({ name }) => name),
+  ].join('; ');
+}
+
+function replicaRows({ disks, groups }: Cluster): readonly (readonly string[])[] {
+  const availabilityGroups = groups.all.flatMap((group) => availabilityGroupOf(group) ?? []);
+  const sets = [
+    ...disks.all.map(({ name, replica }) => ({ name, replicas: replica ? [replica] : [] })),
+    ...availabilityGroups,
+  ];
+  return sets.flatMap(({ name, replicas }) =>
+    replicas.map((one) => [name, one.name, one.values.mode, one.isAutomatic ? 'automatic' : 'manual']),
+  );
+}
+
 function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): ReportSection {
   const { nodes, networks, disks, groups, virtualMachines } = cluster;
   const formatSize = (bytes: number | undefined): string => (bytes === undefined ? '' : size(bytes));
@@ -103,6 +128,11 @@ function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): Report
         `${node.values.processors ?? ''}`,
         names(networks.all.filter((network) => isConnected(node, network))),
       ]),
+    },
+    {
+      head: ['Switch', 'Uplinks', 'Connects'],
+      numbers: [],
+      rows: cluster.switches.all.map((one) => [one.name, names(one.values.uplinks ?? []), pluggedInto(cluster, one)]),
     },
     {
       head: ['Disk', 'Size', 'Storage'],
@@ -125,6 +155,7 @@ function inventorySection(cluster: Cluster, { hosts }: ReportedFailures): Report
       numbers: [],
       rows: groups.all.filter(isOtherRole).map(({ name, values }) => [name, values.owner?.name ?? '', values.priority]),
     },
+    { head: ['Replica of', 'On', 'Mode', 'Failover'], numbers: [], rows: replicaRows(cluster) },
   ];
   return { title: 'Inventory', lead: '', tables: tables.filter(({ rows }) => rows.length > 0), list: [] };
 }

@@ -9,11 +9,14 @@ const cabled = (...changes: readonly Change[]): string => edited(cabledDesign(),
 const switchless = (...changes: readonly Change[]): string => edited(switchlessDesign, ...changes);
 const replicated = (...changes: readonly Change[]): string => edited(replicatedDesign, ...changes);
 const mark = (text: string): Change => [text, `«${text}»`];
+const unclustered = (folder: string): string =>
+  `virtual_machine DC2 { host = H1  memory = 2GB  vhd "${folder}\\dc2.vhdx" }\n`;
 const scenario = (action: string): string => `scenario S { at 0s ${action} }\n`;
 
 const withoutNic2: Change = ['    adapter NIC2 { switch = LAN2  networks = [LAN, Heartbeat] }\n', ''];
 const withoutNic4: Change = ['    adapter NIC4 { switch = SAN2  networks = [iSCSI-B] }\n', ''];
 const onlyDomainControllerInside: Change = ['[DC1]', '«[APP]»'];
+const onlyHeartbeats = 'adapter NIC1 { networks = [Heartbeat] }  adapter NIC2 { networks = [Heartbeat] }';
 const asynchronousAndAutomatic = 'mode = asynchronous  failover_mode = «automatic»';
 
 /** `fixes`: the title of the first fix, which must remove the finding and cause no error. */
@@ -148,6 +151,17 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     ),
   },
   {
+    code: 'network/no-clients',
+    what: 'a node without an adapter for the client network',
+    text: edited(cabledDesign(onlyHeartbeats), mark('node H3')),
+    says: ['Clients cannot reach H3'],
+  },
+  {
+    code: 'network/no-clients',
+    what: 'not for a design without any client network',
+    text: cabled(['network LAN\n', 'network LAN { role = cluster }\n']),
+  },
+  {
     code: 'network/adapters-differ',
     what: 'a list that leaves out networks of the adapters',
     text: cabledDesign('networks = «[LAN]»'),
@@ -236,6 +250,16 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     what: 'the only one',
     text: cabled(onlyDomainControllerInside),
     fixes: 'Add server DC2 as a domain controller outside the cluster',
+  },
+  {
+    code: 'domain/inside-cluster',
+    what: 'not clustered, but on a Cluster Shared Volume',
+    text: `${cabled(['[DC1]', '«[DC2]»'])}${unclustered('C:\\ClusterStorage\\Volume1')}`,
+  },
+  {
+    code: 'domain/inside-cluster',
+    what: 'not on a local drive of a node',
+    text: `${cabled(['[DC1]', '[DC2]'])}${unclustered('C:\\VMs')}`,
   },
   { code: 'domain/inside-cluster', what: 'not with a server beside it', text: cabled(['[DC1]', '[DC1, APP]']) },
   {

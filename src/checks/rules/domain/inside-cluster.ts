@@ -3,8 +3,8 @@
 import type { Fix } from '../../../language/declaration';
 import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
-import type { ClusterSettings, VirtualMachine } from '../../../model/elements';
-import { filesOf } from '../../../model/owners';
+import type { ClusterSettings, Disk, VirtualMachine } from '../../../model/elements';
+import { disksOfMachine, filesOf } from '../../../model/owners';
 import { resolvePath } from '../../../model/paths';
 import { formatList } from '../../../util/text';
 import { addToList } from '../../edits/text';
@@ -23,7 +23,7 @@ export const domainInsideCluster: DesignRule = {
     const listed = settings?.values.domain_controllers ?? [];
     const machines = listed
       .flatMap(({ key }) => (cluster.servers.get(key) ? [] : (cluster.virtualMachines.get(key) ?? [])))
-      .filter(({ group }) => group !== '');
+      .filter((machine) => needsCluster(cluster, machine));
     if (!settings || machines.length === 0 || machines.length < listed.length) return [];
     const names = formatList(machines.map(({ name }) => name));
     const subject =
@@ -43,6 +43,12 @@ export const domainInsideCluster: DesignRule = {
     ];
   },
 };
+
+/** A virtual machine that is not clustered needs the cluster, too, if its files are on a disk of the cluster. */
+function needsCluster(cluster: Cluster, machine: VirtualMachine): boolean {
+  const isClustered = ({ key, values }: Disk): boolean => values.shared_volume || !!cluster.diskResources.get(key);
+  return machine.group !== '' || disksOfMachine(cluster, machine).some(isClustered);
+}
 
 /** Returns why the domain controllers need the domain to start; undefined if one does not. */
 function deadlockOf(cluster: Cluster, machines: readonly VirtualMachine[]): string | undefined {

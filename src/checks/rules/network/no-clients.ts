@@ -1,0 +1,25 @@
+/** The rule `network/no-clients`, explained in docs/rules/network/no-clients.md. */
+
+import { nodesWithoutClients } from '../../../model/cabling';
+import { isCablingValid } from '../../../model/single-paths';
+import { usesClientNetworks } from '../../../model/virtual-switches';
+import { headerOf } from '../../queries/syntax';
+import { mayMissSome } from '../../queries/unparsed';
+import type { DesignRule } from '../../rule';
+
+/** Finds nodes whose adapters do not lead to clients, although those of other nodes do. */
+export const noClients: DesignRule = {
+  code: 'network/no-clients',
+  severity: 'warning',
+  checkAll: (design) => {
+    const { cluster } = design;
+    const nodes = nodesWithoutClients(cluster);
+    if (nodes.length === 0 || !isCablingValid(cluster) || mayMissSome(design, 'adapter')) return [];
+    // Virtual machines that name the network of their virtual switch are reported by `vm/switch-missing`.
+    if (!cluster.groups.all.some((group) => usesClientNetworks(cluster, group))) return [];
+    return nodes.map((node) => ({
+      message: `Clients cannot reach ${node.name}: no adapter connects it to a switch on a client network. Roles on it are unreachable, and none fails over to it. Add such an adapter.`,
+      place: headerOf(node),
+    }));
+  },
+};
