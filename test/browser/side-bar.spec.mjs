@@ -44,6 +44,14 @@ describe('the side bar, with the mouse alone', () => {
     await line(page, 'virtual_machine VM-02').waitFor();
   });
 
+  it('scrolls the text to the row that is selected', async () => {
+    const { page } = window();
+    await treeRow(page, 'Heartbeat').click();
+    await line(page, 'network Heartbeat').waitFor();
+    await treeRow(page, 'VM-03').click();
+    await line(page, 'virtual_machine VM-03').waitFor();
+  });
+
   it('changes the owner of a virtual machine that is dragged to another node', async () => {
     const { page } = window();
     const frame = panel(page);

@@ -82,7 +82,7 @@ function elementRow(input: ViewInput, { id, kind, name, state }: Element, descri
     element: id,
     label: name,
     description: hasError ? line(formatCount(finding.count, 'problem'), description) : description,
-    detail: finding?.message,
+    detail: hasError ? finding.message : undefined,
     icon: tone === 'bad' ? 'error' : (icons[kind] ?? 'circle-small'),
     tone,
     menu: elementMenu({ element: id, kind, state, findings: finding }, isSimulating),

@@ -139,5 +139,5 @@ export function* planChange(
   const { summary, subject } = edit;
   const added = subject && `${change.kind === 'addVirtualMachine' ? 'resource' : subject.kind}:${subject.name}`;
   const files = plannedFiles(placed(edit.edits, design.documents) ?? [], versionOf);
-  return { summary, files, element: added ?? (change.kind === 'delete' ? undefined : id) };
+  return { summary, files, element: added ?? (change.kind === 'delete' || id === '' ? undefined : id) };
 }
