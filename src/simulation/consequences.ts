@@ -339,6 +339,7 @@ function followPools(engine: Engine): void {
 function reviewReplicas(engine: Engine, cause: number): void {
   reviewAvailabilityGroups(engine, cause);
   reviewReplicatedDisks(engine, cause);
+  startGroupsWithSources(engine, cause);
 }
 
 /** A node, a network or a storage has changed: replicas may have lost or regained contact, and disks their source. */

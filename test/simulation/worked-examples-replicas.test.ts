@@ -59,10 +59,10 @@ const disks: readonly Case[] = [
     never: ['Data fails'],
   },
   {
-    says: 'moving the role to the other site reverses the direction',
+    says: 'moving the role to the other site waits for the reversal of the direction',
     design: fileServer,
     actions: ['0s move group Files to S1', '10m fail site North'],
-    outages: { Files: [[0, 6]] },
+    outages: { Files: [[0, 36]] },
     events: ['33 The replica of Data on SouthSAN is now the primary'],
   },
 ];

@@ -3,6 +3,7 @@ import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/pl
 import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { writeSpeed } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
+import { isPool } from '../../model/pools';
 import { formatCount, formatList } from '../../util/text';
 import {
   describeDisplaced,
@@ -48,6 +49,12 @@ function loadText(cluster: Cluster, moves: readonly MaintenanceMove[]): string {
 
 type Line = string | false | undefined;
 
+/** Names the time in which the data on a node that has returned is brought up to date. */
+function catchUpLabel(cluster: Cluster): string {
+  if (!hasReplicas(cluster)) return 'Storage repair';
+  return cluster.storages.all.some(isPool) ? 'Storage repair and synchronization' : 'Synchronization';
+}
+
 function stepLines(cluster: Cluster, { breakdowns }: Maintenance, step: MaintenanceStep): readonly Line[] {
   const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, moves, roleMoves, off } = step;
   const [stoppedFirst, preempted] = [step.stoppedFirst.map(({ name }) => name), machineNames(step.preempted)];
@@ -68,7 +75,7 @@ function stepLines(cluster: Cluster, { breakdowns }: Maintenance, step: Maintena
     returned_ms > resumed_ms &&
       `  ${returns ? 'Return of the roles' : 'Return to the cluster'}, ${formatSeconds(returned_ms - resumed_ms)}`,
     to_ms > returned_ms &&
-      `  ${hasReplicas(cluster) ? 'Synchronization' : 'Storage repair'}, ${formatSeconds(to_ms - returned_ms)}: no other node can restart before its end${warning(step.repairRisk)}`,
+      `  ${catchUpLabel(cluster)}, ${formatSeconds(to_ms - returned_ms)}: no other node can restart before its end${warning(step.repairRisk)}`,
   ];
 }
 

@@ -21,7 +21,7 @@ import {
   staysOffline,
 } from '../questions/groups';
 import { isOnExcludedNode, isUp } from '../questions/nodes';
-import { lacksSource } from '../questions/storage';
+import { awaitsReplica } from '../questions/replicas';
 import { startOffline, startOnline, terminate } from '../resources/resource';
 import { endStorageWait } from '../resources/storage-loss';
 import { ruleDetails, timings } from '../rules';
@@ -132,11 +132,11 @@ export function startDependentGroups(engine: Engine): void {
   }
 }
 
-/** Starts groups that waited for a replicated disk, once that has a source again. */
+/** Starts groups that waited for a replicated disk, once they can use it. */
 export function startGroupsWithSources(engine: Engine, cause: number): void {
   const { groupsAwaitingReplicas } = engine.infrastructure;
   for (const group of groupsAwaitingReplicas) {
-    if (lacksSource(engine, group)) continue;
+    if (awaitsReplica(engine, group)) continue;
     groupsAwaitingReplicas.delete(group);
     group.cause = cause;
     engine.affectedGroups.add(group);
@@ -179,7 +179,7 @@ export function advanceResources(engine: Engine, group: GroupRun): void {
   stopResources(engine, group, group.stopsWithNode || group.queued);
   notifyPreemptingGroups(engine, group);
   if (!group.owner || !isUp(group.owner) || group.queued || group.stranded || group.stopsWithNode || group.live) return;
-  if (lacksSource(engine, group)) {
+  if (awaitsReplica(engine, group)) {
     engine.infrastructure.groupsAwaitingReplicas.add(group);
     return;
   }

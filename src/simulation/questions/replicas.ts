@@ -5,7 +5,7 @@ import type { GroupRun, NodeRun } from '../state/records';
 import { replicaVolumeKey } from '../structure/infrastructure';
 import type { DiskPart } from '../structure/structure';
 import { isUp } from './nodes';
-import { hasPathTo, storageState } from './storage';
+import { hasPathTo, lacksSource, storageState } from './storage';
 
 /**
  * How an availability group changes its primary: by a decision of the cluster, or on order of an administrator, who
@@ -64,4 +64,13 @@ export function nodesOfCopy(engine: Engine, set: ReplicatedDiskRun, copy: Replic
 export function reachesSource(engine: Engine, node: NodeRun, disk: DiskPart): boolean {
   const set = disk.replica && engine.infrastructure.replicatedDisks.get(disk.key);
   return !set || reachesCopy(engine, node, disk, set.source);
+}
+
+/** Checks whether a group has to wait for a replicated disk: that has no source, or its direction is being reversed for the group. */
+export function awaitsReplica(engine: Engine, group: GroupRun): boolean {
+  const { owner, part } = group;
+  if (lacksSource(engine, group)) return true;
+  if (!part.hasReplicas || !owner) return false;
+  const { replicatedDisks } = engine.infrastructure;
+  return part.disks.some((disk) => replicatedDisks.get(disk.key)?.takeover && !reachesSource(engine, owner, disk));
 }
