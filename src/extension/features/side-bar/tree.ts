@@ -159,16 +159,17 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
     const { label, description, detail, icon, tone, menu, page, children } = item.row;
     const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
     const color = colors[tone];
-    return {
-      id: JSON.stringify([item.uri, ...item.keys]),
+    const shown = new vscode.TreeItem(
       label,
-      description,
-      tooltip: [description === '' ? label : `${label}: ${description}`, detail ?? []].flat().join('\n'),
-      iconPath: new vscode.ThemeIcon(icon, color === undefined ? undefined : new vscode.ThemeColor(color)),
-      collapsibleState: children === undefined ? None : children === 'expanded' ? Expanded : Collapsed,
-      contextValue: menu ?? '',
-      ...(page && { command: { title: label, command: pageCommands[page], arguments: [vscode.Uri.parse(item.uri)] } }),
-    };
+      children === undefined ? None : children === 'expanded' ? Expanded : Collapsed,
+    );
+    shown.id = JSON.stringify([item.uri, ...item.keys]);
+    shown.description = description;
+    shown.tooltip = [description === '' ? label : `${label}: ${description}`, detail ?? []].flat().join('\n');
+    shown.iconPath = new vscode.ThemeIcon(icon, color === undefined ? undefined : new vscode.ThemeColor(color));
+    shown.contextValue = menu ?? '';
+    if (page) shown.command = { title: label, command: pageCommands[page], arguments: [vscode.Uri.parse(item.uri)] };
+    return shown;
   }
 
   async #reveal(target: ElementTarget): Promise<void> {
