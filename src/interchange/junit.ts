@@ -56,7 +56,7 @@ function caseOf(result: ScenarioResult, times: TestTimes): TestCase {
   return { ...ran, failure: { ...failure, message: `${failure.message}. ${output}` } };
 }
 
-function refusedCaseOf({ name, message, file, range: { start } }: RefusedScenario): TestCase {
+function refusedCaseOf({ name, message, file, range: { start } }: RefusedScenarioResult): TestCase {
   const lines = [`${file}:${start.line + 1}:${start.character + 1}: ${message}`];
   return { name, took_ms: 0, error: { message: `line ${start.line + 1}: ${message}`, type: 'refused', lines } };
 }
@@ -125,7 +125,7 @@ export function toJunit(report: TestReport, times: TestTimes = new Map()): strin
 }
 
 /** A scenario that could not be run, with the first reason: an undeclared name, or an action that is not simulated. */
-export interface RefusedScenario extends Location {
+export interface RefusedScenarioResult extends Location {
   readonly name: string;
   readonly message: string;
 }
@@ -138,7 +138,7 @@ export interface FileResult {
   readonly file: string;
   readonly scenarios: readonly ScenarioResult[];
   readonly errors?: readonly Diagnostic[];
-  readonly refused?: readonly RefusedScenario[];
+  readonly refused?: readonly RefusedScenarioResult[];
 }
 
 /** The output of `test --format json`. `passed` and `failed` count scenarios. */

@@ -155,7 +155,7 @@ export function finalOf(cluster: Cluster, run: Run): FinalState {
 export type Locate = (place: Place) => { readonly file: string; readonly range: Range };
 
 /** The verdict on an expectation, as written. */
-export interface JudgedExpectation {
+export interface ExpectationResult {
   readonly text: string;
   readonly file: string;
   readonly range: Range;
@@ -173,18 +173,18 @@ interface RunReport {
   readonly events: readonly Omit<TraceEvent, 'changes' | 'placement'>[];
   readonly final: FinalState;
   readonly outages: readonly Outage[];
-  readonly expectations: readonly JudgedExpectation[];
+  readonly expectations: readonly ExpectationResult[];
 }
 
 /** The result of one scenario in the output of `test`; `duration_ms` is simulated time. */
 export interface ScenarioResult {
   readonly name: string;
   readonly passed: boolean;
-  readonly expectations: readonly JudgedExpectation[];
+  readonly expectations: readonly ExpectationResult[];
   readonly duration_ms: number;
 }
 
-function judged({ text, place, passed, detail, lapsed }: Verdict, locate: Locate): JudgedExpectation {
+function judged({ text, place, passed, detail, lapsed }: Verdict, locate: Locate): ExpectationResult {
   return { text, ...locate(place), passed, detail, ...(lapsed && { lapsed }) };
 }
 

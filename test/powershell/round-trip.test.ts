@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { compareSettings, designSide, importedSide, type Difference } from '../../src/interchange/compare';
+import { compareSettings, designSide, importedSide, type SettingDifference } from '../../src/interchange/compare';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { clusterOf, designOf } from '../support/design';
 import { hostileDesigns } from './hostile';
@@ -135,7 +135,7 @@ const usual = new Set([
 ]);
 
 /** Whether a difference is one that the scripts should have removed. */
-function isReal({ verdict, setting = '', fix = '' }: Difference): boolean {
+function isReal({ verdict, setting = '', fix = '' }: SettingDifference): boolean {
   return verdict !== 'unknown' && !(usual.has(setting) && fix.startsWith('# The design does not state this'));
 }
 

@@ -15,9 +15,9 @@ import {
   importedSide,
   type ComparedSide,
   type Comparison,
-  type Difference,
+  type SettingDifference,
   type ShownValue,
-  type Verdict,
+  type DifferenceKind,
 } from '../../interchange/compare';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { importBlocks } from '../../interchange/import';
@@ -39,7 +39,7 @@ import { notRun, runWithProgress } from './common';
 /** A design with such an error can be compared: the value is missing on one side. */
 const missingAttribute = 'language/missing-attribute';
 
-function differenceJson({ subject, part, setting, a, b, verdict, fix }: Difference): unknown {
+function differenceJson({ subject, part, setting, a, b, verdict, fix }: SettingDifference): unknown {
   return { subject, ...(part && { part }), setting: setting ?? null, a, b, verdict, ...(fix !== undefined && { fix }) };
 }
 
@@ -127,13 +127,13 @@ function valueText(value: ShownValue): string {
 }
 
 /** Names the element of a difference. Names that can repeat, such as those of drives, come with their parent. */
-function elementText({ subject, part }: Difference): string {
+function elementText({ subject, part }: SettingDifference): string {
   if (!part) return subject.kind === 'cluster' ? 'the cluster' : subject.name;
   if (part.name === '') return subject.kind === 'cluster' ? `the ${part.kind}` : `the ${part.kind} of ${subject.name}`;
   return part.name === subject.name || part.name.includes(subject.name) ? part.name : `${part.name} in ${subject.name}`;
 }
 
-function changeText({ a, b, verdict }: Difference): string {
+function changeText({ a, b, verdict }: SettingDifference): string {
   if (verdict === 'different') return `${valueText(a)} → ${valueText(b)}`;
   return valueText(a ?? b);
 }
@@ -143,7 +143,7 @@ function namesText(all: readonly string[]): string {
 }
 
 /** Returns one line for all elements that differ in the same way. */
-function linesOf(differences: readonly Difference[]): readonly string[] {
+function linesOf(differences: readonly SettingDifference[]): readonly string[] {
   const lines = new Map<string, { readonly names: string[]; readonly say: (names: string) => string }>();
   for (const one of differences) {
     const kind = (one.part ?? one.subject).kind.replaceAll('_', ' ');
@@ -173,13 +173,13 @@ export function compareText(
 ): string {
   const [a = '', b = ''] = files.map((file) => (file === '-' ? 'standard input' : path.basename(file)));
   const names: SideNames = isAsBuilt(sides) ? { a: 'as designed', b: 'as built' } : { a: `in ${a}`, b: `in ${b}` };
-  const headings: readonly (readonly [Verdict, string])[] = [
+  const headings: readonly (readonly [DifferenceKind, string])[] = [
     ['different', `Different (${names.a} → ${names.b})`],
     ['only_a', isAsBuilt(sides) ? 'Only designed' : `Only ${names.a}`],
     ['only_b', isAsBuilt(sides) ? 'Only real' : `Only ${names.b}`],
     ['unknown', 'Not in the snapshot'],
   ];
-  const section = (heading: string, all: readonly Difference[]): readonly string[] =>
+  const section = (heading: string, all: readonly SettingDifference[]): readonly string[] =>
     all.length > 0 ? [`${heading}:`, ...linesOf(all), ''] : [];
   const unknown = differences.filter(({ verdict }) => verdict === 'unknown').length;
   const count = differences.length - unknown;

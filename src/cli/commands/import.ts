@@ -1,5 +1,5 @@
 /** `hacluster import`: writes the design, and on standard error its report, its totals and the next step. */
-import { describeTotals, importFiles, type Imported, type Remark } from '../../interchange/import';
+import { describeTotals, importFiles, type ImportedDesign, type Remark } from '../../interchange/import';
 import { writeSize } from '../../language/schema/units';
 import { countOf } from '../../util/text';
 import { answer, json, type CommandOutcome, type ImportCall } from '../call';
@@ -12,7 +12,7 @@ const headings: readonly (readonly [Remark['kind'], string])[] = [
   ['assumed', 'Assumed'],
 ];
 
-function reportText({ report }: Imported): string {
+function reportText({ report }: ImportedDesign): string {
   return headings
     .flatMap(([kind, heading]) => {
       const texts = report.filter((remark) => remark.kind === kind).map(({ text }) => `  - ${text}\n`);
@@ -21,7 +21,7 @@ function reportText({ report }: Imported): string {
     .join('');
 }
 
-function totalsText({ totals }: Imported): string {
+function totalsText({ totals }: ImportedDesign): string {
   const rows = describeTotals(totals).map(
     ({ amount, what, detail }) => `  ${amount} ${what}${detail && ` (${detail})`}\n`,
   );
@@ -29,7 +29,7 @@ function totalsText({ totals }: Imported): string {
 }
 
 /** Suggests the commands that test and size the new design. Without hosts, there is nothing to test. */
-function nextStep(output: string, { report }: Imported, hosts: ImportCall['hosts']): string {
+function nextStep(output: string, { report }: ImportedDesign, hosts: ImportCall['hosts']): string {
   if (report.some(({ kind, subject }) => kind === 'missing' && subject === 'hosts'))
     return "Next: add the hosts with 'hacluster import … --hosts 6 --host-memory 768GB', with your own numbers.\n";
   if (hosts && hosts.memory === undefined)
@@ -56,7 +56,7 @@ export function importCommand(call: ImportCall, stdin: Uint8Array): CommandOutco
     call.output,
     call.files.filter((name) => name !== standardInput).flatMap((name) => designFilesIn(name)),
   );
-  const importWith = (hosts: ImportCall['hosts']): Imported =>
+  const importWith = (hosts: ImportCall['hosts']): ImportedDesign =>
     importing(importFiles, files, { cluster: call.cluster, hosts, exclude: call.exclude ?? [] });
   const imported = importWith(call.hosts);
   const stdout = call.format === 'json' ? json({ version: 1, ...imported }) : imported.text;

@@ -6,11 +6,11 @@ import {
   testReport,
   toJunit,
   type FileResult,
-  type RefusedScenario,
+  type RefusedScenarioResult,
   type TestReport,
   type TestTimes,
 } from '../../interchange/junit';
-import { scenarioResult, type JudgedExpectation, type ScenarioResult } from '../../interchange/run-json';
+import { scenarioResult, type ExpectationResult, type ScenarioResult } from '../../interchange/run-json';
 import { countOf } from '../../util/text';
 import { answer, json, refusal, type CommandOutcome, type TestCall } from '../call';
 import { readSource, readToRun, type SourceFile } from '../io/read';
@@ -23,7 +23,7 @@ function resultOf(source: SourceFile, times: Map<ScenarioResult, number>): FileR
   const { cluster, documents } = design;
   const locate = locatorOf(documents);
   const scenarios: ScenarioResult[] = [];
-  const refused: RefusedScenario[] = [];
+  const refused: RefusedScenarioResult[] = [];
   for (const scenario of cluster.scenarios.all) {
     const begun = performance.now();
     const trial = tryScenario(cluster, scenario);
@@ -43,7 +43,7 @@ const printers: Readonly<Record<TestCall['format'], (report: TestReport, times: 
 };
 
 /** Returns one line that names all scenarios that could not be run. */
-function reportRefused(refused: readonly RefusedScenario[]): string {
+function reportRefused(refused: readonly RefusedScenarioResult[]): string {
   const all = refused.map(({ name, file, message }) => `scenario '${name}' in ${file} cannot be simulated: ${message}`);
   return all.join(' ');
 }
@@ -59,7 +59,7 @@ export function test({ files, format }: TestCall, stdin: Uint8Array): CommandOut
   return refused.length === 0 ? told : { ...refusal(reportRefused(refused)), stdout: told.stdout };
 }
 
-function expectationLine({ file, range, text, detail, lapsed }: JudgedExpectation): string {
+function expectationLine({ file, range, text, detail, lapsed }: ExpectationResult): string {
   const place = `  ${file}:${range.start.line + 1}:${range.start.character + 1}`;
   return lapsed
     ? `${place}: note: ${text} only held at first: ${detail}. To check the end, use 'at'.`
@@ -71,7 +71,7 @@ function scenarioLines({ name, passed, expectations }: ScenarioResult): readonly
   return [`${passed ? 'passed' : 'FAILED'}: ${name}`, ...told.map(expectationLine)];
 }
 
-function refusedLines({ name, file, range, message }: RefusedScenario): readonly string[] {
+function refusedLines({ name, file, range, message }: RefusedScenarioResult): readonly string[] {
   return [`NOT RUN: ${name}`, `  ${file}:${range.start.line + 1}:${range.start.character + 1}: ${message}`];
 }
 

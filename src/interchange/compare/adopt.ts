@@ -21,10 +21,10 @@ import type { Attribute, Value, Word } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import { writeValue } from '../import/draft';
 import type { ComparedElement } from './elements';
-import { nameIn, pathIn, type OtherNames } from './other-names';
+import { nameInOtherCluster, pathInOtherCluster, type OtherNames } from './other-names';
 import type { ShownValue } from './setting';
 
-/** Settings that name other elements by names that only one side has. */
+/** Settings whose values are names that exist on only one side. */
 const ownNames: ReadonlySet<string> = new Set(['name', 'depends_on', 'configuration']);
 
 /** A value of the other cluster as the language writes it; undefined for one that is more than a word, a number or a list. */
@@ -51,7 +51,7 @@ export function adoptSetting(
   if (own.source && label && setting === 'name' && own.kind === 'vhd')
     return {
       place: { declaration: own.source.declaration, span: label.span },
-      newText: writeString(pathIn(adoption.names, other.name)),
+      newText: writeString(pathInOtherCluster(adoption.names, other.name)),
     };
   const schema = blockSchema(own.kind);
   const attribute = schema && attributeSchema(schema, setting);
@@ -140,7 +140,10 @@ export function isInherited({ defaults }: Adoption, keyword: string, name: strin
   return defaults.get(keyword)?.some(({ block }) => attributeIn(block, name)) === true;
 }
 
-/** The kind of elements that an attribute names; resources can have the names of disks. `path`: it is the path of a file. */
+/**
+ * The kind of element that an attribute refers to; resources can have the names of disks. `path`: it is the path of a
+ * file.
+ */
 function kindNamed(schema: AttributeSchema): string | undefined {
   if (schema.type === 'path') return 'path';
   if ('to' in schema) return schema.to === 'resource' ? 'disk' : schema.to;
@@ -163,7 +166,12 @@ function renamed(
   all: readonly Named[],
 ): Edit[] {
   return all.flatMap(({ span, text }) => {
-    const name = kind === undefined ? text : kind === 'path' ? pathIn(names, text) : nameIn(names, kind, text);
+    const name =
+      kind === undefined
+        ? text
+        : kind === 'path'
+          ? pathInOtherCluster(names, text)
+          : nameInOtherCluster(names, kind, text);
     return name === text ? [] : [{ place: { declaration, span }, newText: writeName(name) }];
   });
 }
@@ -189,7 +197,10 @@ export function defaultText({ design, other }: Adoption, schema: AttributeSchema
   return `[${all.map(({ name }) => writeName(name)).join(', ')}]`;
 }
 
-/** Attributes that a block of the other cluster has to state in the design, because the `defaults` of one of them have others. */
+/**
+ * Attributes that a block of the other cluster must state in the design, because the `defaults` of the two clusters
+ * differ.
+ */
 function statedDefaults(adoption: Adoption, { block }: BlockAt): readonly string[] | undefined {
   const keyword = block.keyword.text;
   const schema = blockSchema(keyword);
@@ -236,7 +247,7 @@ function editsOf(adoption: Adoption, at: BlockAt): readonly Edit[] | undefined {
 export function blockToText(adoption: Adoption, at: BlockAt): string | undefined {
   const storage = at.block.keyword.text === 'disk' ? attributeIn(at.block, 'storage')?.value : undefined;
   const isKnown = ({ text }: Named): boolean =>
-    adoption.design.storages.get(nameIn(adoption.names, 'storage', text).toLowerCase()) !== undefined;
+    adoption.design.storages.get(nameInOtherCluster(adoption.names, 'storage', text).toLowerCase()) !== undefined;
   if (storage && !namesIn(storage).every(isKnown)) return undefined;
   const edits = editsOf(adoption, at);
   return edits && editedText(at.declaration, at.block.span, edits).replace(/\r\n/g, '\n');

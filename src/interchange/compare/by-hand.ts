@@ -78,7 +78,7 @@ const settings: Readonly<Record<string, string>> = {
     'Set the dependencies in Failover Cluster Manager: commands cannot name a file share, or a resource with brackets in its name.',
 };
 
-/** Settings of virtual machines that only clustered ones have. */
+/** The advice for settings that only apply to clustered virtual machines. */
 const clusteredOnly = 'This has no effect outside a group. Correct the design.';
 
 /** What to do about an element that the cluster lacks and no command adds. */

@@ -4,19 +4,19 @@ import { versions } from '../../language/schema/version';
 import { ruleTypes } from '../export/powershell/script';
 import { literal, literals } from '../export/powershell/text';
 import {
-  changesIn,
+  listChanges,
   exchangeNames,
   findNetwork,
-  namesIn,
+  listedNames,
   refName,
   setOwners,
   unlessExists,
-  type Command,
+  type CommandWriter,
 } from './command';
 import type { ComparedElement } from './elements';
 
 /** The cmdlets that return the elements at top level. */
-export const cmdlets: Readonly<Record<string, string>> = {
+export const lookupCmdlets: Readonly<Record<string, string>> = {
   cluster: 'Get-Cluster',
   site: 'Get-ClusterFaultDomain',
   rack: 'Get-ClusterFaultDomain',
@@ -34,17 +34,18 @@ export function setClasses(object: string, classes: string): string {
   ].join('\n');
 }
 
-const rename: Command = (object, name) => `(${object}).Name = ${name}`;
-const setSite: Command = (object, site) => `(${object}).PreferredSite = ${site}`;
-const setDomain: Command = (_, domain, { name }) =>
+const rename: CommandWriter = (object, name) => `(${object}).Name = ${name}`;
+const setSite: CommandWriter = (object, site) => `(${object}).PreferredSite = ${site}`;
+const setDomain: CommandWriter = (_, domain, { name }) =>
   `Set-ClusterFaultDomain -Name ${literal(name)} -FaultDomain ${domain}`;
 
-const leaveDomain: Command = (_, __, { name }) => `Set-ClusterFaultDomain -Name ${literal(name)} -FaultDomain ''`;
+const leaveDomain: CommandWriter = (_, __, { name }) => `Set-ClusterFaultDomain -Name ${literal(name)} -FaultDomain ''`;
 
-const renameDomain: Command = (_, name, real) => `Set-ClusterFaultDomain -Name ${literal(real.name)} -NewName ${name}`;
+const renameDomain: CommandWriter = (_, name, real) =>
+  `Set-ClusterFaultDomain -Name ${literal(real.name)} -NewName ${name}`;
 
 /** Renames a network, which is found by its address. */
-const renameNetwork: Command = (_, name, real, designed) =>
+const renameNetwork: CommandWriter = (_, name, real, designed) =>
   exchangeNames(
     findNetwork(real),
     'Get-ClusterNetwork',
@@ -59,25 +60,25 @@ export function exchangeDisks({ name }: ComparedElement, folder: string): string
 }
 
 /** The site or rack around an element. */
-export function domainOf({ values }: ComparedElement): string | undefined {
+export function faultDomainName({ values }: ComparedElement): string | undefined {
   const name = refName(values['rack'] ?? values['site']);
   return name === undefined ? undefined : literal(name);
 }
 
 function newDomain(type: string): (designed: ComparedElement) => string {
   return (designed) => {
-    const around = domainOf(designed);
+    const around = faultDomainName(designed);
     return `New-ClusterFaultDomain -Name ${literal(designed.name)} -FaultDomainType ${type}${around === undefined ? '' : ` -FaultDomain ${around}`}`;
   };
 }
 
 /** Commands that add an element at top level. */
-export const additions: Readonly<Record<string, (designed: ComparedElement) => string>> = {
+export const additionCommands: Readonly<Record<string, (designed: ComparedElement) => string>> = {
   site: newDomain('Site'),
   rack: newDomain('Rack'),
   // A node gets its rack before it joins: Storage Spaces Direct takes its drives at once (Microsoft, Adding servers or drives).
   node: (node) => {
-    const [name, around] = [literal(node.name), domainOf(node)];
+    const [name, around] = [literal(node.name), faultDomainName(node)];
     const create = unlessExists('Get-ClusterFaultDomain', node.name, [
       `New-ClusterFaultDomain -Name ${name} -FaultDomainType Node -ErrorAction Stop`,
     ]);
@@ -96,25 +97,25 @@ export function ruleTypeOf({ values }: ComparedElement): string {
 }
 
 /** Commands for a new affinity rule. */
-export function newRule(rule: ComparedElement): string {
+export function newAffinityRule(rule: ComparedElement): string {
   const object = `Get-ClusterAffinityRule | Where-Object Name -eq ${literal(rule.name)}`;
   return unlessExists('Get-ClusterAffinityRule', rule.name, [
     `New-ClusterAffinityRule -Name ${literal(rule.name)} -RuleType ${ruleTypeOf(rule)}`,
-    `${object} | Add-ClusterGroupToAffinityRule -Groups ${literals(namesIn(rule, 'groups'))}`,
+    `${object} | Add-ClusterGroupToAffinityRule -Groups ${literals(listedNames(rule, 'groups'))}`,
     `${object} | Set-ClusterAffinityRule -Enabled 1`,
   ]);
 }
 
-const setRuleGroups: Command = (object, _, real, designed) => {
-  const { added, removed } = changesIn(designed, real, 'groups');
+const setRuleGroups: CommandWriter = (object, _, real, designed) => {
+  const { added, removed } = listChanges(designed, real, 'groups');
   return [
     ...(added.length > 0 ? [`${object} | Add-ClusterGroupToAffinityRule -Groups ${literals(added)}`] : []),
     ...(removed.length > 0 ? [`${object} | Remove-ClusterGroupFromAffinityRule -Groups ${literals(removed)}`] : []),
   ].join('\n');
 };
 
-/** Only virtual machines that run can move live, and any other move would stop those that do. */
-export const moveGroup: Command = (object, node, { inner }) =>
+/** Moves a group. Only running virtual machines can be live migrated, and any other kind of move would stop them. */
+export const moveGroupCommand: CommandWriter = (object, node, { inner }) =>
   inner.some(({ kind }) => kind === 'virtual_machine')
     ? [
         `$group = ${object}`,
@@ -124,15 +125,15 @@ export const moveGroup: Command = (object, node, { inner }) =>
       ].join('\n')
     : `${object} | Move-ClusterGroup -Node ${node}`;
 
-const setNodeState: Command = (object, _, real, { values }) => {
+const setNodeState: CommandWriter = (object, _, real, { values }) => {
   if (values['state'] === 'paused') return `${object} | Suspend-ClusterNode -Drain`;
   if (values['state'] === 'down') return `${object} | Stop-ClusterNode`;
   return `${object} | ${real.values['state'] === 'paused' ? 'Resume' : 'Start'}-ClusterNode`;
 };
 
 /**
- * Creates the virtual switches that a host lacks. Only the administrator knows the network adapter. If the host also has one switch too many,
- * it has another name.
+ * Creates the virtual switches that a host lacks. Only the administrator knows the network adapter. If the host also
+ * has one switch too many, it is the same switch under another name.
  */
 function createSwitches(node: string, added: readonly string[], removed: readonly string[]): string {
   const host = `-ComputerName ${literal(node)}`;
@@ -179,12 +180,12 @@ export function changeStartOrder(group: string, added: readonly string[], remove
   ].join('\n');
 }
 
-const startAfter: Command = (_, __, real, designed) => {
-  const { added, removed } = changesIn(designed, real, 'starts_after');
+const startAfter: CommandWriter = (_, __, real, designed) => {
+  const { added, removed } = listChanges(designed, real, 'starts_after');
   return changeStartOrder(real.name, added, removed);
 };
 
-const upgrade: Command = (_, __, real, designed) => {
+const upgrade: CommandWriter = (_, __, real, designed) => {
   const [from, to] = [real, designed].map(({ values }) => versions.findIndex((one) => one === values['version']));
   return Number(from) < Number(to)
     ? '# Upgrade the nodes one at a time, then run Update-ClusterFunctionalLevel.'
@@ -192,7 +193,7 @@ const upgrade: Command = (_, __, real, designed) => {
 };
 
 /** Commands for settings that are not in the table of properties. */
-export const commands: Readonly<Record<string, Command>> = {
+export const clusterSettingCommands: Readonly<Record<string, CommandWriter>> = {
   'cluster version': upgrade,
   'cluster preferred_site': setSite,
   'cluster lower_quorum_priority_node': (object, node) =>
@@ -203,11 +204,11 @@ export const commands: Readonly<Record<string, Command>> = {
   'node site': setDomain,
   'node state': setNodeState,
   'node virtual_switches': (_, __, real, designed) => {
-    const { added, removed } = changesIn(designed, real, 'virtual_switches');
+    const { added, removed } = listChanges(designed, real, 'virtual_switches');
     return createSwitches(real.name, added, removed);
   },
   'node features': (_, __, real, designed) => {
-    const { added } = changesIn(designed, real, 'features');
+    const { added } = listChanges(designed, real, 'features');
     const names = literals(added.map((name) => name.replaceAll('_', '-')));
     return added.length > 0
       ? `Install-WindowsFeature -ComputerName ${literal(real.name)} -Name ${names}  # Then restart the node.`
@@ -218,7 +219,7 @@ export const commands: Readonly<Record<string, Command>> = {
   'disk name': rename,
   'network name': renameNetwork,
   'group name': rename,
-  'group owner': moveGroup,
+  'group owner': moveGroupCommand,
   'group state': (object, _, __, { values }) =>
     `${object} | ${values['state'] === 'offline' ? 'Stop' : 'Start'}-ClusterGroup`,
   'group preferred_owners': setOwners,
@@ -232,12 +233,12 @@ export const commands: Readonly<Record<string, Command>> = {
 
 /** Cmdlets show this number if none is set. */
 const unset =
-  (property: string): Command =>
+  (property: string): CommandWriter =>
   (object) =>
     `(${object}).${property} = 4294967295`;
 
 /** Commands for settings that the cluster has and the design has empty or leaves out. */
-export const clearing: Readonly<Record<string, Command>> = {
+export const clearingCommands: Readonly<Record<string, CommandWriter>> = {
   'cluster preferred_site': (object) => `(${object}).PreferredSite = ''`,
   'node site': leaveDomain,
   'node rack': leaveDomain,

@@ -4,30 +4,33 @@ import { literal } from '../export/powershell/text';
 import type { ComparedElement } from './elements';
 
 /** What to do about a difference. */
-export interface Fix {
+export interface PowerShellFix {
   /** Commands, or comments that say what to do by hand. */
   readonly text: string;
   /** Whether the commands have worked, as an expression in the script. It can use their variables. */
   readonly check?: string | undefined;
 }
 
-/** Writes a command from the one that returns the element of the cluster, the value in the design, and the element on both sides. */
-export type Command = (object: string, value: string, real: ComparedElement, designed: ComparedElement) => string;
+/**
+ * Writes a command. `object` is the PowerShell command that returns the element, and `value` is the value in the
+ * design.
+ */
+export type CommandWriter = (object: string, value: string, real: ComparedElement, designed: ComparedElement) => string;
 
 /** Names in a list that an element has as an attribute. */
-export function namesIn(element: ComparedElement, attribute: string): readonly string[] {
+export function listedNames(element: ComparedElement, attribute: string): readonly string[] {
   const list = element.values[attribute];
   const names = Array.isArray(list) ? (list as readonly (string | { readonly name: string })[]) : [];
   return names.map((one) => (typeof one === 'string' ? one : one.name));
 }
 
-/** What only one of two elements has in a list. */
-export function changesIn(
+/** Returns the names that have to be added to a list attribute and removed from it. */
+export function listChanges(
   designed: ComparedElement,
   real: ComparedElement,
   attribute: string,
 ): { readonly added: readonly string[]; readonly removed: readonly string[] } {
-  const [wanted, known] = [designed, real].map((one) => namesIn(one, attribute)) as [string[], string[]];
+  const [wanted, known] = [designed, real].map((one) => listedNames(one, attribute)) as [string[], string[]];
   const without = (names: readonly string[], others: readonly string[]): readonly string[] => {
     const keys = new Set(others.map((name) => name.toLowerCase()));
     return names.filter((name) => !keys.has(name.toLowerCase()));
@@ -39,7 +42,7 @@ export function changesIn(
 const wildcards = /[*?[\]`]/;
 
 /** The command that returns the element with a name. */
-export function find(cmdlet: string, name: string): string {
+export function findByName(cmdlet: string, name: string): string {
   const text = literal(name);
   return wildcards.test(name) ? `${cmdlet} | Where-Object Name -eq ${text}` : `${cmdlet} -Name ${text}`;
 }
@@ -54,12 +57,12 @@ export function machineNamed(name: string, nodes = '(Get-ClusterNode | ForEach-O
  * created it. `machine`: the name of the virtual machine, if its group has several.
  */
 export function findMachineResource(group: string, type: string, machine: string | undefined): string {
-  const all = `${find('Get-ClusterGroup', group)} | Get-ClusterResource | Where-Object ResourceType -like ${literal(type)}`;
+  const all = `${findByName('Get-ClusterGroup', group)} | Get-ClusterResource | Where-Object ResourceType -like ${literal(type)}`;
   if (machine === undefined) return all;
   return `${all} | Where-Object { [guid] ($_ | Get-ClusterParameter -Name VmId).Value -eq (${machineNamed(machine)}).Id }`;
 }
 
-/** The command that returns a network by its address, which says more than its name. */
+/** The command that returns a network by its address, which identifies it better than its name. */
 export function findNetwork({ values }: ComparedElement): string {
   const address = String(values['subnet']).split('/')[0] ?? '';
   return `Get-ClusterNetwork | Where-Object ${address.includes(':') ? 'Ipv6Addresses -contains' : 'Address -eq'} ${literal(address)}`;

@@ -3,29 +3,36 @@
 import type { Edit, Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { isStated } from '../../model/stated';
-import { properties } from '../export/powershell/settings';
+import { propertyAttributes } from '../export/powershell/settings';
 import { adoptElement, adoptionOf, adoptSetting, type Adoption } from './adopt';
-import type { Fix } from './command';
-import { elementsOf, isCheckpoint, type ComparedElement } from './elements';
+import type { PowerShellFix } from './command';
+import { comparedElements, isCheckpoint, type ComparedElement } from './elements';
 import { fixOf } from './fix';
 import { followsFromReplicas } from './infrastructure';
-import { nameIn, otherNames, withOtherKeys, type OtherNames } from './other-names';
-import { pairsOf, regrouped, type Pair } from './pairs';
-import { attributesOf, namesOf, settingOf, type Names, type Setting, type ShownValue } from './setting';
-import type { Snapshot, NamedElement } from './snapshot';
+import { nameInOtherCluster, otherNames, withOtherKeys, type OtherNames } from './other-names';
+import { pairElements, regroupedMachines, type ElementPair } from './pairs';
+import {
+  comparedAttributeNames,
+  comparedNames,
+  comparedSetting,
+  type ComparedNames,
+  type ComparedSetting,
+  type ShownValue,
+} from './setting';
+import type { ImportSnapshot, NamedElement } from './snapshot';
 
 /** One side of a comparison. */
-export interface Side {
+export interface ComparisonSide {
   readonly cluster: Cluster;
   /** The values that the files of an import contain; undefined for a design. */
-  readonly snapshot: Snapshot | undefined;
+  readonly snapshot: ImportSnapshot | undefined;
 }
 
 /** How two sides differ. `unknown`: a side is an import that does not contain the setting, which is not a difference. */
-export type Verdict = 'different' | 'only_a' | 'only_b' | 'unknown';
+export type DifferenceKind = 'different' | 'only_a' | 'only_b' | 'unknown';
 
 /** A setting that is not the same on both sides, or a whole element that only one side has. */
-export interface Difference {
+export interface SettingDifference {
   /** The element at top level. */
   readonly subject: NamedElement;
   /** The element in it that has the setting; undefined for the subject itself. */
@@ -34,7 +41,7 @@ export interface Difference {
   readonly setting: string | undefined;
   readonly a: ShownValue;
   readonly b: ShownValue;
-  readonly verdict: Verdict;
+  readonly verdict: DifferenceKind;
   /** Where each side has the setting, or the element that lacks it. */
   readonly places: { readonly a: Place | undefined; readonly b: Place | undefined };
   /** PowerShell that makes the real cluster as designed; undefined if there is none. */
@@ -48,9 +55,9 @@ export interface Difference {
 export interface Comparison {
   /** Settings that are the same and not just the default on both sides. */
   readonly same: number;
-  readonly differences: readonly Difference[];
+  readonly differences: readonly SettingDifference[];
   /** Differences in the current state rather than in settings: owners, and what is running. */
-  readonly state: readonly Difference[];
+  readonly state: readonly SettingDifference[];
 }
 
 /** Attributes that describe the current state and are not settings. */
@@ -76,7 +83,7 @@ const optionalAttributes: ReadonlySet<string> = new Set([
 
 /** Settings of a virtual machine that it only has in a group. */
 const clusteredOnly: ReadonlySet<string> = new Set([
-  ...properties.machine, ...properties.resource, 'possible_owners', 'depends_on', 'configuration',
+  ...propertyAttributes.machine, ...propertyAttributes.resource, 'possible_owners', 'depends_on', 'configuration',
 ]); // prettier-ignore
 
 /** Kinds of which a design can leave all elements open. */
@@ -87,10 +94,10 @@ const tolerance = 0.02;
 
 /** The sides of a comparison, and whether one of them is an import. */
 interface Context {
-  readonly a: Side;
-  readonly b: Side;
-  readonly namesOfA: Names;
-  readonly namesOfB: Names;
+  readonly a: ComparisonSide;
+  readonly b: ComparisonSide;
+  readonly namesOfA: ComparedNames;
+  readonly namesOfB: ComparedNames;
   /** The names that elements of each side have on the other one. */
   readonly others: readonly [ofA: OtherNames, ofB: OtherNames];
   readonly adoption: Adoption;
@@ -101,13 +108,19 @@ interface Context {
 type Both = readonly [a: ComparedElement, b: ComparedElement];
 
 /** The result for one setting or element. */
-type Found = Pick<Difference, 'setting' | 'a' | 'b'> & {
-  readonly verdict: Verdict | 'same';
+type Found = Pick<SettingDifference, 'setting' | 'a' | 'b'> & {
+  readonly verdict: DifferenceKind | 'same';
   /** Whether the second side has the default value. */
   readonly isDefault?: boolean;
 };
 
-function isSame({ hasImport }: Context, { kind }: ComparedElement, attribute: string, a: Setting, b: Setting): boolean {
+function isSame(
+  { hasImport }: Context,
+  { kind }: ComparedElement,
+  attribute: string,
+  a: ComparedSetting,
+  b: ComparedSetting,
+): boolean {
   if (a.key === b.key) return true;
   const isMeasured = (kind === 'node' && attribute === 'memory') || (kind === 'disk' && attribute === 'size');
   const [one, other] = [Number(a.key), Number(b.key)];
@@ -126,16 +139,16 @@ function hasSameMembers(
 ): boolean {
   if (setting !== 'networks' && setting !== 'possible_owners') return false;
   const kind = openLists[setting];
-  const keysOf = ({ cluster }: Side, { values }: ComparedElement): readonly string[] =>
+  const keysOf = ({ cluster }: ComparisonSide, { values }: ComparedElement): readonly string[] =>
     ((values[setting] as readonly { readonly key: string }[] | undefined) ?? cluster[kind].all).map(({ key }) => key);
-  const keyInB = (key: string): string => nameIn(others[0], kind.slice(0, -1), key).toLowerCase();
+  const keyInB = (key: string): string => nameInOtherCluster(others[0], kind.slice(0, -1), key).toLowerCase();
   const common = new Set(a.cluster[kind].all.map(({ key }) => keyInB(key)));
   const own = new Set(keysOf(a, left).map(keyInB));
   const other = new Set(keysOf(b, right));
   return b.cluster[kind].all.every(({ key }) => !common.has(key) || own.has(key) === other.has(key));
 }
 
-/** Compares an attribute; undefined if there is nothing to say about it. */
+/** Compares an attribute; undefined if there is nothing to report. */
 function compareAttribute(
   context: Context,
   left: ComparedElement,
@@ -144,7 +157,7 @@ function compareAttribute(
 ): Found | undefined {
   const { a, b, namesOfA, namesOfB, hasImport } = context;
   if (followsFromReplicas(left, setting) || followsFromReplicas(right, setting)) return undefined;
-  const [one, other] = [settingOf(namesOfA, left, setting), settingOf(namesOfB, right, setting)];
+  const [one, other] = [comparedSetting(namesOfA, left, setting), comparedSetting(namesOfB, right, setting)];
   const hasFailed = [a.snapshot?.hasFailed(left), b.snapshot?.hasFailed(right)].map((one) => one === true);
   if (setting === 'state' && hasFailed[0] !== hasFailed[1]) {
     const [shown, others] = [one, other].map((state, side) => (hasFailed[side] ? 'failed' : state.shown));
@@ -193,17 +206,22 @@ function nameOf({ kind, name }: ComparedElement): NamedElement {
 }
 
 /** Which side is the design, and which one the cluster that is changed: the second one, unless only the first is an import. */
-export function designAndReal(a: Side, b: Side): readonly [design: 0 | 1, real: 0 | 1] {
+export function designAndReal(a: ComparisonSide, b: ComparisonSide): readonly [design: 0 | 1, real: 0 | 1] {
   return a.snapshot && !b.snapshot ? [1, 0] : [0, 1];
 }
 
-/** Whether a side says what an attribute is, as opposed to having its default. */
-function states({ cluster, snapshot }: Side, element: ComparedElement, attribute: string): boolean {
+/** Checks whether a side states an attribute, instead of having its default. */
+function states({ cluster, snapshot }: ComparisonSide, element: ComparedElement, attribute: string): boolean {
   if (snapshot) return snapshot.states(element, attribute);
   return element.source !== undefined && isStated(cluster, { ...element, ...element.source }, attribute);
 }
 
-function fixFor({ a, b, others }: Context, pair: Pair, around: Both | undefined, found: Found): Fix | undefined {
+function fixFor(
+  { a, b, others }: Context,
+  pair: ElementPair,
+  around: Both | undefined,
+  found: Found,
+): PowerShellFix | undefined {
   const { setting, verdict } = found;
   const [design, real] = designAndReal(a, b);
   const value = ([found.a, found.b] as const)[design];
@@ -230,7 +248,7 @@ interface Surroundings {
 
 function adoptionFor(
   { adoption }: Context,
-  [own, other]: Pair,
+  [own, other]: ElementPair,
   found: Found,
   { parent, siblings }: Surroundings,
 ): Edit | undefined {
@@ -247,16 +265,16 @@ function adoptionFor(
 }
 
 /** Whether others refer to an element in a group or disk by its name. */
-function canBeNamed([one, other]: Pair): boolean {
+function canBeNamed([one, other]: ElementPair): boolean {
   return ['virtual_machine', 'volume'].includes((one ?? other).kind);
 }
 
-/** Whether only one side has a disk with a checkpoint, which is momentary. */
-function hasCheckpoint(...[one, other]: Pair): boolean {
+/** Whether only one side has a disk with a checkpoint, which is temporary. */
+function hasCheckpoint(...[one, other]: ElementPair): boolean {
   return one !== undefined && other !== undefined && isCheckpoint(one) !== isCheckpoint(other);
 }
 
-/** Whether an element has another name. That of a disk is also reported where it is used, but only once. */
+/** Checks whether an element has another name. A renamed disk is also reported where it is used, but only once. */
 function isRenamed({ a, b }: Context, [one, other]: Both): boolean {
   const isKnown = (a.snapshot?.names(one) ?? true) && (b.snapshot?.names(other) ?? true);
   const isMachine = one.kind === 'virtual_machine' && one.name.toLowerCase() !== other.name.toLowerCase();
@@ -264,21 +282,21 @@ function isRenamed({ a, b }: Context, [one, other]: Both): boolean {
 }
 
 /** Compares two clusters, setting by setting. */
-export function compareSettings(a: Side, b: Side): Comparison {
+export function compareSettings(a: ComparisonSide, b: ComparisonSide): Comparison {
   const hasImport = (a.snapshot ?? b.snapshot) !== undefined;
-  const [all, allOthers] = [elementsOf(a.cluster), elementsOf(b.cluster)];
-  const pairs = pairsOf(all, allOthers);
+  const [all, allOthers] = [comparedElements(a.cluster), comparedElements(b.cluster)];
+  const pairs = pairElements(all, allOthers);
   const inner = pairs.flatMap(([one, other]) =>
-    (one?.kind === 'group' || one?.kind === 'disk') && other ? pairsOf(one.inner, other.inner) : [],
+    (one?.kind === 'group' || one?.kind === 'disk') && other ? pairElements(one.inner, other.inner) : [],
   );
   const others = otherNames([...pairs, ...inner.filter(canBeNamed)]);
-  const [namesOfA, namesOfB] = [namesOf(a.cluster, new Map()), namesOf(b.cluster, others[1])];
+  const [namesOfA, namesOfB] = [comparedNames(a.cluster, new Map()), comparedNames(b.cluster, others[1])];
   const adoption = adoptionOf(a.cluster, b.cluster, others[1]);
   const context: Context = { a, b, namesOfA, namesOfB, others, adoption, hasImport };
-  const [differences, state]: [Difference[], Difference[]] = [[], []];
+  const [differences, state]: [SettingDifference[], SettingDifference[]] = [[], []];
   let same = 0;
 
-  const add = (pair: Pair, around: Both | undefined, found: Found | undefined, place: Surroundings): void => {
+  const add = (pair: ElementPair, around: Both | undefined, found: Found | undefined, place: Surroundings): void => {
     const [left, right] = pair;
     if (!found) return;
     const { verdict, setting, a: one, b: other } = found;
@@ -312,8 +330,8 @@ export function compareSettings(a: Side, b: Side): Comparison {
     parent: ComparedElement | undefined,
   ): void => {
     const place = { parent, siblings: left };
-    const pairs = pairsOf(left, right);
-    const moved = regrouped(pairs);
+    const pairs = pairElements(left, right);
+    const moved = regroupedMachines(pairs);
     for (const pair of pairs) {
       const [one, other] = pair;
       const { kind } = one ?? other;
@@ -335,7 +353,7 @@ export function compareSettings(a: Side, b: Side): Comparison {
         add(pair, around, { setting: 'name', a: one.name, b: other.name, verdict: 'different' }, place);
       const isOutside = hasImport && kind === 'virtual_machine' && !around;
       // A checkpoint has the size of its disk.
-      const attributes = hasCheckpoint(one, other) ? ['size'] : attributesOf(kind);
+      const attributes = hasCheckpoint(one, other) ? ['size'] : comparedAttributeNames(kind);
       for (const attribute of attributes.filter((name) => !isOutside || !clusteredOnly.has(name)))
         add(pair, around, compareAttribute(context, one, other, attribute), place);
       compareAll(one.inner, other.inner, around ?? [one, other], one);

@@ -5,8 +5,8 @@ import type { AttributeSchema } from '../../language/schema/types';
 import type { Cluster } from '../../model/cluster';
 import type { Dependency, Ref } from '../../model/values';
 import { writeBlocks, type ImportedBlocks } from '../import';
-import { plainText, writeName, type Draft, type DraftValue } from '../import/draft';
-import { elementsOf, type ComparedElement } from './elements';
+import { plainText, writeDraftName, type Draft, type DraftValue } from '../import/draft';
+import { comparedElements, type ComparedElement } from './elements';
 
 function withInner(element: ComparedElement): readonly ComparedElement[] {
   return [element, ...element.inner.flatMap(withInner)];
@@ -24,12 +24,15 @@ type IsKnown = (kind: string, name: string) => boolean;
 /** A dependency as the language writes it; undefined if it names a resource that the imported cluster lacks. */
 function dependencyText(dependency: Dependency, isKnown: IsKnown): string | undefined {
   if (dependency.kind === 'resource')
-    return isKnown('resource', dependency.ref.name) ? writeName(dependency.ref.name) : undefined;
+    return isKnown('resource', dependency.ref.name) ? writeDraftName(dependency.ref.name) : undefined;
   const texts = dependency.operands.map((one) => dependencyText(one, isKnown));
   return texts.includes(undefined) ? undefined : `(${texts.join(` ${dependency.kind} `)})`;
 }
 
-/** A value of the design for the imported cluster, without references to what that lacks; undefined if nothing is left. */
+/**
+ * Converts a value of the design for the imported cluster. Drops references to elements that the import lacks;
+ * undefined if nothing is left.
+ */
 function draftValue(schema: AttributeSchema, value: unknown, isKnown: IsKnown): DraftValue | undefined {
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') return value;
   if (typeof value !== 'object' || value === null || schema.keyed) return undefined;
@@ -60,9 +63,9 @@ function textsOf({ bound }: Cluster, isWanted: (kind: string, name: string) => b
  * Writes an imported cluster for a simulation beside a design: what the input does not contain is as in the design, for example the memory of
  * a node that could not be reached, and the guest clusters that no cmdlet returns.
  */
-export function writeCompleted({ heading, drafts }: ImportedBlocks, design: Cluster): string {
+export function writeCompletedImport({ heading, drafts }: ImportedBlocks, design: Cluster): string {
   const known = new Map(
-    elementsOf(design)
+    comparedElements(design)
       .flatMap(withInner)
       .map(({ kind, name, values }) => [`${kind} ${kind === 'cluster' ? '' : name.toLowerCase()}`, values]),
   );

@@ -12,12 +12,17 @@ import {
 } from '../../model/elements';
 import { possibleOwners, shouldRun } from '../../model/owners';
 import { isStated } from '../../model/stated';
-import { clusterName, dependenciesOf, machineOfResource, setsOwners } from '../export/powershell/groups';
+import {
+  resourceNameInCluster,
+  dependencyExpression,
+  machineOfResource,
+  setsOwners,
+} from '../export/powershell/groups';
 import { initialParameters, resourceTypeOf } from '../export/powershell/parameters';
 import {
   defaultOf,
   hashtable,
-  isSpace,
+  isStorageSpace,
   newVolume,
   statedProperties,
   volumeName,
@@ -25,13 +30,13 @@ import {
 } from '../export/powershell/settings';
 import { literal, literals } from '../export/powershell/text';
 import { changeStartOrder, setClasses } from './cluster-commands';
-import { find, findMachineResource, machineNamed, setOwners, type Fix } from './command';
+import { findByName, findMachineResource, machineNamed, setOwners, type PowerShellFix } from './command';
 import type { ComparedElement } from './elements';
 import { createMachine } from './machine-commands';
-import { nameIn, pathIn, type OtherNames } from './other-names';
-import { hasClasses, hasOwners, hasProperty, hasSite, startsAfter } from './read-back';
+import { nameInOtherCluster, pathInOtherCluster, type OtherNames } from './other-names';
+import { hasClasses, hasOwners, hasProperty, hasSite, hasStartOrder } from './read-back';
 
-/** Where new elements come from, and the names that the cluster has for the others. */
+/** The design that new elements come from, and the real names of the existing elements. */
 interface Origin {
   readonly design: Cluster;
   readonly realNames: OtherNames;
@@ -48,13 +53,13 @@ function lookUp(resource: Resource, group: Group, { realNames }: Origin): string
   const machine = machineOfResource(resource, group);
   if (!machine) return undefined;
   const isOneOfMany = group.resources.filter(isVirtualMachine).length > 1;
-  const name = isOneOfMany ? nameIn(realNames, 'virtual_machine', machine.name) : undefined;
-  return findMachineResource(nameIn(realNames, 'group', group.name), resourceTypeOf(resource) ?? '', name);
+  const name = isOneOfMany ? nameInOtherCluster(realNames, 'virtual_machine', machine.name) : undefined;
+  return findMachineResource(nameInOtherCluster(realNames, 'group', group.name), resourceTypeOf(resource) ?? '', name);
 }
 
 /** The dependencies of a resource with the names that the cluster has. */
 export function realDependencies(resource: Resource, group: Group, origin: Origin): string | undefined {
-  return dependenciesOf(resource, group, (provider) => lookUp(provider, group, origin));
+  return dependencyExpression(resource, group, (provider) => lookUp(provider, group, origin));
 }
 
 function createMissing(machine: VirtualMachine, group: Group, target: Target, { design, realNames }: Origin): string {
@@ -75,7 +80,7 @@ function addMachine(machine: VirtualMachine, target: Target, isFirst: boolean): 
     '$role = try { Get-ClusterGroup -VMId $id } catch { }',
     `if (-not $role) { $role = Add-ClusterVirtualMachineRole -VMId $id -Name ${literal(`${target.name} ${machine.name}`)} }`,
     // Windows only moves resources between groups on the same node.
-    `$node = [string] (${find('Get-ClusterGroup', target.name)}).OwnerNode`,
+    `$node = [string] (${findByName('Get-ClusterGroup', target.name)}).OwnerNode`,
     'if ([string] $role.OwnerNode -ne $node) { throw "Group $role is on $($role.OwnerNode). Move it to $node first, then run this again." }',
     // The virtual machine and its configuration can move together.
     "$own = $role | Get-ClusterResource | Where-Object { 'Virtual Machine', 'Virtual Machine Configuration' -contains [string] $_.ResourceType }",
@@ -89,9 +94,9 @@ function addMachine(machine: VirtualMachine, target: Target, isFirst: boolean): 
 /** Takes a disk that no role uses, on the node of the group. */
 function takeDisk(name: string, target: Target): readonly string[] {
   return [
-    `$disk = ${find('Get-ClusterResource', name)}`,
+    `$disk = ${findByName('Get-ClusterResource', name)}`,
     `if ([string] $disk.OwnerGroup.GroupType -ne 'AvailableStorage') { throw ${literal(`Another role has the disk ${name}.`)} }`,
-    `$disk.OwnerGroup | Move-ClusterGroup -Node (${find('Get-ClusterGroup', target.name)}).OwnerNode.Name`,
+    `$disk.OwnerGroup | Move-ClusterGroup -Node (${findByName('Get-ClusterGroup', target.name)}).OwnerNode.Name`,
     `$disk | Move-ClusterResource -Group ${literal(target.name)}`,
   ];
 }
@@ -103,21 +108,22 @@ function createResource(resource: Resource, group: Group, target: Target): reado
   const type = resourceTypeOf(resource);
   const known = type === undefined ? "(Read-Host 'Type of the resource')" : literal(type);
   return [
-    `Add-ClusterResource -Name ${literal(clusterName(resource, group))} -ResourceType ${known} -Group ${literal(target.name)}`,
+    `Add-ClusterResource -Name ${literal(resourceNameInCluster(resource, group))} -ResourceType ${known} -Group ${literal(target.name)}`,
   ];
 }
 
 /** Sets properties in their order, but one of them last. */
-function assignments(object: string, properties: readonly Property[], last: string): readonly Fix[] {
+function assignments(object: string, properties: readonly Property[], last: string): readonly PowerShellFix[] {
   return properties
     .toSorted(([one], [other]) => Number(one === last) - Number(other === last))
     .map((one) => ({ text: `(${object}).${one.join(' = ')}`, check: hasProperty(object, one) }));
 }
 
 /** The settings of a new resource. The first one only checks that it is in its group. */
-function resourceSettings(resource: Resource, group: Group, target: Target, origin: Origin): readonly Fix[] {
+function resourceSettings(resource: Resource, group: Group, target: Target, origin: Origin): readonly PowerShellFix[] {
   const { design } = origin;
-  const object = lookUp(resource, group, origin) ?? find('Get-ClusterResource', clusterName(resource, group));
+  const object =
+    lookUp(resource, group, origin) ?? findByName('Get-ClusterResource', resourceNameInCluster(resource, group));
   const isMachine = isVirtualMachine(resource);
   const { parameters: initial, lacking } = initialParameters(resource, design);
   const parameters = hashtable(isMachine ? statedProperties(resource, 'machine', design) : initial);
@@ -158,8 +164,8 @@ function resourceSettings(resource: Resource, group: Group, target: Target, orig
   ];
 }
 
-/** One fix of commands and the settings that follow them. */
-function joined(commands: readonly string[], settings: readonly Fix[]): Fix {
+/** Combines commands and the settings that follow them into one fix. */
+function joined(commands: readonly string[], settings: readonly PowerShellFix[]): PowerShellFix {
   return {
     text: [...commands, ...settings.map(({ text }) => text)].filter((text) => text !== '').join('\n'),
     check: settings.flatMap(({ check }) => (check === undefined ? [] : `(${check})`)).join(' -and\n'),
@@ -167,17 +173,17 @@ function joined(commands: readonly string[], settings: readonly Fix[]): Fix {
 }
 
 /** Starts a resource, which is created offline. In a group that is stopped, it stays offline. */
-function startResource(resource: Resource, group: Group, target: Target): readonly Fix[] {
+function startResource(resource: Resource, group: Group, target: Target): readonly PowerShellFix[] {
   if (isDiskResource(resource) || isVirtualMachine(resource) || isConfiguration(resource) || !shouldRun(group))
     return [];
-  const object = find('Get-ClusterResource', clusterName(resource, group));
-  const state = `(${find('Get-ClusterGroup', target.name)}).State`;
+  const object = findByName('Get-ClusterResource', resourceNameInCluster(resource, group));
+  const state = `(${findByName('Get-ClusterGroup', target.name)}).State`;
   const text = `if (${state} -ne 'Offline') { ${object} | Start-ClusterResource }`;
   return [{ text, check: `${state} -eq 'Offline' -or (${object}).State -eq 'Online'` }];
 }
 
 /** Adds a resource to a group that the cluster has. */
-export function newResource(resource: Resource, group: Group, target: Target, origin: Origin): Fix {
+export function newResource(resource: Resource, group: Group, target: Target, origin: Origin): PowerShellFix {
   const create = isVirtualMachine(resource)
     ? [createMissing(resource, group, target, origin), ...addMachine(resource, target, false)]
     : createResource(resource, group, target);
@@ -187,12 +193,12 @@ export function newResource(resource: Resource, group: Group, target: Target, or
   ]);
 }
 
-function groupSettings(group: Group, object: string, { design, realNames }: Origin): readonly Fix[] {
+function groupSettings(group: Group, object: string, { design, realNames }: Origin): readonly PowerShellFix[] {
   const { preferred_site: site, anti_affinity_class_names: classes = [] } = group.values;
   const namesIn = (list: 'preferred_owners' | 'starts_after'): readonly string[] =>
     isStated(design, group, list) ? (group.values[list] ?? []).map(({ name }) => name) : [];
   const owners = setsOwners(design, group, group, 'preferred_owners') ? namesIn('preferred_owners') : [];
-  const others = namesIn('starts_after').map((name) => nameIn(realNames, 'group', name));
+  const others = namesIn('starts_after').map((name) => nameInOtherCluster(realNames, 'group', name));
   return [
     ...(owners.length > 0
       ? [{ text: setOwners(object, literals(owners)), check: hasOwners(object, literals(owners), true) }]
@@ -204,16 +210,16 @@ function groupSettings(group: Group, object: string, { design, realNames }: Orig
     // A group could fail back before its hours are set.
     ...assignments(object, statedProperties(group, 'group', design), 'AutoFailbackType'),
     ...(others.length > 0
-      ? [{ text: changeStartOrder(group.name, others, []), check: startsAfter(group.name, others) }]
+      ? [{ text: changeStartOrder(group.name, others, []), check: hasStartOrder(group.name, others) }]
       : []),
   ];
 }
 
 /** Creates a group with its resources and settings. Virtual machines are not started: their disks are new. */
-export function newGroup(group: Group, origin: Origin): Fix {
+export function newGroup(group: Group, origin: Origin): PowerShellFix {
   const { name, values } = group;
   const target: Target = { name, owner: values.owner?.name };
-  const object = find('Get-ClusterGroup', name);
+  const object = findByName('Get-ClusterGroup', name);
   const resources = group.resources.filter(({ kind }) => kind !== 'file_share');
   const machines = resources.filter(isVirtualMachine);
   const shares = group.resources.filter(({ kind }) => kind === 'file_share');
@@ -269,7 +275,7 @@ export function newDisk(disk: Disk, design: Cluster): string {
   const name = literal(disk.name);
   const sizeText = size === undefined ? '' : `, ${writeSize(size)}`;
   const folder = disk.volumes[0]?.path?.text;
-  const create = isSpace(disk, design)
+  const create = isStorageSpace(disk, design)
     ? [
         '$before = @(Get-ClusterResource; Get-ClusterSharedVolume).Name',
         newVolume(disk, design),
@@ -283,9 +289,11 @@ export function newDisk(disk: Disk, design: Cluster): string {
       ];
   return [
     `if (@(Get-ClusterResource; Get-ClusterSharedVolume).Name -notcontains ${name}) {`,
-    ...[...create, `$disk.Name = ${name}`, ...(isShared && !isSpace(disk, design) ? share(name, folder) : [])].map(
-      (line) => `    ${line}`,
-    ),
+    ...[
+      ...create,
+      `$disk.Name = ${name}`,
+      ...(isShared && !isStorageSpace(disk, design) ? share(name, folder) : []),
+    ].map((line) => `    ${line}`),
     '}',
   ].join('\n');
 }
@@ -313,6 +321,6 @@ export function missingVolume(element: ComparedElement, cluster: Cluster, realNa
     cluster.disks.all.flatMap(({ volumes }) => volumes.map(({ path }) => path?.text.toLowerCase())),
   );
   return pathsOf(element)
-    .flatMap((path) => /^C:\\ClusterStorage\\[^\\]+/i.exec(pathIn(realNames, path))?.[0] ?? [])
+    .flatMap((path) => /^C:\\ClusterStorage\\[^\\]+/i.exec(pathInOtherCluster(realNames, path))?.[0] ?? [])
     .find((folder) => !known.has(folder.toLowerCase()));
 }

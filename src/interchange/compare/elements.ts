@@ -131,7 +131,7 @@ function nodesIn({ kind, key }: Site | Rack, { nodes }: Cluster): string | undef
 }
 
 /** Returns all elements of a cluster that have settings. Scenarios and the severities of findings are left out. */
-export function elementsOf(cluster: Cluster): readonly ComparedElement[] {
+export function comparedElements(cluster: Cluster): readonly ComparedElement[] {
   const { settings, tolerates } = cluster;
   const isTolerancePromised = settings?.values.tolerates !== undefined;
   return [

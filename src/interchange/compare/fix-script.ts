@@ -3,16 +3,16 @@ import type { Cluster } from '../../model/cluster';
 import type { Dependency } from '../../model/values';
 import { firstCommands, readBackFunctions, requirements } from '../export/powershell/preamble';
 import { commentText, literal, scriptText } from '../export/powershell/text';
-import { designAndReal, type Comparison, type Difference, type Side } from './compare';
+import { designAndReal, type Comparison, type SettingDifference, type ComparisonSide } from './compare';
 import { oldestRelease } from './releases';
 import type { ShownValue } from './setting';
-import { unnamed, type NamedElement } from './snapshot';
+import { unnamedCluster, type NamedElement } from './snapshot';
 
 function elementText({ kind, name }: NamedElement): string {
   return `${kind.replaceAll('_', ' ')} ${name}`.trim();
 }
 
-function elementOf({ part, subject }: Difference): string {
+function elementOf({ part, subject }: SettingDifference): string {
   return [part, subject].flatMap((named) => (named ? [elementText(named)] : [])).join(' in ');
 }
 
@@ -20,8 +20,11 @@ function valueText(value: ShownValue): string {
   return typeof value === 'object' ? (value?.join(', ') ?? 'none') : String(value);
 }
 
-/** What else a step does: the cluster refuses to exclude the node on which a group runs. */
-function sideEffect({ setting, fix = '' }: Difference): string {
+/**
+ * Describes the side effect of a step: the cluster refuses to exclude the node on which a group runs, so the group
+ * moves.
+ */
+function sideEffect({ setting, fix = '' }: SettingDifference): string {
   if (setting !== 'possible_owners') return '';
   if (fix.includes(' | Move-ClusterVirtualMachineRole ')) return ', after a live migration';
   return fix.includes(' | Move-ClusterGroup ') ? ', after a move that interrupts the group' : '';
@@ -32,7 +35,7 @@ function sideEffect({ setting, fix = '' }: Difference): string {
  * before the settings of others refer to them. A group fails back only while its hours are set. Files, virtual machines and then groups are renamed
  * last, because all other steps use the names they have.
  */
-function rankOf({ fix = '#', setting, subject, part }: Difference): number {
+function rankOf({ fix = '#', setting, subject, part }: SettingDifference): number {
   if (fix.startsWith('#')) return 8;
   if (setting === 'name')
     return part?.kind === 'vhd' ? 5 : part || subject.kind === 'virtual_machine' ? 6 : subject.kind === 'group' ? 7 : 1;
@@ -48,7 +51,7 @@ function providersIn(dependency: Dependency | undefined): readonly string[] {
   return dependency.kind === 'resource' ? [dependency.ref.key] : dependency.operands.flatMap(providersIn);
 }
 
-/** The length of the longest chain of what an element needs. A cycle ends it. */
+/** Returns a function that gives the length of the longest dependency chain of an element. A cycle ends the chain. */
 function depthsOf(needs: (key: string) => readonly string[]): (key: string) => number {
   const known = new Map<string, number>();
   const depthOf = (key: string): number => {
@@ -62,7 +65,7 @@ function depthsOf(needs: (key: string) => readonly string[]): (key: string) => n
 }
 
 /** The order within a rank: a new resource or group follows those that it needs, and RetryPeriodOnFailure is never below RestartPeriod. */
-function orderIn(design: Cluster, real: Cluster): (difference: Difference) => number {
+function orderIn(design: Cluster, real: Cluster): (difference: SettingDifference) => number {
   const ofGroup = depthsOf((key) => (design.groups.get(key)?.values.starts_after ?? []).map((one) => one.key));
   const ofResource = depthsOf((key) => {
     const resource = design.resources.get(key);
@@ -115,12 +118,17 @@ function Step([string] $What, [scriptblock] $Do, [scriptblock] $Check) {
 `.trim();
 
 /** Writes a script that makes the real cluster as designed, step by step. `files`: the names of both sides, for the heading. */
-export function fixScript(a: Side, b: Side, { differences }: Comparison, files: readonly string[] = []): string {
+export function fixScript(
+  a: ComparisonSide,
+  b: ComparisonSide,
+  { differences }: Comparison,
+  files: readonly string[] = [],
+): string {
   const [design, real] = designAndReal(a, b);
   const file = files[design]?.split(/[\\/]/).at(-1);
   const clusters = [a.cluster.name, b.cluster.name] as const;
-  const name = clusters[real].toLowerCase() === unnamed ? clusters[design] : clusters[real];
-  const titleOf = (one: Difference): string => {
+  const name = clusters[real].toLowerCase() === unnamedCluster ? clusters[design] : clusters[real];
+  const titleOf = (one: SettingDifference): string => {
     const element = elementOf(one);
     if (one.setting === undefined) return one.fix?.startsWith('#') === false ? `add ${element}` : element;
     const values = [one.a, one.b].map(valueText);

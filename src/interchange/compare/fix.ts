@@ -4,10 +4,10 @@ import { versions } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { isAssumed } from '../../model/stated';
 import { hasAssumedName } from '../export/powershell/groups';
-import { sharingOf } from '../export/powershell/machines';
+import { diskSharingParameters } from '../export/powershell/machines';
 import { isIpv6, statedParameters } from '../export/powershell/parameters';
 import { quorumChange } from '../export/powershell/quorum';
-import { hashtable, properties, propertyOf } from '../export/powershell/settings';
+import { hashtable, propertyAttributes, propertyOf } from '../export/powershell/settings';
 import { literal, literals } from '../export/powershell/text';
 import {
   addByHand,
@@ -21,23 +21,39 @@ import {
   completeInput,
   mergeByHand,
 } from './by-hand';
-import { additions, clearing, cmdlets, commands, exchangeDisks, moveGroup, newRule } from './cluster-commands';
-import { changesIn, find, findMachineResource, namesIn, refName, setOwners, type Fix } from './command';
+import {
+  additionCommands,
+  clearingCommands,
+  lookupCmdlets,
+  clusterSettingCommands,
+  exchangeDisks,
+  moveGroupCommand,
+  newAffinityRule,
+} from './cluster-commands';
+import {
+  listChanges,
+  findByName,
+  findMachineResource,
+  listedNames,
+  refName,
+  setOwners,
+  type PowerShellFix,
+} from './command';
 import { missingVolume, newDisk, newGroup, newResource, pathAttributes, realDependencies } from './create';
 import { configurationKey, isCheckpoint, type ComparedElement } from './elements';
 import { infrastructureAdvice } from './infrastructure';
 import {
-  addDisk,
+  addVirtualDisk,
   addPassthroughDisk,
-  clearBounds,
+  disableDynamicMemory,
   createMachine,
   machineCommands,
-  machineOutside,
+  findUnclusteredMachine,
 } from './machine-commands';
-import { nameIn, pathIn, type OtherNames } from './other-names';
-import { folderOf } from './pairs';
+import { nameInOtherCluster, pathInOtherCluster, type OtherNames } from './other-names';
+import { sharedVolumeFolder } from './pairs';
 import { hasOwners, hasProperty, readBackElement, readBackSetting } from './read-back';
-import { lackingIn, oldestRelease } from './releases';
+import { firstUnsupportedWord, oldestRelease } from './releases';
 import { removeElement, removeSetting } from './removals';
 import type { ShownValue } from './setting';
 
@@ -48,7 +64,7 @@ export interface Deviation {
   readonly states: (element: ComparedElement, attribute: string) => boolean;
   /** The cluster that is changed. */
   readonly cluster: Cluster;
-  /** Names in the cluster of what is named differently in the design. */
+  /** The real names of elements that the design names differently. */
   readonly realNames: OtherNames;
   /** Undefined for a whole element that the design or the cluster lacks. */
   readonly setting: string | undefined;
@@ -65,10 +81,10 @@ function objectOf(element: ComparedElement, group: ComparedElement | undefined):
   const { kind, key, name } = element;
   if (kind === 'cluster') return 'Get-Cluster';
   // Before Windows Server 2022, Get-ClusterResource may leave out Cluster Shared Volumes.
-  if (kind === 'disk' && element.values['shared_volume'] === true) return find('Get-ClusterSharedVolume', name);
+  if (kind === 'disk' && element.values['shared_volume'] === true) return findByName('Get-ClusterSharedVolume', name);
   const machines = group?.inner.filter((one) => one.kind === 'virtual_machine') ?? [];
   const machine = machines.find((one) => one === element || configurationKey(one.key) === key);
-  if (!group || !machine) return find(cmdlets[kind] ?? 'Get-ClusterResource', name);
+  if (!group || !machine) return findByName(lookupCmdlets[kind] ?? 'Get-ClusterResource', name);
   return findMachineResource(
     group.name,
     blockSchema(kind)?.property ?? '',
@@ -89,17 +105,17 @@ function moveAway(group: ComparedElement | undefined, owners: readonly string[])
   const isAllowed = owners.some((one) => one.toLowerCase() === name?.toLowerCase());
   return !group || name === undefined || first === undefined || isAllowed
     ? []
-    : [moveGroup(find('Get-ClusterGroup', group.name), literal(first), group, group)];
+    : [moveGroupCommand(findByName('Get-ClusterGroup', group.name), literal(first), group, group)];
 }
 
-function setParameters(object: string, parameters: string, note = ''): Fix {
+function setParameters(object: string, parameters: string, note = ''): PowerShellFix {
   return {
     text: `${object} | Set-ClusterParameter -Multiple ${parameters}${note}`,
     check: `Test-Parameter (${object}) ${parameters}`,
   };
 }
 
-function setDependencies(object: string, expression: string): Fix {
+function setDependencies(object: string, expression: string): PowerShellFix {
   return {
     text: `${object} | Set-ClusterResourceDependency -Dependency ${expression}`,
     check: `Test-Dependency (${object}) ${expression}`,
@@ -107,7 +123,7 @@ function setDependencies(object: string, expression: string): Fix {
 }
 
 /** The fix for a setting that only resources have. */
-function resourceFix(deviation: Deviation, setting: string, object: string): Fix | undefined {
+function resourceFix(deviation: Deviation, setting: string, object: string): PowerShellFix | undefined {
   const { design, designed, real, value, around } = deviation;
   const group = design.groups.get(around?.designed.key);
   const resource = group?.resources.find(({ kind, name }) => kind === designed?.kind && name === designed.name);
@@ -140,7 +156,7 @@ function settingFix(
   setting: string,
   designed: ComparedElement,
   real: ComparedElement,
-): Fix | undefined {
+): PowerShellFix | undefined {
   const { design, value, around } = deviation;
   const { kind, values } = designed;
   if (kind === 'quorum') {
@@ -151,14 +167,14 @@ function settingFix(
   if (setting === 'site' && values['rack'] !== undefined) return undefined;
   const object = objectOf(real, around?.real);
   const name = `${kind} ${setting}`;
-  const command = commands[name];
+  const command = clusterSettingCommands[name];
   if (command)
     return {
       text: command(object, expressionOf(value, setting), real, designed),
       check: readBackSetting(name, object, real, designed),
     };
-  const isParameter = kind === 'virtual_machine' && properties.machine.includes(setting);
-  const own = new Map(Object.entries(properties)).get(kind) ?? properties.resource;
+  const isParameter = kind === 'virtual_machine' && propertyAttributes.machine.includes(setting);
+  const own = new Map(Object.entries(propertyAttributes)).get(kind) ?? propertyAttributes.resource;
   if (!isParameter && !own.includes(setting)) return resourceFix(deviation, setting, object);
   // Whether the release has the property is checked for all fixes together.
   const property = propertyOf(kind, setting, values[setting], versions.at(-1) ?? design.version);
@@ -181,25 +197,26 @@ function machineOf({ designed, real, around }: Deviation): string | undefined {
     : around?.real;
   const machine = real?.kind === 'virtual_machine' ? real : owner;
   if (machine?.kind !== 'virtual_machine') return undefined;
-  return group ? `${objectOf(machine, group)} | Get-VM` : machineOutside(machine);
+  return group ? `${objectOf(machine, group)} | Get-VM` : findUnclusteredMachine(machine);
 }
 
 /** The commands that add an element other than a group or resource; undefined if there are none. */
 function addCommands(deviation: Deviation, designed: ComparedElement, machine: string | undefined): string | undefined {
   const { design, realNames } = deviation;
   const { kind, key } = designed;
-  if (machine && kind === 'vhd') return addDisk(machine, designed, sharingOf(deviation.designed?.name ?? '', design));
+  if (machine && kind === 'vhd')
+    return addVirtualDisk(machine, designed, diskSharingParameters(deviation.designed?.name ?? '', design));
   if (machine && kind === 'passthrough_disk') return addPassthroughDisk(machine, designed);
-  if (kind === 'affinity_rule') return newRule(designed);
+  if (kind === 'affinity_rule') return newAffinityRule(designed);
   const disk = kind === 'disk' && design.disks.get(key);
   if (disk) return newDisk(disk, design);
   const outside = kind === 'virtual_machine' ? design.virtualMachines.get(key) : undefined;
   if (outside?.values.host) return createMachine(outside, outside.values.host.name, design, realNames);
-  return additions[kind]?.(designed);
+  return additionCommands[kind]?.(designed);
 }
 
 /** Adds an element that the cluster lacks. */
-function addElement(deviation: Deviation, designed: ComparedElement): Fix {
+function addElement(deviation: Deviation, designed: ComparedElement): PowerShellFix {
   const { design, around } = deviation;
   const { kind, key } = designed;
   const group = design.groups.get(around?.designed.key ?? key);
@@ -227,12 +244,12 @@ function withRealNames(designed: ComparedElement, realNames: OtherNames): Compar
   const paths = pathAttributes.flatMap((attribute) => {
     const value = designed.values[attribute];
     return typeof value === 'object' && value !== null && 'text' in value
-      ? [[attribute, { ...value, text: pathIn(realNames, String(value.text)) }] as const]
+      ? [[attribute, { ...value, text: pathInOtherCluster(realNames, String(value.text)) }] as const]
       : [];
   });
-  const name = designed.kind === 'vhd' ? pathIn(realNames, designed.name) : designed.name;
+  const name = designed.kind === 'vhd' ? pathInOtherCluster(realNames, designed.name) : designed.name;
   const lists = ['groups', 'starts_after'].flatMap((attribute) => {
-    const names = namesIn(designed, attribute).map((name) => nameIn(realNames, 'group', name));
+    const names = listedNames(designed, attribute).map((name) => nameInOtherCluster(realNames, 'group', name));
     return names.length > 0 ? [[attribute, names] as const] : [];
   });
   return { ...designed, name, values: { ...designed.values, ...Object.fromEntries<unknown>([...lists, ...paths]) } };
@@ -258,19 +275,21 @@ function surplusFix(
   setting: string,
   designed: ComparedElement,
   real: ComparedElement,
-): Fix | undefined {
+): PowerShellFix | undefined {
   const { value, around } = deviation;
   const [name, object, machine] = [`${real.kind} ${setting}`, objectOf(real, around?.real), machineOf(deviation)];
   const isSurplus =
     value === null ||
     (setting === 'shared_volume' && value === false) ||
-    (setting === 'virtual_switches' && changesIn(designed, real, setting).added.length === 0);
+    (setting === 'virtual_switches' && listChanges(designed, real, setting).added.length === 0);
   const removal = isSurplus && removeSetting(name, object, real, designed, machine ?? '');
   if (removal) return { text: removal };
   if (value !== null || setting === 'witness') return undefined;
   if (setting === 'depends_on') return setDependencies(object, "''");
   const isBound = machine !== undefined && setting.endsWith('imum_memory');
-  const text = isBound ? clearBounds(machine, real, designed) : clearing[name]?.(object, '', real, designed);
+  const text = isBound
+    ? disableDynamicMemory(machine, real, designed)
+    : clearingCommands[name]?.(object, '', real, designed);
   return {
     text: text ?? clearByHand(setting),
     check: readBackSetting(name, isBound ? machine : object, real, designed),
@@ -278,7 +297,7 @@ function surplusFix(
 }
 
 /** Returns the fix that would make the cluster match the design, even if the design only has a default. */
-function anyFix(deviation: Deviation): Fix | undefined {
+function anyFix(deviation: Deviation): PowerShellFix | undefined {
   const { setting, value, real, around, realNames } = deviation;
   const designed = deviation.designed && withRealNames(deviation.designed, realNames);
   const top = around?.designed ?? designed ?? real;
@@ -297,7 +316,7 @@ function anyFix(deviation: Deviation): Fix | undefined {
   if (!real || setting === undefined || name === 'disk clustered') return addElement(deviation, designed);
   if (isCheckpoint(real)) return { text: mergeByHand };
   if (real.kind === 'file_share') return { text: changeByHand(designed, setting) ?? changeShare };
-  const folder = real.inner.find(({ key }) => key === folderOf(real))?.name;
+  const folder = real.inner.find(({ key }) => key === sharedVolumeFolder(real))?.name;
   if (name === 'disk name' && folder !== undefined && isTaken(realNames, designed))
     return {
       text: exchangeDisks(designed, folder.replace(/\\+$/, '')),
@@ -311,7 +330,7 @@ function anyFix(deviation: Deviation): Fix | undefined {
       text: command(machine, expressionOf(value, setting), real, designed),
       check: readBackSetting(name, machine, real, designed),
     };
-  const fix = top && top.kind in cmdlets ? settingFix(deviation, setting, designed, real) : undefined;
+  const fix = top && top.kind in lookupCmdlets ? settingFix(deviation, setting, designed, real) : undefined;
   const byHand = changeByHand(designed, setting);
   return fix ?? (byHand === undefined ? undefined : { text: byHand });
 }
@@ -336,7 +355,7 @@ function isStatedChange({ designed, setting, states }: Deviation): boolean {
  * Returns PowerShell commands that make a cluster as designed, to be pasted into a console on one of its nodes. What no command can or should do
  * is a comment that says what to do by hand.
  */
-export function fixOf(deviation: Deviation): Fix | undefined {
+export function fixOf(deviation: Deviation): PowerShellFix | undefined {
   const fix = anyFix(deviation);
   if (!fix || fix.text.startsWith('#')) return fix && { text: fix.text };
   if (isAboutAssumedName(deviation)) return { text: checkName };
@@ -344,7 +363,7 @@ export function fixOf(deviation: Deviation): Fix | undefined {
   const targets = [deviation.real, deviation.around?.real];
   if (targets.some((one) => one && one.kind !== 'virtual_machine' && isAssumed(one))) return { text: completeInput };
   const version = oldestRelease(deviation.design, deviation.cluster);
-  const lacking = lackingIn(version, fix.text);
+  const lacking = firstUnsupportedWord(version, fix.text);
   if (lacking !== undefined)
     return {
       text: `# Windows Server ${version} does not have ${lacking}. Make this change by hand, or correct the design.`,

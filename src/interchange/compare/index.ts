@@ -4,18 +4,18 @@ import { createDocument } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
 import { writeBlocks, type ImportedBlocks } from '../import';
-import type { Side } from './compare';
-import { writeCompleted } from './completed';
-import { snapshotOf, withoutMadeUp } from './snapshot';
+import type { ComparisonSide } from './compare';
+import { writeCompletedImport } from './completed';
+import { importSnapshot, withoutMadeUp } from './snapshot';
 
 export { compareSettings } from './compare';
-export type { Comparison, Difference, Verdict } from './compare';
+export type { Comparison, SettingDifference, DifferenceKind } from './compare';
 export { fixScript } from './fix-script';
 export type { ShownValue } from './setting';
 
 /** One side of a comparison, which can also be simulated. */
-export interface ComparedSide extends Side {
-  /** The cluster for simulations beside the other one, which completes an import. */
+export interface ComparedSide extends ComparisonSide {
+  /** Returns the cluster to simulate. An import is completed with values of the `other` cluster. */
   readonly simulated: (other: Cluster) => Cluster;
 }
 
@@ -33,7 +33,7 @@ export function importedSide(blocks: ImportedBlocks): ComparedSide {
   const drafts = withoutMadeUp(blocks.drafts);
   return {
     cluster: read(writeBlocks(blocks.heading, drafts)),
-    snapshot: snapshotOf(drafts),
-    simulated: (other) => read(writeCompleted(blocks, other)),
+    snapshot: importSnapshot(drafts),
+    simulated: (other) => read(writeCompletedImport(blocks, other)),
   };
 }

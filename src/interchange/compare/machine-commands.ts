@@ -3,12 +3,12 @@
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import type { VirtualMachine } from '../../model/elements';
-import { creationOf, sharingOf } from '../export/powershell/machines';
+import { machineCreationCommands, diskSharingParameters } from '../export/powershell/machines';
 import { literal, literals } from '../export/powershell/text';
-import { changesIn, machineNamed, pathText, type Command } from './command';
+import { listChanges, machineNamed, pathText, type CommandWriter } from './command';
 import type { ComparedElement } from './elements';
-import { pathIn, type OtherNames } from './other-names';
-import { withoutFile } from './setting';
+import { pathInOtherCluster, type OtherNames } from './other-names';
+import { configurationFolder } from './setting';
 
 const isOff = '  # The virtual machine must be off.';
 
@@ -44,7 +44,7 @@ function memoryCommand(
   return `${machine} | Set-VM ${options.join(' ')}${mustBeOff ? isOff : ''}`;
 }
 
-const setMemory: Command = (machine, _, real, designed) => memoryCommand(machine, real, designed, []);
+const setMemory: CommandWriter = (machine, _, real, designed) => memoryCommand(machine, real, designed, []);
 
 /** Connects an adapter that is connected to no switch, or adds one. */
 function addAdapter(machine: string, name: string): string {
@@ -56,8 +56,8 @@ function addAdapter(machine: string, name: string): string {
 }
 
 /** Connects the network adapters of a virtual machine to other switches, and adds adapters if there are too few. */
-const connectSwitches: Command = (machine, _, real, designed) => {
-  const { added, removed } = changesIn(designed, real, 'virtual_switches');
+const connectSwitches: CommandWriter = (machine, _, real, designed) => {
+  const { added, removed } = listChanges(designed, real, 'virtual_switches');
   return added
     .map((name, index) => {
       const old = removed[index];
@@ -72,7 +72,7 @@ const connectSwitches: Command = (machine, _, real, designed) => {
  * Adds a virtual disk to a virtual machine. An existing file is only attached if virtual machines share it: it can belong to another one, or be an
  * old copy. `sharing`: parameters that let others open it, too.
  */
-export function addDisk(machine: string, { name, values }: ComparedElement, sharing: string): string {
+export function addVirtualDisk(machine: string, { name, values }: ComparedElement, sharing: string): string {
   const { size, kind } = values;
   const path = literal(name);
   const host = '-ComputerName $vm.ComputerName';
@@ -103,7 +103,7 @@ export function addPassthroughDisk(machine: string, { name }: ComparedElement): 
 }
 
 /** Enlarges a virtual disk. Making it smaller would cut off files. */
-const resizeDisk: Command = (machine, _, real, designed) => {
+const resizeDisk: CommandWriter = (machine, _, real, designed) => {
   const { size } = designed.values;
   if (typeof size !== 'number' || size < Number(real.values['size'] ?? 0))
     return '# Make the volume in the virtual machine smaller first, then its disk with Resize-VHD.';
@@ -111,19 +111,19 @@ const resizeDisk: Command = (machine, _, real, designed) => {
 };
 
 /** Moves the file of a virtual disk. The virtual machine can keep running. */
-const moveDisk: Command = (machine, _, real, designed) => {
+const moveDisk: CommandWriter = (machine, _, real, designed) => {
   const paths = `SourceFilePath = ${literal(real.name)}; DestinationFilePath = ${literal(designed.name)}`;
   return `${machine} | Move-VMStorage -VHDs @(@{ ${paths} })`;
 };
 
 /** Moves the configuration file and its folder. */
-const moveConfiguration: Command = (machine, _, __, { values }) => {
+const moveConfiguration: CommandWriter = (machine, _, __, { values }) => {
   const text = pathText(values['path'] ?? values['configuration_path']);
-  return `${machine} | Move-VMStorage -VirtualMachinePath ${literal(withoutFile(text))}`;
+  return `${machine} | Move-VMStorage -VirtualMachinePath ${literal(configurationFolder(text))}`;
 };
 
 /** Connects a differencing disk to its parent in another place. Hyper-V refuses if that is another disk. */
-const setParent: Command = (machine, _, { name }, { values }) =>
+const setParent: CommandWriter = (machine, _, { name }, { values }) =>
   [
     `$vm = ${machine}`,
     "if ($vm.State -ne 'Off') { throw 'Turn off the virtual machine first.' }",
@@ -131,14 +131,17 @@ const setParent: Command = (machine, _, { name }, { values }) =>
   ].join('\n');
 
 /** Moves a virtual machine outside the cluster with its files, to the folder that its first disk has in the design. */
-const moveMachine: Command = (machine, host, _, { inner }) => {
+const moveMachine: CommandWriter = (machine, host, _, { inner }) => {
   const folder = inner.find(({ kind }) => kind === 'vhd')?.name.replace(/\\[^\\]*$/, '');
   const path = folder === undefined ? '' : ` -DestinationStoragePath ${literal(folder.replace(/^\w:$/, '$&\\'))}`;
   return `Move-VM -VM (${machine}) -DestinationHost ${host} -IncludeStorage${path}`;
 };
 
-/** Monitors an application in a virtual machine, or no longer. Only the administrator knows the name of its service. */
-const monitor: Command = (machine, _, { name }, { values }) =>
+/**
+ * Turns the monitoring of an application in a virtual machine on or off. Only the administrator knows the name of its
+ * service.
+ */
+const monitor: CommandWriter = (machine, _, { name }, { values }) =>
   [
     `$service = Read-Host ${literal(`Service of ${name}`)}`,
     `$resource = Get-ClusterResource -VMId (${machine}).Id | Where-Object ResourceType -like 'Virtual Machine'`,
@@ -147,8 +150,8 @@ const monitor: Command = (machine, _, { name }, { values }) =>
 
 const states: Readonly<Record<string, string>> = { running: 'Start-VM', off: 'Stop-VM', saved: 'Save-VM' };
 
-/** Commands for what Hyper-V knows about a virtual machine. They get the command that returns it. */
-export const machineCommands: Readonly<Record<string, Command>> = {
+/** Commands for the Hyper-V settings of a virtual machine. Their first argument is the command that returns it. */
+export const machineCommands: Readonly<Record<string, CommandWriter>> = {
   'virtual_machine group': (machine, group) =>
     `Add-ClusterVirtualMachineRole -VMId (${machine}).Id -Name ${group}\n# Compare again afterwards: the group has the default settings.`,
   'virtual_machine name': (machine, name) => `${machine} | Rename-VM -NewName ${name}`,
@@ -175,15 +178,19 @@ export const machineCommands: Readonly<Record<string, Command>> = {
 };
 
 /** Turns off dynamic memory if the design has no limits for it. */
-export function clearBounds(machine: string, real: ComparedElement, designed: ComparedElement): string | undefined {
-  const { minimum_memory: least, maximum_memory: most } = designed.values;
-  return least === undefined && most === undefined
+export function disableDynamicMemory(
+  machine: string,
+  real: ComparedElement,
+  designed: ComparedElement,
+): string | undefined {
+  const { minimum_memory: minimum, maximum_memory: maximum } = designed.values;
+  return minimum === undefined && maximum === undefined
     ? memoryCommand(machine, real, designed, ['-StaticMemory'])
     : undefined;
 }
 
 /** The command that returns a virtual machine outside the cluster. */
-export function machineOutside({ name, values }: ComparedElement): string {
+export function findUnclusteredMachine({ name, values }: ComparedElement): string {
   const { host } = values;
   const isKnown = typeof host === 'object' && host !== null && 'name' in host;
   return machineNamed(name, isKnown ? literal(String(host.name)) : undefined);
@@ -198,19 +205,21 @@ export function createMachine(machine: VirtualMachine, host: string, design: Clu
   const parents = new Set(machine.vhds.map(({ values }) => values.parent?.text.toLowerCase()));
   const files = machine.vhds
     .map(({ path }) => path.text)
-    .filter((file) => !parents.has(file.toLowerCase()) && sharingOf(file, design) === '');
+    .filter((file) => !parents.has(file.toLowerCase()) && diskSharingParameters(file, design) === '');
   const isUsed = `Get-VHD -ComputerName ${literal(host)} -Path $file -ErrorAction SilentlyContinue`;
   return [
     `if (-not (${machineNamed(machine.name)})) {`,
     `    if (-not $CreateMachines) { throw ${literal(refusal)} }`,
     ...(files.length > 0
       ? [
-          `    foreach ($file in ${literals(files.map((file) => pathIn(realNames, file)))}) {`,
+          `    foreach ($file in ${literals(files.map((file) => pathInOtherCluster(realNames, file)))}) {`,
           `        if (${isUsed}) { throw "The file $file exists already. It can belong to another virtual machine. If not, create this one with New-VM." }`,
           '    }',
         ]
       : []),
-    ...creationOf(machine, host, design, (path) => pathIn(realNames, path)).map((line) => `    ${line}`),
+    ...machineCreationCommands(machine, host, design, (path) => pathInOtherCluster(realNames, path)).map(
+      (line) => `    ${line}`,
+    ),
     '}',
   ].join('\n');
 }

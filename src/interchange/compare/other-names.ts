@@ -1,18 +1,18 @@
 /** Translates names and paths between two clusters in which the same element is named differently. */
 
 import { configurationKey, type ComparedElement } from './elements';
-import type { Pair } from './pairs';
+import type { ElementPair } from './pairs';
 
 /** The names that elements of a cluster have in the other one, by kind and key. Elements with the same name in both are left out. */
 export type OtherNames = ReadonlyMap<string, string>;
 
 /** Returns the name that an element has in the other cluster. */
-export function nameIn(others: OtherNames, kind: string, name: string): string {
+export function nameInOtherCluster(others: OtherNames, kind: string, name: string): string {
   return others.get(`${kind} ${name.toLowerCase()}`) ?? name;
 }
 
 /** Returns a path as it is in the other cluster if its volume has another one there. */
-export function pathIn(others: OtherNames, path: string): string {
+export function pathInOtherCluster(others: OtherNames, path: string): string {
   for (let end = path.length; end > 0; end = path.lastIndexOf('\\', end - 1)) {
     const volume = others.get(`volume ${path.slice(0, end).toLowerCase()}`);
     if (volume !== undefined) return volume + path.slice(end);
@@ -21,7 +21,7 @@ export function pathIn(others: OtherNames, path: string): string {
 }
 
 /** Finds the elements that have different names in the two clusters. */
-export function otherNames(pairs: readonly Pair[]): readonly [ofA: OtherNames, ofB: OtherNames] {
+export function otherNames(pairs: readonly ElementPair[]): readonly [ofA: OtherNames, ofB: OtherNames] {
   const renamed = pairs.flatMap(([a, b]) => (a && b && a.key !== b.key ? [[a, b] as const] : []));
   return [
     new Map(renamed.map(([a, b]) => [`${a.kind} ${a.key}`, b.name])),
@@ -29,7 +29,7 @@ export function otherNames(pairs: readonly Pair[]): readonly [ofA: OtherNames, o
   ];
 }
 
-/** What the names of elements inside others stand for. */
+/** The kind of element that each inner element is named after. */
 const namedKinds: Readonly<Record<string, string>> = {
   physical_disk: 'disk',
   storage_class: 'disk',
@@ -41,7 +41,10 @@ const namedKinds: Readonly<Record<string, string>> = {
 export function withOtherKeys(element: ComparedElement, others: OtherNames): ComparedElement {
   if (others.size === 0) return element;
   const keyOf = ({ kind, key }: ComparedElement): string =>
-    (kind === 'vhd' ? pathIn(others, key) : nameIn(others, namedKinds[kind] ?? '', key)).toLowerCase();
+    (kind === 'vhd'
+      ? pathInOtherCluster(others, key)
+      : nameInOtherCluster(others, namedKinds[kind] ?? '', key)
+    ).toLowerCase();
   const machines = element.inner.filter(({ kind }) => kind === 'virtual_machine');
   const configurations = new Map(machines.map((one) => [configurationKey(one.key), configurationKey(keyOf(one))]));
   const inner = element.inner.map((one) => {

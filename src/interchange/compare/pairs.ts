@@ -4,7 +4,7 @@ import type { ComparedElement } from './elements';
 import { isAvailabilityElement, isScaleOutElement } from './infrastructure';
 
 /** An element of two clusters; undefined on the side that lacks it. */
-export type Pair =
+export type ElementPair =
   | readonly [a: ComparedElement, b: ComparedElement]
   | readonly [a: ComparedElement, b: undefined]
   | readonly [a: undefined, b: ComparedElement];
@@ -60,14 +60,14 @@ function byIdentifier(elements: readonly ComparedElement[]): ReadonlyMap<string,
 }
 
 /** A virtual machine that one cluster has in a group, and the other one outside. */
-export interface Regrouped {
+export interface RegroupedMachine {
   readonly group: string;
   readonly isInA: boolean;
   readonly machines: readonly [a: ComparedElement, b: ComparedElement];
 }
 
 /** Finds groups of one virtual machine which the other cluster has without a group. */
-export function regrouped(pairs: readonly Pair[]): ReadonlyMap<ComparedElement, Regrouped> {
+export function regroupedMachines(pairs: readonly ElementPair[]): ReadonlyMap<ComparedElement, RegroupedMachine> {
   const single = pairs.flatMap(([a, b]) => (a && b ? [] : [{ one: a ?? b, isInA: a !== undefined }]));
   const outside = single.filter(({ one }) => one.kind === 'virtual_machine');
   return new Map(
@@ -76,7 +76,7 @@ export function regrouped(pairs: readonly Pair[]): ReadonlyMap<ComparedElement, 
       const other = outside.find(({ one, isInA: side }) => side !== isInA && one.key === machine?.key)?.one;
       if (group.kind !== 'group' || !machine || !other || others.length > 0) return [];
       const machines = isInA ? ([machine, other] as const) : ([other, machine] as const);
-      const found: Regrouped = { group: group.name, isInA, machines };
+      const found: RegroupedMachine = { group: group.name, isInA, machines };
       return [[group, found] as const, [other, found] as const];
     }),
   );
@@ -97,35 +97,39 @@ function networkPairs(
 }
 
 /** The folder of a Cluster Shared Volume. */
-export function folderOf({ inner }: ComparedElement): string | undefined {
+export function sharedVolumeFolder({ inner }: ComparedElement): string | undefined {
   return inner.map(({ key }) => key).find((path) => path.startsWith('c:\\clusterstorage\\'));
 }
 
 /**
- * Pairs disks whose names are exchanged. Windows numbers disks, and virtual machines are in the folder, so it counts more than the name, unless
- * the disk of the same name has the same LUN.
+ * Pairs disks whose names are exchanged. Windows numbers disks, and virtual machines refer to the folder, so the folder
+ * counts more than the name, unless the disk of the same name has the same LUN.
  */
 function exchangedDisks(
   left: readonly ComparedElement[],
   right: ReadonlyMap<string, ComparedElement>,
 ): ReadonlyMap<ComparedElement, ComparedElement> {
   const byFolder = new Map(
-    [...right.values()].filter(({ kind }) => kind === 'disk').map((one) => [folderOf(one), one]),
+    [...right.values()].filter(({ kind }) => kind === 'disk').map((one) => [sharedVolumeFolder(one), one]),
   );
   const found = left.flatMap((one) => {
-    const [folder, namesake] = [folderOf(one), right.get(idOf(one))];
+    const [folder, namesake] = [sharedVolumeFolder(one), right.get(idOf(one))];
     const other = one.kind === 'disk' && folder !== undefined ? byFolder.get(folder) : undefined;
-    if (!other || !namesake || other === namesake || folderOf(namesake) === undefined) return [];
+    if (!other || !namesake || other === namesake || sharedVolumeFolder(namesake) === undefined) return [];
     const hasSameLun = one.values['lun'] !== undefined && one.values['lun'] === namesake.values['lun'];
     return hasSameLun ? [] : [[one, other] as const];
   });
-  // Where only the numbers of folders have changed, names count. Otherwise a disk would be left without a counterpart.
+  // If only the numbers of folders have changed, disks are paired by name. Otherwise a disk would be left without a
+  // counterpart.
   const [own, taken] = [0, 1].map((side) => new Set(found.map((pair) => pair[side]?.key)));
   return new Map(found.every(([one, other]) => taken?.has(one.key) && own?.has(other.key)) ? found : []);
 }
 
 /** Pairs networks by subnet, other elements by kind and name, and renamed ones by their identifying values. */
-export function pairsOf(left: readonly ComparedElement[], right: readonly ComparedElement[]): readonly Pair[] {
+export function pairElements(
+  left: readonly ComparedElement[],
+  right: readonly ComparedElement[],
+): readonly ElementPair[] {
   const [all, others] = [indexOf(left), indexOf(right)];
   const without = (index: typeof all, known: typeof all): readonly ComparedElement[] =>
     [...index].flatMap(([id, one]) => (known.has(id) ? [] : [one]));
@@ -139,7 +143,7 @@ export function pairsOf(left: readonly ComparedElement[], right: readonly Compar
     ...exchangedDisks([...all.values()], others),
   ]);
   const paired = new Set(certain.values());
-  const pairs = left.flatMap((one): readonly Pair[] => {
+  const pairs = left.flatMap((one): readonly ElementPair[] => {
     if (all.get(idOf(one)) !== one) return [];
     const known = certain.get(one);
     if (known) return [[one, known]];
@@ -149,5 +153,5 @@ export function pairsOf(left: readonly ComparedElement[], right: readonly Compar
     return [[one, other]];
   });
   const rest = right.filter((one) => others.get(idOf(one)) === one && !paired.has(one));
-  return [...pairs, ...rest.map((one): Pair => [undefined, one])];
+  return [...pairs, ...rest.map((one): ElementPair => [undefined, one])];
 }

@@ -1,13 +1,13 @@
 /** The tests with which the script of a comparison reads back what a step has set. They use the functions in `readBackFunctions`. */
 import type { Property } from '../export/powershell/settings';
 import { literal, literals } from '../export/powershell/text';
-import { cmdlets, domainOf, ruleTypeOf } from './cluster-commands';
-import { changesIn, findNetwork, machineNamed, namesIn, pathText, refName } from './command';
+import { lookupCmdlets, faultDomainName, ruleTypeOf } from './cluster-commands';
+import { listChanges, findNetwork, machineNamed, listedNames, pathText, refName } from './command';
 import type { ComparedElement } from './elements';
-import { folderOf } from './pairs';
-import { withoutFile } from './setting';
+import { sharedVolumeFolder } from './pairs';
+import { configurationFolder } from './setting';
 
-/** Writes a test from the command that returns the element or its virtual machine, and the element on both sides. */
+/** Writes a test. `object` is the PowerShell command that returns the element or its virtual machine. */
 type Test = (object: string, designed: ComparedElement, real: ComparedElement) => string;
 
 export function hasProperty(object: string, [name, value]: Property): string {
@@ -26,7 +26,7 @@ export function hasClasses(object: string, classes: readonly string[]): string {
   return `Test-List @((${object}).AntiAffinityClassNames) ${literals(classes)}`;
 }
 
-export function startsAfter(group: string, others: readonly string[]): string {
+export function hasStartOrder(group: string, others: readonly string[]): string {
   const providers = `(Get-ClusterGroupSet | Where-Object GroupNames -contains ${literal(group)}).ProviderNames`;
   return `Test-List (Get-ClusterGroupSet | Where-Object { ${providers} -contains $_.Name }).GroupNames ${literals(others)}`;
 }
@@ -42,17 +42,17 @@ function includes(list: string, names: readonly string[]): string {
 
 const disks = '@(Get-ClusterResource; Get-ClusterSharedVolume)';
 
-const exists: Test = (_, { kind, name }) => named(cmdlets[kind] ?? '', name);
+const exists: Test = (_, { kind, name }) => named(lookupCmdlets[kind] ?? '', name);
 
 const isPlaced: Test = (_, designed, { name }) => {
-  const domain = domainOf(designed);
+  const domain = faultDomainName(designed);
   return domain === undefined
     ? `-not (${named('Get-ClusterFaultDomain', name)}).ParentName`
     : `Test-Within ${literal(name)} ${domain}`;
 };
 
 const hasDiskName: Test = (_, { name }, real) => {
-  const folder = folderOf(real)?.replace(/\\+$/, '');
+  const folder = sharedVolumeFolder(real)?.replace(/\\+$/, '');
   if (folder === undefined || real.values['shared_volume'] !== true) return named(disks, name);
   return `(${named('Get-ClusterSharedVolume', name)}).SharedVolumeInfo.FriendlyVolumeName -eq ${literal(folder)}`;
 };
@@ -69,9 +69,9 @@ const hasRuleType: Test = (object, designed) => {
 
 /** A rule can have more members, for example volumes. */
 const hasRuleGroups: Test = (object, designed, real) => {
-  const { removed } = changesIn(designed, real, 'groups');
+  const { removed } = listChanges(designed, real, 'groups');
   const list = `(${object}).Groups`;
-  return `${includes(list, namesIn(designed, 'groups'))} -and -not (${literals(removed)} | Where-Object { ${list} -contains $_ })`;
+  return `${includes(list, listedNames(designed, 'groups'))} -and -not (${literals(removed)} | Where-Object { ${list} -contains $_ })`;
 };
 
 /** Cmdlets show this number if none is set. */
@@ -99,7 +99,7 @@ const fileOf = (machine: string, { name }: ComparedElement): string =>
   `Get-VHD -ComputerName (${machine}).ComputerName -Path ${literal(name)}`;
 
 const hasConfigurationIn: Test = (machine, { values }) => {
-  const folder = withoutFile(pathText(values['path'] ?? values['configuration_path'])).replace(/\\+$/, '');
+  const folder = configurationFolder(pathText(values['path'] ?? values['configuration_path'])).replace(/\\+$/, '');
   return `(${machine}).ConfigurationLocation.TrimEnd('\\') -eq ${literal(folder)}`;
 };
 
@@ -117,9 +117,9 @@ const settings: Readonly<Record<string, Test>> = {
   'node rack': isPlaced,
   'node site': isPlaced,
   'node virtual_switches': (_, designed, { name }) =>
-    includes(`(Get-VMSwitch -ComputerName ${literal(name)}).Name`, namesIn(designed, 'virtual_switches')),
+    includes(`(Get-VMSwitch -ComputerName ${literal(name)}).Name`, listedNames(designed, 'virtual_switches')),
   'node features': (_, designed, real) => {
-    const names = changesIn(designed, real, 'features').added.map((name) => name.replaceAll('_', '-'));
+    const names = listChanges(designed, real, 'features').added.map((name) => name.replaceAll('_', '-'));
     return `-not (Get-WindowsFeature -ComputerName ${literal(real.name)} -Name ${literals(names)} | Where-Object InstallState -notlike 'Install*')`;
   },
   'disk shared_volume': (_, __, { name }) => named('Get-ClusterSharedVolume', name),
@@ -127,11 +127,11 @@ const settings: Readonly<Record<string, Test>> = {
   'network name': (_, { name }, real) => hasProperty(findNetwork(real), ['Name', literal(name)]),
   'group name': exists,
   'group preferred_owners': (object, designed) =>
-    hasOwners(object, literals(namesIn(designed, 'preferred_owners')), true),
+    hasOwners(object, literals(listedNames(designed, 'preferred_owners')), true),
   'group preferred_site': hasPreferredSite,
   'group anti_affinity_class_names': (object, designed) =>
-    hasClasses(object, namesIn(designed, 'anti_affinity_class_names')),
-  'group starts_after': (_, designed, { name }) => startsAfter(name, namesIn(designed, 'starts_after')),
+    hasClasses(object, listedNames(designed, 'anti_affinity_class_names')),
+  'group starts_after': (_, designed, { name }) => hasStartOrder(name, listedNames(designed, 'starts_after')),
   'group failover_threshold': isUnset('FailoverThreshold'),
   'group failback_window_start': isUnset('FailbackWindowStart'),
   'group failback_window_end': isUnset('FailbackWindowEnd'),
@@ -157,7 +157,7 @@ const settings: Readonly<Record<string, Test>> = {
     60_000,
   ),
   'virtual_machine virtual_switches': (machine, designed) =>
-    includes(`(${machine} | Get-VMNetworkAdapter).SwitchName`, namesIn(designed, 'virtual_switches')),
+    includes(`(${machine} | Get-VMNetworkAdapter).SwitchName`, listedNames(designed, 'virtual_switches')),
   'virtual_machine configuration_path': hasConfigurationIn,
   'virtual_machine_configuration path': hasConfigurationIn,
   'vhd name': hasFile,
@@ -168,7 +168,10 @@ const settings: Readonly<Record<string, Test>> = {
     `($resource | Get-ClusterVMMonitoredItem).Name -${values['monitored'] === true ? '' : 'not'}contains $service`,
 };
 
-/** The test for a setting, by kind and attribute. Undefined for those of the moment, which no script changes. */
+/**
+ * The test for a setting, by kind and attribute. Undefined for attributes of the current state, which no script
+ * changes.
+ */
 export function readBackSetting(
   name: string,
   object: string,
@@ -179,7 +182,7 @@ export function readBackSetting(
 }
 
 const existsInPlace: Test = (object, designed) =>
-  `(${exists(object, designed, designed)})${domainOf(designed) === undefined ? '' : ` -and (${isPlaced(object, designed, designed)})`}`;
+  `(${exists(object, designed, designed)})${faultDomainName(designed) === undefined ? '' : ` -and (${isPlaced(object, designed, designed)})`}`;
 
 /** Tests for new elements other than groups and resources. */
 const elements: Readonly<Record<string, Test>> = {
@@ -189,7 +192,7 @@ const elements: Readonly<Record<string, Test>> = {
   disk: (_, { name, values }) => named(values['shared_volume'] === true ? 'Get-ClusterSharedVolume' : disks, name),
   affinity_rule: (object, rule) => {
     const found = exists(object, rule, rule);
-    return `(${found}).Enabled -and ${hasRuleType(found, rule, rule)} -and ${includes(`(${found}).Groups`, namesIn(rule, 'groups'))}`;
+    return `(${found}).Enabled -and ${hasRuleType(found, rule, rule)} -and ${includes(`(${found}).Groups`, listedNames(rule, 'groups'))}`;
   },
   virtual_machine: (_, { name }) => machineNamed(name),
   vhd: hasFile,

@@ -1,4 +1,4 @@
-/** Which commands a release of Windows Server lacks. */
+/** Finds PowerShell commands that a release of Windows Server does not have. */
 import { blocks } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import { isAtLeast, type Version } from '../../language/schema/version';
@@ -27,7 +27,7 @@ export function oldestRelease(one: Cluster, other: Cluster): Version {
 }
 
 /** The first word in commands that a release does not have; undefined if it has all. */
-export function lackingIn(version: Version, commands: string): string | undefined {
+export function firstUnsupportedWord(version: Version, commands: string): string | undefined {
   const withoutTexts = commands.replace(/'[^']*'/g, '');
   return firstReleases.flatMap(([first, words]) =>
     isAtLeast(version, first) ? [] : (words.exec(withoutTexts)?.[0] ?? []),

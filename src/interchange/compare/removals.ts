@@ -2,17 +2,18 @@
 
 import { literal } from '../export/powershell/text';
 import { commentedOut } from './by-hand';
-import { changesIn, find } from './command';
+import { listChanges, findByName } from './command';
 import type { ComparedElement } from './elements';
 
-/** What a removal costs, and its command. */
+/** The effect of a removal, and its command. */
 interface Removal {
   readonly effect: string;
   /** Gets the command that returns the element, and the one that returns the virtual machine around it. */
   readonly command: (object: string, real: ComparedElement, machine: string) => string;
 }
 
-const removeVolume = (name: string): string => `${find('Get-ClusterSharedVolume', name)} | Remove-ClusterSharedVolume`;
+const removeVolume = (name: string): string =>
+  `${findByName('Get-ClusterSharedVolume', name)} | Remove-ClusterSharedVolume`;
 
 const removeGroup = (object: string): string => `${object} | Remove-ClusterGroup -RemoveResources`;
 
@@ -96,7 +97,7 @@ const settings: Readonly<Record<string, (designed: ComparedElement) => Removal>>
   'node virtual_switches': (designed) => ({
     effect: 'virtual machines that are connected to it lose this network',
     command: (_, real) =>
-      changesIn(designed, real, 'virtual_switches')
+      listChanges(designed, real, 'virtual_switches')
         .removed.map(
           (name) =>
             `Get-VMSwitch -ComputerName ${literal(real.name)} | Where-Object Name -eq ${literal(name)} | Remove-VMSwitch`,
@@ -106,7 +107,7 @@ const settings: Readonly<Record<string, (designed: ComparedElement) => Removal>>
   'virtual_machine virtual_switches': (designed) => ({
     effect: 'the virtual machine loses this network',
     command: (_, real, machine) =>
-      changesIn(designed, real, 'virtual_switches')
+      listChanges(designed, real, 'virtual_switches')
         .removed.map(
           (name) =>
             `${machine} | Get-VMNetworkAdapter | Where-Object SwitchName -eq ${literal(name)} | Disconnect-VMNetworkAdapter`,

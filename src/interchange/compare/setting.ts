@@ -7,13 +7,13 @@ import { atVersion } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import type { Dependency, Ref } from '../../model/values';
 import { configurationKey, type ComparedElement } from './elements';
-import { nameIn, pathIn, type OtherNames } from './other-names';
+import { nameInOtherCluster, pathInOtherCluster, type OtherNames } from './other-names';
 
 /** A value as the language writes it: sizes and durations with their unit, names as texts. Null: nothing is set. */
 export type ShownValue = string | number | boolean | null | readonly string[];
 
 /** The value of one attribute of an element. */
-export interface Setting {
+export interface ComparedSetting {
   readonly shown: ShownValue;
   /** Equal for values that mean the same: Windows ignores case, and the order of most lists does not matter. */
   readonly key: string;
@@ -21,27 +21,35 @@ export interface Setting {
   readonly isDefault: boolean;
 }
 
-/** A cluster, and how to recognize what it refers to under another name. */
-export interface Names {
+/** A cluster, with the other names that its elements are known by. */
+export interface ComparedNames {
   readonly cluster: Cluster;
   /** Keys of resources that can have any name. */
   readonly aliases: ReadonlyMap<string, string>;
   readonly others: OtherNames;
 }
 
-/** `others`: the names that the cluster is compared with. */
-export function namesOf(cluster: Cluster, others: OtherNames): Names {
+/** `others`: the names of its elements in the cluster that it is compared with. */
+export function comparedNames(cluster: Cluster, others: OtherNames): ComparedNames {
   const aliases = cluster.virtualMachines.all.flatMap(({ key, values }) =>
     values.configuration
-      ? [[values.configuration.key, configurationKey(nameIn(others, 'virtual_machine', key).toLowerCase())] as const]
+      ? [
+          [
+            values.configuration.key,
+            configurationKey(nameInOtherCluster(others, 'virtual_machine', key).toLowerCase()),
+          ] as const,
+        ]
       : [],
   );
   return { cluster, aliases: new Map(aliases), others };
 }
 
 /** The key of a resource, which can be a disk or a virtual machine. */
-function resourceKey({ aliases, others }: Names, key: string): string {
-  return aliases.get(key) ?? nameIn(others, 'virtual_machine', nameIn(others, 'disk', key)).toLowerCase();
+function resourceKey({ aliases, others }: ComparedNames, key: string): string {
+  return (
+    aliases.get(key) ??
+    nameInOtherCluster(others, 'virtual_machine', nameInOtherCluster(others, 'disk', key)).toLowerCase()
+  );
 }
 
 function isRef(value: object): value is Ref {
@@ -52,7 +60,7 @@ function isDependency(value: object): value is Dependency {
   return 'kind' in value && (value.kind === 'resource' || 'operands' in value);
 }
 
-function dependencyKey(expression: Dependency, names: Names): string {
+function dependencyKey(expression: Dependency, names: ComparedNames): string {
   if (expression.kind === 'resource') return resourceKey(names, expression.ref.key);
   const operands = expression.operands.map((one) => dependencyKey(one, names)).sort();
   return `(${operands.join(` ${expression.kind} `)})`;
@@ -75,7 +83,7 @@ function everyOne(cluster: Cluster, { type, defaultText }: AttributeSchema, valu
   return all.every(({ key }) => keys.has(key)) ? defaultText : undefined;
 }
 
-type Plain = Pick<Setting, 'shown' | 'key'>;
+type Plain = Pick<ComparedSetting, 'shown' | 'key'>;
 
 const unset: Plain = { shown: null, key: '' };
 
@@ -88,7 +96,7 @@ function textSetting(text: string): Plain {
   return { shown: text, key: text.toLowerCase() };
 }
 
-function plainSetting(names: Names, schema: AttributeSchema, value: unknown, isOrdered: boolean): Plain {
+function plainSetting(names: ComparedNames, schema: AttributeSchema, value: unknown, isOrdered: boolean): Plain {
   if (value === undefined || value === null) return unset;
   if (typeof value === 'number') {
     const shown = schema.type === 'size' ? writeSize(value) : schema.type === 'duration' ? writeDuration(value) : value;
@@ -105,30 +113,34 @@ function plainSetting(names: Names, schema: AttributeSchema, value: unknown, isO
   }
   if (Array.isArray(value)) {
     const texts = (value as readonly (string | Ref)[]).map((one) => (typeof one === 'string' ? one : one.name));
-    const known = schema.type === 'references' ? texts.map((name) => nameIn(names.others, schema.to, name)) : texts;
+    const known =
+      schema.type === 'references' ? texts.map((name) => nameInOtherCluster(names.others, schema.to, name)) : texts;
     return listSetting(texts, isOrdered, known);
   }
   if (typeof value !== 'object') return unset;
   if (isRef(value)) {
     const kind = schema.type === 'reference' ? schema.to : 'resource';
     const key =
-      kind === 'resource' ? resourceKey(names, value.key) : nameIn(names.others, kind, value.key).toLowerCase();
+      kind === 'resource'
+        ? resourceKey(names, value.key)
+        : nameInOtherCluster(names.others, kind, value.key).toLowerCase();
     return { shown: value.name, key };
   }
   if (isDependency(value)) return { shown: dependencyText(value), key: dependencyKey(value, names) };
   if (!('text' in value) || typeof value.text !== 'string') return unset;
   const text = value.text.replace(/\\+$/, '');
-  const own = schema.type === 'witness' ? nameIn(names.others, 'disk', text) : pathIn(names.others, text);
+  const own =
+    schema.type === 'witness' ? nameInOtherCluster(names.others, 'disk', text) : pathInOtherCluster(names.others, text);
   return { shown: text, key: own.toLowerCase() };
 }
 
 /** The folder of a configuration file: the cluster stores only the folder. */
-export function withoutFile(path: string): string {
+export function configurationFolder(path: string): string {
   return path.replace(/\\[^\\]+\.(?:vmcx|xml)$/i, '');
 }
 
 /** Attributes of an element that are compared. */
-export function attributesOf(kind: BlockName): readonly string[] {
+export function comparedAttributeNames(kind: BlockName): readonly string[] {
   const own = Object.keys(blockSchema(kind)?.attributes ?? {}).filter((name) => name !== 'assumed');
   return kind === 'cluster' ? ['name', ...own] : own;
 }
@@ -136,7 +148,11 @@ export function attributesOf(kind: BlockName): readonly string[] {
 const nameSchema: AttributeSchema = { type: 'string', doc: '' };
 
 /** The value of an attribute of an element, for a comparison. */
-export function settingOf(names: Names, { kind, values, implied }: ComparedElement, attribute: string): Setting {
+export function comparedSetting(
+  names: ComparedNames,
+  { kind, values, implied }: ComparedElement,
+  attribute: string,
+): ComparedSetting {
   const block = blockSchema(kind);
   const schema = (block && attributeSchema(block, attribute)) ?? nameSchema;
   const value = values[attribute];
@@ -149,5 +165,5 @@ export function settingOf(names: Names, { kind, values, implied }: ComparedEleme
     implied.has(attribute) ||
     value === (typeof known === 'object' ? atVersion(known, names.cluster.version) : known);
   const isFolder = kind === 'virtual_machine_configuration' && attribute === 'path';
-  return { shown: every ?? plain.shown, key: isFolder ? withoutFile(plain.key) : plain.key, isDefault };
+  return { shown: every ?? plain.shown, key: isFolder ? configurationFolder(plain.key) : plain.key, isDefault };
 }

@@ -5,8 +5,8 @@ import { withoutDanglingReferences } from '../import/cluster/cluster';
 import { isAccepted, plainText, type Draft } from '../import/draft';
 import type { ComparedElement } from './elements';
 
-/** What the files of an import contain, as opposed to what is merely the default in the design made from them. */
-export interface Snapshot {
+/** Says which values the files of an import contain. All others are only defaults of the imported design. */
+export interface ImportSnapshot {
   /** Whether the input has the attribute of an element. */
   readonly states: (element: ComparedElement, attribute: string) => boolean;
   /** Whether the input has the name of an element. */
@@ -38,10 +38,10 @@ function knownAttributes({ keyword, values = {}, assumed = [] }: Draft): Readonl
 }
 
 /** The name of an imported cluster whose own name is not in the input. */
-export const unnamed = 'cluster';
+export const unnamedCluster = 'cluster';
 
-/** Remembers what an import knows. */
-export function snapshotOf(drafts: readonly Draft[]): Snapshot {
+/** Records which values the blocks of an import contain. */
+export function importSnapshot(drafts: readonly Draft[]): ImportSnapshot {
   const all = drafts.flatMap(withInner);
   const kinds = new Set<string>(all.flatMap(({ keyword, complete = [] }) => [keyword, ...complete]));
   const attributes = new Map(
@@ -66,7 +66,7 @@ export function snapshotOf(drafts: readonly Draft[]): Snapshot {
   );
   return {
     states: ({ kind, name, values }, attribute) => {
-      if (kind === 'cluster' && attribute === 'name') return String(values['name']).toLowerCase() !== unnamed;
+      if (kind === 'cluster' && attribute === 'name') return String(values['name']).toLowerCase() !== unnamedCluster;
       return attributes.get(idOf(kind, kind === 'cluster' ? '' : name))?.has(attribute) === true;
     },
     // File shares are not among the resources that the cmdlets return.

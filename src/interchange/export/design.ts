@@ -14,14 +14,14 @@ import {
 import { isConnected } from '../../model/networks';
 import { shouldRun } from '../../model/owners';
 import { modelOf } from '../../model/quorum';
-import { dependencyText, fieldsOf, type Data, type Fields } from './values';
+import { dependencyText, attributesToJson, type JsonData, type JsonFields } from './values';
 
-type Table<T = Fields> = Readonly<Record<string, T>>;
+type Table<T = JsonFields> = Readonly<Record<string, T>>;
 
 /** A design as data for other programs (docs/formats.md). Fields are added, never renamed. */
 export interface DesignData {
   readonly version: 1;
-  readonly cluster: Fields;
+  readonly cluster: JsonFields;
   readonly sites: readonly string[];
   /** Site of each rack. */
   readonly racks: Table<string | null>;
@@ -52,23 +52,23 @@ function tableOf<T extends Named, D>(elements: Collection<T>, dataOf: (one: T) =
 }
 
 /** Returns the data of inner elements by name; undefined if there are none, so that the field is left out. */
-function unlessEmpty<T extends Named>(elements: readonly T[], dataOf: (one: T) => Fields): Table | undefined {
+function unlessEmpty<T extends Named>(elements: readonly T[], dataOf: (one: T) => JsonFields): Table | undefined {
   return elements.length === 0 ? undefined : Object.fromEntries(elements.map((one) => [one.name, dataOf(one)]));
 }
 
-function replicaData(replica: Replica): Fields {
-  return { ...fieldsOf(replica), failover_mode: replica.isAutomatic ? 'automatic' : 'manual' };
+function replicaData(replica: Replica): JsonFields {
+  return { ...attributesToJson(replica), failover_mode: replica.isAutomatic ? 'automatic' : 'manual' };
 }
 
-function diskData(disk: Disk): Fields {
+function diskData(disk: Disk): JsonFields {
   const [first] = disk.volumes;
   const path = first?.path?.text;
   const isShared = disk.values.shared_volume;
   return {
-    ...fieldsOf(disk),
+    ...attributesToJson(disk),
     shared_volume: isShared && (path ?? true),
     volume: isShared ? undefined : path,
-    volumes: disk.volumes.map((volume) => ({ path: volume.path?.text, ...fieldsOf(volume) })),
+    volumes: disk.volumes.map((volume) => ({ path: volume.path?.text, ...attributesToJson(volume) })),
     replicas: unlessEmpty(disk.replica ? [disk.replica] : [], replicaData),
   };
 }
@@ -83,12 +83,12 @@ function resourceTable<D>(resources: readonly Resource[], dataOf: (resource: Res
   );
 }
 
-function groupData(group: Group): Fields {
+function groupData(group: Group): JsonFields {
   const { resources } = group;
   const dependencyOf = ({ values }: Resource): string | undefined =>
     values.depends_on && dependencyText(values.depends_on);
   return {
-    ...fieldsOf(group),
+    ...attributesToJson(group),
     state: shouldRun(group) ? 'online' : 'offline',
     resources: resourceTable(resources, (one) => [one.kind, dependencyOf(one) ?? null]),
     depends_on: resourceTable(resources, dependencyOf),
@@ -96,25 +96,26 @@ function groupData(group: Group): Fields {
     // The attributes of a virtual machine are in `vms`.
     settings: resourceTable(resources, (one) => {
       if (isVirtualMachine(one)) return undefined;
-      if (isAvailabilityGroup(one)) return { ...fieldsOf(one), replicas: unlessEmpty(one.replicas, replicaData) };
-      return isDiskResource(one) ? { ...fieldsOf(one), disk: one.disk.name } : fieldsOf(one);
+      if (isAvailabilityGroup(one))
+        return { ...attributesToJson(one), replicas: unlessEmpty(one.replicas, replicaData) };
+      return isDiskResource(one) ? { ...attributesToJson(one), disk: one.disk.name } : attributesToJson(one);
     }),
   };
 }
 
-function machineData(machine: VirtualMachine, group: Group | undefined): Fields {
+function machineData(machine: VirtualMachine, group: Group | undefined): JsonFields {
   const parents = new Set(machine.vhds.map(({ values }) => values.parent?.text.toLowerCase()));
   const used = machine.vhds.filter(({ path }) => !parents.has(path.text.toLowerCase()));
-  const sizeOf = (fields: Fields): Data => fields['size'] ?? null;
+  const sizeOf = (fields: JsonFields): JsonData => fields['size'] ?? null;
   return {
-    ...fieldsOf(machine),
+    ...attributesToJson(machine),
     group: group?.name,
     owner: group?.values.owner?.name,
     priority: group?.values.priority,
-    disks: used.map((vhd) => [vhd.path.text, sizeOf(fieldsOf(vhd))]),
-    vhds: Object.fromEntries(machine.vhds.map((vhd) => [vhd.path.text, fieldsOf(vhd)])),
+    disks: used.map((vhd) => [vhd.path.text, sizeOf(attributesToJson(vhd))]),
+    vhds: Object.fromEntries(machine.vhds.map((vhd) => [vhd.path.text, attributesToJson(vhd)])),
     passthrough_disks: machine.passthroughDisks.map(({ disk }) => disk.name),
-    workloads: Object.fromEntries(machine.workloads.map((workload) => [workload.name, fieldsOf(workload)])),
+    workloads: Object.fromEntries(machine.workloads.map((workload) => [workload.name, attributesToJson(workload)])),
   };
 }
 
@@ -125,7 +126,7 @@ export function designToJson(cluster: Cluster): DesignData {
     version: 1,
     cluster: {
       name: settings?.name,
-      ...(settings && fieldsOf(settings)),
+      ...(settings && attributesToJson(settings)),
       version: cluster.version,
       tolerates: cluster.tolerates,
       quorum: modelOf(cluster, quorum),
@@ -135,25 +136,25 @@ export function designToJson(cluster: Cluster): DesignData {
     sites: Object.keys(tableOf(cluster.sites, () => null)),
     racks: tableOf(cluster.racks, ({ values }) => values.site?.name ?? null),
     networks: tableOf(cluster.networks, ({ values }) => [values.subnet ?? null, values.role]),
-    switches: tableOf(cluster.switches, fieldsOf),
-    servers: tableOf(cluster.servers, fieldsOf),
+    switches: tableOf(cluster.switches, attributesToJson),
+    servers: tableOf(cluster.servers, attributesToJson),
     nodes: tableOf(cluster.nodes, (node) => ({
       id: node.id,
-      ...fieldsOf(node),
+      ...attributesToJson(node),
       networks: cluster.networks.all.filter((network) => isConnected(node, network)).map(({ name }) => name),
-      adapters: unlessEmpty(node.adapters, fieldsOf),
+      adapters: unlessEmpty(node.adapters, attributesToJson),
     })),
-    storages: tableOf(cluster.storages, fieldsOf),
+    storages: tableOf(cluster.storages, attributesToJson),
     disks: tableOf(cluster.disks, diskData),
     groups: tableOf(cluster.groups, groupData),
-    affinity_rules: tableOf(cluster.affinityRules, fieldsOf),
+    affinity_rules: tableOf(cluster.affinityRules, attributesToJson),
     vms: tableOf(cluster.virtualMachines, (machine) => machineData(machine, cluster.groups.get(machine.group))),
     guest_clusters: tableOf(cluster.guestClusters, (guest) => ({
-      ...fieldsOf(guest),
+      ...attributesToJson(guest),
       quorum: modelOf(cluster, guest.quorum),
       witness: guest.quorum?.values.witness?.text,
       groups: Object.fromEntries(guest.groups.map((group) => [group.name, groupData(group)])),
     })),
-    nlb_clusters: tableOf(cluster.nlbClusters, fieldsOf),
+    nlb_clusters: tableOf(cluster.nlbClusters, attributesToJson),
   };
 }

@@ -7,9 +7,10 @@ import { bytesPerMb } from '../../model/memory';
 import type { Dependency, PathValue, Ref, WitnessValue } from '../../model/values';
 
 /** A value in JSON. Undefined fields are left out. */
-export type Data = string | number | boolean | null | readonly Data[] | { readonly [name: string]: Data | undefined };
+export type JsonData =
+  string | number | boolean | null | readonly JsonData[] | { readonly [name: string]: JsonData | undefined };
 
-export type Fields = Readonly<Record<string, Data | undefined>>;
+export type JsonFields = Readonly<Record<string, JsonData | undefined>>;
 
 /** A value as the model has it (`src/model/values.ts`). */
 type Value =
@@ -41,14 +42,14 @@ function isList(value: Value): value is readonly (string | Ref)[] {
   return Array.isArray(value);
 }
 
-function dataOf({ type }: AttributeSchema, value: Value): Data {
+function dataOf({ type }: AttributeSchema, value: Value): JsonData {
   if (typeof value === 'number') {
     if (type === 'size') return value / bytesPerMb;
     if (type === 'speed') return writeSpeed(value);
     return type === 'duration' ? writeDuration(value) : value;
   }
   if (typeof value !== 'object') return value;
-  if (value instanceof Map) return Object.fromEntries<Data>(value);
+  if (value instanceof Map) return Object.fromEntries<JsonData>(value);
   if (isList(value)) return value.map(nameOf);
   if ('text' in value) return value.text;
   if ('operands' in value || 'ref' in value) return dependencyText(value);
@@ -56,7 +57,7 @@ function dataOf({ type }: AttributeSchema, value: Value): Data {
 }
 
 /** The attributes of an element by name, with defaults: sizes in MB, durations as in the language. Attributes without a value are left out. */
-export function fieldsOf({ kind, values }: { readonly kind: string; readonly values: object }): Fields {
+export function attributesToJson({ kind, values }: { readonly kind: string; readonly values: object }): JsonFields {
   const schema = blockSchema(kind);
   const entries = Object.entries(values) as [string, Value | undefined][];
   return Object.fromEntries(

@@ -37,10 +37,10 @@ export interface Draft {
   readonly hasFailed?: boolean;
 }
 
-/** Characters without a shape. The language does not allow them in names. */
+/** Invisible characters. The language does not allow them in names. */
 const invisible = /[\u200B\u200E\u200F\u202A-\u202E\u2060-\u2064\uFEFF]/g;
 
-/** The colors of a terminal, which text that was copied from one can contain. */
+/** ANSI color codes, which text that was copied from a terminal can contain. */
 const colorCodes = /\p{Cc}\[[\d;]*m/gu;
 
 /** Returns a name or text of the input on one line, without control characters. */
@@ -60,7 +60,7 @@ function quoted(text: string): string {
 const reserved: ReadonlySet<string> = new Set(['and', 'or', 'true', 'false']);
 
 /** A reference to a declared name, in quotes if it needs them. */
-export function writeName(name: string): string {
+export function writeDraftName(name: string): string {
   const plain = plainText(name);
   return isBareName(plain) && !reserved.has(plain.toLowerCase()) ? plain : writeString(plain);
 }
@@ -69,13 +69,13 @@ export function writeName(name: string): string {
 export function writeValue({ type }: AttributeSchema, value: NonNullable<DraftValue>): string {
   if (typeof value === 'object') {
     if ('written' in value) return value.written;
-    return `[${value.map(type === 'references' ? writeName : quoted).join(', ')}]`;
+    return `[${value.map(type === 'references' ? writeDraftName : quoted).join(', ')}]`;
   }
   if (typeof value === 'number' && type === 'size') return writeSize(value);
   if (typeof value === 'number' && type === 'duration') return writeDuration(value);
   if (typeof value === 'number' && type === 'speed') return writeSpeed(value);
   if (typeof value !== 'string') return String(value);
-  return type === 'reference' || type === 'keyword' ? writeName(value) : quoted(value);
+  return type === 'reference' || type === 'keyword' ? writeDraftName(value) : quoted(value);
 }
 
 function isDefault({ default: known }: AttributeSchema, value: DraftValue, version: Version): boolean {
@@ -236,7 +236,7 @@ export function writeDesign(heading: readonly string[], all: readonly Draft[], v
 }
 
 /** Hands out names that are unique without regard to case. */
-export class Names {
+export class UniqueNames {
   readonly #taken: Set<string>;
 
   constructor(taken: readonly string[]) {

@@ -1,7 +1,7 @@
 /** Leaves out the virtual machines that the user names, such as vCenter, which does not move to the new cluster. */
 import { withoutDanglingReferences } from './cluster/cluster';
 import type { Draft } from './draft';
-import type { Report } from './remark';
+import type { ImportReport } from './remark';
 
 /** The usual names of vCenter, of the controllers of Nutanix, and of the parents of Horizon's instant clones. */
 const platformMachine = /vcenter|(?:^|[^a-z])vcsa|^NTNX-.*-[CP]C?VM|^cp-(?:parent|replica|template)-/i;
@@ -26,7 +26,7 @@ export function withoutExcluded<T>(
   machines: readonly T[],
   nameOf: (machine: T) => string,
   patterns: readonly string[],
-  report: Report,
+  report: ImportReport,
 ): readonly T[] {
   const unused = new Set(patterns);
   const kept = machines.filter((machine) => {
@@ -54,7 +54,7 @@ const isMachine = ({ keyword }: Draft): boolean => keyword === 'virtual_machine'
 export function withoutExcludedBlocks(
   drafts: readonly Draft[],
   patterns: readonly string[],
-  report: Report,
+  report: ImportReport,
 ): readonly Draft[] {
   const machines = drafts.flatMap((draft) => [draft, ...(draft.blocks ?? [])]).filter(isMachine);
   const kept = new Set(withoutExcluded(machines, ({ label = '' }) => label, patterns, report));

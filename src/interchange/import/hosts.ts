@@ -4,7 +4,7 @@ import { countOf } from '../../util/text';
 import type { Version } from '../../language/schema/version';
 import type { Draft } from './draft';
 import { withoutDanglingReferences } from './cluster/cluster';
-import type { Remark, Report } from './remark';
+import type { Remark, ImportReport } from './remark';
 
 /** New hosts in place of those in the input. */
 export interface NewHosts {
@@ -19,7 +19,7 @@ export interface NewHosts {
 }
 
 /** The name and release that the user has chosen. They replace those of the input. */
-export interface NewCluster {
+export interface NewClusterOptions {
   readonly name?: string | undefined;
   readonly version?: Version | undefined;
 }
@@ -36,7 +36,7 @@ function asPlanned(draft: Draft): Draft {
  * Replaces the nodes of a design by equal new ones, HV01 and so on. It first drops all references to nodes, because the
  * old ones may have had the same names.
  */
-export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: Report): readonly Draft[] {
+export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: ImportReport): readonly Draft[] {
   const { first = 'HV01', count } = hosts;
   const [, beginning = first, digits = ''] = /^(.*?)(\d{1,9})$/.exec(first) ?? [];
   const reserve = hosts.reserve ?? (hosts.memory && recommendedReserve(hosts.memory));
@@ -76,7 +76,7 @@ export function withNewHosts(drafts: readonly Draft[], hosts: NewHosts, report: 
 export function withNewCluster(
   drafts: readonly Draft[],
   report: readonly Remark[],
-  { name, version }: NewCluster,
+  { name, version }: NewClusterOptions,
 ): { readonly drafts: readonly Draft[]; readonly report: readonly Remark[] } {
   const chosen = new Set([...(name === undefined ? [] : ['name']), ...(version === undefined ? [] : ['version'])]);
   const isOpen = (subject: string): boolean => !chosen.has(subject);

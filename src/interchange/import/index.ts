@@ -7,13 +7,13 @@ import { clusterDrafts, withoutDanglingReferences } from './cluster/cluster';
 import { withoutCommonValues } from './cluster/nodes';
 import { withDefaults, writeDesign, type Draft } from './draft';
 import { withoutExcluded, withoutExcludedBlocks } from './exclude';
-import { withNewCluster, withNewHosts, type NewCluster, type NewHosts } from './hosts';
+import { withNewCluster, withNewHosts, type NewClusterOptions, type NewHosts } from './hosts';
 import { chooseClusters } from './inventory/choice';
 import { inventoryDrafts } from './inventory/drafts';
 import type { Inventory, InventoryMachine } from './inventory/elements';
 import { readInventory } from './inventory/inventory';
 import { InputReader, type InputFile } from './read/inputs';
-import { ImportError, Report, type Remark } from './remark';
+import { ImportError, ImportReport, type Remark } from './remark';
 import { totalsOfImport, type ImportTotals } from './totals';
 
 export type { NewHosts } from './hosts';
@@ -33,18 +33,18 @@ export interface ImportOptions {
   readonly hosts: NewHosts | undefined;
   /** Names of virtual machines to leave out, with the wildcards `*` and `?`. */
   readonly exclude?: readonly string[];
-  readonly planned?: NewCluster;
+  readonly planned?: NewClusterOptions;
 }
 
 /** An imported design, with the report on what is missing, left out or assumed. */
-export interface Imported {
+export interface ImportedDesign {
   readonly text: string;
   readonly report: readonly Remark[];
   readonly totals: ImportTotals;
 }
 
 /** The blocks that an import finds, before they are written as a design. */
-export interface ImportedBlocks extends Omit<Imported, 'text'> {
+export interface ImportedBlocks extends Omit<ImportedDesign, 'text'> {
   readonly heading: string;
   readonly drafts: readonly Draft[];
   /** Number of hosts in the input. */
@@ -58,7 +58,7 @@ interface Converted {
 }
 
 /** Converts what PowerShell or an inventory tool has saved to a design. Throws `ImportError`. */
-export function importFiles(files: readonly InputFile[], options: ImportOptions): Imported {
+export function importFiles(files: readonly InputFile[], options: ImportOptions): ImportedDesign {
   const blocks = importBlocks(files, options);
   return { text: writeImport(blocks), report: blocks.report, totals: blocks.totals };
 }
@@ -66,7 +66,7 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
 /** Reads what PowerShell or an inventory tool has saved. Throws `ImportError`. */
 export function importBlocks(files: readonly InputFile[], options: ImportOptions): ImportedBlocks {
   const { decode, cluster, hosts, planned = {} } = options;
-  const report = new Report();
+  const report = new ImportReport();
   const { files: read, sheets } = new InputReader(decode, report).read(files);
   const tables = newestSnapshots(read, report);
   const inventory = tables.length > 0 ? undefined : readInventory(sheets, report);
@@ -132,7 +132,7 @@ function convertInventory(
   inventory: Inventory,
   wanted: readonly string[],
   { hosts, exclude = [] }: ImportOptions,
-  report: Report,
+  report: ImportReport,
 ): Converted {
   const chosen = chooseClusters(inventory, wanted, hosts !== undefined, report);
   const listed = withoutExcluded(chosen.machines, ({ name }) => name, exclude, report);
@@ -144,7 +144,7 @@ function convertCluster(
   files: readonly FileTables[],
   wanted: readonly string[],
   { exclude = [] }: ImportOptions,
-  report: Report,
+  report: ImportReport,
 ): Converted {
   if (wanted.length > 1)
     throw new ImportError('Only inventories such as an RVTools export can be combined. Import one cluster at a time.');

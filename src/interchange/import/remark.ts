@@ -9,7 +9,7 @@ export interface Remark {
   readonly text: string;
 }
 
-/** An input that cannot be imported. The message names the cause, the place and a way out. */
+/** An input that cannot be imported. The message names the cause, the place and what to do. */
 export class ImportError extends Error {
   /** `clusters`: names to choose from, if the input has several clusters and none was named. */
   constructor(
@@ -29,7 +29,7 @@ interface Collected extends Omit<Remark, 'subject' | 'text'> {
 }
 
 /** The import report while it is written. */
-export class Report {
+export class ImportReport {
   readonly #entries: Collected[] = [];
   readonly #collected = new Map<string, Collected>();
 

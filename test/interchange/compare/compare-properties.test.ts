@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareSettings, designSide, type Comparison, type Difference } from '../../../src/interchange/compare';
+import { compareSettings, designSide, type Comparison, type SettingDifference } from '../../../src/interchange/compare';
 import { format } from '../../../src/language/format/format';
 import { blockSchema } from '../../../src/language/schema/schema';
 import type { AttributeSchema } from '../../../src/language/schema/types';
@@ -15,7 +15,7 @@ function compare(a: string, b: string): Comparison {
 }
 
 /** `possible_owners of SQL: every node | HV01 | different`. */
-function lines(differences: readonly Difference[]): readonly string[] {
+function lines(differences: readonly SettingDifference[]): readonly string[] {
   return differences.map(({ subject, part, setting = '', a, b, verdict }) =>
     [`${setting} of ${part?.name ?? subject.name}`, String(a), String(b), verdict].join(' | '),
   );

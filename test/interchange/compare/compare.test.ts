@@ -4,7 +4,7 @@ import {
   designSide,
   importedSide,
   type Comparison,
-  type Difference,
+  type SettingDifference,
 } from '../../../src/interchange/compare';
 import { importBlocks } from '../../../src/interchange/import';
 import { clusterOf } from '../../support/design';
@@ -21,7 +21,7 @@ function importedFrom(tables: Json): ReturnType<typeof importedSide> {
 }
 
 /** `possible_owners of SQL: every node | HV01 | different`. */
-function lines(differences: readonly Difference[]): readonly string[] {
+function lines(differences: readonly SettingDifference[]): readonly string[] {
   return differences.map(({ subject, part, setting = '', a, b, verdict }) =>
     [`${setting} of ${part?.name ?? subject.name}`, String(a), String(b), verdict].join(' | '),
   );

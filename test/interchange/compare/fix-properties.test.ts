@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { compareSettings, designSide, type Difference } from '../../../src/interchange/compare';
+import { compareSettings, designSide, type SettingDifference } from '../../../src/interchange/compare';
 import { clusterOf } from '../../support/design';
 import { attributes, designWith } from './every-attribute';
 
-function differencesOf(design: string, real: string): readonly Difference[] {
+function differencesOf(design: string, real: string): readonly SettingDifference[] {
   const { differences, state } = compareSettings(designSide(clusterOf(design)), designSide(clusterOf(real)));
   return [...differences, ...state];
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compareSettings, designSide, fixScript, type Comparison } from '../../../src/interchange/compare';
-import { properties } from '../../../src/interchange/export/powershell/settings';
+import { propertyAttributes } from '../../../src/interchange/export/powershell/settings';
 import { writeString } from '../../../src/language/tokens';
 import { clusterOf } from '../../support/design';
 
@@ -158,7 +158,7 @@ group "WEB" { virtual_machine "WEB" { memory = 1GB  vhd "C:\\ClusterStorage\\${v
   it('is tested for all properties that the build script sets', () => {
     const tested = propertyRows.map(([kind, setting]) => `${kind} ${setting.split(' ')[0] ?? ''}`);
     expect(tested).toEqual(
-      Object.entries(properties).flatMap(([kind, names]) => names.map((name) => `${kind} ${name}`)),
+      Object.entries(propertyAttributes).flatMap(([kind, names]) => names.map((name) => `${kind} ${name}`)),
     );
   });
 

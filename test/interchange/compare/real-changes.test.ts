@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { compareSettings, designSide, importedSide, type Difference } from '../../../src/interchange/compare';
+import { compareSettings, designSide, importedSide, type SettingDifference } from '../../../src/interchange/compare';
 import { importBlocks } from '../../../src/interchange/import';
 import { collected, fileOf, group, machine, machineResources, node, type Json } from '../import/collected';
 
@@ -9,7 +9,7 @@ function side(tables: Json): ReturnType<typeof importedSide> {
   return importedSide(importBlocks([fileOf('cluster.json', JSON.stringify(tables))], options));
 }
 
-function line({ subject, part, setting = '', a, b }: Difference): string {
+function line({ subject, part, setting = '', a, b }: SettingDifference): string {
   return `${setting} of ${(part ?? subject).kind} ${(part ?? subject).name}: ${String(a)} → ${String(b)}`;
 }
 

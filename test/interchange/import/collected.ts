@@ -1,4 +1,4 @@
-import { importFiles, type Imported, type ImportOptions, type InputFile } from '../../../src/interchange/import';
+import { importFiles, type ImportedDesign, type ImportOptions, type InputFile } from '../../../src/interchange/import';
 import { decode } from '../../../src/io/text-files';
 
 /** Any part of what the collector script writes. */
@@ -79,7 +79,7 @@ export function collected(more: Json = {}): Json {
   };
 }
 
-export function imported(files: readonly InputFile[], options: Partial<ImportOptions> = {}): Imported {
+export function imported(files: readonly InputFile[], options: Partial<ImportOptions> = {}): ImportedDesign {
   const textOf = (bytes: Uint8Array): string => {
     const decoded = decode(bytes);
     return 'refused' in decoded ? '' : decoded.text;
@@ -92,11 +92,11 @@ export function fileOf(name: string, content: string | Uint8Array): InputFile {
 }
 
 /** The design from what the collector script wrote. */
-export function importCollected(tables: Json, options: Partial<ImportOptions> = {}): Imported {
+export function importCollected(tables: Json, options: Partial<ImportOptions> = {}): ImportedDesign {
   return imported([fileOf('cluster.json', JSON.stringify(tables))], options);
 }
 
 /** The report as lines `kind: text`. */
-export function reportOf({ report }: Imported): string {
+export function reportOf({ report }: ImportedDesign): string {
   return report.map(({ kind, text }) => `${kind}: ${text}`).join('\n');
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Imported } from '../../../src/interchange/import';
+import type { ImportedDesign } from '../../../src/interchange/import';
 import { collected, fileOf, group, imported, machine, machineResources, reportOf, type Json } from './collected';
 import { importSheets, vHost, whole, type Rows } from './workbooks';
 
-const importCsv = (text: string, name = 'list.csv'): Imported => imported([fileOf(name, text)]);
+const importCsv = (text: string, name = 'list.csv'): ImportedDesign => imported([fileOf(name, text)]);
 
 /** The totals of a running virtual machine with 8 processors and 32 GB, and one that is off with 2 and 4 GB. */
 const two = { vms: 2, running: 1, memory: 36_864, memory_running: 32_768, processors: 10, processors_running: 8 };

@@ -1,4 +1,5 @@
-/** The functions of build scripts for disks and volumes. */
+/** The PowerShell functions with which build scripts create disks and volumes. */
+
 export const diskFunctions = String.raw`
 # Returns those disks of a node that a resource of the cluster is for.
 function Select-Disk($Resource, $All) {

@@ -4,12 +4,12 @@ import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { isAssumed } from '../../../model/stated';
 import { formatList } from '../../../util/text';
-import { withKnownNames, type Part, type Script } from './parts';
-import { isSpace, volumeName } from './settings';
+import { withKnownNames, type ScriptPart, type ScriptContext } from './parts';
+import { isStorageSpace, volumeName } from './settings';
 import { literal } from './text';
 
 /** Disks that the script adds to the cluster. */
-export function disksOf(script: Script): readonly Disk[] {
+export function disksToAdd(script: ScriptContext): readonly Disk[] {
   const { cluster, missing } = script;
   const kindOf = ({ values }: Disk): string | undefined => cluster.storages.get(values.storage?.key)?.values.kind;
   const others = { smb: 'File shares', third_party: 'Disks of third-party storage' } as const;
@@ -28,11 +28,11 @@ export function disksOf(script: Script): readonly Disk[] {
 }
 
 /** New disks have no volume yet. Disks that virtual machines use directly stay without one on the hosts. */
-export function noteVolumes(disks: readonly Disk[], { cluster, missing }: Script): void {
+export function noteVolumes(disks: readonly Disk[], { cluster, missing }: ScriptContext): void {
   const direct = new Set(
     cluster.virtualMachines.all.flatMap(({ passthroughDisks }) => passthroughDisks.map(({ disk }) => disk.key)),
   );
-  const formatted = disks.filter((disk) => !direct.has(disk.key) && !isSpace(disk, cluster));
+  const formatted = disks.filter((disk) => !direct.has(disk.key) && !isStorageSpace(disk, cluster));
   if (formatted.length === 0) return;
   const drives = formatted.flatMap(({ name, values, volumes }) =>
     values.shared_volume ? [] : volumes.flatMap(({ path }) => (path ? [`${path.text} (${name})`] : [])),
@@ -41,10 +41,12 @@ export function noteVolumes(disks: readonly Disk[], { cluster, missing }: Script
   missing.push(`Volumes: initialize and format new disks first.${letters}`);
 }
 
-export function diskPart(disk: Disk, cluster: Cluster): Part {
+export function diskPart(disk: Disk, cluster: Cluster): ScriptPart {
   const path = disk.volumes[0]?.path?.text;
   const name = literal(disk.name);
   const shared = disk.values.shared_volume ? [`Add-SharedVolume ${name} ${literal(path ?? '')}`] : [];
-  const add = isSpace(disk, cluster) ? `Set-VolumeName ${name} ${literal(volumeName(disk))}` : `Add-Disk ${name}`;
+  const add = isStorageSpace(disk, cluster)
+    ? `Set-VolumeName ${name} ${literal(volumeName(disk))}`
+    : `Add-Disk ${name}`;
   return { element: disk, lines: [add, ...shared] };
 }

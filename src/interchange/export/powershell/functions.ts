@@ -1,8 +1,10 @@
+/** The PowerShell functions that build scripts call. */
+
 /**
- * The functions that build scripts use. Names of elements are always arguments or compared with `-eq`: cmdlets could take brackets and
- * asterisks in a name for wildcards. The cmdlets have no `-WhatIf` themselves, so `Step` asks instead.
+ * Names of elements are always arguments or compared with `-eq`: cmdlets could take brackets and asterisks in a name
+ * for wildcards. The cmdlets have no `-WhatIf` themselves, so `Step` asks instead.
  */
-export const functions = String.raw`
+export const buildFunctions = String.raw`
 $count = @{ Run = 0; Done = 0; Left = 0; Failed = 0 }
 # Resources of virtual machines that are not named as usual, for example 'Virtual Machine SQL01'.
 $realNames = @{}

@@ -13,9 +13,9 @@ import { hasAvailabilityGroup } from '../../../model/replicas';
 import { isAssumed, isStated } from '../../../model/stated';
 import type { Dependency, Ref } from '../../../model/values';
 import { formatList } from '../../../util/text';
-import { creationOf, ownFiles } from './machines';
+import { machineCreationCommands, unsharedDiskFiles } from './machines';
 import { initialParameters, resourceTypeOf, statedParameters } from './parameters';
-import type { Part, Script } from './parts';
+import type { ScriptPart, ScriptContext } from './parts';
 import { hashtable, statedProperties } from './settings';
 import { literal, literals } from './text';
 
@@ -32,7 +32,7 @@ export function machineOfResource(resource: Resource, { resources }: Group): Vir
 }
 
 /** The name that a resource gets in the cluster. `Add-ClusterVirtualMachineRole` names those of a virtual machine after it. */
-export function clusterName(resource: Resource, group: Group): string {
+export function resourceNameInCluster(resource: Resource, group: Group): string {
   if (isDiskResource(resource)) return resource.disk.name;
   if (!isVirtualMachine(resource) && !isConfiguration(resource)) return resource.name;
   return `${resourceTypeOf(resource) ?? ''} ${(machineOfResource(resource, group) ?? resource).name}`;
@@ -57,7 +57,7 @@ function hasAndWithinOr(dependency: Dependency, isWithinOr = false): boolean {
  * The dependencies of a resource as a PowerShell expression. Undefined if they have a file share, which is not a resource, a name with brackets,
  * which have a meaning there, or `and` within `or`, which cannot be read back reliably. `lookUp`: the command that returns a resource whose name only the cluster knows.
  */
-export function dependenciesOf(
+export function dependencyExpression(
   { values: { depends_on: dependency } }: Resource,
   group: Group,
   lookUp: (resource: Resource) => string | undefined = () => undefined,
@@ -71,7 +71,7 @@ export function dependenciesOf(
       continue;
     }
     const provider = group.resources.find(({ key }) => key === piece.key);
-    const name = provider ? clusterName(provider, group) : piece.name;
+    const name = provider ? resourceNameInCluster(provider, group) : piece.name;
     if (provider?.kind === 'file_share' || /[[\]]/.test(name)) return undefined;
     const command = provider && lookUp(provider);
     if (command !== undefined) terms.push(literal(text), `(${command}).Name`);
@@ -80,13 +80,13 @@ export function dependenciesOf(
   return terms.length === 0 ? literal(text) : `(${[...terms, literal(text)].join(' + ')})`;
 }
 
-/** The argument with which a step leaves what the design only implies as it is, unless this run has added the element. */
+/** The argument that makes a step leave an implied value unchanged, unless this run has added the element. */
 function keepUnlessNew(table: 'newGroups' | 'newMachines', name: string): string {
   return `-Keep:(-not $${table}[${literal(name)}])`;
 }
 
 /** Whether the script can create a resource, or it comes with a disk or virtual machine. */
-function isBuilt(resource: Resource, { missing }: Script): boolean {
+function isBuilt(resource: Resource, { missing }: ScriptContext): boolean {
   if (resource.kind === 'file_share')
     missing.push(
       `File share ${resource.name}: create it with New-SmbShare -ScopeName. It is not a resource of the cluster.`,
@@ -96,9 +96,9 @@ function isBuilt(resource: Resource, { missing }: Script): boolean {
   return false;
 }
 
-function creationLines(resource: Resource, group: Group, { cluster, missing }: Script): readonly string[] {
+function creationLines(resource: Resource, group: Group, { cluster, missing }: ScriptContext): readonly string[] {
   if (isVirtualMachine(resource) || isConfiguration(resource)) return [];
-  const [name, of] = [literal(clusterName(resource, group)), literal(group.name)];
+  const [name, of] = [literal(resourceNameInCluster(resource, group)), literal(group.name)];
   if (isDiskResource(resource)) {
     const move = `Move-Disk ${name} ${of}`;
     return [resource.isImplied ? `${move} ${keepUnlessNew('newGroups', group.name)}` : move];
@@ -111,19 +111,19 @@ function creationLines(resource: Resource, group: Group, { cluster, missing }: S
   return [`Add-Resource ${name} ${literal(resourceTypeOf(resource) ?? '')} ${of} ${hashtable(parameters) ?? '@{}'}`];
 }
 
-function dependencyLines(resource: Resource, group: Group, { cluster, missing }: Script): readonly string[] {
+function dependencyLines(resource: Resource, group: Group, { cluster, missing }: ScriptContext): readonly string[] {
   const { depends_on: dependency } = resource.values;
   const isWritten = isStated(cluster, resource, 'depends_on');
   // A virtual machine depends on its configuration from the start.
   if (!dependency || (!isWritten && dependency.kind === 'resource' && isVirtualMachine(resource))) return [];
-  const expression = dependenciesOf(resource, group);
+  const expression = dependencyExpression(resource, group);
   if (expression === undefined) {
     missing.push(
       `Resource ${resource.name}: set its dependencies by hand, because they have a file share, a name with brackets, or “and” within “or”.`,
     );
     return [];
   }
-  const line = `Set-Dependency ${literal(clusterName(resource, group))} ${expression}`;
+  const line = `Set-Dependency ${literal(resourceNameInCluster(resource, group))} ${expression}`;
   const { name } = machineOfResource(resource, group) ?? resource;
   return [isWritten ? line : `${line} ${keepUnlessNew('newMachines', name)}`];
 }
@@ -138,9 +138,9 @@ export function setsOwners(
   return isStated(cluster, element, list) && !hasAvailabilityGroup(group);
 }
 
-function settingLines(resource: Resource, group: Group, script: Script): readonly string[] {
+function settingLines(resource: Resource, group: Group, script: ScriptContext): readonly string[] {
   const { cluster } = script;
-  const name = literal(clusterName(resource, group));
+  const name = literal(resourceNameInCluster(resource, group));
   const parameters = hashtable(
     isVirtualMachine(resource)
       ? statedProperties(resource, 'machine', cluster)
@@ -157,7 +157,7 @@ function settingLines(resource: Resource, group: Group, script: Script): readonl
 }
 
 /** The steps for a group: its virtual machines, resources and settings. */
-export function groupPart(group: Group, script: Script): Part {
+export function groupPart(group: Group, script: ScriptContext): ScriptPart {
   const name = literal(group.name);
   const machines = group.resources.filter(isVirtualMachine);
   const { cluster } = script;
@@ -165,7 +165,7 @@ export function groupPart(group: Group, script: Script): Part {
   const settings = hashtable(statedProperties(group, 'group', cluster));
   const { anti_affinity_class_names: classes, preferred_owners: owners, preferred_site: site } = group.values;
   const lines = [
-    // All exist before one depends on another.
+    // All resources are created before any dependency is set.
     ...resources.flatMap((resource) => creationLines(resource, group, script)),
     ...resources.flatMap((resource) => settingLines(resource, group, script)),
     // Before failback is switched on: it would move the group to its old preferred owner.
@@ -179,7 +179,7 @@ export function groupPart(group: Group, script: Script): Part {
     ...(classes?.length ? [`Set-AntiAffinity ${name} ${literals(classes)}`] : []),
   ];
   const others = resources.filter((resource) => !isVirtualMachine(resource) && !isConfiguration(resource));
-  const names = literals(others.map((resource) => clusterName(resource, group)));
+  const names = literals(others.map((resource) => resourceNameInCluster(resource, group)));
   const confirm = others.length > 0 ? [`Confirm-Place ${name} ${names}`] : [];
   const host = script.hosts.get(group.key);
   if (machines.length === 0)
@@ -199,9 +199,9 @@ export function groupPart(group: Group, script: Script): Part {
     element: group,
     lines: [
       ...machines.flatMap((machine) => [
-        `New-Machine ${literal(machine.name)} ${name} ${ownFiles(machine, cluster)} {`,
+        `New-Machine ${literal(machine.name)} ${name} ${unsharedDiskFiles(machine, cluster)} {`,
         ...moves,
-        ...creationOf(machine, host, cluster, undefined, numberOf).map((line) => `    ${line}`),
+        ...machineCreationCommands(machine, host, cluster, undefined, numberOf).map((line) => `    ${line}`),
         '}',
       ]),
       `if (${exist}) {`,

@@ -1,4 +1,4 @@
-/** What scripts leave to the administrator: hardware, replicas, and roles that other tools create. */
+/** The work that scripts leave to the administrator: hardware, replicas, and roles that other tools create. */
 import { adaptersOf } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';

@@ -143,7 +143,7 @@ function storeOf(machine: VirtualMachine, cluster: Cluster): string | undefined 
 }
 
 /** The virtual switches of a virtual machine. Without any in the design, it gets that of its host if there is only one. */
-export function switchesOf(
+export function switchesToConnect(
   { values }: VirtualMachine,
   owner: string | undefined,
   { nodes }: Cluster,
@@ -174,8 +174,8 @@ function drivesOf(vhds: readonly Vhd[]): readonly Vhd[] {
 }
 
 /** The files of disks that no other virtual machine may have. */
-export function ownFiles({ vhds }: VirtualMachine, cluster: Cluster): string {
-  const own = drivesOf(vhds).filter(({ path }) => sharingOf(path.text, cluster) === '');
+export function unsharedDiskFiles({ vhds }: VirtualMachine, cluster: Cluster): string {
+  const own = drivesOf(vhds).filter(({ path }) => diskSharingParameters(path.text, cluster) === '');
   return literals(own.map(({ path }) => path.text));
 }
 
@@ -183,7 +183,7 @@ export function ownFiles({ vhds }: VirtualMachine, cluster: Cluster): string {
  * Parameters of `Add-VMHardDiskDrive` that let several virtual machines open a disk, as the nodes of a guest cluster do. Without them, only the
  * first one starts. Such a disk needs a SCSI controller. Empty for other disks.
  */
-export function sharingOf(path: string, cluster: Cluster): string {
+export function diskSharingParameters(path: string, cluster: Cluster): string {
   const isShared = diskFormatOf(path)?.ending === '.vhds' || sharedFilesOf(cluster).has(path.toLowerCase());
   return isShared && isAtLeast(cluster.version, '2012R2') ? ' -ControllerType SCSI -SupportPersistentReservations' : '';
 }
@@ -193,14 +193,14 @@ export function sharingOf(path: string, cluster: Cluster): string {
  * `realPath`: returns where a path of the design is in the cluster. `numberOf`: writes the command that returns the number of a physical disk on
  * the host. Later commands get the object from `New-VM`, because `-VMName` is a pattern.
  */
-export function creationOf(
+export function machineCreationCommands(
   machine: VirtualMachine,
   owner: string | undefined,
   cluster: Cluster,
   realPath = (path: string): string => path,
   numberOf = (disk: string): string => `Read-Host ${literal(`Number of disk ${disk}`)}`,
 ): readonly string[] {
-  const { memory, minimum_memory: least, maximum_memory: most, processors, generation } = machine.values;
+  const { memory, minimum_memory: minimum, maximum_memory: maximum, processors, generation } = machine.values;
   const { automatic_critical_error_action_timeout: critical, processor_compatibility: isCompatible } = machine.values;
   const host = owner === undefined ? '' : ` -ComputerName ${literal(owner)}`;
   const { version } = cluster;
@@ -209,7 +209,7 @@ export function creationOf(
   const bytes = (parameter: string, value: number | undefined): string =>
     option(parameter, value === undefined ? undefined : writeSize(value));
   const store = storeOf(machine, cluster);
-  const [network, ...networks] = switchesOf(machine, owner, cluster);
+  const [network, ...networks] = switchesToConnect(machine, owner, cluster);
   const drives = drivesOf(machine.vhds);
   const parents = machine.vhds.filter((vhd) => !drives.includes(vhd));
   const createDisks = [...parents, ...drives].map(({ path: { text }, values: disk }) => {
@@ -222,14 +222,14 @@ export function creationOf(
   });
   const attached = drives.map(({ path: { text } }) => ({
     path: literal(realPath(text)),
-    sharing: sharingOf(text, cluster),
+    sharing: diskSharingParameters(text, cluster),
   }));
   // New-VM cannot share a disk.
   const first = attached.find(({ sharing }) => sharing === '');
   const dynamic =
-    most === undefined && least === undefined
+    maximum === undefined && minimum === undefined
       ? ''
-      : ` -DynamicMemory${bytes('MemoryMinimumBytes', least)}${bytes('MemoryMaximumBytes', most)}`;
+      : ` -DynamicMemory${bytes('MemoryMinimumBytes', minimum)}${bytes('MemoryMaximumBytes', maximum)}`;
   const timeout =
     critical === usualTimeout || !isAtLeast(version, '2016')
       ? ''
@@ -269,7 +269,7 @@ export function creationOf(
  * The host for the virtual machines of each group, by the key of the group: the declared owner, or the node on which a simulation places the group.
  * If the design cannot be simulated, the possible owners take turns.
  */
-export function hostsOf(cluster: Cluster): ReadonlyMap<string, string> {
+export function hostsByGroup(cluster: Cluster): ReadonlyMap<string, string> {
   const groups = cluster.groups.all;
   const canPlace = groups.some(({ values }) => values.owner === undefined) && withoutMemory(cluster).length === 0;
   const state =

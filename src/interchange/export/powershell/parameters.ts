@@ -80,7 +80,10 @@ function folderOf(commandLine = ''): string | undefined {
   return (program?.[1] ?? program?.[2])?.replace(/\\[^\\]*$/, '').replace(/^\w:$/, '$&\\');
 }
 
-/** What Windows requires of a new resource, by what it is called in a message; undefined where the design does not determine it. */
+/**
+ * The properties that Windows requires of a new resource, by their names in messages. A value is undefined if the
+ * design does not determine it.
+ */
 function requiredParameters(
   resource: Resource,
   cluster: Cluster,

@@ -1,20 +1,20 @@
-/** What a build script is made of while it is written. */
+/** The parts of a build script, and its state while it is written. */
 import type { Declaration } from '../../../language/declaration';
 import type { Block } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
 import { formatList } from '../../../util/text';
 
 /** A script that is being written. */
-export interface Script {
+export interface ScriptContext {
   readonly cluster: Cluster;
   /** Hosts of virtual machines, by the key of their group. */
   readonly hosts: ReadonlyMap<string, string>;
-  /** What it does not do, in sentences. */
+  /** Sentences about the work that the script leaves to the administrator. */
   readonly missing: string[];
 }
 
 /** The commands for one element of the design. */
-export interface Part {
+export interface ScriptPart {
   readonly element: {
     readonly kind: string;
     readonly name: string;
@@ -29,7 +29,7 @@ export function withKnownNames<T extends { readonly name: string }>(
   all: readonly T[],
   isMadeUp: (one: T) => boolean,
   what: string,
-  { missing }: Script,
+  { missing }: ScriptContext,
 ): readonly T[] {
   const names = all.filter(isMadeUp).map(({ name }) => name);
   if (names.length > 0)

@@ -1,4 +1,6 @@
-/** What the scripts that change a cluster have in common: their requirements, and the functions with which they read back what they have set. */
+/**
+ * The beginning of every script that changes a cluster: its requirements, and the functions that read back settings.
+ */
 import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 

@@ -8,15 +8,21 @@ import { isAssumed, isStated } from '../../../model/stated';
 import { formatList } from '../../../util/text';
 import { locatorOf } from '../../diagnostics';
 import { diskFunctions } from './disk-functions';
-import { diskPart, disksOf, noteVolumes } from './disks';
-import { functions } from './functions';
+import { diskPart, disksToAdd, noteVolumes } from './disks';
+import { buildFunctions } from './functions';
 import { groupPart, hasAssumedName } from './groups';
 import { infrastructureNotes, isCreatedElsewhere } from './infrastructure';
-import { creationOf, hostsOf, machineFunctions, ownFiles, switchesOf } from './machines';
-import { withKnownNames, type Part, type Script } from './parts';
+import {
+  machineCreationCommands,
+  hostsByGroup,
+  machineFunctions,
+  unsharedDiskFiles,
+  switchesToConnect,
+} from './machines';
+import { withKnownNames, type ScriptPart, type ScriptContext } from './parts';
 import { firstCommands, hasHyperVCmdlets, noCmdlets, readBackFunctions, requirements } from './preamble';
 import { quorumChange } from './quorum';
-import { hashtable, isSpace, newVolume, statedProperties } from './settings';
+import { hashtable, isStorageSpace, newVolume, statedProperties } from './settings';
 import { commentText, literal, literals, scriptText } from './text';
 
 /** A build script and what it leaves to the administrator. */
@@ -25,7 +31,7 @@ export interface BuildScript {
   readonly missing: readonly string[];
 }
 
-function domainParts(script: Script): readonly Part[] {
+function domainParts(script: ScriptContext): readonly ScriptPart[] {
   const { cluster, missing } = script;
   if (cluster.sites.all.length + cluster.racks.all.length === 0) return [];
   if (!isAtLeast(cluster.version, '2016')) {
@@ -34,8 +40,8 @@ function domainParts(script: Script): readonly Part[] {
   }
   const sites = withKnownNames(cluster.sites.all, (site) => isAssumed(site), 'Sites', script);
   return [
-    ...sites.map((site): Part => ({ element: site, lines: [`Add-FaultDomain ${literal(site.name)} Site`] })),
-    ...cluster.racks.all.map((rack): Part => {
+    ...sites.map((site): ScriptPart => ({ element: site, lines: [`Add-FaultDomain ${literal(site.name)} Site`] })),
+    ...cluster.racks.all.map((rack): ScriptPart => {
       const [name, site] = [literal(rack.name), rack.values.site];
       const place = site ? [`Set-FaultDomain ${name} ${literal(site.name)}`] : [];
       return { element: rack, lines: [`Add-FaultDomain ${name} Rack`, ...place] };
@@ -44,7 +50,7 @@ function domainParts(script: Script): readonly Part[] {
 }
 
 /** A node gets its rack before it joins: Storage Spaces Direct takes its drives at once (Microsoft, Adding servers or drives). */
-function nodePart(node: ClusterNode, cluster: Cluster): Part {
+function nodePart(node: ClusterNode, cluster: Cluster): ScriptPart {
   const name = literal(node.name);
   const site = cluster.sites.get(node.values.site?.key);
   const domain = node.values.rack ?? (site && !isAssumed(site) ? site : undefined);
@@ -59,8 +65,8 @@ function nodePart(node: ClusterNode, cluster: Cluster): Part {
   return { element: node, lines };
 }
 
-function networkParts({ cluster, missing }: Script): readonly Part[] {
-  return cluster.networks.all.flatMap((network): readonly Part[] => {
+function networkParts({ cluster, missing }: ScriptContext): readonly ScriptPart[] {
+  return cluster.networks.all.flatMap((network): readonly ScriptPart[] => {
     const address = network.values.subnet?.split('/')[0];
     if (address === undefined) {
       missing.push(`Network ${network.name}: name it yourself, because its subnet is missing in the design.`);
@@ -82,13 +88,13 @@ export const ruleTypes = {
   different_fault_domain: 'DifferentFaultDomain',
 } as const;
 
-function affinityParts({ cluster, missing }: Script): readonly Part[] {
+function affinityParts({ cluster, missing }: ScriptContext): readonly ScriptPart[] {
   const rules = cluster.affinityRules.all;
   if (rules.length > 0 && !isAtLeast(cluster.version, '2022')) {
     missing.push('Affinity rules: Windows Server has them from 2022 on.');
     return [];
   }
-  return rules.flatMap((rule): readonly Part[] => {
+  return rules.flatMap((rule): readonly ScriptPart[] => {
     const { kind, groups = [] } = rule.values;
     const names = literals(groups.map(({ name }) => name));
     return kind && isStated(cluster, rule, 'groups')
@@ -98,29 +104,29 @@ function affinityParts({ cluster, missing }: Script): readonly Part[] {
 }
 
 /** Virtual machines outside the cluster. */
-function machineParts(script: Script): readonly Part[] {
+function machineParts(script: ScriptContext): readonly ScriptPart[] {
   const { cluster, missing } = script;
   if (!hasHyperVCmdlets(cluster.version)) return [];
   const all = cluster.virtualMachines.all.filter(({ group }) => group === '');
   const outside = withKnownNames(all, (machine) => isAssumed(machine), 'Virtual machines', script);
-  const homeless = outside.filter(({ values }) => values.host === undefined).map(({ name }) => name);
-  if (homeless.length > 0)
-    missing.push(`Virtual machines whose host is missing in the design: ${formatList(homeless)}.`);
-  return outside.flatMap((machine): readonly Part[] => {
+  const withoutHost = outside.filter(({ values }) => values.host === undefined).map(({ name }) => name);
+  if (withoutHost.length > 0)
+    missing.push(`Virtual machines whose host is missing in the design: ${formatList(withoutHost)}.`);
+  return outside.flatMap((machine): readonly ScriptPart[] => {
     const { host } = machine.values;
     if (!host) return [];
-    const lines = creationOf(machine, host.name, cluster).map((line) => `    ${line}`);
+    const lines = machineCreationCommands(machine, host.name, cluster).map((line) => `    ${line}`);
     return [
       {
         element: machine,
-        lines: [`New-Machine ${literal(machine.name)} '' ${ownFiles(machine, cluster)} {`, ...lines, '}'],
+        lines: [`New-Machine ${literal(machine.name)} '' ${unsharedDiskFiles(machine, cluster)} {`, ...lines, '}'],
       },
     ];
   });
 }
 
 /** Start orders come after all groups, because they name several. */
-function orderParts(groups: readonly Group[], { cluster, missing }: Script): readonly Part[] {
+function orderParts(groups: readonly Group[], { cluster, missing }: ScriptContext): readonly ScriptPart[] {
   const ordered = groups.filter(
     (group) => group.values.starts_after?.length && isStated(cluster, group, 'starts_after'),
   );
@@ -128,24 +134,24 @@ function orderParts(groups: readonly Group[], { cluster, missing }: Script): rea
     missing.push('The order in which groups start (starts_after): Windows Server has it from 2016 on.');
     return [];
   }
-  return ordered.map((group): Part => {
+  return ordered.map((group): ScriptPart => {
     const others = literals((group.values.starts_after ?? []).map(({ name }) => name));
     return { element: group, lines: [`Set-StartOrder ${literal(group.name)} ${others}`] };
   });
 }
 
 /** Groups without virtual machines: cmdlets create their resources offline. A group of virtual machines is online if these run. */
-function startParts(groups: readonly Group[]): readonly Part[] {
+function startParts(groups: readonly Group[]): readonly ScriptPart[] {
   return groups
     .filter(
       ({ resources, values: { priority, state = priority === 'no_auto_start' ? 'offline' : 'online' } }) =>
         state === 'online' && resources.length > 0 && !resources.some(isVirtualMachine),
     )
-    .map((group): Part => ({ element: group, lines: [`Start-Group ${literal(group.name)}`] }));
+    .map((group): ScriptPart => ({ element: group, lines: [`Start-Group ${literal(group.name)}`] }));
 }
 
 /** Groups that the script builds. */
-function groupsOf(script: Script): readonly Group[] {
+function groupsOf(script: ScriptContext): readonly Group[] {
   const { groups, version } = script.cluster;
   const possible = groups.all
     .filter((group) => !isCreatedElsewhere(group))
@@ -153,8 +159,8 @@ function groupsOf(script: Script): readonly Group[] {
   return withKnownNames(possible, hasAssumedName, 'Groups or their virtual machines', script);
 }
 
-/** Lists that an import has only in part. */
-function noteAssumed({ cluster, missing }: Script): void {
+/** Adds a note for lists that an import has only in part. */
+function noteAssumed({ cluster, missing }: ScriptContext): void {
   const lists = [...cluster.groups.all, ...cluster.resources.all, ...cluster.affinityRules.all].flatMap(
     ({ name, values }) =>
       (values.assumed ?? []).flatMap((attribute) => (attribute === 'name' ? [] : `${attribute} of ${name}`)),
@@ -163,7 +169,7 @@ function noteAssumed({ cluster, missing }: Script): void {
     missing.push(`What an import has only in part: ${formatList(lists)}. Complete it, and remove assumed.`);
 }
 
-function quorumLines({ cluster, missing }: Script): readonly string[] {
+function quorumLines({ cluster, missing }: ScriptContext): readonly string[] {
   const key =
     "$(if ($WitnessKey) { $WitnessKey } else { Read-Host 'Access key of the storage account' -AsSecureString })";
   if (cluster.quorum?.values.local_account === true) {
@@ -184,7 +190,7 @@ function quorumLines({ cluster, missing }: Script): readonly string[] {
   return [`Step ${literal(`Quorum: ${what}`)} { ${isUsual}${change.test} } { ${change.command} }`];
 }
 
-function clusterParts(script: Script): readonly Part[] {
+function clusterParts(script: ScriptContext): readonly ScriptPart[] {
   const { cluster } = script;
   const { settings: element, version } = cluster;
   if (!element) return [];
@@ -202,8 +208,8 @@ function clusterParts(script: Script): readonly Part[] {
   return lines.length > 0 ? [{ element, lines }] : [];
 }
 
-/** What happens inside virtual machines, or before the cluster exists. */
-function noteOthers({ cluster, hosts, missing }: Script): void {
+/** Adds notes for the work inside virtual machines, and for the work before the cluster exists. */
+function noteOthers({ cluster, hosts, missing }: ScriptContext): void {
   const namesOf = (all: readonly { readonly name: string }[]): string => formatList(all.map(({ name }) => name));
   const inside = [...cluster.guestClusters.all, ...cluster.nlbClusters.all];
   if (inside.length > 0) missing.push(`Clusters inside virtual machines: ${namesOf(inside)}.`);
@@ -217,7 +223,8 @@ function noteOthers({ cluster, hosts, missing }: Script): void {
     return;
   }
   const unconnected = machines.filter(
-    (machine) => switchesOf(machine, hosts.get(machine.group) ?? machine.values.host?.name, cluster).length === 0,
+    (machine) =>
+      switchesToConnect(machine, hosts.get(machine.group) ?? machine.values.host?.name, cluster).length === 0,
   ).length;
   const connect =
     unconnected > 0
@@ -230,24 +237,24 @@ function noteOthers({ cluster, hosts, missing }: Script): void {
 
 /** Writes a PowerShell script that builds the cluster of a design. */
 export function buildScript({ cluster, documents }: Design): BuildScript {
-  const script: Script = { cluster, hosts: hostsOf(cluster), missing: [] };
+  const script: ScriptContext = { cluster, hosts: hostsByGroup(cluster), missing: [] };
   const locate = locatorOf(documents);
-  const placeLine = ({ declaration, block }: Part['element']): string => {
+  const placeLine = ({ declaration, block }: ScriptPart['element']): string => {
     const { file, range } = locate({ declaration, span: block.header });
     return `$at = ${literal(`${file.split(/[\\/]/).at(-1) ?? file}:${range.start.line + 1}`)}`;
   };
-  const write = ({ element, lines }: Part): readonly string[] => [
+  const write = ({ element, lines }: ScriptPart): readonly string[] => [
     '',
     `# ${commentText(`${element.kind} ${element.name}`)}`,
     placeLine(element),
     ...lines,
   ];
-  const disks = disksOf(script);
+  const disks = disksToAdd(script);
   const nodes = cluster.nodes.all;
   const groups = groupsOf(script);
   const hasMachines = cluster.virtualMachines.all.length > 0 && hasHyperVCmdlets(cluster.version);
   const first = [...domainParts(script), ...nodes.map((node) => nodePart(node, cluster))];
-  const parts: readonly Part[] = [
+  const parts: readonly ScriptPart[] = [
     ...networkParts(script),
     ...disks.map((disk) => diskPart(disk, cluster)),
     ...clusterParts(script),
@@ -262,7 +269,7 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
   noteOthers(script);
   noteVolumes(disks, script);
   const missing = cluster.version === '2008' ? [noCmdlets] : script.missing;
-  const spaces = disks.filter((disk) => isSpace(disk, cluster));
+  const spaces = disks.filter((disk) => isStorageSpace(disk, cluster));
   const volumes = spaces.map((disk) => `${literal(disk.name)} = ${literal(newVolume(disk, cluster))}`);
   const sizes = disks
     .filter((disk) => !spaces.includes(disk))
@@ -309,7 +316,7 @@ export function buildScript({ cluster, documents }: Design): BuildScript {
     `$nodes = ${literals(nodes.map(({ name }) => name))}`,
     `$designed = ${literals(cluster.virtualMachines.all.map(({ name }) => name))}`,
     '',
-    [readBackFunctions, functions, diskFunctions, ...(hasMachines ? [machineFunctions] : [])].join('\n\n'),
+    [readBackFunctions, buildFunctions, diskFunctions, ...(hasMachines ? [machineFunctions] : [])].join('\n\n'),
     '',
     '$existing = try { (Get-Cluster).Name } catch { $null }',
     'if ($existing -and $existing -ne $clusterName) { throw "This computer belongs to the cluster $existing, not to $clusterName." }',

@@ -19,7 +19,10 @@ const units: Readonly<Record<string, number>> = {
   quarantine_duration: 1000,
 };
 
-/** Numbers of the words that cmdlets have as numbers. Windows does not support the role `client` (CLUSTER_NETWORK_ROLE). */
+/**
+ * The numbers that cmdlets use for the words of the language. Windows does not support the role `client`
+ * (CLUSTER_NETWORK_ROLE).
+ */
 const numbers: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   role: { none: 0, cluster: 1, cluster_and_client: 3 },
   auto_balancer_mode: { off: 0, on_join: 1, always: 2 },
@@ -31,7 +34,7 @@ const numbers: Readonly<Record<string, Readonly<Record<string, number>>>> = {
 };
 
 /** The attributes that each kind has as properties of its cluster object. */
-export const properties: Readonly<
+export const propertyAttributes: Readonly<
   Record<'cluster' | 'node' | 'network' | 'group' | 'resource' | 'machine', readonly string[]>
 > = {
   cluster: [
@@ -100,11 +103,11 @@ export function propertyOf(kind: string, name: string, value: unknown, version: 
 /** The properties of an element that the design states. */
 export function statedProperties(
   element: DeclaredElement,
-  of: keyof typeof properties,
+  of: keyof typeof propertyAttributes,
   cluster: Cluster,
 ): readonly Property[] {
   const values = new Map<string, unknown>(Object.entries(element.values));
-  return properties[of].flatMap((name) => {
+  return propertyAttributes[of].flatMap((name) => {
     const property =
       isStated(cluster, element, name) && propertyOf(element.kind, name, values.get(name), cluster.version);
     return property ? [property] : [];
@@ -119,7 +122,7 @@ export function defaultOf(kind: string, name: string, version: Version): unknown
 }
 
 /** Whether a disk is a volume of Storage Spaces Direct. */
-export function isSpace({ values }: Disk, { storages }: Cluster): boolean {
+export function isStorageSpace({ values }: Disk, { storages }: Cluster): boolean {
   const storage = storages.get(values.storage?.key);
   return storage !== undefined && isPool(storage);
 }

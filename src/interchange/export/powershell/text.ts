@@ -25,7 +25,7 @@ export function commentText(text: string): string {
   return text.replace(control, ' ');
 }
 
-/** The text of a script file. Without the mark at its beginning, Windows PowerShell would read it as ANSI text. */
+/** The text of a script file. Without the byte order mark, Windows PowerShell would read it as ANSI text. */
 export function scriptText(lines: readonly string[]): string {
   return `\uFEFF${lines.join('\n').replace(/\r?\n/g, '\r\n')}`;
 }

@@ -1,9 +1,9 @@
 /** Chooses the cluster to import from files that PowerShell has written. */
 
 import { countOf, formatList } from '../../../util/text';
-import { textOf, type Fields } from '../read/record';
+import { textProperty, type Fields } from '../read/record';
 import type { TableName, Tables } from '../read/tables';
-import { ImportError, type Report } from '../remark';
+import { ImportError, type ImportReport } from '../remark';
 import { nodeKey } from './records';
 
 /** The tables of a file, and the cluster that they are about if the file has its settings. */
@@ -24,15 +24,15 @@ export interface ChosenCluster {
 /** Returns the name of the cluster whose settings a file has; undefined if it has none or several. */
 export function clusterIn(tables: Tables): string | undefined {
   const [first, second] = tables.get('Cluster') ?? [];
-  return first && !second ? textOf(first, 'Name') : undefined;
+  return first && !second ? textProperty(first, 'Name') : undefined;
 }
 
 /** Keeps only the newest of the files that the collector script has written about a cluster. */
-export function newestSnapshots(files: readonly FileTables[], report: Report): readonly FileTables[] {
+export function newestSnapshots(files: readonly FileTables[], report: ImportReport): readonly FileTables[] {
   const newest = new Map<string, FileTables>();
   const keyOf = ({ cluster }: FileTables): string => nodeKey(cluster ?? '');
   const idIn = ({ tables }: FileTables): string | undefined =>
-    tables.get('Cluster')?.flatMap((one) => textOf(one, 'Id') ?? [])[0];
+    tables.get('Cluster')?.flatMap((one) => textProperty(one, 'Id') ?? [])[0];
   for (const file of files) {
     const known = newest.get(keyOf(file));
     if (file.collected !== undefined && known && idIn(known) !== idIn(file))
@@ -52,7 +52,7 @@ export function newestSnapshots(files: readonly FileTables[], report: Report): r
 /** Collects the records of one cluster. Throws `ImportError` if the files have several and none is named. */
 export function chooseCluster(files: readonly FileTables[], wanted: string | undefined): ChosenCluster {
   const nameOf = (table: TableName, record: Fields, file: FileTables): string | undefined =>
-    table === 'Cluster' ? textOf(record, 'Name') : (textOf(record, 'Cluster') ?? file.cluster);
+    table === 'Cluster' ? textProperty(record, 'Name') : (textProperty(record, 'Cluster') ?? file.cluster);
   const names = new Map<string, string>();
   const nodes = new Map<string, Set<string>>();
   for (const file of files) {
@@ -62,7 +62,8 @@ export function chooseCluster(files: readonly FileTables[], wanted: string | und
         if (name === undefined) continue;
         const key = nodeKey(name);
         if (!names.has(key)) names.set(key, name);
-        if (table === 'Nodes') nodes.set(key, (nodes.get(key) ?? new Set()).add(nodeKey(textOf(record, 'Name') ?? '')));
+        if (table === 'Nodes')
+          nodes.set(key, (nodes.get(key) ?? new Set()).add(nodeKey(textProperty(record, 'Name') ?? '')));
       }
     }
   }
@@ -79,7 +80,7 @@ export function chooseCluster(files: readonly FileTables[], wanted: string | und
   const isChosen = (table: TableName, record: Fields, file: FileTables): boolean => {
     if (names.size < 2) return true;
     const name = nameOf(table, record, file);
-    const computer = textOf(record, 'ComputerName');
+    const computer = textProperty(record, 'ComputerName');
     if (name === undefined) return computer === undefined || nodes.get(chosen ?? '')?.has(nodeKey(computer)) !== false;
     return nodeKey(name) === chosen;
   };

@@ -3,14 +3,14 @@
 import { attributeSchema, blockSchema, type BlockName } from '../../../language/schema/schema';
 import { defaultVersion } from '../../../language/schema/version';
 import { plainText, type Draft, type DraftValue } from '../draft';
-import { flagOf, namesOf, textOf, wordOf } from '../read/record';
+import { flagProperty, namesProperty, textProperty, enumProperty } from '../read/record';
 import type { TableName } from '../read/tables';
-import type { Report } from '../remark';
+import type { ImportReport } from '../remark';
 import type { ChosenCluster } from './choice';
 import { diskBlocks } from './disks';
-import { groupBlocks } from './groups';
+import { importedGroupBlocks } from './groups';
 import { nodeBlocks } from './nodes';
-import { hasFailed, joinRecords, type ClusterRecords } from './records';
+import { hasCommandFailed, joinRecords, type ClusterRecords } from './records';
 import { clusterBlock, versionOf } from './settings';
 
 /** The tables that a complete design needs, each with its content and the cmdlet that returns it. */
@@ -25,13 +25,13 @@ const ruleKinds = { 1: 'same_fault_domain', 2: 'same_node', 3: 'different_fault_
 const guid = /^\{?[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\}?$/i;
 
 /** Blocks for the affinity rules that are enabled. A rule can also have the ids of Cluster Shared Volumes, which the language leaves out. */
-function affinityRules(records: ClusterRecords, report: Report): readonly Draft[] {
-  const known = new Set(records.groups.map((group) => textOf(group, 'Name')?.toLowerCase()));
+function affinityRules(records: ClusterRecords, report: ImportReport): readonly Draft[] {
+  const known = new Set(records.groups.map((group) => textProperty(group, 'Name')?.toLowerCase()));
   return records.all('AffinityRules').flatMap((rule): readonly Draft[] => {
-    const label = textOf(rule, 'Name') ?? '';
-    const named = namesOf(rule, 'Groups').filter((name) => known.has(name.toLowerCase()) || !guid.test(name));
+    const label = textProperty(rule, 'Name') ?? '';
+    const named = namesProperty(rule, 'Groups').filter((name) => known.has(name.toLowerCase()) || !guid.test(name));
     const groups = named.filter((name) => known.has(name.toLowerCase()));
-    if (groups.length < 2 || flagOf(rule, 'Enabled') === false) {
+    if (groups.length < 2 || flagProperty(rule, 'Enabled') === false) {
       report.collect(
         'left_out',
         label,
@@ -43,7 +43,7 @@ function affinityRules(records: ClusterRecords, report: Report): readonly Draft[
       {
         keyword: 'affinity_rule',
         label,
-        values: { kind: wordOf(rule, 'RuleType', ruleKinds), groups },
+        values: { kind: enumProperty(rule, 'RuleType', ruleKinds), groups },
         assumed: groups.length < named.length ? ['groups'] : [],
       },
     ];
@@ -51,7 +51,7 @@ function affinityRules(records: ClusterRecords, report: Report): readonly Draft[
 }
 
 /** Returns all blocks of the design, and reports the tables that are missing. */
-export function clusterDrafts({ name, tables }: ChosenCluster, report: Report): readonly Draft[] {
+export function clusterDrafts({ name, tables }: ChosenCluster, report: ImportReport): readonly Draft[] {
   const records = joinRecords(tables);
   const version = versionOf(records) ?? defaultVersion;
   const cluster = clusterBlock(records, name, report);
@@ -73,13 +73,13 @@ export function clusterDrafts({ name, tables }: ChosenCluster, report: Report): 
       'disks',
       'There are no clustered disks in the input. Get-ClusterSharedVolume and Get-ClusterResource return them.',
     );
-  const groups = groupBlocks({ records, disks, version, report });
+  const groups = importedGroupBlocks({ records, disks, version, report });
   const complete: readonly BlockName[] = [
     // Nodes are fault domains, too.
-    ...(records.all('FaultDomains').some((one) => textOf(one, 'Type') !== undefined)
+    ...(records.all('FaultDomains').some((one) => textProperty(one, 'Type') !== undefined)
       ? (['site', 'rack'] as const)
       : []),
-    ...(records.lists('AffinityRules') && !hasFailed(records.all('Warnings'), 'Get-ClusterAffinityRule')
+    ...(records.lists('AffinityRules') && !hasCommandFailed(records.all('Warnings'), 'Get-ClusterAffinityRule')
       ? (['affinity_rule'] as const)
       : []),
   ];

@@ -1,10 +1,20 @@
 /** Writes the storage of a real cluster: clustered disks, Cluster Shared Volumes and file shares. */
 
 import type { Draft } from '../draft';
-import { entryOf, flagOf, isFields, listOf, numberOf, recordsOf, textOf, wordOf, type Fields } from '../read/record';
-import type { Report } from '../remark';
+import {
+  entryOf,
+  flagProperty,
+  isFields,
+  listProperty,
+  numberProperty,
+  recordsProperty,
+  textProperty,
+  enumProperty,
+  type Fields,
+} from '../read/record';
+import type { ImportReport } from '../remark';
 import { wholeMegabytes } from './nodes';
-import { hasFailed, type ClusterRecords } from './records';
+import { hasCommandFailed, type ClusterRecords } from './records';
 import { witnessOf } from './settings';
 
 /** A clustered disk as far as the input describes it. */
@@ -12,7 +22,7 @@ interface ClusterDisk {
   readonly name: string;
   readonly size: number | undefined;
   readonly lun: number | undefined;
-  /** Disk number on the nodes, which pass-through disks are known by. */
+  /** The disk number on the nodes, which identifies pass-through disks. */
   readonly number: number | undefined;
   readonly bus: string | undefined;
   readonly isShared: boolean;
@@ -67,16 +77,16 @@ export function isOnVolume(path: string, volume: string): boolean {
 /** Every path that a virtual machine uses. */
 function pathsInUse({ machines, resources }: ClusterRecords): readonly string[] {
   const files = machines.flatMap((machine) => [
-    ...listOf(machine, 'HardDrives').flatMap((drive) => {
+    ...listProperty(machine, 'HardDrives').flatMap((drive) => {
       if (!isFields(drive)) return typeof drive === 'string' ? drive : [];
       const vhd = drive.get('vhd');
-      const parent = isFields(vhd) ? textOf(vhd, 'ParentPath') : undefined;
-      return [textOf(drive, 'Path') ?? '', parent ?? ''];
+      const parent = isFields(vhd) ? textProperty(vhd, 'ParentPath') : undefined;
+      return [textProperty(drive, 'Path') ?? '', parent ?? ''];
     }),
-    textOf(machine, 'ConfigurationLocation', 'Path') ?? '',
+    textProperty(machine, 'ConfigurationLocation', 'Path') ?? '',
   ]);
   const roots = resources.flatMap((resource) =>
-    recordsOf(resource, 'Parameters').flatMap((one) => textOf(one, 'VmStoreRootPath') ?? []),
+    recordsProperty(resource, 'Parameters').flatMap((one) => textProperty(one, 'VmStoreRootPath') ?? []),
   );
   return [...files, ...roots];
 }
@@ -90,49 +100,55 @@ const volumeGuid = /^\\\\[?.]\\Volume(\{[0-9a-f-]+\})/i;
 const sharedFolder = /^[A-Z]:\\ClusterStorage\\[^\\]+/i;
 
 function sharedPathsOf(volume: Fields): readonly string[] {
-  const infos = recordsOf(volume, 'SharedVolumeInfo').flatMap((info) => textOf(info, 'FriendlyVolumeName') ?? []);
-  const own = textOf(volume, 'FriendlyVolumeName');
+  const infos = recordsProperty(volume, 'SharedVolumeInfo').flatMap(
+    (info) => textProperty(info, 'FriendlyVolumeName') ?? [],
+  );
+  const own = textProperty(volume, 'FriendlyVolumeName');
   return (own === undefined ? infos : [own]).map(withoutEnd);
 }
 
 function sharedSizeOf(volume: Fields): number | undefined {
-  const infos = [volume, ...recordsOf(volume, 'SharedVolumeInfo')];
-  const partitions = infos.flatMap((info) => recordsOf(info, 'Partition'));
-  return numberOf(volume, 'Size') ?? (partitions[0] && numberOf(partitions[0], 'Size'));
+  const infos = [volume, ...recordsProperty(volume, 'SharedVolumeInfo')];
+  const partitions = infos.flatMap((info) => recordsProperty(info, 'Partition'));
+  return numberProperty(volume, 'Size') ?? (partitions[0] && numberProperty(partitions[0], 'Size'));
 }
 
 /** Storage Spaces Direct creates this volume for its own measurements ("Performance history for Storage Spaces Direct", Microsoft). */
 const ownVolume = /(?:^|\()ClusterPerformanceHistory\)?$/i;
 
 function disksOf(records: ClusterRecords): readonly ClusterDisk[] {
-  const details = new Map(records.all('Disks').map((disk) => [textOf(disk, 'Resource')?.toLowerCase() ?? '', disk]));
-  const shared = new Map(records.all('SharedVolumes').map((one) => [textOf(one, 'Name')?.toLowerCase() ?? '', one]));
+  const details = new Map(
+    records.all('Disks').map((disk) => [textProperty(disk, 'Resource')?.toLowerCase() ?? '', disk]),
+  );
+  const shared = new Map(
+    records.all('SharedVolumes').map((one) => [textProperty(one, 'Name')?.toLowerCase() ?? '', one]),
+  );
   const { quorum } = records;
   const isDiskWitness = quorum && witnessOf(quorum, records.resources).type === 'physical disk';
   const names = [
-    ...records.all('Disks').flatMap((disk) => textOf(disk, 'Resource') ?? []),
-    ...records.all('SharedVolumes').flatMap((volume) => textOf(volume, 'Name') ?? []),
+    ...records.all('Disks').flatMap((disk) => textProperty(disk, 'Resource') ?? []),
+    ...records.all('SharedVolumes').flatMap((volume) => textProperty(volume, 'Name') ?? []),
     ...records.resources
-      .filter((resource) => textOf(resource, 'ResourceType')?.toLowerCase() === 'physical disk')
-      .flatMap((resource) => textOf(resource, 'Name') ?? []),
-    ...(isDiskWitness ? [textOf(quorum, 'QuorumResource') ?? ''] : []),
+      .filter((resource) => textProperty(resource, 'ResourceType')?.toLowerCase() === 'physical disk')
+      .flatMap((resource) => textProperty(resource, 'Name') ?? []),
+    ...(isDiskWitness ? [textProperty(quorum, 'QuorumResource') ?? ''] : []),
   ].filter((name) => name !== '' && !ownVolume.test(name));
-  const isDirect = records.cluster && flagOf(records.cluster, 'S2DEnabled') === true;
+  const isDirect = records.cluster && flagProperty(records.cluster, 'S2DEnabled') === true;
   return [...new Map(names.map((name) => [name.toLowerCase(), name]))].map(([key, name]): ClusterDisk => {
     const disk = details.get(key);
     const volume = shared.get(key);
-    const bus = disk && wordOf(disk, 'BusType', busTypes);
-    const volumes = disk ? recordsOf(disk, 'Volumes') : [];
-    const paths = volumes.flatMap((one) => textOf(one, 'Path') ?? []).map(withoutEnd);
+    const bus = disk && enumProperty(disk, 'BusType', busTypes);
+    const volumes = disk ? recordsProperty(disk, 'Volumes') : [];
+    const paths = volumes.flatMap((one) => textProperty(one, 'Path') ?? []).map(withoutEnd);
     return {
       name,
-      size: (disk && numberOf(disk, 'Size')) ?? (volume && sharedSizeOf(volume)),
-      lun: disk && numberOf(disk, 'Lun'),
-      number: disk && numberOf(disk, 'Number'),
+      size: (disk && numberProperty(disk, 'Size')) ?? (volume && sharedSizeOf(volume)),
+      lun: disk && numberProperty(disk, 'Lun'),
+      number: disk && numberProperty(disk, 'Number'),
       bus: isDirect ? 's2d' : bus?.includes('spaces') ? 'sas' : bus,
       isShared: volume !== undefined,
       paths: volume ? sharedPathsOf(volume) : paths,
-      guids: volumes.flatMap((one) => /\{[0-9a-f-]+\}/i.exec(textOf(one, 'Guid') ?? '')?.[0].toLowerCase() ?? []),
+      guids: volumes.flatMap((one) => /\{[0-9a-f-]+\}/i.exec(textProperty(one, 'Guid') ?? '')?.[0].toLowerCase() ?? []),
     };
   });
 }
@@ -150,7 +166,7 @@ function nameOfFolder(path: string): string {
 function completedPaths(
   disks: readonly ClusterDisk[],
   used: readonly string[],
-  report: Report,
+  report: ImportReport,
 ): readonly ClusterDisk[] {
   const folders = new Map(
     used.flatMap((path) => sharedFolder.exec(path)?.[0] ?? []).map((one) => [one.toLowerCase(), one]),
@@ -231,7 +247,7 @@ function diskBlock(
 }
 
 /** Returns a storage and a disk for each file share in the paths of virtual disks. */
-export function shareBlocks(used: readonly string[], report: Report): readonly Draft[] {
+export function shareBlocks(used: readonly string[], report: ImportReport): readonly Draft[] {
   const shares = new Map(
     used.flatMap((path) => {
       const [share, server] = shareOfPath.exec(path) ?? [];
@@ -256,13 +272,13 @@ export function shareBlocks(used: readonly string[], report: Report): readonly D
 }
 
 /** Returns the blocks for storage systems and disks. */
-export function diskBlocks(records: ClusterRecords, report: Report): ClusterDisks {
+export function diskBlocks(records: ClusterRecords, report: ImportReport): ClusterDisks {
   const used = pathsInUse(records);
   const disks = completedPaths(disksOf(records), used, report);
   const guidsInUse = new Set(used.flatMap((path) => volumeGuid.exec(path)?.[1]?.toLowerCase() ?? []));
   const areSharedKnown =
     records.has('SharedVolumes') ||
-    (records.lists('SharedVolumes') && !hasFailed(records.all('Warnings'), 'Get-ClusterSharedVolume'));
+    (records.lists('SharedVolumes') && !hasCommandFailed(records.all('Warnings'), 'Get-ClusterSharedVolume'));
   const storages = new Map<string, Draft>();
   const blocks = disks.map((disk) => {
     const [kind, label] = entryOf(storageOfBus, disk.bus) ?? [undefined, unknownStorage];

@@ -1,29 +1,37 @@
 /** Writes the groups of a real cluster, and joins each to its resources and virtual machines. */
 
 import type { Version } from '../../../language/schema/version';
-import { Names, hasValues, plainText, writeName, type Draft, type DraftValue } from '../draft';
+import { UniqueNames, hasValues, plainText, writeDraftName, type Draft, type DraftValue } from '../draft';
 import {
   entryOf,
-  flagOf,
-  idOf,
+  flagProperty,
+  guidProperty,
   isCutOff,
-  namesOf,
-  numberOf,
-  settingOf,
-  textOf,
-  wordOf,
+  namesProperty,
+  numberProperty,
+  nullableNumberProperty,
+  textProperty,
+  enumProperty,
   type Fields,
 } from '../read/record';
-import type { Report } from '../remark';
+import type { ImportReport } from '../remark';
 import type { ClusterDisks } from './disks';
 import { machineBlock, reportSharedFiles, unknownMachine, type MachineBlock } from './machines';
 import type { ClusterRecords } from './records';
-import { machineValues, operandsOf, ownersIn, parametersOf, resourceBlock, typeOf, writeDependency } from './resources';
+import {
+  machineValues,
+  operandsOf,
+  ownersIn,
+  parametersOf,
+  resourceBlock,
+  resourceTypeKey,
+  writeDependency,
+} from './resources';
 
 type Values = Readonly<Record<string, DraftValue | undefined>>;
 
-/** Groups that every cluster has for itself (GroupType 1 to 5). */
-const ownTypes: ReadonlySet<string> = new Set(
+/** The types of the core groups, which every cluster has (GroupType 1 to 5). */
+const coreGroupTypes: ReadonlySet<string> = new Set(
   ['Cluster', 'AvailableStorage', 'Temporary', 'ClusterSharedVolume', 'ClusterStoragePool'].map((name) =>
     name.toLowerCase(),
   ),
@@ -38,12 +46,12 @@ const groupTypes = {
 };
 
 /** Their names, for inputs without the type. */
-const ownNames = /^(?:Cluster Group|Available Storage)$/i;
+const coreGroupNames = /^(?:Cluster Group|Available Storage)$/i;
 
 function isOwnGroup(group: Fields): boolean {
-  const type = wordOf(group, 'GroupType', groupTypes);
-  const isOwn = type === undefined ? ownNames.test(textOf(group, 'Name') ?? '') : ownTypes.has(type);
-  return isOwn || flagOf(group, 'IsCoreGroup') === true;
+  const type = enumProperty(group, 'GroupType', groupTypes);
+  const isOwn = type === undefined ? coreGroupNames.test(textProperty(group, 'Name') ?? '') : coreGroupTypes.has(type);
+  return isOwn || flagProperty(group, 'IsCoreGroup') === true;
 }
 
 const priorities: Readonly<Record<string, string>> = {
@@ -60,13 +68,13 @@ const hour = 3_600_000;
 
 const groupStates = { 0: 'online', 1: 'offline', 2: 'failed' };
 
-function groupValues(group: Fields, records: ClusterRecords, report: Report): Values {
-  const priority = entryOf(priorities, textOf(group, 'Priority')?.toLowerCase());
-  const isOffline = wordOf(group, 'State', groupStates) === 'offline';
+function groupValues(group: Fields, records: ClusterRecords, report: ImportReport): Values {
+  const priority = entryOf(priorities, textProperty(group, 'Priority')?.toLowerCase());
+  const isOffline = enumProperty(group, 'State', groupStates) === 'offline';
   const state = isOffline ? 'offline' : 'online';
   const usual = priority === 'no_auto_start' ? 'offline' : 'online';
-  const period = numberOf(group, 'FailoverPeriod');
-  const resiliency = settingOf(group, 'ResiliencyPeriod');
+  const period = numberProperty(group, 'FailoverPeriod');
+  const resiliency = nullableNumberProperty(group, 'ResiliencyPeriod');
   const filled = (property: string, names: readonly string[]): DraftValue | undefined => {
     if (names.length > 0) return names;
     const written = group.get(property.toLowerCase());
@@ -77,25 +85,25 @@ function groupValues(group: Fields, records: ClusterRecords, report: Report): Va
         : 'Get-ClusterGroup | ConvertTo-Json';
     report.collect(
       'missing',
-      textOf(group, 'Name') ?? '',
+      textProperty(group, 'Name') ?? '',
       (list) => `${property} of ${list} is not in the input. ${command} returns it.`,
     );
     return undefined;
   };
   return {
-    owner: records.nodeNamed(textOf(group, 'OwnerNode')),
+    owner: records.nodeNamed(textProperty(group, 'OwnerNode')),
     state: state === usual ? undefined : state,
     preferred_owners: filled('PreferredOwners', ownersIn(group, 'PreferredOwners', records)),
     priority,
-    starts_after: filled('StartsAfter', namesOf(group, 'StartsAfter')),
-    anti_affinity_class_names: filled('AntiAffinityClassNames', namesOf(group, 'AntiAffinityClassNames')),
-    failover_threshold: settingOf(group, 'FailoverThreshold'),
+    starts_after: filled('StartsAfter', namesProperty(group, 'StartsAfter')),
+    anti_affinity_class_names: filled('AntiAffinityClassNames', namesProperty(group, 'AntiAffinityClassNames')),
+    failover_threshold: nullableNumberProperty(group, 'FailoverThreshold'),
     failover_period: period === undefined ? undefined : period * hour,
-    auto_failback: flagOf(group, 'AutoFailbackType'),
-    failback_window_start: settingOf(group, 'FailbackWindowStart'),
-    failback_window_end: settingOf(group, 'FailbackWindowEnd'),
+    auto_failback: flagProperty(group, 'AutoFailbackType'),
+    failback_window_start: nullableNumberProperty(group, 'FailbackWindowStart'),
+    failback_window_end: nullableNumberProperty(group, 'FailbackWindowEnd'),
     resiliency_period: resiliency && resiliency * 1000,
-    preferred_site: namesOf(group, 'PreferredSite')[0] ?? (group.has('preferredsite') ? null : undefined),
+    preferred_site: namesProperty(group, 'PreferredSite')[0] ?? (group.has('preferredsite') ? null : undefined),
   };
 }
 
@@ -104,10 +112,10 @@ interface Sources {
   readonly records: ClusterRecords;
   readonly disks: ClusterDisks;
   readonly version: Version;
-  readonly report: Report;
+  readonly report: ImportReport;
 }
 
-/** Finds virtual machines for groups. Each is found once. */
+/** Finds the virtual machines of groups. Each is returned only once. */
 class Machines {
   readonly #byId = new Map<string, Fields>();
   readonly #byName = new Map<string, Fields>();
@@ -116,9 +124,9 @@ class Machines {
   constructor(machines: readonly Fields[]) {
     this.#left = new Set(machines);
     for (const machine of machines) {
-      const id = idOf(machine, 'Id', 'VMId');
+      const id = guidProperty(machine, 'Id', 'VMId');
       if (id !== undefined) this.#byId.set(id, machine);
-      this.#byName.set(textOf(machine, 'Name')?.toLowerCase() ?? '', machine);
+      this.#byName.set(textProperty(machine, 'Name')?.toLowerCase() ?? '', machine);
     }
   }
 
@@ -164,7 +172,7 @@ interface ClusteredMachine {
 function clusteredBlocks(one: ClusteredMachine, nameOf: (name: string) => string, sources: Sources): readonly Draft[] {
   const { machine, resource, configuration, folder } = one;
   const { records, disks, version, report } = sources;
-  const configurationName = configuration && textOf(configuration, 'Name');
+  const configurationName = configuration && textProperty(configuration, 'Name');
   const plain = configuration && resourceBlock(configuration, records, nameOf, report);
   const block: Draft = {
     keyword: 'virtual_machine_configuration',
@@ -188,7 +196,7 @@ function clusteredBlocks(one: ClusteredMachine, nameOf: (name: string) => string
     return isImplied && isPlain ? [usual] : [block, usual];
   }
   const explicit = {
-    configuration: { written: writeName(block.label ?? '') },
+    configuration: { written: writeDraftName(block.label ?? '') },
     depends_on: operands?.length ? writeDependency(expression ?? '', nameOf) : expression === '' ? null : undefined,
   };
   return [block, { ...machine.block, values: { ...machine.block.values, ...explicit } }];
@@ -196,35 +204,35 @@ function clusteredBlocks(one: ClusteredMachine, nameOf: (name: string) => string
 
 /** The configuration resource of a virtual machine among the resources of its group: by id, by dependency, or because there is one of each. */
 function configurationOf(machine: Fields, resources: readonly Fields[]): Fields | undefined {
-  const all = resources.filter((one) => typeOf(one) === configurationType);
-  const id = idOf(parametersOf(machine), 'VmId');
-  const providers = operandsOf(textOf(machine, 'DependencyExpression') ?? '');
-  const isOnlyMachine = resources.every((one) => one === machine || typeOf(one) !== machineType);
+  const all = resources.filter((one) => resourceTypeKey(one) === configurationType);
+  const id = guidProperty(parametersOf(machine), 'VmId');
+  const providers = operandsOf(textProperty(machine, 'DependencyExpression') ?? '');
+  const isOnlyMachine = resources.every((one) => one === machine || resourceTypeKey(one) !== machineType);
   return (
-    all.find((one) => id !== undefined && idOf(parametersOf(one), 'VmId') === id) ??
-    all.find((one) => providers.includes(textOf(one, 'Name') ?? '')) ??
+    all.find((one) => id !== undefined && guidProperty(parametersOf(one), 'VmId') === id) ??
+    all.find((one) => providers.includes(textProperty(one, 'Name') ?? '')) ??
     (all.length === 1 && isOnlyMachine ? all[0] : undefined)
   );
 }
 
 /** Writes the groups of a cluster, and the virtual machines outside it. */
-export function groupBlocks(sources: Sources): readonly Draft[] {
+export function importedGroupBlocks(sources: Sources): readonly Draft[] {
   const { records, disks, report } = sources;
   const resourcesOf = resourcesByGroup(records);
   const groups = records.groups.filter(
-    (group) => !isOwnGroup(group) && !resourcesOf(group).some((one) => typeOf(one) === 'sddc management'),
+    (group) => !isOwnGroup(group) && !resourcesOf(group).some((one) => resourceTypeKey(one) === 'sddc management'),
   );
   const machines = new Machines(records.machines);
-  const isMachine = (resource: Fields): boolean => typeOf(resource) === machineType;
-  const names = new Names(
-    records.resources.filter((one) => !isMachine(one)).flatMap((one) => textOf(one, 'Name') ?? []),
+  const isMachine = (resource: Fields): boolean => resourceTypeKey(resource) === machineType;
+  const names = new UniqueNames(
+    records.resources.filter((one) => !isMachine(one)).flatMap((one) => textProperty(one, 'Name') ?? []),
   );
   const written: MachineBlock[] = [];
   const hostOf = (record: Fields | undefined): string | undefined =>
-    record && records.nodeNamed(textOf(record, 'ComputerName'));
+    record && records.nodeNamed(textProperty(record, 'ComputerName'));
 
   const writeMachine = (record: Fields | undefined, fallback: string, group: string, values: Values): MachineBlock => {
-    const own = record && textOf(record, 'Name');
+    const own = record && textProperty(record, 'Name');
     const name = names.take(own ?? fallback, group);
     if (own !== undefined && name !== plainText(own))
       report.add(
@@ -246,25 +254,25 @@ export function groupBlocks(sources: Sources): readonly Draft[] {
   };
 
   const blocks = groups.map((group): Draft => {
-    const label = textOf(group, 'Name') ?? '';
+    const label = textProperty(group, 'Name') ?? '';
     const resources = resourcesOf(group);
     const nameOf = new Map<string, string>();
     const found = resources.filter(isMachine).map((resource): ClusteredMachine => {
-      const id = idOf(parametersOf(resource), 'VmId');
-      const resourceName = textOf(resource, 'Name') ?? label;
+      const id = guidProperty(parametersOf(resource), 'VmId');
+      const resourceName = textProperty(resource, 'Name') ?? label;
       const plainName = resourceName.replace(/^Virtual Machine (?=.)/i, '');
       const record = machines.take(id, plainName) ?? (id === undefined ? machines.take(id, label) : undefined);
       const machine = writeMachine(record, plainName, label, machineValues(resource, records));
       nameOf.set(resourceName.toLowerCase(), machine.block.label ?? '');
       const configuration = configurationOf(resource, resources);
       const folder =
-        (configuration && textOf(parametersOf(configuration), 'VmStoreRootPath')) ??
-        (record && textOf(record, 'ConfigurationLocation', 'Path'));
+        (configuration && textProperty(parametersOf(configuration), 'VmStoreRootPath')) ??
+        (record && textProperty(record, 'ConfigurationLocation', 'Path'));
       return { machine, resource, configuration, folder, host: hostOf(record) };
     });
     if (found.length === 0 && (resources.length === 0 || isMachineGroup(group))) {
       const record = machines.take(undefined, label);
-      const folder = record && textOf(record, 'ConfigurationLocation', 'Path');
+      const folder = record && textProperty(record, 'ConfigurationLocation', 'Path');
       if (record !== undefined || isMachineGroup(group))
         found.push({
           machine: writeMachine(record, label, label, {}),
@@ -274,7 +282,7 @@ export function groupBlocks(sources: Sources): readonly Draft[] {
           host: hostOf(record),
         });
     }
-    const others = resources.filter((one) => !isMachine(one) && typeOf(one) !== configurationType);
+    const others = resources.filter((one) => !isMachine(one) && resourceTypeKey(one) !== configurationType);
     const isEmpty = found.length === 0 && others.length === 0 && !records.has('Resources');
     if (isEmpty)
       report.collect(
@@ -296,7 +304,7 @@ export function groupBlocks(sources: Sources): readonly Draft[] {
       label,
       notes: isEmpty ? ['resources: not in the input'] : [],
       isPartial: !records.has('Resources'),
-      hasFailed: wordOf(group, 'State', groupStates) === 'failed',
+      hasFailed: enumProperty(group, 'State', groupStates) === 'failed',
       values: { ...values, owner },
       blocks: [
         ...others.map((one) => resourceBlock(one, records, rename, report)),
@@ -305,9 +313,9 @@ export function groupBlocks(sources: Sources): readonly Draft[] {
     };
   });
   const left = machines.left().map((record): Draft => {
-    const name = textOf(record, 'Name') ?? '';
+    const name = textProperty(record, 'Name') ?? '';
     const host = hostOf(record);
-    const isClustered = flagOf(record, 'IsClustered') ?? !records.has('Groups');
+    const isClustered = flagProperty(record, 'IsClustered') ?? !records.has('Groups');
     const machine = writeMachine(record, name, name, isClustered ? {} : { host });
     if (!isClustered) {
       report.collect(
@@ -323,7 +331,7 @@ export function groupBlocks(sources: Sources): readonly Draft[] {
       (list) =>
         `The cluster groups of ${list} are not in the input: each gets a group with its name. Get-ClusterGroup returns them.`,
     );
-    const folder = textOf(record, 'ConfigurationLocation', 'Path');
+    const folder = textProperty(record, 'ConfigurationLocation', 'Path');
     const parts = { machine, resource: undefined, configuration: undefined, folder, host };
     return {
       keyword: 'group',
@@ -342,18 +350,18 @@ export function groupBlocks(sources: Sources): readonly Draft[] {
 }
 
 function isMachineGroup(group: Fields): boolean {
-  return wordOf(group, 'GroupType', groupTypes) === 'virtualmachine';
+  return enumProperty(group, 'GroupType', groupTypes) === 'virtualmachine';
 }
 
 /** Resources by the id of their group if both have one, else by its name. */
 function resourcesByGroup({ resources }: ClusterRecords): (group: Fields) => readonly Fields[] {
   const byGroup = new Map<string, Fields[]>();
   for (const resource of resources) {
-    const key = idOf(resource, 'OwnerGroupId') ?? textOf(resource, 'OwnerGroup')?.toLowerCase() ?? '';
+    const key = guidProperty(resource, 'OwnerGroupId') ?? textProperty(resource, 'OwnerGroup')?.toLowerCase() ?? '';
     const known = byGroup.get(key);
     if (known) known.push(resource);
     else byGroup.set(key, [resource]);
   }
   return (group) =>
-    byGroup.get(idOf(group, 'Id') ?? '') ?? byGroup.get(textOf(group, 'Name')?.toLowerCase() ?? '') ?? [];
+    byGroup.get(guidProperty(group, 'Id') ?? '') ?? byGroup.get(textProperty(group, 'Name')?.toLowerCase() ?? '') ?? [];
 }

@@ -2,21 +2,21 @@
 
 import type { Draft, DraftValue } from '../draft';
 import {
-  flagOf,
+  flagProperty,
   isFields,
-  listOf,
-  numberOf,
-  recordsOf,
-  textOf,
-  valueOf,
-  wordOf,
+  listProperty,
+  numberProperty,
+  recordsProperty,
+  textProperty,
+  firstProperty,
+  enumProperty,
   type Fields,
-  type Value,
+  type InputValue,
 } from '../read/record';
-import type { Report } from '../remark';
+import type { ImportReport } from '../remark';
 import type { ClusterDisks } from './disks';
 import { wholeMegabytes } from './nodes';
-import { switchesOf } from './records';
+import { connectedSwitches } from './records';
 
 type Values = Readonly<Record<string, DraftValue | undefined>>;
 
@@ -33,14 +33,14 @@ const states: Readonly<Record<number, string>> = { 2: 'running', 3: 'off', 6: 's
 
 const filePath = /^(?:[A-Z]:\\|\\\\)/i;
 
-function vhdBlock(drive: Value): Draft | undefined {
-  const label = isFields(drive) ? textOf(drive, 'Path') : typeof drive === 'string' ? drive : undefined;
+function vhdBlock(drive: InputValue): Draft | undefined {
+  const label = isFields(drive) ? textProperty(drive, 'Path') : typeof drive === 'string' ? drive : undefined;
   if (label === undefined || !filePath.test(label)) return undefined;
-  const vhd = isFields(drive) ? valueOf(drive, 'Vhd') : undefined;
+  const vhd = isFields(drive) ? firstProperty(drive, 'Vhd') : undefined;
   if (!isFields(vhd)) return { keyword: 'vhd', label };
-  const kind = wordOf(vhd, 'VhdType', { 2: 'fixed', 3: 'dynamic', 4: 'differencing' });
-  const parent = kind === 'differencing' ? textOf(vhd, 'ParentPath') : undefined;
-  const [size, used] = ['Size', 'FileSize'].map((property) => wholeMegabytes(numberOf(vhd, property)));
+  const kind = enumProperty(vhd, 'VhdType', { 2: 'fixed', 3: 'dynamic', 4: 'differencing' });
+  const parent = kind === 'differencing' ? textProperty(vhd, 'ParentPath') : undefined;
+  const [size, used] = ['Size', 'FileSize'].map((property) => wholeMegabytes(numberProperty(vhd, property)));
   const isPartlyUsed = size !== undefined && used !== undefined && used < size;
   return { keyword: 'vhd', label, values: { kind, parent, size, used_size: isPartlyUsed ? used : undefined } };
 }
@@ -55,9 +55,9 @@ export function demandFor(startup: number | undefined, assigned: number | undefi
     : undefined;
 }
 
-function memoryOf(machine: Fields, name: string, report: Report): Values {
-  const isDynamic = flagOf(machine, 'DynamicMemoryEnabled');
-  const size = (property: string): number | undefined => wholeMegabytes(numberOf(machine, property));
+function memoryOf(machine: Fields, name: string, report: ImportReport): Values {
+  const isDynamic = flagProperty(machine, 'DynamicMemoryEnabled');
+  const size = (property: string): number | undefined => wholeMegabytes(numberProperty(machine, property));
   const limit = (property: string): number | null | undefined =>
     isDynamic === true ? size(property) : isDynamic === false ? null : undefined;
   const [startup, assigned] = [size('MemoryStartup'), size('MemoryAssigned')];
@@ -90,7 +90,7 @@ function memoryOf(machine: Fields, name: string, report: Report): Values {
 }
 
 /** Returns the block of a virtual machine of which only the name is known. */
-export function unknownMachine(name: string, values: Values, report: Report): MachineBlock {
+export function unknownMachine(name: string, values: Values, report: ImportReport): MachineBlock {
   report.collect(
     'missing',
     name,
@@ -108,7 +108,7 @@ export function machineBlock(
   name: string,
   values: Values,
   disks: ClusterDisks,
-  report: Report,
+  report: ImportReport,
 ): MachineBlock {
   const notes: string[] = [];
   const missing = (what: string, sentence: (names: string) => string): void => {
@@ -118,7 +118,7 @@ export function machineBlock(
   const memory = memoryOf(machine, name, report);
   if (memory['memory'] === undefined)
     missing('memory', (names) => `The memory of ${names} is not in the input. Get-VM returns it as MemoryStartup.`);
-  const drives = listOf(machine, 'HardDrives');
+  const drives = listProperty(machine, 'HardDrives');
   const isPartial = !machine.has('harddrives') || machine.get('harddrives') === null;
   if (isPartial)
     missing(
@@ -128,7 +128,7 @@ export function machineBlock(
     );
   const files = drives.flatMap((drive) => vhdBlock(drive) ?? []);
   const passthrough = drives.flatMap((drive) => {
-    const number = isFields(drive) ? numberOf(drive, 'DiskNumber') : undefined;
+    const number = isFields(drive) ? numberProperty(drive, 'DiskNumber') : undefined;
     if (number === undefined) return [];
     const disk = disks.byNumber(number);
     if (disk === undefined)
@@ -145,16 +145,18 @@ export function machineBlock(
       name,
       (names) => `The size of virtual hard disks of ${names} is not in the input. Get-VHD returns it.`,
     );
-  if (listOf(machine, 'DvdDrives').some((drive) => isFields(drive) && textOf(drive, 'Path') !== undefined))
+  if (listProperty(machine, 'DvdDrives').some((drive) => isFields(drive) && textProperty(drive, 'Path') !== undefined))
     report.collect(
       'left_out',
       name,
       (names) =>
         `ISO files mounted in ${names} are not part of the design. Eject them, so that the virtual machine can start on every node.`,
     );
-  const state = wordOf(machine, 'State', states);
-  const timeout = numberOf(machine, 'AutomaticCriticalErrorActionTimeout');
-  const monitored = recordsOf(machine, 'NetworkAdapters').flatMap((one) => flagOf(one, 'ClusterMonitored') ?? []);
+  const state = enumProperty(machine, 'State', states);
+  const timeout = numberProperty(machine, 'AutomaticCriticalErrorActionTimeout');
+  const monitored = recordsProperty(machine, 'NetworkAdapters').flatMap(
+    (one) => flagProperty(one, 'ClusterMonitored') ?? [],
+  );
   const paths = files.flatMap(({ label, values: own }) => {
     const parent = own?.['parent'];
     return [label ?? '', typeof parent === 'string' ? parent : ''];
@@ -166,13 +168,14 @@ export function machineBlock(
       label: name,
       notes,
       isPartial,
-      assumed: memory['memory'] !== undefined && numberOf(machine, 'MemoryStartup') === undefined ? ['memory'] : [],
+      assumed:
+        memory['memory'] !== undefined && numberProperty(machine, 'MemoryStartup') === undefined ? ['memory'] : [],
       values: {
         ...memory,
-        processors: numberOf(machine, 'ProcessorCount'),
-        generation: numberOf(machine, 'Generation'),
-        virtual_switches: switchesOf(machine),
-        processor_compatibility: flagOf(machine, 'CompatibilityForMigrationEnabled'),
+        processors: numberProperty(machine, 'ProcessorCount'),
+        generation: numberProperty(machine, 'Generation'),
+        virtual_switches: connectedSwitches(machine),
+        processor_compatibility: flagProperty(machine, 'CompatibilityForMigrationEnabled'),
         protected_network: monitored.length === 0 ? undefined : monitored.includes(true),
         automatic_critical_error_action_timeout: timeout === undefined ? undefined : timeout * 60_000,
         state: state === 'off' || state === 'saved' ? state : undefined,
@@ -186,7 +189,7 @@ export function machineBlock(
 }
 
 /** Reports disk files that several virtual machines use. */
-export function reportSharedFiles(machines: readonly MachineBlock[], report: Report): void {
+export function reportSharedFiles(machines: readonly MachineBlock[], report: ImportReport): void {
   const users = new Map<string, string[]>();
   for (const { block } of machines) {
     for (const { keyword, label } of block.blocks ?? []) {

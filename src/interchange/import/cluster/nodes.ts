@@ -1,10 +1,19 @@
 /** Writes the nodes of a real cluster, with their networks, adapters, sites and racks. */
 
-import { plainText, writeName, type Draft } from '../draft';
+import { plainText, writeDraftName, type Draft } from '../draft';
 import { writeString } from '../../../language/tokens';
-import { entryOf, flagOf, namesOf, numberOf, recordsOf, textOf, wordOf, type Fields } from '../read/record';
-import type { Report } from '../remark';
-import { hasFailed, nodeKey, type ClusterRecords } from './records';
+import {
+  entryOf,
+  flagProperty,
+  namesProperty,
+  numberProperty,
+  recordsProperty,
+  textProperty,
+  enumProperty,
+  type Fields,
+} from '../read/record';
+import type { ImportReport } from '../remark';
+import { hasCommandFailed, nodeKey, type ClusterRecords } from './records';
 
 const megabyte = 1024 ** 2;
 
@@ -31,20 +40,22 @@ function subnetOf(address: string | undefined, prefix: number): string | undefin
 
 /** A network with both protocols has its IPv4 subnet. */
 function networkBlock(network: Fields): Draft {
-  const first = (list: string): string | undefined => namesOf(network, list)[0];
-  const prefix = numberOf(network, 'PrefixLength') ?? prefixOf(textOf(network, 'AddressMask'));
+  const first = (list: string): string | undefined => namesProperty(network, list)[0];
+  const prefix = numberProperty(network, 'PrefixLength') ?? prefixOf(textProperty(network, 'AddressMask'));
   const subnet =
-    subnetOf(textOf(network, 'Address') ?? first('Ipv4Addresses'), prefix ?? Number(first('Ipv4PrefixLengths'))) ??
-    subnetOf(first('Ipv6Addresses'), Number(first('Ipv6PrefixLengths')));
-  const values = { subnet, role: wordOf(network, 'Role', roles) };
-  return { keyword: 'network', label: textOf(network, 'Name') ?? '', values };
+    subnetOf(
+      textProperty(network, 'Address') ?? first('Ipv4Addresses'),
+      prefix ?? Number(first('Ipv4PrefixLengths')),
+    ) ?? subnetOf(first('Ipv6Addresses'), Number(first('Ipv6PrefixLengths')));
+  const values = { subnet, role: enumProperty(network, 'Role', roles) };
+  return { keyword: 'network', label: textProperty(network, 'Name') ?? '', values };
 }
 
 /** Names of the networks that each node has an interface in, by node. */
 function networksByNode(records: ClusterRecords): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
   for (const one of records.all('NetworkInterfaces')) {
-    const [node, network] = [textOf(one, 'Node'), textOf(one, 'Network')];
+    const [node, network] = [textProperty(one, 'Node'), textProperty(one, 'Network')];
     if (node === undefined || network === undefined) continue;
     const known = found.get(nodeKey(node)) ?? [];
     if (!known.includes(network)) known.push(network);
@@ -58,22 +69,22 @@ function networksByNode(records: ClusterRecords): ReadonlyMap<string, readonly s
  * cable, and an adapter without `switch` is a direct cable.
  */
 function adapterNotes(node: Fields, records: ClusterRecords): readonly string[] {
-  const name = textOf(node, 'Name') ?? '';
+  const name = textProperty(node, 'Name') ?? '';
   const interfaces = records
     .all('NetworkInterfaces')
-    .filter((one) => nodeKey(textOf(one, 'Node') ?? '') === nodeKey(name));
-  return recordsOf(node, 'Adapters').flatMap((adapter) => {
-    const label = textOf(adapter, 'Adapter') ?? '';
-    const addresses = namesOf(adapter, 'Address');
-    const own = interfaces.filter((one) => addresses.includes(textOf(one, 'Address') ?? ''));
-    const networks = [...new Set(own.flatMap((one) => textOf(one, 'Network') ?? []))];
-    const [team, virtualSwitch] = [textOf(adapter, 'Team'), textOf(adapter, 'SwitchName')];
+    .filter((one) => nodeKey(textProperty(one, 'Node') ?? '') === nodeKey(name));
+  return recordsProperty(node, 'Adapters').flatMap((adapter) => {
+    const label = textProperty(adapter, 'Adapter') ?? '';
+    const addresses = namesProperty(adapter, 'Address');
+    const own = interfaces.filter((one) => addresses.includes(textProperty(one, 'Address') ?? ''));
+    const networks = [...new Set(own.flatMap((one) => textProperty(one, 'Network') ?? []))];
+    const [team, virtualSwitch] = [textProperty(adapter, 'Team'), textProperty(adapter, 'SwitchName')];
     const above = [
       ...(team === undefined ? [] : [`team ${team}`]),
       ...(virtualSwitch === undefined ? [] : [`virtual switch ${virtualSwitch}`]),
     ].join(', ');
     if (networks.length === 0) return above === '' ? [] : `${label} (${above}) is in no cluster network.`;
-    return `adapter ${writeString(plainText(label))} { switch = SWITCH  networks = [${networks.map(writeName).join(', ')}] }${above && `  # ${above}`}`;
+    return `adapter ${writeString(plainText(label))} { switch = SWITCH  networks = [${networks.map(writeDraftName).join(', ')}] }${above && `  # ${above}`}`;
   });
 }
 
@@ -87,25 +98,27 @@ interface FaultDomains {
 }
 
 function faultDomains(records: ClusterRecords): FaultDomains {
-  const byName = new Map(records.all('FaultDomains').map((one) => [textOf(one, 'Name')?.toLowerCase() ?? '', one]));
+  const byName = new Map(
+    records.all('FaultDomains').map((one) => [textProperty(one, 'Name')?.toLowerCase() ?? '', one]),
+  );
   /** Returns the fault domain of a type that is or contains the named one. */
   const above = (name: string | undefined, type: string, steps = 0): string | undefined => {
     const domain = byName.get(name?.toLowerCase() ?? '');
     if (!domain || steps > byName.size) return undefined;
-    if (wordOf(domain, 'Type', faultDomainTypes) === type) return textOf(domain, 'Name');
-    return above(textOf(domain, 'ParentName'), type, steps + 1);
+    if (enumProperty(domain, 'Type', faultDomainTypes) === type) return textProperty(domain, 'Name');
+    return above(textProperty(domain, 'ParentName'), type, steps + 1);
   };
   /** Checks whether the input has all parents of a fault domain. */
   const isPlaceKnown = (name: string, steps = 0): boolean => {
     const domain = byName.get(name.toLowerCase());
-    if (!domain?.has('parentname') || textOf(domain, 'Type') === undefined || steps > byName.size) return false;
-    const parent = textOf(domain, 'ParentName');
+    if (!domain?.has('parentname') || textProperty(domain, 'Type') === undefined || steps > byName.size) return false;
+    const parent = textProperty(domain, 'ParentName');
     return parent === undefined || isPlaceKnown(parent, steps + 1);
   };
   const none = (name: string): null | undefined => (isPlaceKnown(name) ? null : undefined);
   const blocks = [...byName.values()].flatMap((domain): readonly Draft[] => {
-    const type = wordOf(domain, 'Type', faultDomainTypes);
-    const label = textOf(domain, 'Name') ?? '';
+    const type = enumProperty(domain, 'Type', faultDomainTypes);
+    const label = textProperty(domain, 'Name') ?? '';
     if (type === 'site') return [{ keyword: 'site', label }];
     return type === 'rack' ? [{ keyword: 'rack', label, values: { site: above(label, 'site') ?? none(label) } }] : [];
   });
@@ -167,7 +180,7 @@ const prerequisites = ['Failover-Clustering', 'Hyper-V'] as const;
 
 /** The features of a node if one is missing that it needs; undefined if all are there or nothing is known. */
 function featuresOf(node: Fields): readonly string[] | undefined {
-  const features = namesOf(node, 'Features').map((name) => name.toLowerCase());
+  const features = namesProperty(node, 'Features').map((name) => name.toLowerCase());
   if (features.length === 0) return undefined;
   const present = prerequisites.filter((name) => features.includes(name.toLowerCase()));
   return present.length < prerequisites.length
@@ -176,11 +189,11 @@ function featuresOf(node: Fields): readonly string[] | undefined {
 }
 
 /** Returns the blocks for networks, sites, racks and nodes. */
-export function nodeBlocks(records: ClusterRecords, report: Report): readonly Draft[] {
+export function nodeBlocks(records: ClusterRecords, report: ImportReport): readonly Draft[] {
   const { nodes } = records;
   const networks = records.all('Networks').map(networkBlock);
   const byNode = networksByNode(records);
-  const names = nodes.map((node) => textOf(node, 'Name') ?? '');
+  const names = nodes.map((node) => textProperty(node, 'Name') ?? '');
   const declared = faultDomains(records);
   const separate = declared.blocks.length > 0 ? declared : sitesByNetwork(names, byNode);
   const domains = separate.blocks.length > 1 ? separate : declared;
@@ -190,26 +203,29 @@ export function nodeBlocks(records: ClusterRecords, report: Report): readonly Dr
     report.add('assumed', 'site', text);
   }
   // A node also lists the drives of the clustered disks that it owns.
-  const volumesOfDisks = records.all('Disks').flatMap((disk) => recordsOf(disk, 'Volumes'));
-  const clustered = new Set(volumesOfDisks.map((one) => textOf(one, 'Path')?.replace(/\\+$/, '').toUpperCase()));
+  const volumesOfDisks = records.all('Disks').flatMap((disk) => recordsProperty(disk, 'Volumes'));
+  const clustered = new Set(volumesOfDisks.map((one) => textProperty(one, 'Path')?.replace(/\\+$/, '').toUpperCase()));
   const warnings = records.all('Warnings');
   const switchesOn = (node: Fields): readonly string[] =>
-    recordsOf(node, 'Switches').flatMap((one) => textOf(one, 'Name') ?? []);
-  const areSwitchesKnown = nodes.some((node) => switchesOn(node).length > 0) && !hasFailed(warnings, 'Get-VMSwitch');
+    recordsProperty(node, 'Switches').flatMap((one) => textProperty(one, 'Name') ?? []);
+  const areSwitchesKnown =
+    nodes.some((node) => switchesOn(node).length > 0) && !hasCommandFailed(warnings, 'Get-VMSwitch');
   const blocks = nodes.map((node, index): Draft => {
     const label = names[index] ?? '';
-    const state = wordOf(node, 'State', { 0: 'up', 1: 'down', 2: 'paused' });
-    const memory = wholeMegabytes(numberOf(node, 'MemoryCapacity'));
+    const state = enumProperty(node, 'State', { 0: 'up', 1: 'down', 2: 'paused' });
+    const memory = wholeMegabytes(numberProperty(node, 'MemoryCapacity'));
     const own = byNode.get(nodeKey(label)) ?? [];
-    const volumes = recordsOf(node, 'LocalVolumes').flatMap((one) => textOf(one, 'Path')?.replace(/\\+$/, '') ?? []);
+    const volumes = recordsProperty(node, 'LocalVolumes').flatMap(
+      (one) => textProperty(one, 'Path')?.replace(/\\+$/, '') ?? [],
+    );
     const drives = volumes.filter((volume) => /^[A-Z]:$/i.test(volume) && !clustered.has(volume.toUpperCase()));
-    const isReached = flagOf(node, 'Reached') !== false;
+    const isReached = flagProperty(node, 'Reached') !== false;
     const switches = switchesOn(node);
     const lacksSwitches = areSwitchesKnown && isReached && node.has('switches');
-    const vendor = entryOf(vendors, textOf(node, 'ProcessorManufacturer')?.toLowerCase());
+    const vendor = entryOf(vendors, textProperty(node, 'ProcessorManufacturer')?.toLowerCase());
     if (memory === undefined) {
-      const warning = warnings.find((one) => nodeKey(textOf(one, 'Node') ?? '') === nodeKey(label));
-      const why = warning && textOf(warning, 'Text');
+      const warning = warnings.find((one) => nodeKey(textProperty(one, 'Node') ?? '') === nodeKey(label));
+      const why = warning && textProperty(warning, 'Text');
       const reason = why === undefined ? '' : ` (${why.replace(/\.$/, '')})`;
       report.collect(
         'missing',
@@ -232,11 +248,11 @@ export function nodeBlocks(records: ClusterRecords, report: Report): readonly Dr
       notes: [...(memory === undefined ? ['memory, processors: not in the input'] : []), ...adapters],
       values: {
         memory,
-        processors: numberOf(node, 'LogicalProcessorCount'),
+        processors: numberProperty(node, 'LogicalProcessorCount'),
         processor_vendor: vendor,
         features: featuresOf(node),
-        updates: node.has('updates') && isReached ? namesOf(node, 'Updates') : undefined,
-        node_weight: numberOf(node, 'NodeWeight'),
+        updates: node.has('updates') && isReached ? namesProperty(node, 'Updates') : undefined,
+        node_weight: numberProperty(node, 'NodeWeight'),
         ...domains.placeOf(label),
         networks: own.length === 0 ? undefined : own.length < networks.length ? own : null,
         local_volumes: drives.length === 0 ? undefined : drives.join().toUpperCase() === 'C:' ? null : drives,

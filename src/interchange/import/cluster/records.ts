@@ -1,20 +1,20 @@
 /** Joins the records that several cmdlets return about one node, group, resource or virtual machine. */
 
 import {
-  idOf,
+  guidProperty,
   isCutOff,
   isFields,
   isList,
-  listOf,
-  namesOf,
-  numberOf,
-  recordsOf,
-  textOf,
-  valueOf,
+  listProperty,
+  namesProperty,
+  numberProperty,
+  recordsProperty,
+  textProperty,
+  firstProperty,
   type Fields,
-  type Value,
+  type InputValue,
 } from '../read/record';
-import { typeName, type TableName, type Tables } from '../read/tables';
+import { typeNameKey, type TableName, type Tables } from '../read/tables';
 
 /** The joined records of one cluster. */
 export interface ClusterRecords {
@@ -40,11 +40,11 @@ export function nodeKey(name: string): string {
   return /^[\d.]+$/.test(key) ? key : key.replace(/\..*$/, '');
 }
 
-/** Returns the record with those of the extra properties that it lacks. */
-function completed(record: Fields, extra: Readonly<Record<string, Value | undefined>>): Fields {
-  const missing = Object.entries(extra).flatMap(([name, value]): readonly (readonly [string, Value])[] => {
+/** Adds the `extra` properties that a record lacks. */
+function completed(record: Fields, extra: Readonly<Record<string, InputValue | undefined>>): Fields {
+  const missing = Object.entries(extra).flatMap(([name, value]): readonly (readonly [string, InputValue])[] => {
     const key = name.toLowerCase();
-    return value === undefined || valueOf(record, key) !== undefined ? [] : [[key, value]];
+    return value === undefined || firstProperty(record, key) !== undefined ? [] : [[key, value]];
   });
   return missing.length === 0 ? record : new Map([...record, ...missing]);
 }
@@ -78,30 +78,30 @@ function withoutRepeats(table: TableName, records: readonly Fields[]): readonly 
   if (!namedTables.has(table) && table !== 'VMs') return records;
   const found = new Map<string, Fields>();
   for (const record of records) {
-    const name = textOf(record, 'Name', 'NodeName', 'VMName')?.toLowerCase();
+    const name = textProperty(record, 'Name', 'NodeName', 'VMName')?.toLowerCase();
     if (name === undefined) continue;
-    const key = (table === 'VMs' ? idOf(record, 'Id', 'VMId') : undefined) ?? name;
+    const key = (table === 'VMs' ? guidProperty(record, 'Id', 'VMId') : undefined) ?? name;
     const known = found.get(key);
     found.set(key, known ? completed(known, Object.fromEntries(record)) : record);
   }
   return [...found.values()];
 }
 
-/** Properties that the collector script writes as empty if it cannot read them, and how its warnings begin then. */
+/** Properties that the collector script leaves empty if it cannot read them, by the beginning of its warning. */
 const unread = { 'Preferred owners': 'preferredowners', Dependencies: 'dependencyexpression' } as const;
 
 /** Removes a property where the collector script could not read it. With `-Rename`, its warnings do not say where. */
 function withoutUnread(
   warnings: readonly Fields[],
 ): (records: readonly Fields[], what: keyof typeof unread) => readonly Fields[] {
-  const failed = new Set(warnings.map((one) => textOf(one, 'What') ?? ''));
+  const failed = new Set(warnings.map((one) => textProperty(one, 'What') ?? ''));
   const isRenamed = [...failed].some((what) => /^Command\d+$/.test(what));
   return (records, what) =>
     failed.size === 0
       ? records
       : records.map((record) => {
-          const isUnread = isRenamed || failed.has(`${what} of ${textOf(record, 'Name') ?? ''}`);
-          if (!isUnread || valueOf(record, unread[what]) !== undefined) return record;
+          const isUnread = isRenamed || failed.has(`${what} of ${textProperty(record, 'Name') ?? ''}`);
+          if (!isUnread || firstProperty(record, unread[what]) !== undefined) return record;
           return new Map([...record].filter(([name]) => name !== unread[what]));
         });
 }
@@ -113,7 +113,7 @@ export function joinRecords(tables: Tables): ClusterRecords {
   const nodes = joinNodes(all('Nodes').length > 0 ? all('Nodes') : namedNodes(all), all('Hosts'));
   const names = new Map(
     nodes
-      .flatMap((node) => textOf(node, 'Name') ?? [])
+      .flatMap((node) => textProperty(node, 'Name') ?? [])
       .flatMap((name): readonly [string, string][] => [
         [name, name],
         [nodeKey(name), name],
@@ -141,11 +141,11 @@ export function joinRecords(tables: Tables): ClusterRecords {
 /** Returns the nodes that other records name as host or owner. */
 function namedNodes(all: ClusterRecords['all']): readonly Fields[] {
   const names = [
-    ...all('Hosts').flatMap((host) => textOf(host, 'ComputerName', 'Name') ?? []),
-    ...all('Groups').flatMap((group) => textOf(group, 'OwnerNode') ?? []),
-    ...all('VMs').flatMap((machine) => textOf(machine, 'ComputerName') ?? []),
+    ...all('Hosts').flatMap((host) => textProperty(host, 'ComputerName', 'Name') ?? []),
+    ...all('Groups').flatMap((group) => textProperty(group, 'OwnerNode') ?? []),
+    ...all('VMs').flatMap((machine) => textProperty(machine, 'ComputerName') ?? []),
     ...[...all('Groups'), ...all('Resources'), ...all('Owners')].flatMap((one) =>
-      namesOf(one, 'PreferredOwners', 'PossibleOwners', 'OwnerNodes'),
+      namesProperty(one, 'PreferredOwners', 'PossibleOwners', 'OwnerNodes'),
     ),
   ];
   const unique = new Map(names.map((name) => [nodeKey(name), name]));
@@ -154,34 +154,34 @@ function namedNodes(all: ClusterRecords['all']): readonly Fields[] {
 
 function joinNodes(nodes: readonly Fields[], hosts: readonly Fields[]): readonly Fields[] {
   const byName = groupBy(hosts, (host) => {
-    const name = textOf(host, 'ComputerName', 'Name');
+    const name = textProperty(host, 'ComputerName', 'Name');
     return name && nodeKey(name);
   });
   return nodes
     .map((node) => {
-      const known = byName.get(nodeKey(textOf(node, 'Name', 'NodeName') ?? '')) ?? [];
+      const known = byName.get(nodeKey(textProperty(node, 'Name', 'NodeName') ?? '')) ?? [];
       const first = (...names: readonly string[]): number | undefined =>
-        known.map((host) => numberOf(host, ...names)).find((value) => value !== undefined);
+        known.map((host) => numberProperty(host, ...names)).find((value) => value !== undefined);
       return completed(node, {
-        Name: textOf(node, 'NodeName'),
+        Name: textProperty(node, 'NodeName'),
         MemoryCapacity: first('MemoryCapacity', 'TotalPhysicalMemory'),
         LogicalProcessorCount: first('LogicalProcessorCount', 'NumberOfLogicalProcessors'),
-        OsBuild: numberOf(node, 'BuildNumber'),
+        OsBuild: numberProperty(node, 'BuildNumber'),
       });
     })
-    .sort((a, b) => (numberOf(a, 'Id') ?? 0) - (numberOf(b, 'Id') ?? 0));
+    .sort((a, b) => (numberProperty(a, 'Id') ?? 0) - (numberProperty(b, 'Id') ?? 0));
 }
 
 /** The element that a row of `Get-ClusterParameter` or `Get-ClusterOwnerNode` is about. */
 function subjectOf(record: Fields): string | undefined {
-  return textOf(record, 'ClusterObject', 'Resource')?.toLowerCase();
+  return textProperty(record, 'ClusterObject', 'Resource')?.toLowerCase();
 }
 
 /** Owner lists of groups or of resources, which may have the same names. */
 function ownersOf(type: string, owners: readonly Fields[]): readonly Fields[] {
   return owners.filter((row) => {
     const subject = row.get('clusterobject');
-    const known = isFields(subject) ? subject.get(typeName) : undefined;
+    const known = isFields(subject) ? subject.get(typeNameKey) : undefined;
     return typeof known !== 'string' || known.endsWith(`.${type}`);
   });
 }
@@ -189,10 +189,10 @@ function ownersOf(type: string, owners: readonly Fields[]): readonly Fields[] {
 function joinOwners(records: readonly Fields[], owners: readonly Fields[], property: string): readonly Fields[] {
   const byName = groupBy(owners, subjectOf);
   return records.map((record) => {
-    const own = byName.get(textOf(record, 'Name')?.toLowerCase() ?? '')?.[0];
+    const own = byName.get(textProperty(record, 'Name')?.toLowerCase() ?? '')?.[0];
     if (!own) return record;
     const written = own.get('ownernodes');
-    return completed(record, { [property]: isCutOff(written) ? written : namesOf(own, 'OwnerNodes') });
+    return completed(record, { [property]: isCutOff(written) ? written : namesProperty(own, 'OwnerNodes') });
   });
 }
 
@@ -200,10 +200,12 @@ function joinResources(resources: readonly Fields[], all: ClusterRecords['all'])
   const parameters = groupBy(all('Parameters'), subjectOf);
   const dependencies = groupBy(all('Dependencies'), subjectOf);
   return joinOwners(resources, ownersOf('ClusterResource', all('Owners')), 'PossibleOwners').map((resource) => {
-    const name = textOf(resource, 'Name')?.toLowerCase() ?? '';
+    const name = textProperty(resource, 'Name')?.toLowerCase() ?? '';
     const own = resource.get('parameters');
     const rows = isList(own) ? own.filter(isFields) : (parameters.get(name) ?? []);
-    const values = rows.map((row) => [textOf(row, 'Name')?.toLowerCase() ?? '', row.get('value') ?? null] as const);
+    const values = rows.map(
+      (row) => [textProperty(row, 'Name')?.toLowerCase() ?? '', row.get('value') ?? null] as const,
+    );
     const known = isFields(own) ? own : new Map(values);
     return completed(new Map([...resource, ['parameters', known] as const]), {
       DependencyExpression: dependencies.get(name)?.[0]?.get('dependencyexpression'),
@@ -213,30 +215,30 @@ function joinResources(resources: readonly Fields[], all: ClusterRecords['all'])
 
 /** The virtual machine that a disk or network adapter belongs to. */
 function machineKey(record: Fields): string | undefined {
-  return idOf(record, 'VMId') ?? textOf(record, 'VMName')?.toLowerCase();
+  return guidProperty(record, 'VMId') ?? textProperty(record, 'VMName')?.toLowerCase();
 }
 
 /** Whether the collector script could not run a command. With `-Rename`, its file does not say which one. */
-export function hasFailed(warnings: readonly Fields[], command: string): boolean {
+export function hasCommandFailed(warnings: readonly Fields[], command: string): boolean {
   return warnings.some((one) => {
-    const what = textOf(one, 'What') ?? '';
+    const what = textProperty(one, 'What') ?? '';
     return what.startsWith(command) || /^Command\d+$/.test(what);
   });
 }
 
 function joinMachines(machines: readonly Fields[], all: ClusterRecords['all']): readonly Fields[] {
-  const vhds = groupBy(all('Vhds'), (vhd) => textOf(vhd, 'Path')?.toLowerCase());
+  const vhds = groupBy(all('Vhds'), (vhd) => textProperty(vhd, 'Path')?.toLowerCase());
   const drives = groupBy(all('HardDrives'), machineKey);
   const adapters = groupBy(all('Adapters'), machineKey);
-  const areAdaptersUnknown = hasFailed(all('Warnings'), 'Network adapters of ');
+  const areAdaptersUnknown = hasCommandFailed(all('Warnings'), 'Network adapters of ');
   const ofMachine = (records: Map<string, Fields[]>, machine: Fields): readonly Fields[] | undefined =>
-    records.get(idOf(machine, 'Id', 'VMId') ?? '') ??
-    records.get(textOf(machine, 'Name', 'VMName')?.toLowerCase() ?? '');
+    records.get(guidProperty(machine, 'Id', 'VMId') ?? '') ??
+    records.get(textProperty(machine, 'Name', 'VMName')?.toLowerCase() ?? '');
   return machines.map((machine) => {
-    const written = listOf(machine, 'HardDrives');
+    const written = listProperty(machine, 'HardDrives');
     const known = ofMachine(drives, machine) ?? written.filter((drive) => !isCutOff(drive));
     const complete = known.map((drive) => {
-      const vhd = isFields(drive) ? vhds.get(textOf(drive, 'Path')?.toLowerCase() ?? '')?.[0] : undefined;
+      const vhd = isFields(drive) ? vhds.get(textProperty(drive, 'Path')?.toLowerCase() ?? '')?.[0] : undefined;
       return vhd && isFields(drive) ? completed(drive, { Vhd: vhd }) : drive;
     });
     const isUnknown = complete.length === 0 && (written.length > 0 || !machine.has('harddrives'));
@@ -244,13 +246,15 @@ function joinMachines(machines: readonly Fields[], all: ClusterRecords['all']): 
     const found = ofMachine(adapters, machine);
     if (found) joined.set('networkadapters', found);
     else if (areAdaptersUnknown) joined.delete('networkadapters');
-    return completed(joined, { Name: textOf(machine, 'VMName') });
+    return completed(joined, { Name: textProperty(machine, 'VMName') });
   });
 }
 
 /** Virtual switches of a virtual machine; null if it is connected to none, undefined if its adapters are not in the input. */
-export function switchesOf(machine: Fields): readonly string[] | null | undefined {
-  const names = recordsOf(machine, 'NetworkAdapters').flatMap((adapter) => textOf(adapter, 'SwitchName') ?? []);
+export function connectedSwitches(machine: Fields): readonly string[] | null | undefined {
+  const names = recordsProperty(machine, 'NetworkAdapters').flatMap(
+    (adapter) => textProperty(adapter, 'SwitchName') ?? [],
+  );
   if (names.length > 0) return [...new Set(names)];
   const adapters = machine.get('networkadapters');
   return isList(adapters) && adapters.every((one) => isFields(one) && one.has('switchname')) ? null : undefined;

@@ -2,10 +2,19 @@
 
 import type { BlockName } from '../../../language/schema/schema';
 import { availabilityGroupType } from '../../../model/replicas';
-import { writeName, type Draft, type DraftValue } from '../draft';
+import { writeDraftName, type Draft, type DraftValue } from '../draft';
 import { hasSecret } from '../read/json';
-import { entryOf, flagOf, isFields, namesOf, numberOf, textOf, wordOf, type Fields } from '../read/record';
-import type { Report } from '../remark';
+import {
+  entryOf,
+  flagProperty,
+  isFields,
+  namesProperty,
+  numberProperty,
+  textProperty,
+  enumProperty,
+  type Fields,
+} from '../read/record';
+import type { ImportReport } from '../remark';
 import { prefixOf } from './nodes';
 import type { ClusterRecords } from './records';
 
@@ -25,8 +34,8 @@ const resourceTypes: Readonly<Record<string, readonly [BlockName, Readonly<Recor
 };
 
 /** The resource type in lower case. */
-export function typeOf(resource: Fields): string {
-  return textOf(resource, 'ResourceType')?.toLowerCase() ?? '';
+export function resourceTypeKey(resource: Fields): string {
+  return textProperty(resource, 'ResourceType')?.toLowerCase() ?? '';
 }
 
 /**
@@ -34,22 +43,22 @@ export function typeOf(resource: Fields): string {
  * incomplete.
  */
 export function ownersIn(record: Fields, list: string, { nodeNamed }: ClusterRecords): readonly string[] {
-  return namesOf(record, list).map((name) => nodeNamed(name) ?? name);
+  return namesProperty(record, list).map((name) => nodeNamed(name) ?? name);
 }
 
 /** Attributes that every resource has. */
 export function commonValues(resource: Fields, records: ClusterRecords): Values {
   const owners = ownersIn(resource, 'PossibleOwners', records);
-  const isEveryNode = records.nodes.every((node) => owners.includes(textOf(node, 'Name') ?? ''));
+  const isEveryNode = records.nodes.every((node) => owners.includes(textProperty(node, 'Name') ?? ''));
   return {
     possible_owners: owners.length === 0 ? undefined : isEveryNode ? null : owners,
-    restart_action: wordOf(resource, 'RestartAction', { 0: 'none', 1: 'restart', 2: 'restart_and_fail_over' }),
-    restart_threshold: numberOf(resource, 'RestartThreshold'),
-    restart_period: numberOf(resource, 'RestartPeriod'),
-    restart_delay: numberOf(resource, 'RestartDelay'),
-    retry_period_on_failure: numberOf(resource, 'RetryPeriodOnFailure'),
-    pending_timeout: numberOf(resource, 'PendingTimeout'),
-    deadlock_timeout: numberOf(resource, 'DeadlockTimeout'),
+    restart_action: enumProperty(resource, 'RestartAction', { 0: 'none', 1: 'restart', 2: 'restart_and_fail_over' }),
+    restart_threshold: numberProperty(resource, 'RestartThreshold'),
+    restart_period: numberProperty(resource, 'RestartPeriod'),
+    restart_delay: numberProperty(resource, 'RestartDelay'),
+    retry_period_on_failure: numberProperty(resource, 'RetryPeriodOnFailure'),
+    pending_timeout: numberProperty(resource, 'PendingTimeout'),
+    deadlock_timeout: numberProperty(resource, 'DeadlockTimeout'),
   };
 }
 
@@ -66,9 +75,9 @@ export function machineValues(resource: Fields, records: ClusterRecords): Values
   const parameters = parametersOf(resource);
   return {
     ...commonValues(resource, records),
-    offline_action: wordOf(parameters, 'OfflineAction', offlineActions),
-    shutdown_action: wordOf(parameters, 'ShutdownAction', { 0: 'offline', 1: 'failed' }),
-    check_heartbeat: flagOf(parameters, 'CheckHeartbeat'),
+    offline_action: enumProperty(parameters, 'OfflineAction', offlineActions),
+    shutdown_action: enumProperty(parameters, 'ShutdownAction', { 0: 'offline', 1: 'failed' }),
+    check_heartbeat: flagProperty(parameters, 'CheckHeartbeat'),
   };
 }
 
@@ -82,7 +91,7 @@ export function operandsOf(expression: string): readonly string[] {
 
 /** A dependency expression in the language, without parentheses around a single name. */
 export function writeDependency(expression: string, nameOf: (resource: string) => string): DraftValue {
-  const names = operandsOf(expression).map((name) => writeName(nameOf(name)));
+  const names = operandsOf(expression).map((name) => writeDraftName(nameOf(name)));
   let index = 0;
   const marked = expression.replace(operand, () => '@').replace(/\(\s*@\s*\)/g, '@');
   const plain = /^\([^()]*\)$/.test(marked.trim()) ? marked.trim().slice(1, -1) : marked;
@@ -100,9 +109,9 @@ function noDependency(resource: Fields): null | undefined {
 }
 
 /** The command line of a generic application; undefined if it is not in the input or contains log-in data. */
-function commandLineOf(resource: Fields, report: Report): string | undefined {
-  const text = textOf(parametersOf(resource), 'CommandLine');
-  const name = textOf(resource, 'Name') ?? '';
+function commandLineOf(resource: Fields, report: ImportReport): string | undefined {
+  const text = textProperty(parametersOf(resource), 'CommandLine');
+  const name = textProperty(resource, 'Name') ?? '';
   if (text !== undefined && !hasSecret(text)) return text;
   if (text !== undefined)
     report.collect(
@@ -122,8 +131,10 @@ function commandLineOf(resource: Fields, report: Report): string | undefined {
 
 /** The length of the prefix of an address. An address from DHCP is not a setting. */
 function addressValues(parameters: Fields): Values {
-  if (flagOf(parameters, 'EnableDhcp') === true) return { address: undefined };
-  return { prefix_length: numberOf(parameters, 'PrefixLength') ?? prefixOf(textOf(parameters, 'SubnetMask')) };
+  if (flagProperty(parameters, 'EnableDhcp') === true) return { address: undefined };
+  return {
+    prefix_length: numberProperty(parameters, 'PrefixLength') ?? prefixOf(textProperty(parameters, 'SubnetMask')),
+  };
 }
 
 /** The block of a resource other than a virtual machine. `nameOf` returns the names of resources in the design. */
@@ -131,17 +142,17 @@ export function resourceBlock(
   resource: Fields,
   records: ClusterRecords,
   nameOf: (resource: string) => string,
-  report: Report,
+  report: ImportReport,
 ): Draft {
-  const type = textOf(resource, 'ResourceType') ?? '';
+  const type = textProperty(resource, 'ResourceType') ?? '';
   const [keyword, attributes = {}] = entryOf(resourceTypes, type.toLowerCase()) ?? (['resource'] as const);
   const parameters = parametersOf(resource);
   const own = Object.entries(attributes).map(
     ([name, parameter]) =>
-      [name, name === 'command_line' ? commandLineOf(resource, report) : textOf(parameters, parameter)] as const,
+      [name, name === 'command_line' ? commandLineOf(resource, report) : textProperty(parameters, parameter)] as const,
   );
-  const expression = textOf(resource, 'DependencyExpression');
-  const label = textOf(resource, 'Name') ?? type;
+  const expression = textProperty(resource, 'DependencyExpression');
+  const label = textProperty(resource, 'Name') ?? type;
   // Only SQL Server knows the replicas. The owners in the cluster are a snapshot of those that can take over automatically.
   const isAvailabilityGroup = type.toLowerCase() === availabilityGroupType.toLowerCase();
   if (isAvailabilityGroup)

@@ -1,9 +1,19 @@
 /** Writes the `cluster` block of a real cluster: its release, settings and quorum. */
 
 import type { Version } from '../../../language/schema/version';
-import { writeName, type Draft, type DraftValue } from '../draft';
-import { entryOf, flagOf, isFields, namesOf, numberOf, textOf, valueOf, wordOf, type Fields } from '../read/record';
-import type { Report } from '../remark';
+import { writeDraftName, type Draft, type DraftValue } from '../draft';
+import {
+  entryOf,
+  flagProperty,
+  isFields,
+  namesProperty,
+  numberProperty,
+  textProperty,
+  firstProperty,
+  enumProperty,
+  type Fields,
+} from '../read/record';
+import type { ImportReport } from '../remark';
 import type { ClusterRecords } from './records';
 
 /** First build of each Windows Server release (Microsoft, Windows Server release information). */
@@ -23,38 +33,41 @@ const levels: Readonly<Record<number, Version>> = { 8: '2012R2', 9: '2016', 10: 
 
 /** The release of the oldest node, which decides what the cluster can do; undefined if the input does not say. */
 export function versionOf({ cluster, nodes }: ClusterRecords): Version | undefined {
-  const known = nodes.flatMap((node) => numberOf(node, 'OsBuild') ?? []);
+  const known = nodes.flatMap((node) => numberProperty(node, 'OsBuild') ?? []);
   const oldest = Math.min(...known);
   if (known.length > 0) return builds.find(([first]) => oldest >= first)?.[1];
-  return cluster && levels[numberOf(cluster, 'ClusterFunctionalLevel') ?? 0];
+  return cluster && levels[numberProperty(cluster, 'ClusterFunctionalLevel') ?? 0];
 }
 
 function seconds(record: Fields, name: string): number | undefined {
-  const value = numberOf(record, name);
+  const value = numberProperty(record, name);
   return value === undefined ? undefined : value * 1000;
 }
 
 function settingsOf(cluster: Fields, nodes: readonly Fields[]): Readonly<Record<string, DraftValue | undefined>> {
-  const lower = numberOf(cluster, 'LowerQuorumPriorityNodeId');
-  const migrations = numberOf(cluster, 'MaximumParallelMigrations');
-  const yielding = lower ? nodes.find((node) => numberOf(node, 'Id') === lower) : undefined;
+  const lower = numberProperty(cluster, 'LowerQuorumPriorityNodeId');
+  const migrations = numberProperty(cluster, 'MaximumParallelMigrations');
+  const yielding = lower ? nodes.find((node) => numberProperty(node, 'Id') === lower) : undefined;
   return {
-    same_subnet_delay: numberOf(cluster, 'SameSubnetDelay'),
-    same_subnet_threshold: numberOf(cluster, 'SameSubnetThreshold'),
-    cross_subnet_delay: numberOf(cluster, 'CrossSubnetDelay'),
-    cross_subnet_threshold: numberOf(cluster, 'CrossSubnetThreshold'),
-    cross_site_delay: numberOf(cluster, 'CrossSiteDelay'),
-    cross_site_threshold: numberOf(cluster, 'CrossSiteThreshold'),
-    dynamic_quorum: flagOf(cluster, 'DynamicQuorum'),
-    lower_quorum_priority_node: lower === 0 ? null : yielding && textOf(yielding, 'Name'),
-    cluster_enforced_anti_affinity: flagOf(cluster, 'ClusterEnforcedAntiAffinity'),
+    same_subnet_delay: numberProperty(cluster, 'SameSubnetDelay'),
+    same_subnet_threshold: numberProperty(cluster, 'SameSubnetThreshold'),
+    cross_subnet_delay: numberProperty(cluster, 'CrossSubnetDelay'),
+    cross_subnet_threshold: numberProperty(cluster, 'CrossSubnetThreshold'),
+    cross_site_delay: numberProperty(cluster, 'CrossSiteDelay'),
+    cross_site_threshold: numberProperty(cluster, 'CrossSiteThreshold'),
+    dynamic_quorum: flagProperty(cluster, 'DynamicQuorum'),
+    lower_quorum_priority_node: lower === 0 ? null : yielding && textProperty(yielding, 'Name'),
+    cluster_enforced_anti_affinity: flagProperty(cluster, 'ClusterEnforcedAntiAffinity'),
     resiliency_default_period: seconds(cluster, 'ResiliencyDefaultPeriod'),
-    resiliency_level: wordOf(cluster, 'ResiliencyLevel', { 1: 'isolate_on_special_heartbeat', 2: 'always_isolate' }),
-    preferred_site: namesOf(cluster, 'PreferredSite')[0] ?? (cluster.has('preferredsite') ? null : undefined),
-    auto_balancer_mode: wordOf(cluster, 'AutoBalancerMode', { 0: 'off', 1: 'on_join', 2: 'always' }),
-    auto_balancer_level: numberOf(cluster, 'AutoBalancerLevel'),
+    resiliency_level: enumProperty(cluster, 'ResiliencyLevel', {
+      1: 'isolate_on_special_heartbeat',
+      2: 'always_isolate',
+    }),
+    preferred_site: namesProperty(cluster, 'PreferredSite')[0] ?? (cluster.has('preferredsite') ? null : undefined),
+    auto_balancer_mode: enumProperty(cluster, 'AutoBalancerMode', { 0: 'off', 1: 'on_join', 2: 'always' }),
+    auto_balancer_level: numberProperty(cluster, 'AutoBalancerLevel'),
     maximum_parallel_migrations: migrations === 1 ? null : migrations,
-    quarantine_threshold: numberOf(cluster, 'QuarantineThreshold'),
+    quarantine_threshold: numberProperty(cluster, 'QuarantineThreshold'),
     quarantine_duration: seconds(cluster, 'QuarantineDuration'),
   };
 }
@@ -74,33 +87,34 @@ export function witnessOf(
   quorum: Fields,
   resources: readonly Fields[],
 ): { readonly resource: Fields | undefined; readonly type: string } {
-  const name = textOf(quorum, 'QuorumResource')?.toLowerCase();
-  const resource = resources.find((one) => textOf(one, 'Name')?.toLowerCase() === name);
+  const name = textProperty(quorum, 'QuorumResource')?.toLowerCase();
+  const resource = resources.find((one) => textProperty(one, 'Name')?.toLowerCase() === name);
   const nested = quorum.get('quorumresource');
   const known = [quorum, resource, isFields(nested) ? nested : undefined];
   return {
     resource,
-    type: known.flatMap((one) => (one && textOf(one, 'ResourceType')) ?? [])[0]?.toLowerCase() ?? '',
+    type: known.flatMap((one) => (one && textProperty(one, 'ResourceType')) ?? [])[0]?.toLowerCase() ?? '',
   };
 }
 
-function quorumBlock({ quorum, resources }: ClusterRecords, report: Report): Draft | undefined {
+function quorumBlock({ quorum, resources }: ClusterRecords, report: ImportReport): Draft | undefined {
   if (!quorum) return undefined;
-  const name = textOf(quorum, 'QuorumResource');
+  const name = textProperty(quorum, 'QuorumResource');
   if (name === undefined) {
     // Only an empty value says that there is no witness.
-    const isNone = quorum.has('quorumresource') && valueOf(quorum, 'QuorumResource') === undefined;
+    const isNone = quorum.has('quorumresource') && firstProperty(quorum, 'QuorumResource') === undefined;
     return isNone ? { keyword: 'quorum', values: { model: 'node_majority', witness: null } } : undefined;
   }
   const { resource, type } = witnessOf(quorum, resources);
   const [model, parameter] = entryOf(witnesses, type) ?? [];
-  const quorumType = textOf(quorum, 'QuorumType');
+  const quorumType = textProperty(quorum, 'QuorumType');
   if (diskOnly.test(quorumType ?? ''))
-    return { keyword: 'quorum', values: { model: 'disk_only', witness: { written: writeName(name) } } };
+    return { keyword: 'quorum', values: { model: 'disk_only', witness: { written: writeDraftName(name) } } };
   if (model !== undefined && parameter === undefined)
-    return { keyword: 'quorum', values: { model: quorumType && model, witness: { written: writeName(name) } } };
+    return { keyword: 'quorum', values: { model: quorumType && model, witness: { written: writeDraftName(name) } } };
   const parameters = resource?.get('parameters');
-  const witness = parameters instanceof Map && parameter !== undefined ? textOf(parameters, parameter) : undefined;
+  const witness =
+    parameters instanceof Map && parameter !== undefined ? textProperty(parameters, parameter) : undefined;
   if (witness !== undefined) return { keyword: 'quorum', values: { model, witness } };
   const text = `The input names ${name} as witness, but not its share, account or disk. Add Get-ClusterResource and Get-ClusterParameter.`;
   report.add('missing', 'quorum', text);
@@ -120,7 +134,7 @@ const quorumRules = ['quorum/model-unsuitable', 'quorum/even-votes', 'quorum/wit
  * Returns the `cluster` block with its quorum. It turns off the rules that would judge settings that are not in the
  * input.
  */
-export function clusterBlock(records: ClusterRecords, name: string | undefined, report: Report): Draft {
+export function clusterBlock(records: ClusterRecords, name: string | undefined, report: ImportReport): Draft {
   const version = versionOf(records);
   const quorum = quorumBlock(records, report);
   const notes: string[] = [];

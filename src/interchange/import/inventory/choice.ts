@@ -1,8 +1,8 @@
 /** Chooses the clusters of an inventory that become the design. */
 import { countOf, formatList } from '../../../util/text';
 import { nodeKey } from '../cluster/records';
-import { ImportError, type Report } from '../remark';
-import type { Inventory, InventoryHost, InventoryMachine, Place } from './elements';
+import { ImportError, type ImportReport } from '../remark';
+import type { Inventory, InventoryHost, InventoryMachine, InventoryLocation } from './elements';
 
 /** Finds a host by its full name, or by the part before the first dot. */
 export function hostFinder(hosts: readonly InventoryHost[]): (name: string | undefined) => InventoryHost | undefined {
@@ -12,7 +12,7 @@ export function hostFinder(hosts: readonly InventoryHost[]): (name: string | und
 }
 
 /** Names of clusters. Two vCenter servers or datacenters may have clusters of one name: these get their place behind an @. */
-function clusterLabels(members: readonly Place[]): (member: Place) => string | undefined {
+function clusterLabels(members: readonly InventoryLocation[]): (member: InventoryLocation) => string | undefined {
   const places = new Map<string, Set<string>>();
   const add = (key: string, place: string | undefined): void => {
     if (place !== undefined) places.set(key, (places.get(key) ?? new Set()).add(place));
@@ -46,7 +46,7 @@ export function chooseClusters(
   inventory: Inventory,
   wanted: readonly string[],
   hasNewHosts: boolean,
-  report: Report,
+  report: ImportReport,
 ): ChosenInventory {
   const chosen = chooseMembers(inventory, wanted, hasNewHosts, report);
   for (const { name, leftOutAs } of chosen.machines)
@@ -60,7 +60,7 @@ function chooseMembers(
   inventory: Inventory,
   wanted: readonly string[],
   hasNewHosts: boolean,
-  report: Report,
+  report: ImportReport,
 ): ChosenInventory {
   const { hosts } = inventory;
   const machines = inventory.machines.filter(isPlanned);

@@ -1,8 +1,8 @@
 /** The column names and units of inventories. To read one more spelling of a column, or one more tool, add it to a table here. */
 
 /** Units of sizes, each 1024 times the one before it. */
-export const units = ['bytes', 'KB', 'MB', 'GB', 'TB'] as const;
-export type Unit = (typeof units)[number];
+export const inventoryUnits = ['bytes', 'KB', 'MB', 'GB', 'TB'] as const;
+export type InventoryUnit = (typeof inventoryUnits)[number];
 
 const gigabyte = 1024 ** 3;
 
@@ -15,7 +15,7 @@ const diskSize: UsualRange = [4 * gigabyte, 16_384 * gigabyte];
 const datastoreSize: UsualRange = [256 * gigabyte, 262_143 * gigabyte];
 
 /** A value that the import reads from a table. */
-export interface Field {
+export interface InventoryField {
   /**
    * The names of its column, the best first, separated by commas. They match without case, spaces, signs and unit: `Memory` also matches
    * `MemoryGB` and `*Memory (In MB)`. `#` is the same as `Num`.
@@ -67,14 +67,14 @@ const memory = {
 export const maxDiskColumns = 20;
 
 const diskColumns = Object.fromEntries(
-  Array.from({ length: maxDiskColumns }, (_, index): readonly [string, Field] => {
+  Array.from({ length: maxDiskColumns }, (_, index): readonly [string, InventoryField] => {
     const disk = `Disk ${index + 1}`;
     return [`disk${index + 1}`, { title: 'disk', usual: diskSize, names: `${disk} Size`, namesWithUnit: disk }];
   }),
-) as Readonly<Record<`disk${number}`, Field>>;
+) as Readonly<Record<`disk${number}`, InventoryField>>;
 
 /** The fields of each kind of table. A column belongs to the first field that has its name. */
-export const fields = {
+export const inventoryFields = {
   machines: {
     ...machineKey,
     name: {
@@ -165,16 +165,16 @@ export const fields = {
     hasAdmissionControl: { names: 'Admission Control Enabled' },
     priority: { names: 'Restart Priority' },
   },
-} as const satisfies Readonly<Record<string, Readonly<Record<string, Field>>>>;
+} as const satisfies Readonly<Record<string, Readonly<Record<string, InventoryField>>>>;
 
-export type TableKind = keyof typeof fields;
+export type TableKind = keyof typeof inventoryFields;
 export type FieldName<Kind extends TableKind> =
-  (keyof (typeof fields)[Kind] & string) | (Kind extends 'machines' ? `disk${number}` : never);
+  (keyof (typeof inventoryFields)[Kind] & string) | (Kind extends 'machines' ? `disk${number}` : never);
 
 interface TableSigns {
   /** Names of its sheet or CSV file. */
   readonly sheet: RegExp;
-  /** Without such a name: sets of columns, of which it has one completely. */
+  /** For a sheet with another name: sets of columns. The table must have all columns of one set. */
   readonly columns: readonly string[];
   /** Sets of columns that only other tables have. */
   readonly never?: readonly string[];
@@ -207,23 +207,23 @@ export const ignoredSheets =
   /(?:vPartition|vNetwork|vCD|vUSB|vSnapshot|vTools|vSource|vRP|vHBA|vNIC|vSwitch|vPort|vSC_VMK|vMultiPath|vLicense|vFileInfo|vHealth|vMetaData|(?:VM|ESX) Performance|Host Devices)$/i;
 
 /** A program that writes inventories. */
-export interface Tool {
+export interface InventoryTool {
   /** Completes "The file is …". */
   readonly title: string;
-  /** Sets of columns, of which its list of virtual machines has one completely. */
+  /** Sets of columns. The tool's list of virtual machines has all columns of one set. */
   readonly columns: readonly string[];
   /** The units of its columns that do not state one, by their names. */
-  readonly units?: Readonly<Partial<Record<Unit, string>>>;
+  readonly units?: Readonly<Partial<Record<InventoryUnit, string>>>;
 }
 
-export const rvtools: Tool = {
+export const rvtools: InventoryTool = {
   title: 'an RVTools export',
   columns: ['VM, Power State, Memory, CPUs', 'VM, VM ID', 'VM Name, VI SDK Server'],
   units: { MB: 'Memory, # Memory, Memory Size, Size, Provisioned, In Use, Capacity' },
 };
 
-/** The first tool whose columns a file has wrote it. */
-export const tools: readonly Tool[] = [
+/** The known tools. A file is attributed to the first one whose columns it has. */
+export const inventoryTools: readonly InventoryTool[] = [
   { title: 'a Nutanix Collector export', columns: ['VM Name, MOID'] },
   { title: 'a Live Optics export', columns: ['VM Name, MOB ID', 'VM Name, Virtual CPU, Provisioned Memory'] },
   { title: 'a list for Azure Migrate', columns: ['Server Name, Cores, Memory, OS Name'] },
@@ -237,24 +237,24 @@ export const tools: readonly Tool[] = [
 ];
 
 /** The words for the state of a virtual machine, in lower case and without spaces. A paused one keeps its memory. */
-export const stateWords = {
+export const powerStateWords = {
   running: /^(?:poweredon|poweron|on|running|started|up|online|active|paused|yes|true|an|ein|eingeschaltet)$/,
   off: /^(?:poweredoff|poweroff|off|stopped|shutoff|shutdown|turnedoff|halted|down|offline|notrunning|deallocated|stored|no|false|aus|ausgeschaltet)$/,
   saved: /^(?:suspended|saved|savedstate)$/,
 } as const;
 
 /** A column header, split into its name and unit. */
-export interface Header {
+export interface ColumnHeader {
   /** In lower case, only letters and digits. */
   readonly key: string;
-  readonly unit: Unit | undefined;
+  readonly unit: InventoryUnit | undefined;
 }
 
 /** Returns the unit that a text such as `GiB`, `G` or the French `Go` stands for. All are binary, as in Windows and VMware. */
-export function unitNamed(text: string): Unit | undefined {
+export function unitNamed(text: string): InventoryUnit | undefined {
   if (/^bytes?$/i.test(text)) return 'bytes';
   const prefix = /^([KMGT])(?:i?B|Bytes?|i?o)?$/i.exec(text)?.[1]?.toUpperCase();
-  return units.find((unit) => unit === `${prefix ?? ''}B`);
+  return inventoryUnits.find((unit) => unit === `${prefix ?? ''}B`);
 }
 
 const unitAtEnd = /^(.+?)(?:in)?([kmgt]i?b|bytes)$/;
@@ -270,7 +270,7 @@ function keyOf(text: string): string {
 }
 
 /** Splits a header such as `Provisioned Memory (MiB)`, `MemoryGB` or `GB RAM`. */
-export function parseHeader(text: string): Header {
+export function parseHeader(text: string): ColumnHeader {
   for (const pattern of [unitInBrackets, unitAtStart]) {
     const unit = unitNamed(pattern.exec(text)?.[1] ?? '');
     if (unit) return { key: keyOf(text.replace(pattern, '')), unit };
@@ -280,6 +280,6 @@ export function parseHeader(text: string): Header {
 }
 
 /** Returns the keys of a list of names in the tables above. */
-export function keysOf(names: string | undefined): readonly string[] {
+export function columnKeys(names: string | undefined): readonly string[] {
   return names?.split(',').map(keyOf) ?? [];
 }

@@ -1,11 +1,11 @@
 /** Turns one cluster of an inventory into the blocks of a design. */
-import { Names, plainText, type Draft } from '../draft';
+import { UniqueNames, plainText, type Draft } from '../draft';
 import type { NewHosts } from '../hosts';
 import { demandFor } from '../cluster/machines';
 import { entryOf } from '../read/record';
-import type { Report } from '../remark';
+import type { ImportReport } from '../remark';
 import { hostFinder, type ChosenInventory } from './choice';
-import type { InventoryCluster, InventoryHost, InventoryMachine, Note } from './elements';
+import type { InventoryCluster, InventoryHost, InventoryMachine, InventoryNote } from './elements';
 import { InventoryStorage, folderName } from './storage';
 
 /**
@@ -56,9 +56,9 @@ const notes = {
     'missing',
     (names) => `The logical processors of ${names} are not in the input. Add them to the design.`,
   ],
-} as const satisfies Readonly<Record<string, Note>>;
+} as const satisfies Readonly<Record<string, InventoryNote>>;
 
-function reportNotes(name: string, all: readonly (Note | false)[], report: Report): void {
+function reportNotes(name: string, all: readonly (InventoryNote | false)[], report: ImportReport): void {
   for (const note of all) if (note) report.collect(note[0], name, note[1]);
 }
 
@@ -110,10 +110,10 @@ function groupBlocks(
   inventory: ChosenInventory,
   nodes: ReadonlyMap<InventoryHost, string>,
   storage: InventoryStorage,
-  report: Report,
+  report: ImportReport,
 ): readonly Draft[] {
   const findHost = hostFinder(inventory.hosts);
-  const [names, folders] = [new Names([]), new Names([])];
+  const [names, folders] = [new UniqueNames([]), new UniqueNames([])];
   return inventory.machines.map((machine): Draft => {
     const host = findHost(machine.host);
     const name = names.take(machine.name);
@@ -124,7 +124,7 @@ function groupBlocks(
     const isRunning = machine.state === 'running';
     const disks = storage.disksOf(machine, name, folders.take(folderName(name)));
     const block = machineBlock(machine, name, disks);
-    const together = machine.affinity.map((rule): Note => [
+    const together = machine.affinity.map((rule): InventoryNote => [
       'left_out',
       (list) =>
         `The rule ${rule} keeps virtual machines together: ${list}. If it still applies, add an affinity_rule block.`,
@@ -156,7 +156,7 @@ function groupBlocks(
 }
 
 /** Returns the number of hosts that may fail, if VMware keeps more than one free. Clusters that keep a percentage free have the level 0. */
-function toleranceOf(inventory: ChosenInventory, report: Report): number | undefined {
+function toleranceOf(inventory: ChosenInventory, report: ImportReport): number | undefined {
   const { failoverLevel: level = 0, isLevelInForce } = clusterNamed(inventory, inventory.name) ?? {};
   if (level < 2) return undefined;
   if (isLevelInForce)
@@ -179,7 +179,7 @@ function reportNewCluster(
   { hosts, machines }: ChosenInventory,
   newHosts: NewHosts | undefined,
   needsWitness: boolean,
-  report: Report,
+  report: ImportReport,
 ): void {
   const how = 'To plan with new hosts, state their number and memory, for example: --hosts 6 --host-memory 768GB';
   if (!newHosts && hosts.length === 0) report.add('missing', 'hosts', `The hosts are not in the input. ${how}`);
@@ -208,7 +208,7 @@ function reportNewCluster(
 export function inventoryDrafts(
   inventory: ChosenInventory,
   newHosts: NewHosts | undefined,
-  report: Report,
+  report: ImportReport,
 ): readonly Draft[] {
   const { hosts, name } = inventory;
   const names = nodeNames(hosts);

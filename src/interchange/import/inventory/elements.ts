@@ -2,10 +2,10 @@
 import type { Remark } from '../remark';
 
 /** A remark about a host or virtual machine. It only reaches the report if its cluster is imported. */
-export type Note = readonly [kind: Remark['kind'], sentence: (names: string) => string];
+export type InventoryNote = readonly [kind: Remark['kind'], sentence: (names: string) => string];
 
-/** Where a host or virtual machine is. */
-export interface Place {
+/** The location of a host or virtual machine in an inventory. */
+export interface InventoryLocation {
   readonly cluster: string | undefined;
   readonly vcenter: string | undefined;
   readonly datacenter: string | undefined;
@@ -24,7 +24,7 @@ export interface InventoryDisk {
 }
 
 /** Sizes are in bytes. */
-export interface InventoryMachine extends Place {
+export interface InventoryMachine extends InventoryLocation {
   readonly name: string;
   readonly memory: number | undefined;
   /** The memory that Hyper-V has assigned to it at the moment. */
@@ -45,17 +45,17 @@ export interface InventoryMachine extends Place {
   readonly storageInUse: number | undefined;
   /** Why it is not imported, for example `templates`. */
   readonly leftOutAs: string | undefined;
-  readonly notes: readonly Note[];
+  readonly notes: readonly InventoryNote[];
 }
 
 /** Sizes are in bytes. */
-export interface InventoryHost extends Place {
+export interface InventoryHost extends InventoryLocation {
   readonly name: string;
   readonly memory: number | undefined;
   readonly processors: number | undefined;
   readonly isPaused: boolean;
   readonly vendor: string | undefined;
-  readonly notes: readonly Note[];
+  readonly notes: readonly InventoryNote[];
 }
 
 export interface Datastore {

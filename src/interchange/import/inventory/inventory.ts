@@ -1,24 +1,24 @@
 /** Joins the tables of an inventory to virtual machines, hosts, datastores and clusters. */
-import { ImportError, type Report } from '../remark';
-import { rvtools, type TableKind, type Tool } from './columns';
-import type { Inventory, InventoryCluster, InventoryHost, Note } from './elements';
+import { ImportError, type ImportReport } from '../remark';
+import { rvtools, type TableKind, type InventoryTool } from './columns';
+import type { Inventory, InventoryCluster, InventoryHost, InventoryNote } from './elements';
 import { MachineReader, idKey, vcenterOf, withoutSums } from './machines';
 import { toolOf, type InventorySheet } from './sheets';
-import { TableReader, type Row } from './table';
+import { TableReader, type InventoryRow } from './table';
 
 /** The rows of a sheet. */
 interface Table<Kind extends TableKind> {
   readonly source: InventorySheet;
-  readonly rows: readonly Row<Kind>[];
+  readonly rows: readonly InventoryRow<Kind>[];
 }
 
 /** The sheets of a workbook, or the CSV files of a folder. */
 class Export {
-  readonly tool: Tool | undefined;
+  readonly tool: InventoryTool | undefined;
 
   constructor(
     readonly sheets: readonly InventorySheet[],
-    private readonly report: Report,
+    private readonly report: ImportReport,
   ) {
     this.tool = toolOf(sheets);
     const [first] = sheets.filter(({ kind }) => kind === 'machines');
@@ -40,11 +40,11 @@ class Export {
   /** Reads the sheets of one kind, and sets apart the rows that a copied or summarized sheet repeats from the original one. */
   read<Kind extends TableKind>(
     kind: Kind,
-    keysOf: (row: Row<Kind>) => readonly string[],
-  ): { tables: readonly Table<Kind>[]; copies: readonly Row<Kind>[] } {
+    keysOf: (row: InventoryRow<Kind>) => readonly string[],
+  ): { tables: readonly Table<Kind>[]; copies: readonly InventoryRow<Kind>[] } {
     const all = this.tables(kind);
     const known = new Set(all.filter(({ source }) => source.isNamed).flatMap(({ rows }) => rows.flatMap(keysOf)));
-    const isCopy = (row: Row<Kind>): boolean => known.has(keysOf(row)[0] ?? '');
+    const isCopy = (row: InventoryRow<Kind>): boolean => known.has(keysOf(row)[0] ?? '');
     const copies = all.flatMap(({ source, rows }) => {
       const own = source.isNamed ? [] : rows.filter(isCopy);
       if (own.length > 0)
@@ -62,7 +62,7 @@ class Export {
   }
 }
 
-function exportsOf(sheets: readonly InventorySheet[], report: Report): readonly Export[] {
+function exportsOf(sheets: readonly InventorySheet[], report: ImportReport): readonly Export[] {
   const byPlace = new Map<string, InventorySheet[]>();
   for (const one of sheets) {
     const place = one.sheet.file.replace(/[^/\\]*\.[ct]sv$/i, '');
@@ -91,12 +91,12 @@ function refuseRepeatedExports(tables: readonly Table<'machines'>[]): void {
   }
 }
 
-const noHyperThreading: Note = [
+const noHyperThreading: InventoryNote = [
   'assumed',
   (names) => `The input does not say which hosts use hyper-threading (${names}): each core counts as one processor.`,
 ];
 
-function hostOf(row: Row<'hosts'>, clusterNames: ReadonlyMap<string, string>): readonly InventoryHost[] {
+function hostOf(row: InventoryRow<'hosts'>, clusterNames: ReadonlyMap<string, string>): readonly InventoryHost[] {
   const name = row.text('name');
   if (name === undefined) return [];
   const [threads, cores, hasHyperThreading] = [
@@ -121,7 +121,7 @@ function hostOf(row: Row<'hosts'>, clusterNames: ReadonlyMap<string, string>): r
   ];
 }
 
-function clusterOf(row: Row<'clusters'>): InventoryCluster {
+function clusterOf(row: InventoryRow<'clusters'>): InventoryCluster {
   return {
     name: row.text('name') ?? '',
     failoverLevel: row.number('failoverLevel'),
@@ -131,15 +131,15 @@ function clusterOf(row: Row<'clusters'>): InventoryCluster {
 }
 
 /** Reads the sheets of one or more exports. Throws `ImportError`. */
-export function readInventory(sheets: readonly InventorySheet[], report: Report): Inventory {
+export function readInventory(sheets: readonly InventorySheet[], report: ImportReport): Inventory {
   const byName = (row: { text: (field: 'name') => string | undefined }): readonly string[] => [
     row.text('name')?.toLowerCase() ?? '',
   ];
-  const byMachine = (row: Row<'disks'> | Row<'machines'>): readonly string[] => [
+  const byMachine = (row: InventoryRow<'disks'> | InventoryRow<'machines'>): readonly string[] => [
     ...(row.text('id') === undefined ? [] : [idKey(row)]),
     ...byName(row),
   ];
-  const rowsOf = <Kind extends TableKind>(tables: readonly Table<Kind>[]): readonly Row<Kind>[] =>
+  const rowsOf = <Kind extends TableKind>(tables: readonly Table<Kind>[]): readonly InventoryRow<Kind>[] =>
     tables.flatMap(({ rows }) => rows);
   const exports = exportsOf(sheets, report).map((one) => ({
     isRvtools: one.tool === rvtools,

@@ -2,10 +2,10 @@
 import { groupBy } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
 import { entryOf } from '../read/record';
-import type { Report } from '../remark';
-import { maxDiskColumns, stateWords } from './columns';
-import type { InventoryDisk, InventoryMachine, Note } from './elements';
-import type { Row } from './table';
+import type { ImportReport } from '../remark';
+import { maxDiskColumns, powerStateWords } from './columns';
+import type { InventoryDisk, InventoryMachine, InventoryNote } from './elements';
+import type { InventoryRow } from './table';
 
 /** A row that belongs to a virtual machine. */
 interface MachineRow {
@@ -40,11 +40,11 @@ export function withoutSums<
     readonly text: (field: Field | 'name') => string | undefined;
     readonly number: (field: 'memory') => number | undefined;
   },
->(rows: readonly T[], descriptive: readonly Field[], report: Report): readonly T[] {
+>(rows: readonly T[], descriptive: readonly Field[], report: ImportReport): readonly T[] {
   const isDescribed = (row: T): boolean => descriptive.some((field) => row.text(field) !== undefined);
   const described = rows.filter(isDescribed);
   const largest =
-    described.length === 0 ? Infinity : described.reduce((most, row) => Math.max(most, row.number('memory') ?? 0), 0);
+    described.length === 0 ? Infinity : described.reduce((max, row) => Math.max(max, row.number('memory') ?? 0), 0);
   const [last = 0, ...others] = rows.map((row) => row.number('memory') ?? 0).reverse();
   const lastName = rows.at(-1)?.text('name');
   const mayBeSum =
@@ -66,13 +66,13 @@ export function withoutSums<
 
 /** The rows of the other sheets. `copies` are those of further lists of the same virtual machines. */
 export interface DetailRows {
-  readonly copies: readonly Row<'machines'>[];
-  readonly processors: readonly Row<'processors'>[];
-  readonly memory: readonly Row<'memory'>[];
-  readonly disks: readonly Row<'disks'>[];
+  readonly copies: readonly InventoryRow<'machines'>[];
+  readonly processors: readonly InventoryRow<'processors'>[];
+  readonly memory: readonly InventoryRow<'memory'>[];
+  readonly disks: readonly InventoryRow<'disks'>[];
 }
 
-/** What applies to all virtual machines of an export. */
+/** Facts that apply to all virtual machines of an export. */
 interface ExportTraits {
   readonly isRvtools: boolean;
   /** Whether it has a sheet of disks. */
@@ -101,10 +101,10 @@ const notes = {
     'assumed',
     (names) => `The input only has the storage in use of ${names}: each virtual machine gets one disk of that size.`,
   ],
-} as const satisfies Readonly<Record<string, Note>>;
+} as const satisfies Readonly<Record<string, InventoryNote>>;
 
 /** The rules of one kind. The kinds of the rules and their names are lists side by side. */
-function rulesOf(row: Row<'machines'>, kind: RegExp): readonly string[] {
+function rulesOf(row: InventoryRow<'machines'>, kind: RegExp): readonly string[] {
   const [rules = '', name] = [row.text('rules'), row.text('ruleNames')];
   if (name === undefined) return [];
   const [kinds = [], names = []] = [rules, name].map((text) => text.split(/\s*[,;\n]\s*/));
@@ -113,7 +113,7 @@ function rulesOf(row: Row<'machines'>, kind: RegExp): readonly string[] {
 }
 
 /** Returns why a row is not a virtual machine to plan for; undefined if it is one. */
-function reasonToLeaveOut(row: Row<'machines'>): string | undefined {
+function reasonToLeaveOut(row: InventoryRow<'machines'>): string | undefined {
   if (row.flag('isTemplate')) return 'templates';
   if (row.flag('isPlaceholder')) return 'SRM placeholders';
   const isAgent = /^vCLS\b/i.test(row.text('name') ?? '') || /(?:^|\/)vCLS$/i.test(row.text('folder') ?? '');
@@ -121,10 +121,10 @@ function reasonToLeaveOut(row: Row<'machines'>): string | undefined {
 }
 
 /** A virtual machine whose state is not known counts as running, so that no memory is missing in the plan. */
-function stateOf(row: Row<'machines'>): readonly [InventoryMachine['state'], Note?] {
+function stateOf(row: InventoryRow<'machines'>): readonly [InventoryMachine['state'], InventoryNote?] {
   const word = row.text('state');
   const key = word?.toLowerCase().replace(/[\s_-]/g, '') ?? '';
-  const known = (['running', 'off', 'saved'] as const).find((state) => stateWords[state].test(key));
+  const known = (['running', 'off', 'saved'] as const).find((state) => powerStateWords[state].test(key));
   if (known) return [known];
   const isRunning = row.flag('isRunning');
   if (isRunning !== undefined) return [isRunning ? 'running' : 'off'];
@@ -161,7 +161,11 @@ export class MachineReader {
   }
 
   /** Returns the virtual machines of one list, without its sums and notes. */
-  read(rows: readonly Row<'machines'>[], traits: ExportTraits, report: Report): readonly InventoryMachine[] {
+  read(
+    rows: readonly InventoryRow<'machines'>[],
+    traits: ExportTraits,
+    report: ImportReport,
+  ): readonly InventoryMachine[] {
     const unnamed = rows.filter((row) => row.text('name') === undefined && row.number('memory') !== undefined);
     if (unnamed.length > 0)
       report.add(
@@ -210,7 +214,7 @@ export class MachineReader {
     };
   }
 
-  #diskOf(row: Row<'disks'>): InventoryDisk {
+  #diskOf(row: InventoryRow<'disks'>): InventoryDisk {
     const lun = row.text('lun');
     const isRaw = row.flag('isRaw') === true;
     const users = new Set(
@@ -229,9 +233,9 @@ export class MachineReader {
     };
   }
 
-  #machineOf(name: string, row: Row<'machines'>, { isRvtools, hasDisks }: ExportTraits): InventoryMachine {
+  #machineOf(name: string, row: InventoryRow<'machines'>, { isRvtools, hasDisks }: ExportTraits): InventoryMachine {
     const [copy] = this.#find.copies(row);
-    const number: Row<'machines'>['number'] = (field) => row.number(field) ?? copy?.number(field);
+    const number: InventoryRow<'machines'>['number'] = (field) => row.number(field) ?? copy?.number(field);
     const [ownMemory, otherMemory, assigned] = [
       number('memory'),
       this.#find.memory(row)[0]?.number('memory'),
@@ -246,7 +250,7 @@ export class MachineReader {
       ? this.#find.disks(row).map((disk) => this.#diskOf(disk))
       : diskFields.flatMap((field) => number(field) ?? []).map(plainDisk);
     const hasOneDisk = !hasDisks && listed.length === 0 && total !== undefined;
-    const own: readonly (Note | false | undefined)[] = [
+    const own: readonly (InventoryNote | false | undefined)[] = [
       isRvtools && ownMemory === undefined && otherMemory !== undefined && notes.otherSheet,
       otherMemory !== undefined && otherMemory !== memory && notes.otherMemory,
       memory === undefined && assigned !== undefined && notes.assigned,

@@ -1,13 +1,13 @@
 /** Reads the numbers in a column of a table, with the separators of any language, and finds out their unit. */
 import type { Cell } from '../read/csv';
-import { unitNamed, units, type Unit, type UsualRange } from './columns';
+import { unitNamed, inventoryUnits, type InventoryUnit, type UsualRange } from './columns';
 
 export type DecimalSign = '.' | ',';
 
 /** The number in a cell, and the unit that someone typed after it. */
 interface Amount {
   readonly digits: string | number;
-  readonly unit: Unit | undefined;
+  readonly unit: InventoryUnit | undefined;
 }
 
 function amountIn(cell: Cell): Amount | undefined {
@@ -44,9 +44,9 @@ function valueOf(digits: string | number, decimal: DecimalSign): number {
 }
 
 /** TB is never guessed, because small numbers are more often a count. */
-const guessedUnits = units.filter((unit) => unit !== 'TB');
+const guessedUnits = inventoryUnits.filter((unit) => unit !== 'TB');
 
-const bytesIn = (unit: Unit): number => 1024 ** units.indexOf(unit);
+const bytesIn = (unit: InventoryUnit): number => 1024 ** inventoryUnits.indexOf(unit);
 
 /** Returns the candidates under which the most values are in the usual range. */
 function mostPlausible<T>(
@@ -67,7 +67,7 @@ export class NumberColumn {
   /** `unit`: the one that the header or the tool states. */
   constructor(
     cells: readonly Cell[],
-    private readonly unit: Unit | undefined,
+    private readonly unit: InventoryUnit | undefined,
   ) {
     this.#amounts = cells.flatMap((cell) => amountIn(cell) ?? []);
     this.ambiguous = this.#amounts.find(isAmbiguous)?.digits.toString();
@@ -79,7 +79,7 @@ export class NumberColumn {
       const sign = signShownBy(digits);
       if (sign && !Number.isNaN(valueOf(digits, sign))) return sign;
     }
-    const isWhole = (unit: Unit | undefined): boolean => unit !== undefined && bytesIn(unit) <= bytesIn('MB');
+    const isWhole = (unit: InventoryUnit | undefined): boolean => unit !== undefined && bytesIn(unit) <= bytesIn('MB');
     return this.#amounts.some((one) => isAmbiguous(one) && isWhole(one.unit ?? this.unit))
       ? this.signIfThousands
       : undefined;
@@ -91,7 +91,7 @@ export class NumberColumn {
   }
 
   /** Returns the decimal signs with which the ambiguous numbers are plausible sizes: one, or both. */
-  plausibleSigns(usual: UsualRange, unit: Unit): readonly DecimalSign[] {
+  plausibleSigns(usual: UsualRange, unit: InventoryUnit): readonly DecimalSign[] {
     const amounts = this.#amounts.filter(isAmbiguous);
     return mostPlausible(['.', ','] as const, usual, (sign) =>
       amounts.map((one) => valueOf(one.digits, sign) * bytesIn(one.unit ?? unit)),
@@ -99,7 +99,7 @@ export class NumberColumn {
   }
 
   /** Returns the units with which the numbers that have none are plausible sizes; none if all have their own. */
-  plausibleUnits(usual: UsualRange, decimal: DecimalSign): readonly Unit[] {
+  plausibleUnits(usual: UsualRange, decimal: DecimalSign): readonly InventoryUnit[] {
     const values = this.#amounts
       .flatMap(({ digits, unit }) => (unit ? [] : valueOf(digits, decimal)))
       .filter((value) => value > 0);
@@ -114,7 +114,7 @@ function isAmbiguous({ digits }: Amount): boolean {
 }
 
 /** Returns the number in a cell, in bytes if it is a size, which `unit` says. Undefined for a text or a negative number. */
-export function numberIn(cell: Cell, decimal: DecimalSign, unit: Unit | undefined): number | undefined {
+export function numberInCell(cell: Cell, decimal: DecimalSign, unit: InventoryUnit | undefined): number | undefined {
   const amount = amountIn(cell);
   const value = amount && valueOf(amount.digits, decimal) * (unit ? bytesIn(amount.unit ?? unit) : 1);
   return value !== undefined && value >= 0 && value <= Number.MAX_SAFE_INTEGER ? value : undefined;

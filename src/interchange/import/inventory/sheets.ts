@@ -2,24 +2,24 @@
 import { someOf } from '../../../util/text';
 import type { Sheet } from '../read/csv';
 import {
-  fields,
+  inventoryFields,
   ignoredSheets,
-  keysOf,
+  columnKeys,
   parseHeader,
   rvtools,
   tableSigns,
-  tools,
+  inventoryTools,
   unitNamed,
-  type Field,
-  type Header,
+  type InventoryField,
+  type ColumnHeader,
   type TableKind,
-  type Tool,
+  type InventoryTool,
 } from './columns';
 
 const kinds = Object.keys(tableSigns) as TableKind[];
 
 /** A column of a sheet. `title` is its header as written. */
-export interface Column extends Header {
+export interface Column extends ColumnHeader {
   readonly title: string;
   readonly index: number;
 }
@@ -64,7 +64,7 @@ function headersOf({ header }: Sheet): readonly Column[] {
 }
 
 function hasAll(headers: readonly Column[], sets: readonly string[]): boolean {
-  return sets.some((names) => keysOf(names).every((key) => headers.some((one) => one.key === key)));
+  return sets.some((names) => columnKeys(names).every((key) => headers.some((one) => one.key === key)));
 }
 
 /** RVTools puts the custom attributes of vCenter between these two columns. They can have the name of any other column. */
@@ -75,9 +75,9 @@ function columnsOf(headers: readonly Column[], kind: TableKind): InventorySheet[
   const isCustom = ({ index }: Column): boolean => from >= 0 && index > from && index < to;
   const free = new Set(headers);
   const found = new Map<string, readonly Column[]>();
-  for (const [name, field] of Object.entries<Field>(fields[kind])) {
+  for (const [name, field] of Object.entries<InventoryField>(inventoryFields[kind])) {
     const named = (names: string | undefined): readonly Column[] =>
-      [...new Set(keysOf(names))].flatMap((key) => [...free].filter((one) => one.key === key));
+      [...new Set(columnKeys(names))].flatMap((key) => [...free].filter((one) => one.key === key));
     const all = [...named(field.names), ...named(field.namesWithUnit).filter(({ unit }) => unit)];
     const regular = all.filter((one) => !isCustom(one));
     // The other names of a virtual machine, such as Host Name, can also mean its host.
@@ -117,7 +117,7 @@ export function recognizeSheet(original: Sheet): InventorySheet | undefined {
 export const isWorkbook = ({ file }: Sheet): boolean => /\.xls[xm]$/i.test(file);
 
 /** Returns the name of a sheet in messages. */
-export function placeOf(sheet: Sheet): string {
+export function sheetLabel(sheet: Sheet): string {
   return isWorkbook(sheet) ? `${sheet.name} in ${sheet.file}` : sheet.file;
 }
 
@@ -130,15 +130,15 @@ export function describeLackingColumn(sheet: Sheet): string | undefined {
     sheet.header.filter((title) => title !== ''),
     8,
   );
-  return `${placeOf(sheet)} has no column for the ${what} of virtual machines. Its columns are ${titles}. Call one of them "${example}".`;
+  return `${sheetLabel(sheet)} has no column for the ${what} of virtual machines. Its columns are ${titles}. Call one of them "${example}".`;
 }
 
 /** Returns the program that wrote the sheets of one export; undefined if it is not known. */
-export function toolOf(sheets: readonly InventorySheet[]): Tool | undefined {
+export function toolOf(sheets: readonly InventorySheet[]): InventoryTool | undefined {
   const lists = sheets.filter(({ kind }) => kind === 'machines');
   const isRvtools = sheets.some(({ sheet, headers }) => /vInfo$/i.test(sheet.name) || hasAll(headers, ['# Memory']));
   return (
-    tools.find(({ columns }) => lists.some(({ headers }) => hasAll(headers, columns))) ??
+    inventoryTools.find(({ columns }) => lists.some(({ headers }) => hasAll(headers, columns))) ??
     (isRvtools ? rvtools : undefined)
   );
 }

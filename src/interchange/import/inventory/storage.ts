@@ -2,7 +2,7 @@
 import { formatList, formatNumber } from '../../../util/text';
 import { shareBlocks } from '../cluster/disks';
 import type { Draft } from '../draft';
-import type { Report } from '../remark';
+import type { ImportReport } from '../remark';
 import { hostFinder } from './choice';
 import type { Datastore, Inventory, InventoryDisk, InventoryMachine } from './elements';
 
@@ -54,7 +54,7 @@ export class InventoryStorage {
 
   constructor(
     private readonly inventory: Inventory,
-    private readonly report: Report,
+    private readonly report: ImportReport,
   ) {}
 
   /** Returns the `vhd` and `passthrough_disk` blocks of a virtual machine. `name` and `folder` are unique in the design. */

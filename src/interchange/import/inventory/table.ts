@@ -2,15 +2,24 @@
 import { countOf, formatList, someOf } from '../../../util/text';
 import type { Cell } from '../read/csv';
 import { isTrueWord } from '../read/record';
-import { ImportError, type Report } from '../remark';
-import { fields, keysOf, units, type Field, type FieldName, type TableKind, type Tool, type Unit } from './columns';
-import { NumberColumn, numberIn, type DecimalSign } from './numbers';
-import { isWorkbook, placeOf, type Column, type InventorySheet } from './sheets';
+import { ImportError, type ImportReport } from '../remark';
+import {
+  inventoryFields,
+  columnKeys,
+  inventoryUnits,
+  type InventoryField,
+  type FieldName,
+  type TableKind,
+  type InventoryTool,
+  type InventoryUnit,
+} from './columns';
+import { NumberColumn, numberInCell, type DecimalSign } from './numbers';
+import { isWorkbook, sheetLabel, type Column, type InventorySheet } from './sheets';
 
 const megabyte = 1024 ** 2;
 
 /** A row of an inventory. Each value is from the first column of the field that has one. */
-export interface Row<Kind extends TableKind> {
+export interface InventoryRow<Kind extends TableKind> {
   readonly text: (field: FieldName<Kind>) => string | undefined;
   /** Sizes are in bytes, rounded down to whole MB. Undefined also for 0. */
   readonly number: (field: FieldName<Kind>) => number | undefined;
@@ -20,27 +29,27 @@ export interface Row<Kind extends TableKind> {
 /** A column of numbers, and how it is read. */
 interface NumberFormat {
   readonly decimal: DecimalSign;
-  readonly unit: Unit | undefined;
+  readonly unit: InventoryUnit | undefined;
 }
 
 /** Hyper-V has no more processors in a host or a virtual machine. */
 const maxCount = 2048;
 
-function numberOf(cell: Cell, field: Field, { decimal, unit }: NumberFormat): number | undefined {
-  const value = numberIn(cell, decimal, field.usual && (unit ?? 'MB'));
+function numberOf(cell: Cell, field: InventoryField, { decimal, unit }: NumberFormat): number | undefined {
+  const value = numberInCell(cell, decimal, field.usual && (unit ?? 'MB'));
   if (value === undefined) return undefined;
   if (field.usual) return Math.floor(value / megabyte) * megabyte;
   return Number.isInteger(value) && value <= maxCount ? value : undefined;
 }
 
 /** Checks whether another unit fits the numbers of a column better than the given one, however their separators are read. */
-function isUnusual(numbers: NumberColumn, { usual }: Field, unit: Unit): boolean {
+function isUnusual(numbers: NumberColumn, { usual }: InventoryField, unit: InventoryUnit): boolean {
   const fitting = usual ? (['.', ','] as const).flatMap((sign) => numbers.plausibleUnits(usual, sign)) : [];
   return fitting.length > 0 && !fitting.includes(unit);
 }
 
 function textOf(cell: Cell): string {
-  // A Mac can write an accent as a character of its own.
+  // macOS can write an accent as a separate character.
   return String(cell ?? '')
     .trim()
     .normalize();
@@ -48,26 +57,26 @@ function textOf(cell: Cell): string {
 
 /** Reads the rows of a sheet, and reports which columns it takes and how. */
 export class TableReader<Kind extends TableKind> {
-  readonly #fields: Readonly<Record<string, Field>>;
+  readonly #fields: Readonly<Record<string, InventoryField>>;
   readonly #formats = new Map<Column, NumberFormat>();
-  /** The sheet in messages. */
+  /** The name of the sheet in messages. */
   readonly #place: string;
 
   /** Throws `ImportError` if the unit or the separator of a column is ambiguous. */
   constructor(
     private readonly table: InventorySheet<Kind>,
-    tool: Tool | undefined,
-    private readonly report: Report,
+    tool: InventoryTool | undefined,
+    private readonly report: ImportReport,
   ) {
     const { sheet, kind, columns } = table;
-    this.#fields = fields[kind];
-    this.#place = placeOf(sheet);
+    this.#fields = inventoryFields[kind];
+    this.#place = sheetLabel(sheet);
     const numeric = [...columns].flatMap(([name, own]) => {
       const field = this.#fields[name];
       if (!field?.usual && !field?.isCount) return [];
       return own.map((column) => {
         const cells = this.#cellsOf(column);
-        const ofTool = units.find((unit) => keysOf(tool?.units?.[unit]).includes(column.key));
+        const ofTool = inventoryUnits.find((unit) => columnKeys(tool?.units?.[unit]).includes(column.key));
         // A typed table can have the column names of a tool, and other units.
         const isTyped =
           name === 'memory' && ofTool !== undefined && isUnusual(new NumberColumn(cells, ofTool), field, ofTool);
@@ -94,14 +103,14 @@ export class TableReader<Kind extends TableKind> {
   }
 
   /** The rows without copies, which remain where filtered parts of a sheet were put together. Only an id shows that two equal rows are one. */
-  rows(): readonly Row<Kind>[] {
+  rows(): readonly InventoryRow<Kind>[] {
     const { kind, sheet, columns } = this.table;
     const hasIds = columns.has('id') && (kind !== 'disks' || columns.has('path'));
     const rows = hasIds ? new Map(sheet.rows.map((row) => [JSON.stringify(row), row])).values() : sheet.rows;
     return Array.from(rows, (cells) => this.#rowOf(cells));
   }
 
-  #rowOf(cells: readonly Cell[]): Row<Kind> {
+  #rowOf(cells: readonly Cell[]): InventoryRow<Kind> {
     const { columns } = this.table;
     const text = (name: string): string | undefined =>
       columns
@@ -134,7 +143,12 @@ export class TableReader<Kind extends TableKind> {
     return this.table.sheet.rows.map((row) => row[index]);
   }
 
-  #plausibleSign({ usual }: Field, column: Column, unit: Unit | undefined, numbers: NumberColumn): DecimalSign {
+  #plausibleSign(
+    { usual }: InventoryField,
+    column: Column,
+    unit: InventoryUnit | undefined,
+    numbers: NumberColumn,
+  ): DecimalSign {
     const { ambiguous } = numbers;
     if (ambiguous === undefined || !usual) return numbers.signIfThousands;
     if (!unit && numbers.plausibleUnits(usual, '.').length > 0) return numbers.signIfThousands;
@@ -148,7 +162,12 @@ export class TableReader<Kind extends TableKind> {
     );
   }
 
-  #plausibleUnit({ usual }: Field, { title }: Column, numbers: NumberColumn, decimal: DecimalSign): Unit | undefined {
+  #plausibleUnit(
+    { usual }: InventoryField,
+    { title }: Column,
+    numbers: NumberColumn,
+    decimal: DecimalSign,
+  ): InventoryUnit | undefined {
     const found = usual ? numbers.plausibleUnits(usual, decimal) : [];
     const [unit] = found;
     if (found.length > 1)
@@ -165,7 +184,7 @@ export class TableReader<Kind extends TableKind> {
   }
 
   #reportNumbers(
-    field: Field,
+    field: InventoryField,
     column: Column,
     { ambiguous, signIfThousands }: NumberColumn,
     format: NumberFormat,
@@ -199,13 +218,13 @@ export class TableReader<Kind extends TableKind> {
   #reportColumns(): void {
     const { kind, sheet, headers, columns } = this.table;
     const main: string[] = [];
-    const further: string[] = [];
+    const additional: string[] = [];
     for (const [name, [column, ...others]] of columns) {
       const { title, usual, isCount } = this.#fields[name] ?? {};
       if (!column) continue;
       const unit = column.unit ? undefined : this.#formats.get(column)?.unit;
       if (title !== undefined) main.push(`${title} from "${column.title}"${unit ? ` in ${unit}` : ''}`);
-      further.push(...(title === undefined ? [column, ...others] : others).map((one) => one.title));
+      additional.push(...(title === undefined ? [column, ...others] : others).map((one) => one.title));
       for (const other of usual || isCount ? others : []) this.#reportRival(name, column, other);
     }
     const used = new Set([...columns.values()].flat());
@@ -216,7 +235,7 @@ export class TableReader<Kind extends TableKind> {
     );
     const sentences = [
       `Columns of ${isWorkbook(sheet) ? sheet.name : sheet.file}: ${main.join(', ')}.`,
-      ...(further.length > 0 ? [`Also read: ${someOf(further, 5)}.`] : []),
+      ...(additional.length > 0 ? [`Also read: ${someOf(additional, 5)}.`] : []),
       ...(notRead.length > 0 ? [`Not read: ${someOf(notRead, 5)}.`] : []),
     ];
     this.report.add('assumed', 'columns', sentences.join(' '));

@@ -1,13 +1,13 @@
 /** Reads CLIXML, the format of `Export-Clixml` and of diagnostic archives. */
 
 import { SaxesParser } from 'saxes';
-import { isSecretName, placeIn } from './json';
-import type { Value } from './record';
+import { isSecretName, lineAndColumn } from './json';
+import type { InputValue } from './record';
 import { ImportError } from '../remark';
-import { typeName } from './tables';
+import { typeNameKey } from './tables';
 
 /** The deepest nesting that is read. `Export-Clixml` writes 2 levels of objects by default. */
-const deepest = 200;
+const maxDepth = 200;
 
 /** An element that is being read. */
 interface Open {
@@ -18,10 +18,10 @@ interface Open {
   type: string | undefined;
   /** The result of `ToString`. */
   shown: string | undefined;
-  readonly properties: Map<string, Value>;
-  items: Value[] | undefined;
+  readonly properties: Map<string, InputValue>;
+  items: InputValue[] | undefined;
   /** The value of an enumeration or of another object that wraps one. */
-  inner: Value | undefined;
+  inner: InputValue | undefined;
 }
 
 /** Decodes the escapes of characters that XML does not allow (MS-PSRP, 2.2.5.3.2). */
@@ -33,7 +33,7 @@ const numbers: ReadonlySet<string> = new Set(['I16', 'U16', 'I32', 'U32', 'I64',
 const texts: ReadonlySet<string> = new Set(['S', 'C', 'DT', 'TS', 'G', 'URI', 'Version', 'XD', 'SBK']);
 const lists: ReadonlySet<string> = new Set(['LST', 'IE', 'STK', 'QUE']);
 
-function plainValue({ tag, text }: Open): Value | undefined {
+function plainValue({ tag, text }: Open): InputValue | undefined {
   if (texts.has(tag)) return unescaped(text);
   if (numbers.has(tag)) return Number(text);
   if (tag === 'B') return text.trim().toLowerCase() === 'true';
@@ -41,19 +41,19 @@ function plainValue({ tag, text }: Open): Value | undefined {
 }
 
 /** The value of an object: a list, the word of an enumeration, or its properties. */
-function objectValue({ items, inner, type, shown, properties }: Open): Value {
+function objectValue({ items, inner, type, shown, properties }: Open): InputValue {
   if (items && properties.size === 0) return items;
   if (properties.size === 0 && (inner !== undefined || shown !== undefined)) return shown ?? inner ?? null;
-  if (type !== undefined) properties.set(typeName, type);
+  if (type !== undefined) properties.set(typeNameKey, type);
   if (shown !== undefined && !properties.has('name')) properties.set('name', shown);
   return properties;
 }
 
 /** Returns the top-level objects of a CLIXML file, without log-in data. Throws `ImportError`. */
-export function readClixml(text: string, file: string, onSecret: (place: string) => void): readonly Value[] {
+export function readClixml(text: string, file: string, onSecret: (place: string) => void): readonly InputValue[] {
   const types = new Map<string, string>();
-  const objects = new Map<string, Value>();
-  const found: Value[] = [];
+  const objects = new Map<string, InputValue>();
+  const found: InputValue[] = [];
   const open: Open[] = [];
   const ids: (string | undefined)[] = [];
   const parser = new SaxesParser();
@@ -62,7 +62,7 @@ export function readClixml(text: string, file: string, onSecret: (place: string)
   };
   parser.on('error', () => {
     const isEnd = parser.position >= text.trimEnd().length;
-    const place = placeIn(text, parser.position);
+    const place = lineAndColumn(text, parser.position);
     fail(
       isEnd
         ? `is incomplete: it ends at ${place}. Copy the file again.`
@@ -70,7 +70,7 @@ export function readClixml(text: string, file: string, onSecret: (place: string)
     );
   });
   parser.on('opentag', ({ name: tag, attributes }) => {
-    if (open.length > deepest) fail(`is nested more than ${deepest} levels deep.`);
+    if (open.length > maxDepth) fail(`is nested more than ${maxDepth} levels deep.`);
     const { N: name, RefId: id } = attributes;
     open.push({
       tag,

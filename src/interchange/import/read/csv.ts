@@ -59,7 +59,7 @@ interface CsvRows {
   readonly open: number | undefined;
 }
 
-function rowsOf(text: string, separator: string, most = rowsToRead): CsvRows {
+function rowsOf(text: string, separator: string, maxRows = rowsToRead): CsvRows {
   const cell = new RegExp(
     `(?: *"([^"]*(?:""[^"]*)*)" *|([^${separator}\\r\\n]*))(${separator === '|' ? '\\|' : separator}|\\r\\n|\\n|\\r|$)`,
     'y',
@@ -67,7 +67,7 @@ function rowsOf(text: string, separator: string, most = rowsToRead): CsvRows {
   const rows: string[][] = [];
   let row: string[] = [];
   let open: number | undefined;
-  while (cell.lastIndex < text.length && rows.length < most) {
+  while (cell.lastIndex < text.length && rows.length < maxRows) {
     const start = cell.lastIndex;
     const found = cell.exec(text);
     if (!found) break;
@@ -87,7 +87,7 @@ export interface CsvFile {
   readonly type: string | undefined;
 }
 
-/** Returns how many rows have the same number of cells with a separator; of equal numbers, the one with more cells is higher. */
+/** Scores a separator by how many rows have the same number of cells. In a tie, more cells score higher. */
 function regularity(rows: readonly (readonly string[])[]): number {
   const counts = new Map<number, number>();
   for (const { length } of rows) if (length > 1) counts.set(length, (counts.get(length) ?? 0) + 1);

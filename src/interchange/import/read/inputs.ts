@@ -5,12 +5,12 @@ import { formatNumber } from '../../../util/text';
 import { clusterIn, type FileTables } from '../cluster/choice';
 import { ignoredSheets } from '../inventory/columns';
 import { describeLackingColumn, recognizeSheet, type InventorySheet } from '../inventory/sheets';
-import { ImportError, type Report } from '../remark';
+import { ImportError, type ImportReport } from '../remark';
 import { readClixml } from './clixml';
 import { readCsv, type Cell, type CsvFile, type Sheet } from './csv';
 import { readJson } from './json';
-import { isFields, isList, numberOf, textOf, valueOf, type Fields, type Value } from './record';
-import { findTables, typeName } from './tables';
+import { isFields, isList, numberProperty, textProperty, firstProperty, type Fields, type InputValue } from './record';
+import { findTables, typeNameKey } from './tables';
 import { isArchive, readWorkbook, unpack } from './workbook';
 
 /** A file to import. */
@@ -19,7 +19,7 @@ export interface InputFile {
   readonly bytes: Uint8Array;
 }
 
-/** Everything known that the files contain. */
+/** The recognized content of the input files. */
 export interface Inputs {
   readonly files: readonly FileTables[];
   readonly sheets: readonly InventorySheet[];
@@ -53,7 +53,7 @@ export class InputReader {
 
   constructor(
     private readonly decode: (bytes: Uint8Array) => string,
-    private readonly report: Report,
+    private readonly report: ImportReport,
   ) {}
 
   /** Throws `ImportError` for a damaged file, and for files without anything known. */
@@ -157,7 +157,7 @@ export class InputReader {
   }
 
   /** Adds objects that PowerShell has written: those of the cluster cmdlets, or a list of virtual machines from PowerCLI or another module. */
-  #addValue(value: Value, file: string): string | undefined {
+  #addValue(value: InputValue, file: string): string | undefined {
     const records = (isList(value) ? value : [value]).filter(isFields);
     const sheet = (): Sheet => sheetOfRecords(records, file);
     return this.#addEither(value, records, sheet, file);
@@ -168,7 +168,7 @@ export class InputReader {
     const recordOf = (row: readonly Cell[]): Fields =>
       new Map([
         ...keys.map((key, index) => [key, row[index] ?? null] as const),
-        ...(type === undefined ? [] : [[typeName, type] as const]),
+        ...(type === undefined ? [] : [[typeNameKey, type] as const]),
       ]);
     const names = [keys.indexOf('name'), keys.indexOf('vmname')].flatMap((column) =>
       sheet.rows.map((row) => String(row[column] ?? '')),
@@ -185,10 +185,10 @@ export class InputReader {
   }
 
   /** A list of virtual machines can have the property names of Get-VM. It is only that cmdlet's output if the memory is in bytes. */
-  #addEither(value: Value, records: readonly Fields[], sheetOf: () => Sheet, file: string): string | undefined {
+  #addEither(value: InputValue, records: readonly Fields[], sheetOf: () => Sheet, file: string): string | undefined {
     const tables = findTables(value);
     const hasBytes = records.some((record) =>
-      memoryProperties.some((name) => (numberOf(record, name) ?? 0) >= 1024 ** 2),
+      memoryProperties.some((name) => (numberProperty(record, name) ?? 0) >= 1024 ** 2),
     );
     const sheet = tables.size > 0 && hasBytes ? undefined : sheetOf();
     const table = sheet && recognizeSheet(sheet);
@@ -197,12 +197,12 @@ export class InputReader {
     else if (tables.size === 0)
       return (sheet && describeLackingColumn(sheet)) ?? `${file} has no known table. ${sources}`;
     else {
-      const head = isFields(value) ? valueOf(value, 'Collected') : undefined;
+      const head = isFields(value) ? firstProperty(value, 'Collected') : undefined;
       this.#files.push({
         name: file,
         tables,
         cluster: clusterIn(tables),
-        collected: isFields(head) ? textOf(head, 'At') : undefined,
+        collected: isFields(head) ? textProperty(head, 'At') : undefined,
       });
     }
     return undefined;
@@ -214,10 +214,10 @@ const memoryProperties = ['MemoryStartup', 'MemoryAssigned', 'MemoryCapacity', '
 
 /** Makes a table of objects, with a column for each property of the first one. */
 function sheetOfRecords(records: readonly Fields[], file: string): Sheet {
-  const header = [...(records[0]?.keys() ?? [])].filter((key) => key !== typeName);
+  const header = [...(records[0]?.keys() ?? [])].filter((key) => key !== typeNameKey);
   const cellOf = (record: Fields, key: string): Cell => {
     const value = record.get(key);
-    return typeof value === 'number' ? value : textOf(record, key);
+    return typeof value === 'number' ? value : textProperty(record, key);
   };
   return {
     name: file.replace(/\.\w+$/, ''),

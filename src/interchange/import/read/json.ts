@@ -1,10 +1,10 @@
 /** Reads JSON as PowerShell writes it, without log-in data, and finds the place of a syntax error. */
 
 import { ImportError } from '../remark';
-import { keyMaker, type Value } from './record';
+import { keyMaker, type InputValue } from './record';
 
 /** The deepest nesting that is read. The cmdlets need 12 levels. */
-const deepest = 64;
+const maxDepth = 64;
 
 /** Names of properties that hold log-in data, and parameters of cluster resources that contain some. */
 const secret =
@@ -31,7 +31,7 @@ const token =
 const unfinished = /^(?:"(?:[^"\\]|\\.)*\\?|[\w.+-]*)$/;
 
 /** Returns the offset of the first character that is not JSON; the length of the text if it ends too early. */
-function faultIn(text: string): number {
+function syntaxErrorOffset(text: string): number {
   const open: string[] = [];
   let before = '';
   token.lastIndex = 0;
@@ -54,7 +54,7 @@ function faultIn(text: string): number {
 }
 
 /** The line and column of an offset, counted from 1. */
-export function placeIn(text: string, offset: number): string {
+export function lineAndColumn(text: string, offset: number): string {
   const before = text.slice(0, offset).split(/\r\n|\n|\r/);
   return `line ${before.length}, column ${(before.at(-1)?.length ?? 0) + 1}`;
 }
@@ -75,10 +75,10 @@ function parse(text: string, file: string): unknown {
   const { length } = text.trimEnd();
   const values: unknown[] = [];
   for (let start = 0; start < length;) {
-    const end = start + faultIn(text.slice(start, length));
+    const end = start + syntaxErrorOffset(text.slice(start, length));
     const value = end === length || /[[{]/.test(text.charAt(end)) ? valueIn(text.slice(start, end)) : undefined;
     if (value === undefined) {
-      const place = placeIn(text, end);
+      const place = lineAndColumn(text, end);
       throw new ImportError(
         end === length
           ? `${file} is incomplete: it ends at ${place}. Copy the file again.`
@@ -92,17 +92,17 @@ function parse(text: string, file: string): unknown {
 }
 
 /** Reads JSON. Log-in data is dropped; `onSecret` gets the place of each. Throws `ImportError`. */
-export function readJson(text: string, file: string, onSecret: (place: string) => void): Value {
+export function readJson(text: string, file: string, onSecret: (place: string) => void): InputValue {
   const keyOf = keyMaker();
-  const convert = (value: unknown, path: string, depth: number): Value => {
+  const convert = (value: unknown, path: string, depth: number): InputValue => {
     if (isPlain(value)) return value;
     if (typeof value !== 'object') return null;
-    if (depth > deepest) throw new ImportError(`${file} is nested more than ${deepest} levels deep: see ${path}.`);
+    if (depth > maxDepth) throw new ImportError(`${file} is nested more than ${maxDepth} levels deep: see ${path}.`);
     if (Array.isArray(value))
       return value.map((one: unknown, index) => (isPlain(one) ? one : convert(one, `${path}[${index}]`, depth + 1)));
     const entries = Object.entries(value);
     const name: unknown = entries.find(([key]) => keyOf(key) === 'name')?.[1];
-    const fields = new Map<string, Value>();
+    const fields = new Map<string, InputValue>();
     for (const [key, inner] of entries) {
       const place = path === '' ? key : `${path}.${key}`;
       const isParameter = keyOf(key) === 'value' && typeof name === 'string' && isSecretName(name);

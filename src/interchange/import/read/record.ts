@@ -1,16 +1,16 @@
 /** Reads the properties of PowerShell objects in the forms that JSON, CLIXML and CSV give them. */
 
 /** A value of an input file. */
-export type Value = string | number | boolean | null | readonly Value[] | Fields;
+export type InputValue = string | number | boolean | null | readonly InputValue[] | Fields;
 
 /** Properties of an object by their names in lower case. */
-export type Fields = ReadonlyMap<string, Value>;
+export type Fields = ReadonlyMap<string, InputValue>;
 
-export function isFields(value: Value | undefined): value is Fields {
+export function isFields(value: InputValue | undefined): value is Fields {
   return value instanceof Map;
 }
 
-export function isList(value: Value | undefined): value is readonly Value[] {
+export function isList(value: InputValue | undefined): value is readonly InputValue[] {
   return Array.isArray(value);
 }
 
@@ -21,11 +21,14 @@ export function isList(value: Value | undefined): value is readonly Value[] {
 const cutOff = /^(?:(?:Deserialized\.)?(?:System|Microsoft)\.[A-Z][\w.`]*|\w+ \(Name = '|@\{\w+=)/;
 
 /** Whether a value stands for objects that were not written. */
-export function isCutOff(value: Value | undefined): boolean {
+export function isCutOff(value: InputValue | undefined): boolean {
   return isList(value) ? value.some(isCutOff) : typeof value === 'string' && cutOff.test(value);
 }
 
-/** Returns a function that converts names to lower case, and each only once: large inputs repeat the same few names millions of times. */
+/**
+ * Returns a function that converts names to lower case, with a cache: large inputs repeat the same few names millions
+ * of times.
+ */
 export function keyMaker(): (name: string) => string {
   const keys = new Map<string, string>();
   return (name) => {
@@ -37,11 +40,11 @@ export function keyMaker(): (name: string) => string {
   };
 }
 
-/** Converts the names that this program asks for. */
+/** Converts the property names in this program to lower case. */
 const keyOf = keyMaker();
 
 /** The first property with one of the names that has a value. */
-export function valueOf(fields: Fields, ...names: readonly string[]): Value | undefined {
+export function firstProperty(fields: Fields, ...names: readonly string[]): InputValue | undefined {
   for (const name of names) {
     const value = fields.get(keyOf(name));
     if (value !== undefined && value !== null && value !== '') return value;
@@ -49,16 +52,16 @@ export function valueOf(fields: Fields, ...names: readonly string[]): Value | un
   return undefined;
 }
 
-function plain(value: Value | undefined): string | number | boolean | undefined {
+function plain(value: InputValue | undefined): string | number | boolean | undefined {
   if (value === null || value === undefined || isCutOff(value)) return undefined;
-  if (isFields(value)) return plain(valueOf(value, 'Name', 'Value'));
+  if (isFields(value)) return plain(firstProperty(value, 'Name', 'Value'));
   if (isList(value)) return value.length === 1 ? plain(value[0]) : undefined;
   return value;
 }
 
 /** A text, the name of a nested object, or undefined. */
-export function textOf(fields: Fields, ...names: readonly string[]): string | undefined {
-  const value = plain(valueOf(fields, ...names));
+export function textProperty(fields: Fields, ...names: readonly string[]): string | undefined {
+  const value = plain(firstProperty(fields, ...names));
   const text = value === undefined ? '' : String(value).trim();
   return text === '' ? undefined : text;
 }
@@ -77,15 +80,15 @@ function numberIn(text: string): number | undefined {
 }
 
 /** A number that is not negative and is set; texts with digits count too. */
-export function numberOf(fields: Fields, ...names: readonly string[]): number | undefined {
-  const value = plain(valueOf(fields, ...names));
+export function numberProperty(fields: Fields, ...names: readonly string[]): number | undefined {
+  const value = plain(firstProperty(fields, ...names));
   const number = typeof value === 'string' ? numberIn(value) : value;
   return typeof number === 'number' && number >= 0 && number !== notSet ? number : undefined;
 }
 
 /** Like `numberOf`; null if the property says that no number is set. */
-export function settingOf(fields: Fields, name: string): number | null | undefined {
-  return numberOf(fields, name) ?? (Number(plain(valueOf(fields, name))) === notSet ? null : undefined);
+export function nullableNumberProperty(fields: Fields, name: string): number | null | undefined {
+  return numberProperty(fields, name) ?? (Number(plain(firstProperty(fields, name))) === notSet ? null : undefined);
 }
 
 /** The word for true in the languages of Excel, which translates it when it saves a CSV file. */
@@ -99,14 +102,14 @@ export function isTrueWord(text: string): boolean {
 }
 
 /** `true`, `1` or `True`; undefined if the property has no value. */
-export function flagOf(fields: Fields, ...names: readonly string[]): boolean | undefined {
-  const value = plain(valueOf(fields, ...names));
+export function flagProperty(fields: Fields, ...names: readonly string[]): boolean | undefined {
+  const value = plain(firstProperty(fields, ...names));
   return value === undefined ? undefined : isTrueWord(String(value));
 }
 
 /** A list, also if PowerShell wrote a single element or an object with `value` and `Count` instead. */
-export function listOf(fields: Fields, ...names: readonly string[]): readonly Value[] {
-  const value = valueOf(fields, ...names);
+export function listProperty(fields: Fields, ...names: readonly string[]): readonly InputValue[] {
+  const value = firstProperty(fields, ...names);
   if (value === undefined) return [];
   if (isList(value)) return value;
   const inner = isFields(value) && value.size === 2 && value.has('count') ? value.get('value') : undefined;
@@ -115,21 +118,25 @@ export function listOf(fields: Fields, ...names: readonly string[]): readonly Va
 }
 
 /** The objects of a list. */
-export function recordsOf(fields: Fields, ...names: readonly string[]): readonly Fields[] {
-  return listOf(fields, ...names).filter(isFields);
+export function recordsProperty(fields: Fields, ...names: readonly string[]): readonly Fields[] {
+  return listProperty(fields, ...names).filter(isFields);
 }
 
 /** The texts of a list, or the names of its objects. */
-export function namesOf(fields: Fields, ...names: readonly string[]): readonly string[] {
-  return listOf(fields, ...names).flatMap((value) => {
+export function namesProperty(fields: Fields, ...names: readonly string[]): readonly string[] {
+  return listProperty(fields, ...names).flatMap((value) => {
     const text = plain(value);
     return text === undefined || text === '' ? [] : String(text);
   });
 }
 
 /** The word for a value of an enumeration, which PowerShell writes as its number or its name: `AlwaysIsolate` is `always_isolate`. Others are in lower case. */
-export function wordOf(fields: Fields, name: string, words: Readonly<Record<number, string>>): string | undefined {
-  const text = textOf(fields, name)?.toLowerCase();
+export function enumProperty(
+  fields: Fields,
+  name: string,
+  words: Readonly<Record<number, string>>,
+): string | undefined {
+  const text = textProperty(fields, name)?.toLowerCase();
   if (text !== undefined && /^\d+$/.test(text)) return entryOf(words, String(Number(text)));
   return Object.values(words).find((word) => word.replaceAll('_', '') === text) ?? text;
 }
@@ -140,8 +147,8 @@ export function entryOf<T>(table: Readonly<Record<string, T>>, key: string | und
 }
 
 /** A GUID without braces, in lower case, so that two spellings are equal. */
-export function idOf(fields: Fields, ...names: readonly string[]): string | undefined {
-  return textOf(fields, ...names)
+export function guidProperty(fields: Fields, ...names: readonly string[]): string | undefined {
+  return textProperty(fields, ...names)
     ?.replace(/[{}]/g, '')
     .toLowerCase();
 }

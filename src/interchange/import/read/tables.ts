@@ -1,9 +1,9 @@
 /** Sorts PowerShell objects into tables, such as nodes or groups, by their type or their properties. */
 
-import { isFields, isList, type Fields, type Value } from './record';
+import { isFields, isList, type Fields, type InputValue } from './record';
 
 /** Name of the property that contains the .NET type of an object, where the format has it. */
-export const typeName = '$type';
+export const typeNameKey = '$type';
 
 interface Table {
   /** Last part of the names of their .NET types. */
@@ -92,7 +92,7 @@ const known: readonly (readonly [TableName, Table])[] = Object.entries(tables) a
 const typeParts = /[./#\\]/;
 
 function tableOf(record: Fields): TableName | undefined {
-  const type = record.get(typeName);
+  const type = record.get(typeNameKey);
   const last = typeof type === 'string' ? type.split(typeParts).at(-1) : undefined;
   const byType = last === undefined ? undefined : known.find(([, { types }]) => types.includes(last));
   if (byType) return byType[0];
@@ -105,14 +105,14 @@ function tableOf(record: Fields): TableName | undefined {
 const collected = 'hacluster-collected/';
 
 /** Returns the tables of a value that one cmdlet or a script with several cmdlets has written; empty for anything else. */
-export function findTables(value: Value): Tables {
+export function findTables(value: InputValue): Tables {
   const found = new Map<TableName, Fields[]>();
   const add = (name: TableName, record: Fields): void => {
     const records = found.get(name) ?? [];
     records.push(record);
     found.set(name, records);
   };
-  const addAll = (inner: Value | undefined, depth: number): void => {
+  const addAll = (inner: InputValue | undefined, depth: number): void => {
     if (isList(inner)) {
       for (const one of inner) addAll(one, depth);
     } else if (isFields(inner)) {

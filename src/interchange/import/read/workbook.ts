@@ -132,7 +132,7 @@ export function readWorkbook(
   isWanted: (name: string) => boolean,
 ): readonly Sheet[] {
   const entries = unpack(bytes, file, (path) => parts.test(path));
-  const textOf = (path: string, from: Entries = entries): string => decode(from.get(path) ?? new Uint8Array());
+  const textOf = (path: string, from: ArchiveEntries = entries): string => decode(from.get(path) ?? new Uint8Array());
   try {
     const shared = entries.has('xl/sharedStrings.xml') ? sharedStrings(textOf('xl/sharedStrings.xml')) : [];
     const sheets = sheetPaths(textOf).filter(([name]) => isWanted(name));
@@ -148,7 +148,7 @@ export function readWorkbook(
 }
 
 /** Files of an archive by their paths. */
-export type Entries = ReadonlyMap<string, Uint8Array>;
+export type ArchiveEntries = ReadonlyMap<string, Uint8Array>;
 
 /** Whether the bytes are a ZIP archive, which an Excel workbook is too. */
 export function isArchive(bytes: Uint8Array): boolean {
@@ -156,7 +156,7 @@ export function isArchive(bytes: Uint8Array): boolean {
 }
 
 /** Unpacks the entries whose path is wanted. Nothing is written to disk. Throws `ImportError`. */
-export function unpack(bytes: Uint8Array, file: string, isWanted: (path: string) => boolean): Entries {
+export function unpack(bytes: Uint8Array, file: string, isWanted: (path: string) => boolean): ArchiveEntries {
   let size = 0;
   let count = 0;
   try {

@@ -13,7 +13,7 @@ import {
   fixScript,
   importedSide,
   type ComparedSide,
-  type Difference,
+  type SettingDifference,
   type ShownValue,
 } from '../../../interchange/compare';
 import { importBlocks, ImportError } from '../../../interchange/import';
@@ -71,7 +71,7 @@ const order: readonly SettingVerdict[] = ['different', 'only_a', 'only_b', 'unkn
 
 /** Groups differences by element: those whose failure has other results first, then by verdict. */
 function groupsOf(
-  differences: readonly Difference[],
+  differences: readonly SettingDifference[],
   documents: readonly Document[],
   isCause: (name: string) => boolean,
   edits: DesignEdit[],
