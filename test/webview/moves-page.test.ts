@@ -120,7 +120,7 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
       await page.getByText(words, { exact: true }).first().waitFor();
     }
     await select(page, 2, 3);
-    await page.getByText('Step Through').waitFor();
+    await page.getByRole('button', { name: 'Step Through' }).waitFor();
     await page.screenshot({ path: `${pictures}moves-${theme}.png` });
     await expect.poll(() => obstacles(page)).toEqual([]);
   });
