@@ -4,7 +4,14 @@ import type { Declaration, Finding, Place } from '../language/declaration';
 import { touches } from '../language/span';
 import { adaptersOf } from '../model/cabling';
 import type { Cluster } from '../model/cluster';
-import { isAvailabilityGroup, isConfiguration, isDiskResource, isVirtualMachine, type Group, type VirtualMachine } from '../model/elements';
+import {
+  isAvailabilityGroup,
+  isConfiguration,
+  isDiskResource,
+  isVirtualMachine,
+  type Group,
+  type VirtualMachine,
+} from '../model/elements';
 import { allGroups } from '../model/guest-clusters';
 import { quorumSetup } from '../model/quorum';
 import { groupBy } from '../util/arrays';
@@ -55,7 +62,7 @@ function groupAnchors(cluster: Cluster, group: Group, view: ViewName): readonly 
   return anchors;
 }
 
-/** Returns the elements that a view shows; only those in the declarations that are `wanted`. */
+/** Returns the elements that a view shows, limited to the declarations in `wanted`. */
 export function anchorsOf(
   cluster: Cluster,
   view: ViewName,
@@ -122,7 +129,7 @@ export function shapeAt(
 
 /**
  * Returns a function that finds the element on which a finding is shown: the innermost one at its place or, if the view
- * does not show that, at a related place. It is faster if `findings` lists those that will be asked for.
+ * does not show that, at a related place. It is faster if `findings` lists the findings that it will be called with.
  */
 export function shapesOfFindings(
   cluster: Cluster,

@@ -117,7 +117,7 @@ export function inTreeOrder<T>(
 ): readonly { readonly file: T; readonly depth: number }[] {
   const children = groupBy(files, parentOf);
   const depths = new Map<T, number>();
-  // Files in a cycle have no root, so every file is a start in the end.
+  // Files in a cycle of parents have no root, so every file is also tried as a start after the roots.
   const stack = [...(children.get(undefined) ?? []), ...files].map((file) => ({ file, depth: 0 })).reverse();
   for (let next = stack.pop(); next; next = stack.pop()) {
     if (depths.has(next.file)) continue;

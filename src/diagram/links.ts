@@ -1,4 +1,4 @@
-/** What is plugged into what: the cables of a design, for the Network view and its graph. */
+/** The cables of a design, for the Network view and its graph. */
 
 import { adaptersOf, farEnd, isConnectedToOutside } from '../model/cabling';
 import type { Cluster } from '../model/cluster';
@@ -48,7 +48,9 @@ export function storageSwitches(cluster: Cluster): ReadonlySet<Switch> {
     });
   const others = [
     ...cluster.servers.all.map(({ values }) => values.switch),
-    ...cluster.switches.all.flatMap(({ key, values }) => (plugged.get(key)?.every(isForStorage) ? [] : (values.uplinks ?? []))),
+    ...cluster.switches.all.flatMap(({ key, values }) =>
+      plugged.get(key)?.every(isForStorage) ? [] : (values.uplinks ?? []),
+    ),
   ];
   const isShared = (key: string): boolean => others.some((other) => other?.key === key);
   return new Set(cluster.switches.all.filter(({ key }) => plugged.get(key)?.every(isForStorage) && !isShared(key)));
@@ -65,7 +67,7 @@ function adapterLinks(cluster: Cluster): readonly Link[] {
   });
 }
 
-/** Returns every link once. That a storage switch also reaches the outside matters to nothing, and is left out. */
+/** Returns every link once. The link from a storage switch to the outside has no effect, and is left out. */
 export function linksOf(cluster: Cluster): readonly Link[] {
   const { switches, servers } = cluster;
   const plugged = adaptersBySwitch(cluster);

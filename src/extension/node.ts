@@ -1,9 +1,11 @@
+/** The entry point of the extension on the desktop. */
+
 import type { ExtensionContext } from 'vscode';
 import { LanguageClient, TransportKind } from 'vscode-languageclient/node';
 import { languageId } from '../protocol/server';
 import { compose } from './extension';
 
-/** Starts the extension on the desktop. The language server is a separate process. */
+/** Starts the extension. The language server is a separate process. */
 export function activate(context: ExtensionContext): void {
   const server = { module: context.asAbsolutePath('dist/server.js'), transport: TransportKind.ipc };
   // Node.js keeps the compiled code of the server there, so that it starts a fifth faster the next time.

@@ -1,3 +1,5 @@
+/** The entry point of the extension in a browser. */
+
 import { Uri, type ExtensionContext } from 'vscode';
 import type { MessageTransports } from 'vscode-languageclient';
 import { BrowserMessageReader, BrowserMessageWriter, LanguageClient } from 'vscode-languageclient/browser';
@@ -13,7 +15,7 @@ function startWorker(script: string): MessageTransports {
   return { reader: new BrowserMessageReader(worker), writer: new BrowserMessageWriter(worker) };
 }
 
-/** Starts the extension in a browser. The language server is a web worker. */
+/** Starts the extension. The language server is a web worker. */
 export function activate(context: ExtensionContext): void {
   const script = Uri.joinPath(context.extensionUri, 'dist', 'web', 'server.js').toString(true);
   compose(

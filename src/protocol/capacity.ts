@@ -4,7 +4,7 @@ import type { PlanAnswer, PlanReason, Explained } from './pages';
 
 /** The values that the user has chosen. The server fills in the missing ones. */
 export interface CapacityValues {
-  /** Memory of each further virtual machine. */
+  /** Memory of each additional virtual machine. */
   readonly vmMemory?: number;
   /** Nodes that can fail at once. */
   readonly failures?: number;
@@ -14,7 +14,7 @@ export interface CapacityValues {
   /** Memory and logical processors of each node when all are new. 0 processors: as in the design. */
   readonly newMemory?: number;
   readonly newProcessors?: number;
-  /** Per cent. */
+  /** In percent. */
   readonly growth?: number;
 }
 
@@ -36,7 +36,7 @@ export interface CapacityMore extends PlanAnswer {
   readonly more: number;
   /** The number with which the design no longer survives. */
   readonly tooMany: number;
-  /** Whether what is stopped now could be started instead; null: everything runs. */
+  /** Whether the virtual machines that are stopped now could be started instead; null: everything runs. */
   readonly stopped: string | null;
   /** Whether the failure that prevents one more can be simulated in a copy of the design. */
   readonly canStepThrough: boolean;

@@ -70,7 +70,7 @@ export type FromPanel =
   /** Answer to `rasterize`. null: the image could not be created. */
   | { readonly type: 'png'; readonly bytes: Uint8Array | null };
 
-/** What the page displayed when it sent a message: the version of the document, and the run. null: none. */
+/** The version of the document and the run that the page showed when it sent a message. null: none. */
 export interface About {
   readonly version: number | null;
   readonly run: string | null;
@@ -85,7 +85,7 @@ export interface Posted {
 /** Type of the webview panel. VS Code stores it to restore the panel after a restart. */
 export const panelType = 'hacluster.diagram';
 
-/** What the page stores, so that the panel can be restored after a restart. */
+/** The state that the page stores, so that the panel can be restored after a restart. */
 export interface PanelState {
   readonly uri: string;
   readonly view: ViewName;

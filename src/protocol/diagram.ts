@@ -14,7 +14,7 @@ export interface FindingDetails {
   readonly fix: string | null;
 }
 
-/** What the panel says about the selected element. */
+/** The details that the panel shows for the selected element. */
 export interface ShapeDetails {
   /** State, owner and similar, in display order. */
   readonly facts: readonly { readonly label: string; readonly value: string }[];

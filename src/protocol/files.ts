@@ -1,3 +1,5 @@
+/** The requests with which the server reads files through the extension, and edits as the extension receives them. */
+
 import { RequestType } from 'vscode-jsonrpc';
 
 /**

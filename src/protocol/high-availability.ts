@@ -1,7 +1,7 @@
+/** Requests for making a virtual machine highly available. */
+
 import { RequestType } from 'vscode-jsonrpc';
 import type { PlannedFile, WireRange } from './files';
-
-/** Requests for making a virtual machine highly available. */
 
 /** The virtual machines of a design outside any group. The one at `position` comes first. */
 export interface LooseMachinesParams {
@@ -33,7 +33,7 @@ export interface HighAvailabilityCheck {
 export interface HighAvailabilityPlan {
   readonly machine: string;
   readonly checks: readonly HighAvailabilityCheck[];
-  /** What will be created, as short phrases. */
+  /** The elements that will be created, as short phrases. */
   readonly summary: readonly string[];
   /** The report in Markdown. */
   readonly report: string;

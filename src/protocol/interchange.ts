@@ -19,7 +19,7 @@ export interface HostChoice {
   readonly first: string | null;
 }
 
-/** What the user decides about an import. Null: as in the files. */
+/** The user's choices for an import. Null: as in the files. */
 export interface ImportChoices {
   /** The cluster in the files. Null: the first one. */
   readonly cluster: string | null;
@@ -39,7 +39,7 @@ export interface ImportReviewParams {
   readonly choices: ImportChoices;
 }
 
-/** A sentence with the state that its mark shows. */
+/** A sentence, and the state whose glyph is shown beside it. */
 export interface Verdict {
   readonly state: 'online' | 'failed' | 'pending';
   readonly title: string;
@@ -71,7 +71,7 @@ export interface ImportReview {
   readonly text: string;
 }
 
-/** What cannot be used, and why. */
+/** The reason why the input cannot be used. */
 export interface Refused {
   readonly refused: string;
 }
@@ -87,7 +87,7 @@ export interface CompareParams {
   readonly other: string | null;
 }
 
-/** Where a line leads: from 0. */
+/** A line of a design, from 0. */
 export interface DesignLine {
   readonly uri: string;
   readonly line: number;
@@ -159,7 +159,7 @@ export interface ExportDesignParams {
 }
 export interface ExportedDesign {
   readonly text: string;
-  /** What the administrator has to do besides, in sentences. */
+  /** The steps that are left to the administrator, in sentences. */
   readonly missing: readonly string[];
 }
 export type ExportDesignResult = ExportedDesign | Refused;
@@ -178,7 +178,7 @@ export type ToInterchangePage =
   /** The design has changed since the comparison. */
   | { readonly type: 'outdated' };
 
-/** What a page shows: addresses of the chosen files, and of the design that they are compared with. */
+/** The saved state of a page: URIs of the chosen files, and of the design that they are compared with. */
 export interface InterchangeState {
   readonly files: readonly string[];
   readonly choices: ImportChoices;

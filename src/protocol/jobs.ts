@@ -1,22 +1,22 @@
-/** What the pages that verify a design have in common, such as *Verify Moves*. */
+/** Types that the pages with background work share, such as *Verify Moves*. */
 
-/** What has to be fixed before a design can be simulated, with its line, from 0. */
+/** An error that prevents the simulation of a design, with its line, from 0. */
 export interface Refusal {
   readonly message: string;
   readonly place: { readonly uri: string; readonly line: number } | null;
 }
 
-/** The text has changed since the work began; said once. */
+/** The text has changed since the work began. Sent once. */
 export interface OutdatedParams {
   readonly id: number;
 }
 
-/** The rest need not be simulated. */
+/** Stops background work. */
 export interface StopParams {
   readonly id: number;
-  /** The page is closed or shows other work. */
+  /** The results are no longer needed, because the page is closed or shows other work. */
   readonly forget: boolean;
 }
 
-/** How background work has ended, or that it has not. */
+/** Whether background work is still running, or how it has ended. */
 export type WorkState = 'working' | 'done' | 'stopped' | { readonly problem: string };

@@ -1,4 +1,4 @@
-/** Validates messages from the other side of a channel. */
+/** Validates the messages and the saved state of the diagram panel. Other parsers use its basic checks too. */
 
 import type { DiagramOptions, ViewName } from '../diagram/diagram';
 import type { FromPanel, PanelCommand, PanelState, Posted } from './diagram-panel';

@@ -1,10 +1,10 @@
+/**
+ * Requests for the result of a run, its remedies, and reports. Times are simulated, in ms; texts are ready for display.
+ */
+
 import { RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from '../simulation/rules';
 import type { RunParams, CandidateRow, ExpectationRow } from './common';
-
-/**
- * The result of a run as shown on the result page of a panel. Times are simulated, in ms; texts are ready for display.
- */
 
 /** An outage. `to_ms` is null if it lasts until the end of the run. */
 export interface ResultBar {

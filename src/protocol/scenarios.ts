@@ -1,7 +1,7 @@
+/** Requests for scenarios as tests: their list and their results. Ranges count from 0. */
+
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { WireRange } from './files';
-
-/** Scenarios as tests: their list and their results. Ranges count from 0. */
 
 /** An expectation as written, without the keyword `expect`. */
 export interface ListedExpectation {
@@ -110,7 +110,7 @@ export type DeclaredResult = { readonly design: number; readonly things: readonl
 /** Lists the scenarios of designs. */
 export const scenariosRequest = new RequestType<ScenariosParams, ScenariosResult, void>('hacluster/scenarios');
 
-/** Tells the extension whose scenarios have changed. */
+/** Tells the extension in which files the scenarios have changed. */
 export const scenariosChangedNotification = new NotificationType<ScenariosChangedParams>('hacluster/scenariosChanged');
 
 /** Runs a scenario as a test. */

@@ -1,9 +1,12 @@
-/** Requests for the lists of faults, groups and nodes from which the user selects an action. */
+/**
+ * Requests for simulations: the faults and moves to choose from, debug sessions, states in the editor, and saved
+ * traces.
+ */
 
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { Step } from './diagram';
 
-/** What can fail, the most likely first, as actions of the design language. */
+/** Asks for the possible faults, the most likely first, as actions of the design language. */
 export interface FaultsParams {
   readonly uri: string;
   /**
@@ -69,8 +72,6 @@ export interface MoveTarget {
   readonly possible: boolean;
 }
 export type MoveTargetsResult = readonly MoveTarget[];
-
-/** Debug sessions of simulations: launch settings, custom requests and notifications. */
 
 /** Thread id for requests of the Debug Adapter Protocol. A simulation has only one thread. */
 export const clusterThread = 1;

@@ -172,7 +172,10 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
   );
 }
 
-/** The answer in a few words, what it means, and why it is not better. `why`: of another number that the user asks about. */
+/**
+ * The answer in a few words, what it means, and why it is not better. `why` replaces that reason if the user has
+ * selected another number.
+ */
 function Reply({ answer, why = answer.why }: { readonly answer: PlanAnswer; readonly why?: PlanReason | null }): VNode {
   const { title, detail } = answer.verdict;
   return (

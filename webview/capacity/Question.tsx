@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { PlanAction, PlanValues } from '../../src/protocol/planning';
 
-/** Sizes of virtual machines and servers on the sliders, and the most that can be typed, GB. */
+/** In GB: sizes of virtual machines and servers on the sliders, and the largest size that can be typed. */
 export const sizes = {
   machine: [0.5, 1, 2, 4, 6, 8, 12, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512, 768, 1024],
   server: [32, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096],
@@ -23,7 +23,7 @@ interface QuestionProps {
   readonly children: ComponentChildren;
 }
 
-/** A question with the values it depends on, its answer and a picture of it. */
+/** A question with the values it depends on, its answer and a chart. */
 export function Question({ title, fields, picture, children }: QuestionProps): VNode {
   return (
     <section class="question" aria-label={title}>

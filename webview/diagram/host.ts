@@ -6,7 +6,7 @@ import { connectWebview } from '../shared/host';
 
 export type Send = (message: FromPanel) => void;
 
-/** What the page keeps while it is hidden, and over a restart. */
+/** The state that the page keeps while it is hidden, and over a restart. */
 export interface Saved extends PanelState {
   readonly unfolded: readonly string[];
 }

@@ -1,4 +1,4 @@
-/** Where the keys lead in a diagram. */
+/** Keyboard navigation between the shapes of a diagram. */
 
 import type { Box } from '../../src/diagram/diagram';
 

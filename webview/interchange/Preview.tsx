@@ -1,15 +1,17 @@
+/** The preview of the imported design on the page *Import*, with syntax highlighting. */
+
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { figure } from '../shared/parts';
 
-/** Lines that are shown. */
+/** Maximum number of lines in the preview. */
 const maxLines = 400;
 
 /** Comments, strings, numbers with their unit, and keywords at the start of a line or block. */
 const token = /(#.*$)|("[^"]*")|(\b\d+(?:\.\d+)?(?:[A-Za-z]{1,2})?\b)|(^\s*[a-z_]+(?= (?:"|\{|[A-Z])))/g;
 const kinds = ['comment', 'string', 'figure', 'keyword'] as const;
 
-/** The line that the user asked for, from 0. A new object for each time. */
+/** The line that the user wants to see, from 0. Each click creates a new object, so that the preview scrolls again. */
 export interface ShownLine {
   readonly line: number | undefined;
 }
@@ -44,7 +46,7 @@ interface PreviewProps {
   readonly shown: ShownLine;
 }
 
-/** The beginning of the design, or what is around a line. */
+/** Shows the beginning of the design, or the lines around the requested one. */
 export function Preview({ text, shown }: PreviewProps): VNode {
   const { line = 0 } = shown;
   const lines = text.trimEnd().split('\n');

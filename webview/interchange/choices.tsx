@@ -8,7 +8,7 @@ import { Field } from '../shared/Field';
 /** How long to wait after a keystroke before the fields are sent, ms. */
 const pause = 400;
 
-/** Calls a function when the user pauses. */
+/** Returns a function that delays work until the user pauses. */
 function useLater(): (work: () => void) => void {
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   return (work) => {

@@ -4,7 +4,7 @@ import { groupBy } from '../../util/arrays';
 import type { DependencyGraph, Unit } from '../views/dependency-graph';
 import type { Vertex } from '../views/dependency-vertices';
 
-/** Returns the ids of the vertices that are lost, or cannot do without what is lost. */
+/** Returns the ids of the lost vertices, and of all vertices that need them. */
 export function lostVertices(vertices: readonly Vertex[], isLostAlready: (id: string) => boolean): ReadonlySet<string> {
   const needs = vertices.flatMap((vertex) => vertex.needs.map(({ to }) => ({ to, vertex })));
   const users = groupBy(needs, ({ to }) => to);

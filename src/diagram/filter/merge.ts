@@ -19,7 +19,10 @@ export interface MergeRule<T> {
   readonly over: number;
   /** Elements with the same key are alike. */
   readonly keyOf: (item: T) => string;
-  /** Keys that keep more apart, from fine to coarse. The first that gives at most `maxCards` is added to `keyOf`. */
+  /**
+   * Keys that split the cards further, from fine to coarse. The first that gives at most `maxCards` is added to
+   * `keyOf`.
+   */
   readonly finer?: readonly ((item: T) => string)[];
   readonly maxCards?: number;
   /** Elements that keep their own card, as selected and found ones do. */

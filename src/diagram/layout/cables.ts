@@ -27,7 +27,9 @@ export interface CabledBox {
   readonly ends: ReadonlyMap<string, Socket> | 'ports' | 'straight';
 }
 
-/** `from` and `to` are ids of boxes or of sockets. Cables of one style from the same box share their way past other rows. */
+/**
+ * `from` and `to` are ids of boxes or of sockets. Cables of one style from the same box pass other rows in one bundle.
+ */
 export interface Cable {
   readonly from: string;
   readonly to: string;
@@ -81,7 +83,9 @@ function routesOf(rows: readonly (readonly CabledBox[])[], cables: readonly Cabl
   });
 }
 
-/** Gives each bundle of cables that passes a row a lane in a gap near its way, and avoids full gaps and the margins. */
+/**
+ * Gives each bundle of cables that passes a row a lane in a gap near its path, and avoids full gaps and the margins.
+ */
 function assignLanes(boxes: readonly CabledBox[], row: number, routes: readonly Route[], width: number): void {
   const passing = routes.filter(({ upper, lower }) => channelOf(upper) < row && row <= channelOf(lower));
   const edges = boxes.map(({ x, block }) => [x, x + block.width] as const);
@@ -94,7 +98,9 @@ function assignLanes(boxes: readonly CabledBox[], row: number, routes: readonly 
     const ways = bundle.map(({ upper, lower, lanes }) => lanes.get(row - 1) ?? (upper.x + lower.x) / 2);
     const wanted = ways.reduce((sum, x) => sum + x, 0) / ways.length;
     const cost = ({ left, right, bundles }: (typeof gaps)[number]): number =>
-      Math.abs((left + right) / 2 - wanted) + (left < 0 || right > width ? width / 4 : 0) + ((bundles.length + 2) * laneSpacing > right - left ? width * bundles.length : 0);
+      Math.abs((left + right) / 2 - wanted) +
+      (left < 0 || right > width ? width / 4 : 0) +
+      ((bundles.length + 2) * laneSpacing > right - left ? width * bundles.length : 0);
     gaps.toSorted((one, other) => cost(one) - cost(other))[0]?.bundles.push({ wanted, routes: bundle });
   }
   for (const { left, right, bundles } of gaps) {
@@ -134,7 +140,7 @@ function crossing({ upper, lower, lanes }: Route, channel: number): readonly [nu
   ];
 }
 
-/** A channel is higher the further its cables lead sideways. */
+/** The longer the horizontal stretches of its cables, the higher a channel is. */
 function channelHeight(routes: readonly Route[], channel: number, maxHeight: number): number {
   const spans = routes
     .filter(({ upper, lower }) => channelOf(upper) <= channel && channel <= channelOf(lower))
@@ -192,7 +198,8 @@ export function cabledRows(
       canvas.lines.push({ points: pointsOf(route).map(shift), style: cable.style, isCurved: true });
       const plugged = typeof upper.box.ends === 'string' ? upper : lower;
       const hasAdapter = [upper, lower].some(({ box }) => typeof box.ends !== 'string');
-      if (hasAdapter && plugged.box.ends === 'ports') canvas.marks.push(paintPort(shift(pointOf(plugged)), cable.style));
+      if (hasAdapter && plugged.box.ends === 'ports')
+        canvas.marks.push(paintPort(shift(pointOf(plugged)), cable.style));
     }
   };
   return { width, height, place };

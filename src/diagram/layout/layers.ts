@@ -74,7 +74,7 @@ interface Placed {
   readonly id: string;
   readonly block: GraphBlock;
   readonly width: number;
-  /** Where its middle should be, counted from the middle of the graph. */
+  /** The preferred x of its middle, counted from the middle of the graph. */
   readonly preferredX: number | undefined;
   left: number;
 }
@@ -146,7 +146,8 @@ function rowsOf(layers: readonly Layer[], width: number): readonly (readonly Pla
       return { id: node?.id ?? '', block, width: block.width, preferredX, left: 0 };
     });
     const wrapped = wrapRows(boxes, width, gap);
-    const rows = wrapped.length > 1 ? wrapped.map((row) => row.map((box) => ({ ...box, preferredX: undefined }))) : wrapped;
+    const rows =
+      wrapped.length > 1 ? wrapped.map((row) => row.map((box) => ({ ...box, preferredX: undefined }))) : wrapped;
     for (const row of rows) spread(row, width);
     return rows;
   });

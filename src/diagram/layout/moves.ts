@@ -12,13 +12,13 @@ export interface MoveEnd {
 /** Nodes whose sides are nearer than this share one gap. */
 const maxGap = 60;
 
-/** Where arrows that would cover each other run, counted from the middle of a gap. */
+/** Offsets from the middle of a gap, for arrows that would cover each other. */
 const offsets = [0, -4, 4];
 
 /** Arrows in opposite directions between two nodes run side by side, this far from the middle of their cards. */
 const swapShift = 5;
 
-/** Returns the y of the shortest way sideways that passes above or below the nodes. */
+/** Returns the y of the shortest horizontal path above or below the nodes. */
 function laneBetween(start: Point, end: Point, nodes: readonly Box[]): number {
   const between = nodes.filter(({ x, width }) => x < Math.max(start.x, end.x) && x + width > Math.min(start.x, end.x));
   const detour = (y: number): number => Math.abs(y - start.y) + Math.abs(y - end.y);
@@ -48,7 +48,9 @@ export function moveArrows(
     const aside = 2 * Math.sign(shift);
     const [out, into] = [beside(source, leavesRight) + aside, beside(target, entersRight) + aside];
     const isShared = Math.abs(out - into) < maxGap;
-    const lane = isShared ? end.y : laneBetween({ x: out, y: start.y }, { x: into, y: end.y }, nodes) + aside + Math.abs(aside);
+    const lane = isShared
+      ? end.y
+      : laneBetween({ x: out, y: start.y }, { x: into, y: end.y }, nodes) + aside + Math.abs(aside);
     const [top, bottom] = [Math.min(start.y, lane), Math.max(start.y, lane)];
     const isFree = (x: number): boolean =>
       used.every(

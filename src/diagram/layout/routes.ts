@@ -38,7 +38,7 @@ export interface Turn {
 export interface Route {
   readonly departure: Departure;
   readonly turns: readonly Turn[];
-  /** Where it enters its target or leaves the rows. */
+  /** The x at which it enters its target or leaves the rows. */
   readonly x: number;
 }
 

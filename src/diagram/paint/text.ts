@@ -48,7 +48,7 @@ export function widthOf(text: string, { size, bold = false }: TextStyle): number
   return (sum / 100) * size * otherFonts * (bold ? boldFactor : 1);
 }
 
-/** Where a line may end, from the best to the worst place: after a space, a folder, a hyphen, any character. */
+/** The possible line breaks, from the best to the worst: after a space, a folder, a hyphen, any character. */
 const breaks = [/(?<= )/, /(?<=[\\/])/, /(?<=[-_])/, /(?:)/u];
 
 function piecesOf(text: string, fits: (text: string) => boolean, level = 0): readonly string[] {

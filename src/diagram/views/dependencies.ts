@@ -20,9 +20,9 @@ import { needOfUnit, verticesOf, type Need } from './dependency-vertices';
 import type { View, ViewInput } from './input';
 import { roleNoun, type Role } from './roles';
 
-/** Among more cards, workloads are only shown for the selected or found virtual machines. */
+/** If there are more cards, workloads are only shown for the selected or found virtual machines. */
 const maxCardsWithWorkloads = 32;
-/** Below a higher graph, in px, the needs of the cluster itself are folded. */
+/** If the graph is higher than this, in px, the needs of the cluster itself are folded. */
 const maxHeightWithCluster = 400;
 
 /** A card or frame with everything that is drawn for it. */
@@ -86,7 +86,7 @@ function drawnOf(
   const cardOf = new Map<string, string>();
   for (const { id, members } of entries)
     for (const member of members) if (graph.users.has(member.id)) cardOf.set(member.id, id);
-  /** Leads needs to the cards that show their targets, each once. */
+  /** Redirects needs to the cards that show their targets, without duplicates. */
   const redirect = (needs: readonly Need[], from: string): readonly Need[] => {
     const found = new Map(needs.map((need) => [cardOf.get(need.to) ?? need.to, need]));
     return [...found].flatMap(([to, need]) => (to === from && need.to !== from ? [] : [{ ...need, to }]));

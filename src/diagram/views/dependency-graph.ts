@@ -75,7 +75,7 @@ function storageOf(cluster: Cluster, disk: Disk | undefined): readonly Storage[]
   return present(cluster.storages.get(disk?.values.storage?.key));
 }
 
-/** A disk in the own group is left out: it is a resource, and what depends on it is declared. */
+/** A disk in the same group is left out: it is a resource, and dependencies on it are declared. */
 function sharedAt(cluster: Cluster, location: FileLocation, group: string): Shared | undefined {
   if (typeof location !== 'string') return { ...location, kind: 'root' };
   return cluster.diskResources.get(location)?.group === group ? undefined : cluster.disks.get(location);
@@ -151,7 +151,7 @@ function buildGraph(cluster: Cluster): DependencyGraph {
   const guestRoles = cluster.guestClusters.all.flatMap(({ groups }) => groups);
   const sharedVolumes = cluster.disks.all.filter(({ values }) => values.shared_volume);
   for (const some of [roleElementsOf(cluster), guestRoles, servicesOf(cluster), sharedVolumes]) some.forEach(add);
-  // The map grows while it is read, by what its elements need.
+  // The loop also visits the elements that it adds to the map.
   for (const [element, id] of elements) {
     if (units.has(id)) continue;
     const all = neededBy(cluster, element).map(add);

@@ -20,7 +20,10 @@ export interface Item {
 /** Space that a card takes in a row, in px. Cards merge when they do not fit into one row. */
 const cardPitch = 150;
 const maxFrames = 4;
-/** With more different needs than this, roles merge by their storage, or else whatever they need. */
+/**
+ * With more different needs than this, roles merge by their storage or, if that is not enough, regardless of their
+ * needs.
+ */
 const maxMergedCards = 16;
 
 export function itemsOf({ units }: DependencyGraph, input: ViewInput): readonly Item[] {
@@ -98,7 +101,7 @@ export function mergeItems(
     ...(['guest role', 'guest_cluster', 'nlb_cluster'] as const).flatMap((scope) =>
       entriesOf(scope, isLarge ? 1 : maxFrames),
     ),
-    // Volumes are told apart only while the roles above them are.
+    // Volumes with different users keep separate cards only while the roles above them do.
     ...entriesOf('disk', roles.every(isUniform) ? maxMergedCards : 2 * perRow, [needsKey], 2 * perRow),
     ...(['root', 'storage', 'network'] as const).flatMap((scope) => entriesOf(scope, 2 * perRow)),
   ];

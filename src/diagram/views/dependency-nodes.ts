@@ -75,7 +75,7 @@ export function cardNode(vertex: DrawnVertex, emphasisOf: Emphasis): GraphNode {
   return { id, targets: needs.map(({ to }) => to), widths, blockOf };
 }
 
-/** A layout is tried at several widths, and at each again for every layout around it. */
+/** Caches a block by its width: a layout is tried at several widths, and again for every layout around it. */
 function once(blockOf: (width: number) => GraphBlock): (width: number) => GraphBlock {
   const blocks = new Map<number, GraphBlock>();
   return (width) => {
@@ -135,8 +135,8 @@ function componentsOf(nodes: readonly GraphNode[]): readonly (readonly GraphNode
 }
 
 /**
- * Lays out each connected part of `nodes` alone, so that it stays together when rows wrap. Of `bottom`, what one part needs
- * joins that part, and what several need is below them all.
+ * Lays out each connected part of `nodes` alone, so that it stays together when rows wrap. A box in `bottom` that one
+ * part needs joins that part; one that several parts need is below them all.
  */
 export async function graphBlock(
   nodes: readonly GraphNode[],

@@ -16,7 +16,7 @@ import type { Block } from '../layout/blocks';
 import { stateViewOf, type StateView } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
 
-/** When a node went down, and whether for lack of quorum. */
+/** The time at which a node went down, and whether it had lost quorum. */
 export interface NodeStop {
   readonly time_ms: number;
   readonly byQuorum: boolean;
@@ -31,7 +31,7 @@ export interface DiagramRun {
   readonly actions: RunInput['actions'];
   /** Keys of the elements whose state or owner changes at any time in the run. The same object for every step. */
   readonly changing: ReadonlySet<string>;
-  /** When each node last went down, by its name, and whether it did so because it lost quorum. */
+  /** The last stop of each node, by its name. */
   readonly stops: ReadonlyMap<string, NodeStop>;
 }
 
@@ -66,7 +66,7 @@ export interface ViewInput {
   /** Ids that leave their merged cards. */
   readonly pinned: ReadonlySet<string>;
   readonly unfolded: ReadonlySet<string>;
-  /** What the switches and adapters that work connect. */
+  /** The connections through the switches and adapters that work. */
   readonly connectivity: Connectivity;
   readonly missingIn: ReturnType<typeof missingDependencies>;
   /** Returns the observed state of an element; undefined if there is no state. */
@@ -87,8 +87,8 @@ export const margins = { side: 16, top: 8, bottom: 4 } as const;
 const maxPinned = 40;
 
 /**
- * Returns a function that maps the items of a design. A run changes few of thousands, so it computes those that
- * `isSteady` confirms only for the first step.
+ * Returns a function that maps the items of a design. A run changes few of thousands, so items for which `isSteady` is
+ * true are only mapped at the first step.
  */
 export function steadyCache<T>() {
   const runs = new WeakMap<object, (T | undefined)[]>();

@@ -15,7 +15,7 @@ import type { ViewInput } from './input';
 import { roleEntries, secondariesOf, type NodeWithRoles } from './overview-nodes';
 import { isGhost, movableRoleCard, stateDetail } from './roles';
 
-/** What the Network view knows about the cables, beyond the design. */
+/** The findings about cables, as the Network view shows them. */
 export interface Cabling {
   readonly storageSwitches: ReadonlySet<Switch>;
   /** The switch that a wrongly cabled adapter should be plugged into. */
@@ -54,7 +54,11 @@ function farEndName(adapter: Adapter, { cluster }: ViewInput): string | undefine
 }
 
 /** Merges the nodes that are cabled alike and in the same state, if there are more than `over`. */
-export function mergeCabledAlike(hosts: readonly NodeWithRoles[], over: number, input: ViewInput): readonly Entry<NodeWithRoles>[] {
+export function mergeCabledAlike(
+  hosts: readonly NodeWithRoles[],
+  over: number,
+  input: ViewInput,
+): readonly Entry<NodeWithRoles>[] {
   const { cluster, pinned } = input;
   const describe = (adapter: Adapter): string =>
     line(adapter.key, farEndName(adapter, input), ...networkNames(cluster, [adapter]), adapterProblem(adapter, input));
@@ -71,7 +75,12 @@ export function mergedNodesCard({ id, members, toggle }: Entry<NodeWithRoles>): 
   return { id, members, toggle, kind: 'node', name: formatCount(members.length, 'node'), detail: formatRange(members) };
 }
 
-function adapterCard(adapter: Adapter, { id, members, toggle }: Entry<NodeWithRoles>, cabling: Cabling, input: ViewInput): Card {
+function adapterCard(
+  adapter: Adapter,
+  { id, members, toggle }: Entry<NodeWithRoles>,
+  cabling: Cabling,
+  input: ViewInput,
+): Card {
   const { cluster } = input;
   const far = farEndName(adapter, input);
   const card: Card = {
@@ -136,8 +145,10 @@ export function nodeBox(entry: Entry<NodeWithRoles>, cabling: Cabling, input: Vi
     adapters.map((adapter) => adapterCard(adapter, entry, cabling, input)),
   );
   const roles = members.flatMap((host) => host.roles).filter((role) => !isGhost(role));
-  const roleCards = [...roleEntries(roles, input, id, 1, {}).map((one) => movableRoleCard(one, input)), ...secondariesOf(entry, input)].map(
-(card): Card => ({ ...card, detailPlace: 'behind' }));
+  const roleCards = [
+    ...roleEntries(roles, input, id, 1, {}).map((one) => movableRoleCard(one, input)),
+    ...secondariesOf(entry, input),
+  ].map((card): Card => ({ ...card, detailPlace: 'behind' }));
   const edgeWidth = (cards: readonly Card[]): number =>
     cards.length * (cardGap + Math.min(maxAdapterWidth, Math.max(0, ...cards.map(nameWidth)))) - cardGap;
   const names = Math.min(maxNameWidth, Math.max(...[title, ...roleCards].map(nameWidth)));

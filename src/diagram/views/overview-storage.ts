@@ -9,12 +9,35 @@ import { formatCount, someOf } from '../../util/text';
 import { merge, type Entry } from '../filter/merge';
 import { ids, serviceId, servicesOf, type Service } from '../ids';
 import { formatRange, line } from '../labels';
-import { cardBlock, cardGap, cardGrid, columnsFor, frame, grid, markBlock, minCardWidth, padding, row, space, stack, type Block } from '../layout/blocks';
+import {
+  cardBlock,
+  cardGap,
+  cardGrid,
+  columnsFor,
+  frame,
+  grid,
+  markBlock,
+  minCardWidth,
+  padding,
+  row,
+  space,
+  stack,
+  type Block,
+} from '../layout/blocks';
 import { detailStyle, type Card } from '../layout/card';
 import { label } from '../paint/marks';
 import { worst } from '../paint/states';
 import { wrap } from '../paint/text';
-import { countDisks, disksOf, elementCard, hasPath, serviceCard, storageCard, votesOf, type OwnedDisk } from './elements';
+import {
+  countDisks,
+  disksOf,
+  elementCard,
+  hasPath,
+  serviceCard,
+  storageCard,
+  votesOf,
+  type OwnedDisk,
+} from './elements';
 import type { ViewInput } from './input';
 import type { Folding } from './overview-nodes';
 import { diskReplicaCards } from './replicas';
@@ -54,7 +77,9 @@ function diskCard({ id, members, toggle }: Entry<OwnedDisk>, input: ViewInput): 
 
 /** Says in one line what has happened to the disks of a storage. */
 function describeChanges(disks: readonly OwnedDisk[], input: ViewInput): Partial<Card> {
-  const troubled = disks.filter(({ state, disk }) => state !== 'online' && state !== input.initialView?.diskState(disk));
+  const troubled = disks.filter(
+    ({ state, disk }) => state !== 'online' && state !== input.initialView?.diskState(disk),
+  );
   const trouble = stateDetail(worst(troubled.map(({ state }) => state)));
   const nameOf = (some: readonly OwnedDisk[]): string => (some.length === 1 ? formatRange(some) : countDisks(some));
   if (trouble) return { ...trouble, detail: `${nameOf(troubled)} ${trouble.detail}` };
@@ -83,7 +108,9 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
   const isForGuests = guests.length > 0 && disks.every(({ disk }) => input.stateView.guestClusterOf(disk));
   // The card names the site of a storage, so nodes of other sites are not expected to reach it.
   const site = storage.values.site?.key;
-  const expected = cluster.nodes.all.filter((node) => site === undefined || siteOf(cluster, node) === site || reaches(node, storage));
+  const expected = cluster.nodes.all.filter(
+    (node) => site === undefined || siteOf(cluster, node) === site || reaches(node, storage),
+  );
   const cut = isForGuests ? [] : expected.filter((node) => !hasPath(node, storage, input));
   const reached = expected.filter((node) => !cut.includes(node));
   const names = (nodes: typeof cut): string =>
@@ -103,7 +130,8 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
     if (folding.storage === true) {
       if (isForGuests && disks.every(({ state }) => state === 'online') && base.state === 'online')
         return space(width, 0);
-      const change = base.state === 'online' && paths === undefined && disks.length > 0 ? describeChanges(disks, input) : {};
+      const change =
+        base.state === 'online' && paths === undefined && disks.length > 0 ? describeChanges(disks, input) : {};
       const isImpaired =
         base.state === 'online' && change.detailColor !== undefined && change.detailColor !== 'accent-text';
       return cardBlock(
@@ -148,7 +176,7 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
       lines.map((one, index) => label(one.text, x + 3, y + 12 + index * 16, one)),
     );
     const own = frame({ ...card, style: 'frame', description: line(witness, tally) }, width, texts);
-    // It matches the height of its neighbor only if that leaves little empty.
+    // It grows to the height of its neighbor only if that leaves little empty space.
     return {
       ...own,
       place: (canvas, x, y, height = 0) =>

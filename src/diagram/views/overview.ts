@@ -128,7 +128,7 @@ function drawBus(canvas: Canvas, upper: readonly (Box & { readonly isDown: boole
   if (!first || upper.length === 0) return;
   const y = Math.round((Math.max(...upper.map((box) => box.y + box.height)) + first.y) / 2);
   const tops = upper.map(centerOf);
-  // A line that can go straight down does.
+  // A line goes straight down if it can.
   const xOf = (box: Box): number => tops.find((x) => Math.abs(x - centerOf(box)) < box.width / 6) ?? centerOf(box);
   const xs = [...tops, ...lower.map(xOf)];
   canvas.lines.push({
@@ -271,7 +271,7 @@ function prepare(input: ViewInput) {
 /** A cluster with more nodes does not fit anyway, so no time is spent on trying. */
 const maxNodesToFit = 8;
 
-/** The names of affected roles are worth this much more than the height that was asked for, in px. */
+/** The diagram may exceed the requested height by this many px to keep the names of affected roles. */
 const maxExcess = 280;
 
 function fit(input: ViewInput, now: ReturnType<typeof prepare>): Block {

@@ -1,7 +1,13 @@
 /** The roles of a design with their nodes and states, and their cards. Virtual machines outside any group count too. */
 
 import type { Cluster } from '../../model/cluster';
-import { isAvailabilityGroup, isDiskResource, type Group, type Resource, type VirtualMachine } from '../../model/elements';
+import {
+  isAvailabilityGroup,
+  isDiskResource,
+  type Group,
+  type Resource,
+  type VirtualMachine,
+} from '../../model/elements';
 import { machineMb } from '../../model/memory';
 import { machinesOf, possibleOwners, shouldRun } from '../../model/owners';
 import { observedState } from '../../run/observed';
@@ -110,7 +116,7 @@ function placementOf(
 }
 
 function mayChange({ group, machines }: RoleInfo, node: string | undefined, changing: ReadonlySet<string>): boolean {
-  // Clients lose a role without virtual machines with the cables of its node, which changes nothing else.
+  // If the cables of its node fail, clients lose a role without virtual machines, although no state changes.
   if (group && (machines.length === 0 || changing.has(group.key) || group.guestCluster !== undefined)) return true;
   return (
     machines.some(({ key, workloads }) => changing.has(key) || workloads.some((one) => changing.has(one.key))) ||

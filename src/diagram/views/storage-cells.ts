@@ -71,7 +71,13 @@ function cellsOf({ disks, users, storage }: Row, input: ViewInput): readonly Cel
   }));
 }
 
-const pathWords = { path: 'has a path', none: 'no path', replica: 'has the replica', unneeded: 'needs no path', down: 'node is down' } as const;
+const pathWords = {
+  path: 'has a path',
+  none: 'no path',
+  replica: 'has the replica',
+  unneeded: 'needs no path',
+  down: 'node is down',
+} as const;
 
 function pathSign(path: Cell['path'], x: number, y: number) {
   if (path === 'path') return [pathRing(x, y)];
@@ -117,7 +123,7 @@ function roleCards(row: Row, cell: Cell, roles: readonly Role[], width: number, 
   });
 }
 
-/** Puts what has moved together into one box: dashed where it was, blue where it is. */
+/** Puts the cards that moved together into one box: dashed at the old place, blue at the new one. */
 function together(id: string, style: 'ghost' | 'moved', name: string, width: number, content: Block): Block {
   if (content.height === 0) return content;
   const height = content.height + 2 * gap;

@@ -1,4 +1,4 @@
-/** What the Storage view shows of a disk: the roles that use it, and the files that unfold under it. */
+/** The contents of a disk in the Storage view: the roles that use it, and the files that unfold under it. */
 
 import type { Cluster } from '../../model/cluster';
 import { isDiskResource, type Disk, type VirtualMachine } from '../../model/elements';

@@ -1,3 +1,5 @@
+/** Saves the PowerShell script that reads the settings of an existing cluster. The user can then copy it to a node. */
+
 import * as vscode from 'vscode';
 import { commands, registerCommand } from '../shared/commands';
 import type { Feature } from '../shared/services';
@@ -14,10 +16,7 @@ async function askForTarget(): Promise<vscode.Uri | undefined> {
   });
 }
 
-/**
- * Registers the command that saves the script which reads the settings of an existing cluster. The user can then copy
- * it to a node.
- */
+/** Registers the command that saves the script. */
 export const registerCollector: Feature = ({ log, extensionUri }) =>
   registerCommand(log, commands.saveCollector, 'save the collector script', async (given) => {
     const target = given instanceof vscode.Uri ? given : await askForTarget();

@@ -1,3 +1,5 @@
+/** The wizard *Make Highly Available…*, which adds a virtual machine and everything it needs to a group. */
+
 import * as vscode from 'vscode';
 import {
   looseMachinesRequest,
@@ -63,10 +65,7 @@ async function makeHighlyAvailable(uri: vscode.Uri, machine: string, server: Des
   }
 }
 
-/**
- * Registers the wizard that adds a virtual machine and everything it needs to a group. The user selects a machine,
- * checks the changes and confirms.
- */
+/** Registers the wizard. The user selects a virtual machine, checks the changes and confirms. */
 export const registerHighAvailability: Feature = ({ designs, log, server }) =>
   registerCommand(
     log,

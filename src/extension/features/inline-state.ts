@@ -1,3 +1,5 @@
+/** Shows the state of each element at the end of its line during a simulation. The hover shows the causes. */
+
 import * as vscode from 'vscode';
 import { languageId } from '../../protocol/server';
 import { lineStatesRequest, stepNotification, type LineState, type StateTone } from '../../protocol/simulation';
@@ -61,10 +63,7 @@ function hoverFor(uri: vscode.Uri, { line, text, because }: LineState): vscode.M
     .appendCodeblock(because.join('\n'), 'text');
 }
 
-/**
- * Shows the state of each element at the end of its line during a simulation. States are requested after each step, for
- * the visible lines. The hover shows the causes.
- */
+/** Registers the decorations and the hover. States are requested after each step, for the visible lines. */
 export const registerInlineState: Feature = ({ log, server }) => {
   const disposables = createDisposables();
   const decoration = disposables.add(

@@ -1,3 +1,5 @@
+/** Saved traces (`.hatrace`): saves a run, opens it again, and reruns it with the current design. */
+
 import * as vscode from 'vscode';
 import { languageId } from '../../protocol/server';
 import {
@@ -68,10 +70,7 @@ async function pickTrace(given: unknown): Promise<vscode.Uri | undefined> {
   return (await vscode.window.showOpenDialog({ title: 'Open Trace', filters }))?.[0];
 }
 
-/**
- * Registers the commands and the editor for saved traces: save a run, open it again, and rerun it with the current
- * design.
- */
+/** Registers the commands and the editor for saved traces. */
 export const registerTraces: Feature = (services) => {
   const { designs, log, server } = services;
   const disposables = createDisposables();

@@ -1,3 +1,5 @@
+/** Helpers for releasing resources, and for work that must not run twice at the same time. */
+
 /** An object with resources that must be released. */
 export interface Disposable {
   dispose(): unknown;

@@ -1,3 +1,5 @@
+/** Finds the design that a command refers to and its editors, and applies edits to its files. */
+
 import * as vscode from 'vscode';
 import type { PlannedFile } from '../../protocol/files';
 import { languageId } from '../../protocol/server';
@@ -96,7 +98,7 @@ function unsavedOf(file: vscode.TextDocument): vscode.TextDocument | undefined {
 /** URI scheme of webview pages in VS Code. */
 const pages = 'webview-panel';
 
-/** See {@link Designs}. */
+/** Starts to track which design is active. */
 export function createDesigns(): Designs {
   const sets = new Set<ReadonlySet<DesignPanel>>();
   /** Designs that were active, the latest first. */

@@ -1,3 +1,5 @@
+/** Shows errors to the user and writes them to the log. */
+
 import * as vscode from 'vscode';
 
 /** An error that the user can fix. The message is shown unchanged and not logged. */

@@ -1,3 +1,5 @@
+/** Reads and finds files for the language server. */
+
 import * as vscode from 'vscode';
 import type { BaseLanguageClient } from 'vscode-languageclient';
 import {

@@ -174,7 +174,7 @@ function expectationsIn({ verdicts }: Run): string {
     : `${verdicts.filter(({ passed }) => passed).length} of ${verdicts.length} passed`;
 }
 
-/** Returns figures about two complete runs. */
+/** Compares the key numbers of two complete runs. */
 export function figuresOf(own: Run, other: Run): readonly ComparedFigure[] {
   const [ownMachines, otherMachines] = [machinesIn(outagesOf(own)), machinesIn(outagesOf(other))];
   const down = (machines: readonly (readonly Outage[])[]): string => String(machines.filter(isDown).length);

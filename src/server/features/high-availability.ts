@@ -68,7 +68,7 @@ function planOf(workspace: Workspace, { design }: Analysis, machine: VirtualMach
   };
 }
 
-/** Uses the current design. Nothing is changed here. */
+/** Creates the service. It plans for the current design, and changes nothing. */
 export function createHighAvailability(workspace: Workspace): HighAvailability {
   const analysisOf = async (uri: string): Promise<readonly [OpenDesign, Analysis] | undefined> => {
     await workspace.ready(uri);

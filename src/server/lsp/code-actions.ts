@@ -1,3 +1,8 @@
+/**
+ * Code actions: quick fixes, fixing all findings at once, and switching between the short and the long form of a
+ * virtual machine.
+ */
+
 import {
   CodeActionKind,
   type ClientCapabilities,

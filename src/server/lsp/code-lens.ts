@@ -1,3 +1,5 @@
+/** Code lenses: the commands above groups and scenarios, and the last result of a scenario. */
+
 import type { CodeLens, Command } from 'vscode-languageserver';
 import type { Document } from '../../language/document';
 import type { Block } from '../../language/tree';

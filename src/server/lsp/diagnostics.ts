@@ -1,3 +1,7 @@
+/**
+ * Delivers findings to the client as diagnostics, pulled or pushed, and notifies it when an edit affects other files.
+ */
+
 import {
   DiagnosticSeverity,
   DiagnosticTag,
@@ -26,17 +30,17 @@ const severities: Readonly<Record<Severity, DiagnosticSeverity>> = {
 
 const source = 'HA Cluster';
 
-/** What of a diagnostic the client can show. */
+/** The parts of a diagnostic that the client can show. */
 export interface DiagnosticSupport {
   readonly related: boolean;
   readonly tags: boolean;
-  /** Address of the folder that the pages of the rules are in; undefined where the client has none. */
+  /** URI of the folder with the pages of the rules; undefined if the client has none. */
   readonly pages: string | undefined;
 }
 
 /**
- * Whether a client requests its diagnostics. One that cannot be told to request them again (Neovim 0.10 and 0.11) would miss those that
- * come late or are in other open files, so they are pushed to it.
+ * Whether the client pulls its diagnostics. A client without refresh support (Neovim 0.10 and 0.11) would miss the
+ * findings of simulations and those in other open files, so diagnostics are pushed to it.
  */
 export function pullsDiagnostics({ textDocument, workspace }: ClientCapabilities): boolean {
   return textDocument?.diagnostic !== undefined && workspace?.diagnostics?.refreshSupport === true;
@@ -97,12 +101,12 @@ export function lspDiagnosticsOf(
   return findings.flatMap((finding) => diagnosticOf(finding, document, design.documents, support) ?? []);
 }
 
-/** What is found at a place, whatever the design that it is found in. */
+/** Returns a key that is the same for equal findings of different designs. */
 function nameOf({ code, range }: Diagnostic): string {
   return JSON.stringify([code, range]);
 }
 
-/** All findings in one document that belongs to several designs: what all of them find there, each once. */
+/** Returns the findings in a document that belongs to several designs, without duplicates. */
 export function diagnosticsOfAll(
   analyses: readonly Analysis[],
   document: Document,
@@ -117,13 +121,13 @@ export function diagnosticsOfAll(
   return found;
 }
 
-/** A part of a design that the editor has not open, with the analyses of all designs that it belongs to. */
+/** A file of a design that is not open in the editor, with the analyses of all designs that contain it. */
 export interface ClosedPart {
   readonly document: Document;
   readonly analyses: readonly Analysis[];
 }
 
-/** The closed parts of the designs of open files, by address. Designs without any are not analysed for it. */
+/** Returns the closed files in the designs of open files, by URI. Designs without closed files are not analyzed. */
 export function closedParts(workspace: Workspace, open: readonly OpenDesign[]): ReadonlyMap<string, ClosedPart> {
   const isClosed = ({ file }: Document): boolean => workspace.get(file) === undefined;
   const analyses = open.flatMap((one) => (workspace.files(one).some(isClosed) ? workspace.analyses(one) : []));
@@ -143,7 +147,7 @@ function full(items: Diagnostic[]): FullDocumentDiagnosticReport {
   return { kind: 'full', items };
 }
 
-/** Answers clients that ask for diagnostics. One that takes them for related documents gets those of closed parts as well. */
+/** Answers clients that pull diagnostics. If they support related documents, they also get those of closed files. */
 export function answerDiagnostics(
   connection: Connection,
   workspace: Workspace,
@@ -151,7 +155,7 @@ export function answerDiagnostics(
   client: () => ClientCapabilities,
   support: () => DiagnosticSupport,
 ): void {
-  /** Closed parts that diagnostics were given for. */
+  /** URIs of the closed files whose diagnostics have been reported. */
   const given = new Set<string>();
 
   const related = (own: readonly Analysis[]): RelatedReports => {
@@ -197,10 +201,10 @@ export function answerDiagnostics(
   );
 }
 
-/** Whose diagnostics are sent unasked: all files, or those of a design that the editor has not open and so does not ask for. */
+/** The files whose diagnostics are pushed: all, or only the closed ones, which the client does not pull. */
 export type Pushed = 'all files' | 'closed parts';
 
-/** A file and all that is found in it. */
+/** A file whose diagnostics are pushed, and the analyses that they come from. */
 interface Due {
   readonly document: Document;
   /** undefined for a file that is not open. */
@@ -220,7 +224,7 @@ function isSame(one: Due, other: Due): boolean {
   );
 }
 
-/** The files whose diagnostics are sent, by address. */
+/** Returns the files whose diagnostics are pushed, by URI. */
 function dueFiles(workspace: Workspace, pushed: Pushed): ReadonlyMap<string, Due> {
   const open = workspace.all();
   const closed = [...closedParts(workspace, open)].map(([uri, part]): [string, Due] => [
@@ -235,7 +239,10 @@ function dueFiles(workspace: Workspace, pushed: Pushed): ReadonlyMap<string, Due
   return new Map([...own, ...closed]);
 }
 
-/** Sends diagnostics after each change. Changes that arrive together are answered once; what has been sent is not sent again. */
+/**
+ * Pushes diagnostics after each change. Changes that arrive together cause one push; unchanged diagnostics are not sent
+ * again.
+ */
 export function pushDiagnostics(
   connection: Connection,
   workspace: Workspace,
@@ -283,7 +290,7 @@ export function pushDiagnostics(
 /** Changes within this time lead to one notification. In ms; too short for a person to notice. */
 const together_ms = 100;
 
-/** Calls `tell` some time after changes, once for all that come together, with the open files they may have an effect on. */
+/** Calls `notify` once, shortly after a series of changes, with the other open files that they may affect. */
 function afterChanges(connection: Connection, workspace: Workspace, tell: (uris: string[]) => Promise<unknown>): void {
   const touched = new Set<string>();
   const begin = (): void => {
@@ -300,12 +307,12 @@ function afterChanges(connection: Connection, workspace: Workspace, tell: (uris:
   });
 }
 
-/** Names the files whose pictures may be others now although they were not edited: a part of their design was. */
+/** Notifies the extension of files whose diagrams may have changed because another file of their design was edited. */
 export function notifyChangedFiles(connection: Connection, workspace: Workspace): void {
   afterChanges(connection, workspace, (uris) => connection.sendNotification(designChangedNotification, { uris }));
 }
 
-/** Has the client ask again for what it shows of files that were not edited themselves. */
+/** Asks the client to refresh diagnostics and inlay hints when another file of a design was edited. */
 export function refreshShown(connection: Connection, workspace: Workspace, client: ClientCapabilities): void {
   const { diagnostics, inlayHint } = client.workspace ?? {};
   if (diagnostics?.refreshSupport === true) {

@@ -1,3 +1,5 @@
+/** Converts changes of a design to the edits of the protocol. */
+
 import { diffLines } from 'diff';
 import type { Range, TextDocumentEdit, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
 import { edited } from '../../checks/fix';
@@ -22,7 +24,7 @@ export function changedFiles(
  */
 const maxChangedLines = 2000;
 
-/** `old` begins at the offset `start` and is replaced by `put`. */
+/** `oldText` begins at the offset `start` and is replaced by `newText`. */
 interface Replacement {
   readonly start: number;
   readonly old: string;
@@ -120,7 +122,7 @@ export function workspaceEditOf(
   };
 }
 
-/** The same for the extension, which applies them itself. */
+/** Converts edits of several files to the form in which the extension applies them. */
 export function plannedFiles(edits: readonly PlacedEdit[], versionOf: VersionOf): readonly PlannedFile[] {
   return byUri(edits).map(([uri, own]) => ({ uri, version: versionOf(uri), edits: own.map(plain) }));
 }

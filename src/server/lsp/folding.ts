@@ -1,3 +1,5 @@
+/** Folding ranges and selection ranges, both from the syntax tree. */
+
 import { FoldingRangeKind, type FoldingRange, type SelectionRange } from 'vscode-languageserver';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';

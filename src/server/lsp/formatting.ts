@@ -1,3 +1,5 @@
+/** Formats a document, a range, or the lines that the user has just typed. */
+
 import type { Position, Range, TextEdit } from 'vscode-languageserver';
 import { createDocument, type Document } from '../../language/document';
 import { formatEdits } from '../../language/format/format';

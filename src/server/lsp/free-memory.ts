@@ -1,3 +1,8 @@
+/**
+ * The free memory of each node, for hints, hovers and completion. It is calculated from the design, without a
+ * simulation.
+ */
+
 import { stateViewOf } from '../../diagram/state-view';
 import { changedBetween } from '../../util/arrays';
 import type { Cluster } from '../../model/cluster';

@@ -1,3 +1,7 @@
+/**
+ * Finds the syntax, name or path at a position, and the references to an element. The language features build on this.
+ */
+
 import type { Location } from 'vscode-languageserver';
 import {
   meaningOf,

@@ -1,3 +1,5 @@
+/** Go to Definition, references, highlights, links to included files, and dependencies as a call hierarchy. */
+
 import {
   DocumentHighlightKind,
   type CallHierarchyIncomingCall,

@@ -1,3 +1,5 @@
+/** Connects the standard requests of the Language Server Protocol to the language features. */
+
 import {
   LSPErrorCodes,
   ResponseError,

@@ -1,3 +1,5 @@
+/** Renames an element and all references to it, unless that would change the meaning of the design. */
+
 import type { Location, Range } from 'vscode-languageserver';
 import { writeTerm } from '../../checks/edits/dependency';
 import {

@@ -1,3 +1,5 @@
+/** Semantic highlighting: colors each name by the kind of element that it refers to. */
+
 import {
   SemanticTokenModifiers,
   SemanticTokenTypes,

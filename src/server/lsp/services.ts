@@ -1,3 +1,5 @@
+/** The services and parameter types that the handlers of the language features share. */
+
 import type { CallHierarchyItem, ClientCapabilities, Connection } from 'vscode-languageserver';
 import type { Position, Range } from '../../language/span';
 import type { ServerOptions } from '../../protocol/server';
@@ -26,7 +28,7 @@ export interface OfItem extends OfUri {
   readonly item: CallHierarchyItem;
 }
 
-/** What the registration functions of the language features need. */
+/** The services for the registration functions of the language features. */
 export interface FeatureServices {
   readonly connection: Connection;
   readonly workspace: Workspace;

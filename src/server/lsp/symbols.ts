@@ -1,3 +1,5 @@
+/** The outline of a document, and the search for symbols in the workspace. */
+
 import { SymbolKind, type DocumentSymbol, type SymbolInformation } from 'vscode-languageserver';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';

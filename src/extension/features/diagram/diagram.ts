@@ -159,7 +159,7 @@ export async function exportDiagram(panel: DiagramPanel, server: DesignServer): 
   if (target) await writeWhole(vscode.workspace.fs, target, bytes);
 }
 
-/** *Export Diagram…*: saves the view of the panel as an image, or as text for other tools. */
+/** The formats of *Export Diagram…*: images, and text for other tools. */
 
 export const formats = [
   { format: 'svg', label: 'SVG', description: 'sharp at any size, for documents and web pages', extension: 'svg' },

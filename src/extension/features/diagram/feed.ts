@@ -41,7 +41,7 @@ export interface PanelFeed extends Disposable {
 /** Time without an edit after which the lists are requested, in ms. They take longer than a diagram. */
 const typingPause_ms = 250;
 
-/** `options` returns what the page has chosen; undefined while it is not loaded. */
+/** Creates the feed of one design. `options` returns the choices of the page; undefined while it is not loaded. */
 export function createPanelFeed(
   services: Services,
   uri: vscode.Uri,

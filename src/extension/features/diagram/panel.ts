@@ -22,13 +22,13 @@ export interface DiagramPanel extends Disposable {
   follow(uri: vscode.Uri): void;
   /** Makes the panel visible without moving the focus, with a view if one is given. */
   reveal(view: ViewName | undefined): void;
-  /** Resolves to what the page has chosen, once it is loaded. */
+  /** Resolves to the options of the page, once it is loaded. */
   options(): Promise<DiagramOptions>;
   /** Converts an SVG file to a PNG file. */
   rasterize(svg: string): Promise<Uint8Array>;
 }
 
-/** What a panel shares with the feature, and its events. */
+/** The feature that owns a panel: the objects that they share, and the handlers for the panel's events. */
 export interface PanelOwner {
   readonly runs: RunControl;
   readonly results: ResultDocuments;
@@ -41,7 +41,7 @@ function titleOf({ path }: vscode.Uri): string {
   return `Diagram: ${path.slice(path.lastIndexOf('/') + 1).replace(/\.hacluster$/, '')}`;
 }
 
-/** In the column of its own text, the two would cover each other: the panel then moves. undefined: it stays. */
+/** Returns the column to which the panel moves if it would cover its own text; undefined if it stays. */
 function columnBeside(uri: vscode.Uri, { viewColumn }: vscode.WebviewPanel): vscode.ViewColumn | undefined {
   if (viewColumn === undefined || editorOf(uri)?.viewColumn !== viewColumn) return undefined;
   const pages = vscode.window.tabGroups.all.find(({ activeTab }) => activeTab?.input instanceof vscode.TabInputWebview);

@@ -1,4 +1,4 @@
-/** What the pages *Import* and *Compare* share: their panel, their saved state, and the files that they read. */
+/** The panel, saved state and file handling that the pages *Import* and *Compare* share. */
 
 import * as vscode from 'vscode';
 import {

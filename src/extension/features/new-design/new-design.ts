@@ -1,4 +1,4 @@
-/** The ways to a first design: New Design…, Open Example…, and the design that a folder shows when it is opened. */
+/** Opens a first design: New Design…, Open Example…, and the design that a folder shows when it is opened. */
 import * as vscode from 'vscode';
 import { createDisposables } from '../../shared/async';
 import { commands, registerCommand } from '../../shared/commands';
@@ -47,7 +47,7 @@ async function showStartupDesign(): Promise<void> {
   if (path !== '' && folder && !hasEditors) await showDesign(vscode.Uri.joinPath(folder, path));
 }
 
-/** Registers the commands that create a design, show the log and restart the server, and shows the startup design. */
+/** Registers the commands that create a design, and shows the startup design. */
 export const registerDesigns: Feature = ({ extensionUri, log, server }) => {
   const disposables = createDisposables();
   disposables.add(registerCommand(log, commands.newDesign, 'create a design', newDesign));

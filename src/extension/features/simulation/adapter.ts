@@ -1,3 +1,7 @@
+/**
+ * Connects the debugger of VS Code to the simulations in the server: adapters, sessions, hovers and the debug console.
+ */
+
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import * as vscode from 'vscode';
 import { isRecord } from '../../../protocol/parse';
@@ -180,7 +184,7 @@ export async function ask(session: vscode.DebugSession, command: string, given: 
   }
 }
 
-/** Starts without sessions. */
+/** Starts to track the debug sessions. */
 export function createSessions(server: DesignServer): Sessions {
   const sessions = new Map<string, vscode.DebugSession>();
   const ended = vscode.debug.onDidTerminateDebugSession(({ id }) => sessions.delete(id));

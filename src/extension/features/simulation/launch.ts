@@ -1,3 +1,5 @@
+/** Launch configurations of simulations: creates and completes them, and proposes values in launch.json. */
+
 import * as vscode from 'vscode';
 import { languageId } from '../../../protocol/server';
 import {
@@ -124,7 +126,7 @@ export function createScenarioConfigurations({ designs, log, server }: Services)
 /** Maximum number of designs to search if a configuration does not specify one. */
 const maxDesigns = 20;
 
-/** Where launch configurations are written. */
+/** The files that contain launch configurations. */
 export const launchFiles: vscode.DocumentSelector = { pattern: '**/launch.json' };
 
 /** Returns the designs that a configuration can refer to. */

@@ -1,3 +1,5 @@
+/** The quick picks in which the user chooses faults, scenarios and moves. */
+
 import * as vscode from 'vscode';
 import {
   movesRequest,

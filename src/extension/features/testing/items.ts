@@ -1,3 +1,5 @@
+/** The tree of the Test Explorer: files, scenarios and expectations. */
+
 import * as vscode from 'vscode';
 import type { ListedExpectation, ListedFile, ListedScenario } from '../../../protocol/scenarios';
 import type { WireRange } from '../../../protocol/files';
@@ -9,7 +11,7 @@ export interface ScenarioItem {
   readonly item: vscode.TestItem;
 }
 
-/** The items of the Test Explorer: files, scenarios and expectations, in file order. */
+/** The items of the Test Explorer, in file order. */
 export interface ScenarioItems {
   /** Updates the items of files. `isAll`: all other files are removed. */
   update(files: readonly ListedFile[], isAll: boolean): void;
@@ -33,7 +35,7 @@ export function rangeOf({ start, end }: WireRange): vscode.Range {
   return new vscode.Range(start.line, start.character, end.line, end.character);
 }
 
-/** Starts without items. */
+/** Creates an empty tree. */
 export function createScenarioItems(controller: vscode.TestController): ScenarioItems {
   const known = new WeakMap<vscode.TestItem, ScenarioItem>();
 

@@ -1,3 +1,5 @@
+/** Runs scenarios for the Test Explorer, and reports their results and coverage. */
+
 import * as vscode from 'vscode';
 import {
   declaredRequest,
@@ -29,7 +31,6 @@ export interface TestRuns {
   ): Promise<readonly RunScenarioResult[]>;
 }
 
-/** See {@link TestRuns}. */
 export function createTestRuns(
   { log, server }: Services,
   controller: vscode.TestController,
@@ -254,7 +255,7 @@ interface Noted {
   readonly counts: Map<number, number>;
 }
 
-/** Starts without coverage. */
+/** Creates an empty count. */
 export function createCoverage(server: DesignServer): CoverageOfRun {
   const noted = new Map<number, Noted>();
   return {

@@ -1,3 +1,7 @@
+/**
+ * Offers scenarios as tests: they are found in the workspace and can be run, debugged, or run again after each change.
+ */
+
 import * as vscode from 'vscode';
 import { scenariosChangedNotification, scenariosRequest, type RunScenarioResult } from '../../../protocol/scenarios';
 import { createDisposables, latestOnly, type Disposable } from '../../shared/async';
@@ -17,10 +21,7 @@ const profiles: readonly (readonly [TestMode, string, vscode.TestRunProfileKind]
   ['coverage', 'Run Scenarios with Coverage', vscode.TestRunProfileKind.Coverage],
 ];
 
-/**
- * Registers scenarios as tests: they are found in the workspace and can be run, debugged, or run again after each
- * change.
- */
+/** Registers the test controller, its run profiles and its commands. */
 export const registerTesting: Feature = (services) => {
   const { designs, log, server } = services;
   const disposables = createDisposables();
@@ -122,7 +123,6 @@ interface Followed {
   round: vscode.CancellationTokenSource | undefined;
 }
 
-/** Starts without continuous runs. */
 export function createContinuousRuns(items: ScenarioItems, runs: TestRuns): ContinuousRuns {
   const all = new Set<Followed>();
 

@@ -65,7 +65,7 @@ function unreadable(finding: Finding, { document, version }: OpenDesign): Diagra
 /** The first diagram of a design with more groups does not wait for the checks. */
 const maxGroupsToWait = 200;
 
-/** `checked` is called when the findings for a diagram that was drawn without them are there. */
+/** `checked` is called when the findings are ready for a diagram that was drawn without them. */
 export function createDiagrams(
   workspace: Pick<Workspace, 'ready' | 'get' | 'analyse' | 'checked'>,
   simulations: Pick<Simulations, 'presentationOf'>,

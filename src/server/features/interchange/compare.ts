@@ -1,3 +1,5 @@
+/** Compares a design with a real cluster or another design, and builds the content of the page *Compare*. */
+
 import {
   consequencesOf,
   nodeFailures,
@@ -104,7 +106,7 @@ function groupsOf(
   return [...groups.values()].toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
-/** What happens to an element in one of the clusters when a node fails. */
+/** Describes the outcome of a node failure for an element in one of the clusters. */
 function outcomeOf({ service }: ServiceOutage, failure: NodeFailure | undefined): Outcome {
   const { name } = service;
   if (!failure) return { state: 'online', text: 'The node does not exist' };

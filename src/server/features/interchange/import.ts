@@ -29,7 +29,7 @@ import { runToEnd } from '../../../util/slices';
 
 const gigabyte = 1024 ** 3;
 
-/** The line of a comment about a subject, or of the block with its name. */
+/** Returns the line of the comment about a remark's subject, or of the block with its name. */
 function lineAbout({ subject }: Remark, lines: readonly string[]): number | null {
   const comment = lines.findIndex((line) => line.trimStart().startsWith(`# ${subject}: `));
   const name = writeString(subject.split(/, | and /)[0] ?? '');
@@ -38,7 +38,7 @@ function lineAbout({ subject }: Remark, lines: readonly string[]): number | null
   return line < 0 ? null : line;
 }
 
-/** Remarks without advice on options of the command line: the page has fields for them. */
+/** Returns the remarks without advice on options of the command line, because the page has fields for them. */
 function remarksOf(report: readonly Remark[], text: string): ImportReview['remarks'] {
   const lines = text.split('\n');
   return report.flatMap((remark) => {
@@ -56,7 +56,9 @@ function clusterIn(text: string): Cluster {
 const inBytes = (gigabytes: number | null): number | undefined =>
   gigabytes === null ? undefined : gigabytes * gigabyte;
 
-/** A proposal needs a design with nodes of any size. These also stay if no number of nodes is enough. */
+/**
+ * Nodes for the first import, from which the real ones are proposed. They also stay if no number of nodes is enough.
+ */
 const placeholder = { count: 2, memory: 512 * gigabyte, processors: undefined } as const;
 
 /** Completes the choice of the user with the nodes that the virtual machines need. `importWith` imports them on the given hosts. */

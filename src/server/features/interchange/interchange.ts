@@ -8,7 +8,7 @@ import type { JobParams } from '../../jobs/jobs';
 import type { ServerContext } from '../../requests';
 import type { Analysis } from '../../workspace/workspace';
 
-/** Errors that leave the meaning of a design unclear. A missing value does not. */
+/** Describes an error that leaves the meaning of a design open. A missing value is not such an error. */
 function problemOf({ design, findings }: Analysis): string | undefined {
   if (!design.cluster.settings) return 'This file is not a complete design: it has no cluster block.';
   const error = findings.find(({ code }) => blocksSimulation(code) && code !== 'language/missing-attribute');

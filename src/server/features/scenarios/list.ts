@@ -23,7 +23,7 @@ const mayHaveScenarios = /\bscenario\b/;
 /** Number of files to read at the same time. */
 const atOnce = 8;
 
-/** Starts without any result. Files on disk are read once, and again after a change. */
+/** Creates the list. Files on disk are read once, and again after a change. */
 export function createScenarioList(workspace: Workspace, files: FileReader): ScenarioList {
   const closed = new Map<string, ListedFile>();
   workspace.onDidChange(({ uri, cause }) => {

@@ -51,7 +51,7 @@ function debounced(notify: () => Promise<unknown>, report: (error: unknown) => v
   };
 }
 
-/** Returns the function that tells the last result of a scenario, for the line above it. */
+/** Registers the requests. Returns a function that describes the last result of a scenario, for its code lens. */
 export function registerScenarios(context: ServerContext, files: FileReader): VerdictOf {
   const { connection, requests, workspace, log, client, options } = context;
   const scenarioList = createScenarioList(workspace, files);
@@ -61,7 +61,7 @@ export function registerScenarios(context: ServerContext, files: FileReader): Ve
   const report = (error: unknown): void => log.error(`Reporting changed scenarios: ${traceOf(error)}`);
   const refreshLenses = debounced(() => connection.sendRequest(CodeLensRefreshRequest.type), report);
 
-  // Coverage can only be combined for results of the same version of a design, which has the same number.
+  // Numbers the versions of designs, because coverage can only be combined for results of the same version.
   const numbers = new WeakMap<Design, number>();
   let lastNumber = 0;
   const numberOf = (design: Design): number => {

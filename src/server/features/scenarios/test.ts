@@ -28,7 +28,7 @@ export interface ScenarioRun {
 /** The result; undefined if the design does not have this scenario. */
 export type ScenarioRunResult = JudgedScenario | RefusedScenario | undefined;
 
-/** Maximum number of causes for a failed expectation. The origin is mostly closer. */
+/** Maximum number of causes for a failed expectation. Most chains of causes are shorter. */
 const maxCauses = 30;
 
 const nowhere = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };

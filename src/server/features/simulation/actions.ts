@@ -1,3 +1,5 @@
+/** The actions that the fault picker offers for each kind of element, and the elements that it offers them for. */
+
 import { writeName } from '../../../language/tokens';
 import type { ActionPhrase } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
@@ -27,7 +29,7 @@ import { shortListOf } from '../../../util/text';
 /** An action in the design language, and its label in the list of faults. `{}` stands for the name of the element. */
 type Words = readonly [action: string, label: string];
 
-/** What can happen to an element, depending on its state. */
+/** The actions on an element, depending on its state. */
 interface ActionsByState {
   /** States in which it has failed or does not run. */
   readonly off: readonly string[];
@@ -126,7 +128,7 @@ function fill([action, label]: Words, name: string): ActionChoice {
   return { action: action.replace('{}', () => writeName(name)), label: label.replace('{}', () => name) };
 }
 
-/** Returns what can happen to an element in this state; undefined: it works. */
+/** Returns the actions on an element in this state. Without a state, the element works. */
 export function actionsOn(
   kind: keyof typeof actions,
   name: string,
@@ -138,8 +140,8 @@ export function actionsOn(
 }
 
 /**
- * Returns what administrators can do to a node in this state. `stopped`: its cluster service was stopped; `off`: its host
- * was shut down. `canDrain`: whether the release can drain nodes.
+ * Returns the administrative actions on a node in this state. `stopped`: its cluster service was stopped; `off`: its
+ * host was shut down. `canDrain`: whether the release can drain nodes.
  */
 export function maintenanceOf(name: string, state: string, canDrain: boolean): readonly ActionChoice[] {
   return maintenance
@@ -281,7 +283,7 @@ export function partitionChoices(
     : faults;
 }
 
-/** The elements that something can happen to: those of the whole design, or those that one group needs. */
+/** The elements for which actions are offered: those of the whole design, or those that one group needs. */
 export interface Scope {
   readonly nodes: readonly ClusterNode[];
   readonly witness: string | undefined;

@@ -1,3 +1,5 @@
+/** Lists the groups of a design and the nodes to which they can move, for *Move Role*. */
+
 import { stateViewOf } from '../../../diagram/state-view';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
@@ -19,7 +21,7 @@ interface Seen {
   readonly state: ClusterState | undefined;
 }
 
-/** Uses the current design or, during a simulation, its current step. */
+/** Creates the service. It uses the current design or, during a simulation, its current step. */
 export function createMoves(workspace: Workspace, simulations: Simulations): Moves {
   const see = async (uri: string): Promise<Seen | undefined> => {
     await workspace.ready(uri);

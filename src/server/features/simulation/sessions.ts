@@ -1,3 +1,5 @@
+/** Keeps the debug sessions of the running simulations, and passes messages to them. */
+
 import { blocksSimulation } from '../../../checks/codes';
 import { normalizeAddress } from '../../../debug/declarations';
 import type { PausedStep, SessionHost, SimulatedDesign } from '../../../debug/playback';
@@ -107,7 +109,7 @@ function runIdOf(session: string, before: RunningSimulation | undefined, { run }
 /** Changes that can affect the content of a design. */
 const changesText: ReadonlySet<WorkspaceChange['cause']> = new Set<WorkspaceChange['cause']>(['edit', 'disk']);
 
-/** Starts without any simulation. `savedRun` returns the run of a saved trace that was opened. */
+/** Creates the list of simulations. `savedRun` returns the run of a saved trace that was opened. */
 export function createSimulations(
   workspace: Workspace,
   client: SimulationClient,

@@ -1,3 +1,5 @@
+/** Answers the panel's requests about a run: its time line, its list of events, and the details of one event. */
+
 import type { PausedStep, SourceLocation } from '../../../debug/playback';
 import type { Place } from '../../../language/declaration';
 import { eventDetails } from '../../../presentation/timeline/event-details';

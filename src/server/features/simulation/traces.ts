@@ -1,3 +1,5 @@
+/** Saves a simulation as a `.hatrace` file, and opens such files. */
+
 import type { SimulatedDesign } from '../../../debug/playback';
 import type { SavedTrace } from '../../../interchange/hatrace/format';
 import { readTrace } from '../../../interchange/hatrace/read';
@@ -21,7 +23,6 @@ export interface Traces {
   runOf(uri: string, design: SimulatedDesign): Run | undefined;
 }
 
-/** Starts without traces. */
 export function createTraces(workspace: Workspace, files: FileReader): Traces {
   const opened = new Map<string, SavedTrace>();
 

@@ -1,3 +1,5 @@
+/** Computes the initial state of open designs in the background, so that a simulation starts at once. */
+
 import { blocksSimulation } from '../../../checks/codes';
 import type { Cluster } from '../../../model/cluster';
 import { simulateInSlices } from '../../../simulation/simulate';

@@ -1,3 +1,5 @@
+/** Completion: chooses the proposals for a position, and builds the snippets for attributes and new blocks. */
+
 import { CompletionItemKind, type CompletionItem, type CompletionList } from 'vscode-languageserver';
 import { describeRange, describeType } from '../../../language/reference/describe';
 import { blockSchema, topKeywords } from '../../../language/schema/schema';

@@ -1,3 +1,5 @@
+/** Finds out from the tokens around the cursor what can be written there. */
+
 import type { Spot } from '../../../language/document';
 import { lex } from '../../../language/lexer';
 import { blockSchema, keyedAttributes } from '../../../language/schema/schema';
@@ -25,7 +27,7 @@ export interface Typed {
   readonly beforeEquals: boolean;
 }
 
-/** What can be written at the cursor. */
+/** The kind of text that can be written at the cursor. */
 export type Expected =
   | { readonly kind: 'item'; readonly operators: boolean }
   | { readonly kind: 'label'; readonly keyword: string }

@@ -1,3 +1,5 @@
+/** A completion proposal, its conversion to the protocol, and the proposals of declared names. */
+
 import { CompletionItemKind, InsertTextFormat, type CompletionItem } from 'vscode-languageserver';
 import { nameIndexOf, type DeclaredName, type Namespace } from '../../../checks/queries/names';
 import { isAtLeast, type Version } from '../../../language/schema/version';

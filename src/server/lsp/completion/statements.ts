@@ -1,3 +1,5 @@
+/** Completes the `at` and `expect` statements of scenarios, word by word. */
+
 import { CompletionItemKind } from 'vscode-languageserver';
 import type { Namespace } from '../../../checks/queries/names';
 import { actionForms, expectedStates, subjectKinds, wordingsOf } from '../../../language/schema/actions';

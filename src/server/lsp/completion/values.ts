@@ -1,3 +1,5 @@
+/** Completes the values of attributes: names, keywords, paths, durations and sizes. */
+
 import { CompletionItemKind } from 'vscode-languageserver';
 import { nameIndexOf, type DeclaredName } from '../../../checks/queries/names';
 import { stateViewOf } from '../../../diagram/state-view';
