@@ -1,7 +1,7 @@
 /** Disks that are SMB file shares, and disks that several nodes use at the same time. */
 
 import type { Cluster } from './cluster';
-import type { Disk, VirtualMachine } from './elements';
+import type { Disk, Server, VirtualMachine } from './elements';
 import { disksOfMachine, filesOf } from './owners';
 import { resolvePath } from './paths';
 
@@ -34,4 +34,18 @@ export function sharedDisksOf(cluster: Cluster, machine: VirtualMachine): readon
     .filter((disk) => disk !== undefined);
   const disks = disksOfMachine(cluster, machine).filter((disk) => disk.values.shared_volume || isShare(cluster, disk));
   return [...new Set([...disks, ...shares].map(({ key }) => key))];
+}
+
+/** Returns the names of the computers whose file shares, declared or not, hold files of the machine. */
+export function shareHostsOf(cluster: Cluster, machine: VirtualMachine): readonly string[] {
+  return filesOf(machine).flatMap(({ path }) => {
+    const found = resolvePath(cluster, path);
+    return found.kind === 'share' ? [found.server] : [];
+  });
+}
+
+/** Returns the declared server with a computer name, which may include its domain. */
+export function serverNamed({ servers }: Cluster, host: string): Server | undefined {
+  const key = host.toLowerCase();
+  return servers.get(key) ?? servers.get(key.split('.')[0]);
 }

@@ -74,6 +74,8 @@ export function describeDownAtRest(services: readonly Pick<Service, 'name'>[]): 
 /** Says why some faults cannot be judged, and what to do about it. */
 export function describeWhyUntested({ missing, elements }: UntestedFaults): string {
   const names = someOf(elements);
+  if (missing === 'share_storage')
+    return `${names} ${elements.length === 1 ? 'has' : 'have'} files on its shares, which do not fail with a server. Declare them as disks of a storage with kind = smb, and test that.`;
   return missing === 'storage_network'
     ? `The design does not say which network leads to the iSCSI storage ${names}. Set networks in the storage.`
     : `${names} ${elements.length === 1 ? 'names' : 'name'} no virtual switch on a network. Set virtual_switches in the virtual machines and in their networks.`;
@@ -86,7 +88,7 @@ export function describeUntested(untested: UntestedFaults): string {
 
 /** Says what a verdict about sites assumes in place of a missing site. */
 export function describeMissingSites(cluster: Cluster): readonly string[] {
-  const { storages, witness } = missingSites(cluster);
+  const { storages, witness, devices } = missingSites(cluster);
   const [has, it] = storages.length === 1 ? ['has', 'it is'] : ['have', 'they are'];
   return [
     ...(storages.length > 0
@@ -97,6 +99,11 @@ export function describeMissingSites(cluster: Cluster): readonly string[] {
     ...(witness === undefined
       ? []
       : ['The cluster has no witness_site, so this assumes that the witness is in a third place.']),
+    ...(devices.length > 0
+      ? [
+          `No site is set for ${formatServiceNames(devices)}, so this assumes that no failure of a site affects ${devices.length === 1 ? 'it' : 'them'}.`,
+        ]
+      : []),
   ];
 }
 

@@ -184,6 +184,12 @@ const paths: readonly Case[] = [
     },
   },
   {
+    says: 'that minute includes the time for which I/O was held',
+    design: twoPaths,
+    actions: ['0s fail network iSCSI-A', '0s fail network iSCSI-B', '75s repair network iSCSI-A'],
+    outages: { APP: [[0, 75]], Files: [[0, 75]] },
+  },
+  {
     says: 'it is out of service when it is taken offline',
     design: twoPaths,
     actions: ['1m offline group Files'],

@@ -86,6 +86,13 @@ const cases: readonly Case[] = [
     outages: { Web: [[60, null]] },
   },
   {
+    says: 'the same holds for a share that the design does not declare',
+    design: `${outside}group Mail { owner = H2  virtual_machine Mail { memory = 2GB  vhd "\\\\Files\\VMs\\mail.vhdx" } }`,
+    actions: ['0s fail server DC1', '1m crash virtual_machine Mail'],
+    outages: { Mail: [[60, null]] },
+    assumes: ['needs-domain'],
+  },
+  {
     says: 'a share witness fails with its server',
     design: switchless,
     actions: ['0s fail server NAS', '1m fail node B'],

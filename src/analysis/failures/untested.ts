@@ -1,9 +1,10 @@
 /** What a design leaves open: faults whose effect it does not describe, and what verdicts assume in place of a missing attribute. */
 import { Connectivity, hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Network, Storage } from '../../model/elements';
+import type { ClusterNode, Network, Server, Storage, Switch } from '../../model/elements';
 import { carriesClients, carriesHeartbeats } from '../../model/networks';
 import { isShare, quorumSetup, serverOfShare } from '../../model/quorum';
+import { serverNamed, shareHostsOf } from '../../model/shares';
 import { siteOf } from '../../model/sites';
 import { networksBySwitch } from '../../model/virtual-switches';
 import { witnessServerOf } from '../../simulation/structure/infrastructure';
@@ -12,11 +13,14 @@ import { devicesFailedBy, isAssumedMirrored, type Fault } from './faults';
 import { needsAnyDisk } from './reasons';
 import { servicesOf, type Service } from './services';
 
-/** Networks, switches or adapters whose joint failure the simulation cannot judge. Such faults are neither survived nor a counterexample. */
+/** Networks, switches, adapters or servers whose joint failure the simulation cannot judge. Such faults are neither survived nor a counterexample. */
 export interface UntestedFaults {
   readonly faults: readonly Fault[];
-  /** What the design does not say: which networks an iSCSI storage uses, or which virtual switch a virtual machine has. */
-  readonly missing: 'storage_network' | 'virtual_switches';
+  /**
+   * What the design does not say: which networks an iSCSI storage uses, which virtual switch a virtual machine has, or
+   * what becomes of the file shares of a server.
+   */
+  readonly missing: 'storage_network' | 'virtual_switches' | 'share_storage';
   /** Names of these storages or virtual machines. */
   readonly elements: readonly string[];
   /** The services that would be affected. */
@@ -90,12 +94,29 @@ function devicesCarrying(
   return [...singles.map((fault) => [fault]), ...pairs.filter(cutsOff)].map((set) => ({ ...networks, faults: set }));
 }
 
+/** A file share only fails as a storage, so the loss of a server says nothing about virtual machines on its shares. */
+function shareServers(cluster: Cluster, faults: readonly Fault[]): readonly UntestedFaults[] {
+  const usersOf = ({ key }: Fault): readonly Service[] =>
+    servicesOf(cluster).filter(
+      ({ machine }) =>
+        machine && shareHostsOf(cluster, machine).some((host) => serverNamed(cluster, host)?.key === key),
+    );
+  return faults
+    .filter(({ kind }) => kind === 'server')
+    .map((fault): UntestedFaults => {
+      const services = usersOf(fault);
+      return { faults: [fault], missing: 'share_storage', elements: services.map(({ name }) => name), services };
+    })
+    .filter(({ services }) => services.length > 0);
+}
+
 /** Returns the smallest sets among some faults that cannot be judged. */
 export function untestedAmong(cluster: Cluster, faults: readonly Fault[]): readonly UntestedFaults[] {
-  if (!faults.some(({ kind }) => kind === 'network' || kind === 'switch' || kind === 'adapter')) return [];
+  const servers = shareServers(cluster, faults);
+  if (!faults.some(({ kind }) => kind === 'network' || kind === 'switch' || kind === 'adapter')) return servers;
   const storage = storageNetworks(cluster);
   const devices = storage.services.length > 0 ? devicesCarrying(cluster, storage, faults) : [];
-  return [storage, ...devices, ...clientNetworks(cluster)].filter(
+  return [storage, ...devices, ...clientNetworks(cluster), ...servers].filter(
     (untested) => untested.faults.length > 0 && untested.services.length > 0 && includesAll(faults, untested),
   );
 }
@@ -111,6 +132,8 @@ export interface MissingSites {
   readonly storages: readonly Storage[];
   /** A file share witness without `witness_site` counts as in a third place. */
   readonly witness: string | undefined;
+  /** Switches and servers, which count as in a third place, too. */
+  readonly devices: readonly (Switch | Server)[];
 }
 
 /** Returns the elements on whose missing site a verdict about sites rests. */
@@ -121,8 +144,10 @@ export function missingSites(cluster: Cluster): MissingSites {
   const server = witnessServerOf(cluster);
   const isPlaced = (cluster.settings?.values.witness_site ?? (server && siteOf(cluster, server))) !== undefined;
   const isUnplaced = hasSites && isShareWitness && !isPlaced;
+  const devices = hasSites ? [...cluster.switches.all, ...cluster.servers.all] : [];
   return {
     storages: cluster.storages.all.filter((storage) => isAssumedMirrored(cluster, storage)),
     witness: isUnplaced && !serverOfShare(cluster, witness) ? witness : undefined,
+    devices: devices.filter((device) => device !== server && siteOf(cluster, device) === undefined),
   };
 }

@@ -60,11 +60,18 @@ function groupRuns(state: ClusterState, group: Group): boolean {
   return machines.every(({ name }) => isMachineRunning(state, name));
 }
 
+/** Returns the nodes that a group is meant to move to. An asynchronous replica only takes over by force. */
+function targetsOf(cluster: Cluster, group: Group): readonly ClusterNode[] {
+  const asynchronous = availabilityGroupOf(group)?.replicas.filter(({ isSynchronous }) => !isSynchronous);
+  const owners = possibleOwners(cluster, group);
+  return asynchronous ? owners.filter((node) => !asynchronous.some(({ key }) => key === node.key)) : owners;
+}
+
 /** Every group that should run, with each other node that may own it. */
 function movesOf(cluster: Cluster, homes: ReadonlyMap<string, string>): readonly Move[] {
   return movableGroups(cluster).flatMap((group) => {
     const from = homes.get(group.key);
-    return possibleOwners(cluster, group).flatMap((to) => (to.key === from ? [] : [{ group, from, to }]));
+    return targetsOf(cluster, group).flatMap((to) => (to.key === from ? [] : [{ group, from, to }]));
   });
 }
 

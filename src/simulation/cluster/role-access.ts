@@ -7,7 +7,7 @@ import { lacksDomain } from '../questions/domain';
 import { latestEventOf } from '../questions/groups';
 import { hasNetworkFaults, lostClientNetworks, reachesOutside } from '../questions/networks';
 import { isUp } from '../questions/nodes';
-import { diskOf, isAccessible } from '../questions/storage';
+import { diskOf, isAccessible, pathKey } from '../questions/storage';
 import { ruleDetails, timings } from '../rules';
 import type { RuleId } from '../rules';
 import { record } from '../state/engine';
@@ -107,10 +107,25 @@ function scaleOutProblem(engine: Engine, group: GroupRun, { volumes }: ScaleOutR
   return { reason: 'disk', text: `disk ${disk.name} is unavailable`, cause: event ?? latestCause(engine, group) };
 }
 
-/** Lets the clients of a scale-out file server wait for an answer. If none comes, the outage counts from now. */
-function startSessionTimeout(engine: Engine, group: GroupRun, access: RoleAccess): void {
-  const from_ms = engine.now;
-  access.sessionTimeout = schedule(engine, timings.smbTimeout, { class: 'timer' }, () => {
+/** Returns since when clients have had no answer: now, or since the last node began to hold I/O that has just failed. */
+function unansweredSince(engine: Engine, { volumes }: ScaleOutRole): number {
+  const { infrastructure, nodeList, recorder, pathsChanged, now } = engine;
+  const lost = volumes.map((key) => diskOf(engine, key)).filter((disk) => !isAccessible(engine, disk));
+  const paths = lost.flatMap(({ storage }) =>
+    storage ? nodeList.map(({ node }) => pathKey(node.key, storage.key)) : [],
+  );
+  const times = paths.flatMap((path) => {
+    const [held, changed] = [infrastructure.heldPaths.get(path), pathsChanged.get(path)];
+    const hasJustFailed = held !== undefined && changed !== undefined && recorder.log.timeOf(changed) === now;
+    return hasJustFailed ? [recorder.log.timeOf(held)] : [];
+  });
+  return times.length > 0 ? Math.max(...times) : now;
+}
+
+/** Lets the clients of a scale-out file server wait for an answer. If none comes, the outage counts from `from_ms`. */
+function startSessionTimeout(engine: Engine, group: GroupRun, access: RoleAccess, from_ms: number): void {
+  const remaining = Math.max(0, from_ms + timings.smbTimeout - engine.now);
+  access.sessionTimeout = schedule(engine, remaining, { class: 'timer' }, () => {
     access.sessionTimeout = undefined;
     access.hasClients = false;
     const subjects = [group, ...group.resources].map(({ subject }) => subject);
@@ -129,7 +144,8 @@ function reviewScaleOut(engine: Engine, role: ScaleOutRole): void {
     cancel(access.sessionTimeout);
     access.sessionTimeout = undefined;
     access.hasClients = !isStopped && (isOnline || access.hasClients);
-  } else if (access.hasClients && !access.sessionTimeout) startSessionTimeout(engine, group, access);
+  } else if (access.hasClients && !access.sessionTimeout)
+    startSessionTimeout(engine, group, access, unansweredSince(engine, role));
 
   const isServedElsewhere = access.hasClients && !isOnline && group.state !== 'failed';
   if (isServedElsewhere !== (access.reachable === true)) {

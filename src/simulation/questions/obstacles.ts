@@ -4,6 +4,7 @@
  */
 import type { VirtualMachine } from '../../model/elements';
 import { lacksProcessors, processorDifference } from '../../model/processors';
+import { shareHostsOf } from '../../model/shares';
 import { countOf } from '../../util/text';
 import type { ForNode } from '../../run/placements';
 import type { DetailValue, Rejection } from '../../run/trace';
@@ -16,7 +17,7 @@ import { isAntiAffinityEnforced, neededMb, usedMb } from './groups';
 import { clientLoss, inContact, lostClientNetworks } from './networks';
 import { availableMb, freeMb, haveLostContact, isUp, takesGroups, uncommittedMb } from './nodes';
 import { whyNotPrimary, type FailoverMode } from './replicas';
-import { canUse, diskOf, hasPath, missingFile, restrictedShares } from './storage';
+import { canUse, hasPath, missingFile, restrictedShares } from './storage';
 
 /** Checks whether a possible owner has a path to all disks of the group. */
 function reachesDisks(engine: Engine, { part }: GroupRun, node: NodeRun): boolean {
@@ -201,7 +202,7 @@ export function addressObstacle(engine: Engine, { part }: ResourceRun, node: Nod
 function domainObstacle(engine: Engine, { part }: ResourceRun, node: NodeRun): Obstacle | undefined {
   if (!lacksDomain(engine, node)) return undefined;
   const isName = part.resource.kind === 'network_name' && cannotAuthenticate(engine, node);
-  const isOnShare = part.sharedDisks(engine.cluster).some((key) => diskOf(engine, key).isShare);
+  const isOnShare = part.machine !== undefined && shareHostsOf(engine.cluster, part.machine).length > 0;
   if (!isName && !isOnShare) return undefined;
   const text = `${node.subject.name} reaches no domain controller${isOnShare ? ', which its file share needs' : ''}`;
   return { reason: 'domain', text, details: ruleDetails['needs-domain'] };

@@ -11,6 +11,7 @@ import { resolveInGroup } from '../../model/paths';
 import { isPool } from '../../model/pools';
 import { isShare, quorumSetup } from '../../model/quorum';
 import { usableReplicaOf } from '../../model/replicas';
+import { serverNamed } from '../../model/shares';
 import { siteOf } from '../../model/sites';
 import type { GroupPart } from './groups';
 
@@ -63,8 +64,7 @@ export function replicaVolumeKey(disk: string): string {
 /** Returns the declared server with the witness share of a cluster, or of one of its guest clusters. */
 export function witnessServerOf(cluster: Cluster, voter = cluster): Server | undefined {
   const { witness = '' } = quorumSetup(voter);
-  const host = isShare(witness) ? (witness.slice(2).split('\\')[0] ?? '').toLowerCase() : undefined;
-  return cluster.servers.get(host) ?? cluster.servers.get(host?.split('.')[0]);
+  return isShare(witness) ? serverNamed(cluster, witness.slice(2).split('\\')[0] ?? '') : undefined;
 }
 
 /** Returns the switches and servers in a site or rack. */

@@ -5,10 +5,12 @@ import { faultsOf } from '../../../src/analysis/failures/faults';
 import { SurvivalProof } from '../../../src/analysis/failures/proof';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { planMaintenance } from '../../../src/analysis/maintenance/plan';
+import { planMoves } from '../../../src/analysis/moves/moves';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { listSingleFaults } from '../../../src/analysis/tolerance/single-faults';
 import { verify, type Verification } from '../../../src/analysis/tolerance/verify';
 import { presentSingleFaults } from '../../../src/presentation/tolerance/single-faults';
+import { describeMissingSites } from '../../../src/presentation/verdict';
 import { runToEnd } from '../../../src/util/slices';
 import {
   converged,
@@ -56,6 +58,34 @@ describe('verify', () => {
 
   it('does not judge the switches of an iSCSI storage that names no networks', () => {
     expect(verified(pathsUnknown, ['switch'], 2).untested.map(({ faults }) => names(faults))).toEqual(['SAN1 + SAN2']);
+  });
+});
+
+describe('what the design leaves open', () => {
+  it.each([
+    ['NAS', ['NAS']],
+    ['nas.example.com', ['NAS']],
+    ['Other', []],
+  ])('with files on a share of %s, the loss of %j is not tested', (host, expected) => {
+    const design = `${switchless}group Mail { virtual_machine Mail { memory = 2GB  vhd "\\\\${host}\\VMs\\mail.vhdx" } }`;
+    expect(verified(design, ['server']).untested.map(({ faults }) => names(faults))).toEqual(expected);
+  });
+
+  it.each([
+    ['switch Core', ['No site is set for Core, so this assumes that no failure of a site affects it.']],
+    ['switch Core { site = North }', []],
+  ])('a verdict about sites with "%s" says %j', (line, expected) => {
+    expect(describeMissingSites(clusterOf(`${stretched}${line}`))).toEqual(expected);
+  });
+});
+
+describe('planned moves of an availability group', () => {
+  it.each([
+    ['an automatic', sql],
+    ['a manual', manual],
+  ])('lead to %s replica, but not to an asynchronous one', (_, design) => {
+    const moves = [...planMoves(clusterOf(design)).each()];
+    expect(moves.map(({ to, why }) => [to.name, why])).toEqual([['DB2', undefined]]);
   });
 });
 

@@ -4,8 +4,8 @@ import type { Fix } from '../../../language/declaration';
 import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterSettings, Disk, VirtualMachine } from '../../../model/elements';
-import { disksOfMachine, filesOf } from '../../../model/owners';
-import { resolvePath } from '../../../model/paths';
+import { disksOfMachine } from '../../../model/owners';
+import { shareHostsOf } from '../../../model/shares';
 import { formatList } from '../../../util/text';
 import { addToList } from '../../edits/text';
 import { attributeIn } from '../../edits/text';
@@ -54,8 +54,7 @@ function needsCluster(cluster: Cluster, machine: VirtualMachine): boolean {
 function deadlockOf(cluster: Cluster, machines: readonly VirtualMachine[]): string | undefined {
   if (!isAtLeast(cluster.version, '2012'))
     return `A cluster of ${releaseName(cluster.version)} needs the domain to form`;
-  const isOnShare = (machine: VirtualMachine): boolean =>
-    filesOf(machine).some(({ path }) => resolvePath(cluster, path).kind === 'share');
+  const isOnShare = (machine: VirtualMachine): boolean => shareHostsOf(cluster, machine).length > 0;
   return machines.every(isOnShare) ? 'The file share with the virtual hard disks needs the domain' : undefined;
 }
 
