@@ -1,6 +1,6 @@
 // The views that VS Code has for every debugger, with a simulation in them.
 import { listed, pick, runCommand } from './driver/commands.mjs';
-import { debug, sessionEnded, showRun, standing, stepTo } from './driver/debugging.mjs';
+import { debug, sessionEnded, showRun, currentPosition, stepTo } from './driver/debugging.mjs';
 import { openFile } from './driver/editor.mjs';
 import { largeDesign } from './driver/made-designs.mjs';
 import { screenshot } from './driver/screenshot.mjs';
@@ -28,7 +28,7 @@ async function simulate(page, fault) {
 describe('the views of the debugger', () => {
   const window = useWindow({ designs: { 'large.hacluster': largeDesign({ racks: 1, nodes: 3, machines: 40 }) } });
 
-  it('stop a run where a group fails, once that is ticked', async () => {
+  it('stop a run where a group fails, once that breakpoint is enabled', async () => {
     const { page } = window();
     await openFile(page, 'two-nodes-2008.hacluster');
     await simulate(page, 'LUN2');
@@ -44,14 +44,14 @@ describe('the views of the debugger', () => {
     await sessionEnded(page);
   });
 
-  it('step out of what happens to a group', async () => {
+  it('step out of the changes of a group', async () => {
     const { page } = window();
     await simulate(page, 'HostA');
     await stepTo(page, 'stepOut');
     await topFrame(page, 'online on HostB');
   });
 
-  it('complete an action in the console, and say what it sets off', async () => {
+  it('complete an action in the console, and list its consequences', async () => {
     const { page } = window();
     await runCommand(page, 'Debug Console: Focus on Debug Console View');
     const input = page.locator('.repl-input-wrapper .monaco-editor');
@@ -81,7 +81,7 @@ describe('the views of the debugger', () => {
     await runCommand(page, 'View: Show Explorer');
     await openFile(page, 'large.hacluster');
     await simulate(page, 'HV-01');
-    await standing(page);
+    await currentPosition(page);
     await variable(page, /^Cluster/).click();
     await variable(page, /^Groups/).click();
     await variable(page, '[0..99]').waitFor();

@@ -38,7 +38,7 @@ describe('a finding', () => {
     await page.keyboard.press('Control+J');
   });
 
-  it('goes with its fix', async () => {
+  it('disappears when its fix is applied', async () => {
     const { page, folder } = window();
     const { line: number, column } = designFile(folder, name).endOf(wrong);
     await goTo(page, number, column);

@@ -47,7 +47,7 @@ guest_cluster SQL-FC {
   }
 }`;
 
-describe('the first failover of somebody new', function () {
+describe('the first failover of a new user', function () {
   this.timeout(4 * patience);
   const window = useWindow({ own: { examples: false, isResized: true } });
   before(() => window().page.setDefaultTimeout(patience));
@@ -189,14 +189,14 @@ describe('the first failover of somebody new', function () {
     await page.keyboard.type(machine.rest);
   });
 
-  it('offers the disks there are for a path that is on none', async () => {
+  it('offers the declared disks for a path that is on none of them', async () => {
     const { page } = window();
     await goToFinding(/No disk in the design is Cluster Shared Volume/);
     await applyFix(page, String.raw`Change to C:\ClusterStorage\Volume1`);
     await nothingElseFound();
   });
 
-  it('writes out what the short form of a virtual machine implies, and takes it back', async () => {
+  it('changes a virtual machine from the short form to the long one, and back', async () => {
     const { page } = window();
     const configuration = line(page, 'virtual_machine_configuration "VM-12 Configuration"');
     await applyFix(page, 'Write out configuration and dependencies');
@@ -206,7 +206,7 @@ describe('the first failover of somebody new', function () {
     await found([]);
   });
 
-  it('reports a slip in a name once, and says how to write it', async () => {
+  it('reports a misspelled name once, and suggests the right one', async () => {
     const { page } = window();
     await typeAtEnd();
     const slips = 'node Möller { memory = 96GB }\nnode HV-04: { memory = 96GB }';
@@ -220,7 +220,7 @@ describe('the first failover of somebody new', function () {
     await found([]);
   });
 
-  it('takes a guest cluster that is pasted, and its one finding goes with a quick fix', async () => {
+  it('accepts a pasted guest cluster, and removes its one finding with a quick fix', async () => {
     const { page } = window();
     await typeAtEnd();
     await page.keyboard.insertText(guestCluster);
@@ -299,7 +299,7 @@ describe('the first failover of somebody new', function () {
     await test.filter({ hasText: /\d ?ms|\ds/ }).waitFor();
   });
 
-  it('saves the design, whose test takes as long in a CI job as it really takes', async () => {
+  it('saves the design, and its test reports the real duration in a CI job', async () => {
     const { page, folder } = window();
     // For the next test: the Explorer takes a moment to list it.
     writeFileSync(path.join(folder, large), largeDesign({ racks: 4, nodes: 16, machines: 125 }));

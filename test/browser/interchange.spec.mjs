@@ -113,7 +113,7 @@ describe('import and compare', () => {
     await changedLine.waitFor({ state: 'detached' });
   });
 
-  it('offers a step for each line, and removes nothing without a look at what is lost', async () => {
+  it('offers a command for each difference, and warns before one that removes something', async () => {
     const { page } = window();
     await openFile(page, designed);
     await runCommand(page, 'HA Cluster: Compare with…');

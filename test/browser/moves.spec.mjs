@@ -1,7 +1,7 @@
 // The table of Verify Moves as a person uses it: a cell, its reason, the simulation behind it, and the table after a change.
 import assert from 'node:assert/strict';
 import { pickFromMenu, runCommand } from './driver/commands.mjs';
-import { debug, sessionEnded, showRun, standing, stepTo } from './driver/debugging.mjs';
+import { debug, sessionEnded, showRun, currentPosition, stepTo } from './driver/debugging.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile, typeOver } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
@@ -52,7 +52,7 @@ describe('verifying moves', () => {
     // The keyboard is in the panel, where F1 is the panel's.
     await focusEditor(page, name);
     await showRun(page);
-    const { event } = await standing(page);
+    const { event } = await currentPosition(page);
     assert.match(event, /RECORDS-01/);
     await screenshot(page, 'moves simulation');
     await debug(page, 'stop');
@@ -94,7 +94,7 @@ describe('Explain State in the Variables view', () => {
     // At each stop VS Code gives the keyboard to the text, now and then late: that closes a list that is open by then.
     await ask().catch(ask);
     await screenshot(page, 'why');
-    const before = await standing(page);
+    const before = await currentPosition(page);
     await list.locator('.monaco-list-row', { hasText: 'at ' }).last().click();
     await list.waitFor({ state: 'hidden' });
     await page.locator('.debug-call-stack .stack-frame').first().filter({ hasNotText: before.event }).waitFor();

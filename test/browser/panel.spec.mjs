@@ -17,7 +17,7 @@ describe('the diagram panel', () => {
   let policy;
   let frame;
 
-  it('opens beside the editor, which keeps the keyboard', async () => {
+  it('opens beside the editor, which keeps the focus', async () => {
     const { page } = window();
     policy = watchPolicy(page);
     await openFile(page, name);
@@ -133,7 +133,7 @@ describe('the diagram panel', () => {
     assert.equal(await frame.locator('body').getAttribute('data-same'), 'yes');
   });
 
-  it('keeps to its policy all the while', () => {
+  it('never violates its content security policy', () => {
     assert.deepEqual(policy, []);
   });
 });

@@ -121,5 +121,5 @@ describe('a restart', () => {
     await headline(panel(page), 'HostA fails');
   });
 
-  it('breaks no policy', () => assert.deepEqual(policy, []));
+  it('does not violate the content security policy', () => assert.deepEqual(policy, []));
 });

@@ -29,7 +29,7 @@ describe('the result of a run', () => {
     await frame.locator('.headline', { hasText: 'memory' }).waitFor();
   });
 
-  it('shows the change that would have saved it, beside the text', async () => {
+  it('shows the change that would have prevented the outage, beside the text', async () => {
     const { page } = window();
     const saving = frame.locator('.remedies li').first();
     await saving.waitFor();

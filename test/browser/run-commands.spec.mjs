@@ -119,7 +119,7 @@ describe('several faults', () => {
     await endSimulation(panel(page));
   });
 
-  it('happen when one says', async () => {
+  it('happen at the times that the user enters', async () => {
     const { page } = window();
     await chooseTwo();
     await pick(page, 'Set Each Time');

@@ -18,7 +18,7 @@ const names = process.argv.slice(2);
 const wanted = names.filter((name) => !name.startsWith(except));
 const unwanted = names.filter((name) => name.startsWith(except)).map((name) => name.slice(except.length));
 
-/** Pictures of what failed the last time tell nothing about this time. */
+/** Removes the screenshots of the failures of an earlier run. */
 function removeOldFailures() {
   const pictures = inProject('out/screenshots');
   const names = existsSync(pictures) ? readdirSync(pictures) : [];
@@ -42,7 +42,7 @@ await runMain(async () => {
     const stats = await new Promise((resolve) => {
       const runner = mocha.run(() => resolve(runner.stats));
       runner.on('fail', (test) => {
-        // What fails outside every test belongs to no file.
+        // A failure outside every test belongs to no file.
         const file = test.file ?? test.parent?.file;
         if (file) failedIn.add(path.basename(file));
       });

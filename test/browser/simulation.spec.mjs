@@ -1,6 +1,6 @@
 // A failover as a person steps through it: by phase and by event, in the panel, the debugger and the text.
 import assert from 'node:assert/strict';
-import { debug, isDebugging, sessionEnded, showRun, standing, stepTo } from './driver/debugging.mjs';
+import { debug, isDebugging, sessionEnded, showRun, currentPosition, stepTo } from './driver/debugging.mjs';
 import { openFile, typeOver } from './driver/editor.mjs';
 import { drawn, endSimulation, fromMenu, goToPhase, headline, places, shape, showPicture } from './driver/picture.mjs';
 import { screenshot } from './driver/screenshot.mjs';
@@ -30,7 +30,7 @@ describe('a failover', () => {
     assert.equal(await page.locator('.debug-toolbar').isVisible(), false);
   });
 
-  it('goes to the next phase with its button, which keeps the keyboard, and the debugger follows', async () => {
+  it('goes to the next phase with its button, which keeps the focus, and the debugger follows', async () => {
     const { page } = window();
     await showRun(page);
     await frame.getByRole('button', { name: 'Next' }).click();
@@ -53,7 +53,7 @@ describe('a failover', () => {
 
   it('goes by single events, and back to the diagram from before', async () => {
     const { page } = window();
-    const [before, here] = [await places(frame), await standing(page)];
+    const [before, here] = [await places(frame), await currentPosition(page)];
     assert.match((await stepTo(page, 'stepInto')).line, /virtual_machine "VM1"/);
     await headline(frame, 'LUN1 is online on HostB');
     await fromMenu(frame, 'Next Event');

@@ -1,7 +1,7 @@
 // Verify Failure Tolerance as a person uses it: the table, the reason for a cell, the simulation behind it, and a scenario.
 import assert from 'node:assert/strict';
 import { runCommand } from './driver/commands.mjs';
-import { debug, sessionEnded, showRun, standing } from './driver/debugging.mjs';
+import { debug, sessionEnded, showRun, currentPosition } from './driver/debugging.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile, problems } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
@@ -77,7 +77,7 @@ describe('verifying the failure tolerance', () => {
     // The keyboard is in the panel, where F1 is the panel's.
     await focusEditor(page, name);
     await showRun(page);
-    const { event } = await standing(page);
+    const { event } = await currentPosition(page);
     assert.match(event, /WARD-2/);
     await debug(page, 'stop');
     await sessionEnded(page);

@@ -31,7 +31,7 @@ describe('two simulations of one design', () => {
     ['VM1 crashes', 'Group VM1 is failed on HostA'],
   ];
 
-  it('are shown one at a time: first the one that was begun last', async () => {
+  it('are shown one at a time, at first the one that was started last', async () => {
     const { page } = window();
     await openFile(page, name);
     await simulate('HostA loses power');
@@ -42,7 +42,7 @@ describe('two simulations of one design', () => {
     await screenshot(page, 'two runs');
   });
 
-  it('are shown as one chooses in the call stack', async () => {
+  it('are switched by selecting one in the call stack', async () => {
     await window()
       .page.locator('.debug-call-stack .session', { hasText: 'Fail node HostA' })
       .click({ position: { x: 30, y: 10 } });

@@ -8,7 +8,7 @@ import { copyInto, scratchFolder } from '../../scripts/workbench/files.mjs';
 import { startServer } from '../../scripts/workbench/server.mjs';
 import { extensionsForTests } from '../../scripts/workbench/settings.mjs';
 import { listed, pick, runCommand } from './driver/commands.mjs';
-import { debug, sessionEnded, showRun, standing, stepTo } from './driver/debugging.mjs';
+import { debug, sessionEnded, showRun, currentPosition, stepTo } from './driver/debugging.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, goTo, openFile, squiggles } from './driver/editor.mjs';
 import { shape, showPicture } from './driver/picture.mjs';
@@ -90,12 +90,12 @@ describe('the extension in the browser', () => {
     for (const end of ends.reverse()) await end();
   });
 
-  it('finds what is wrong', async function () {
+  it('reports findings', async function () {
     this.timeout(start.wholeMs);
     await openDesign(page, designFile(folder, name).lineOf(String.raw`"H:\VM2\os.vhd"`));
   });
 
-  it('draws', async () => {
+  it('draws the Overview', async () => {
     const frame = await showPicture(page, 'overview');
     await shape(frame, 'resource:VM2').waitFor();
   });
@@ -107,7 +107,7 @@ describe('the extension in the browser', () => {
     await pick(page, 'HostA loses power');
     await page.keyboard.press('Enter');
     await showRun(page);
-    const { event } = await standing(page);
+    const { event } = await currentPosition(page);
     await stepTo(page, 'stepOver');
     assert.equal((await stepTo(page, 'stepBack')).event, event);
     await debug(page, 'stop');

@@ -67,13 +67,13 @@ describe('the language server of the web build', () => {
     files?.stop();
   });
 
-  it('says what it can do', async () => {
+  it('reports its capabilities', async () => {
     const { capabilities } = await request('initialize', { processId: null, rootUri: null, capabilities: {} });
     assert.ok(capabilities.codeActionProvider);
     await notify('initialized', {});
   });
 
-  it('finds what is wrong with a design, and that it has been put right', async () => {
+  it('reports a finding, and clears it after the correction', async () => {
     assert.notEqual(wrong, right);
     const textDocument = { uri, languageId: 'hacluster', version: 1, text: wrong };
     await notify('textDocument/didOpen', { textDocument });
@@ -94,7 +94,7 @@ describe('the language server of the web build', () => {
     assert.ok(diagram.shapes.some(({ name }) => name === 'VM2'));
   });
 
-  it('knows what may fail', async () => {
+  it('lists the possible faults', async () => {
     const faults = await request('hacluster/faults', { uri });
     assert.equal(faults[0].action, 'fail node HostA');
   });

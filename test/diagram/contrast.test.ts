@@ -36,7 +36,7 @@ const badges: readonly (readonly [text: Role, ground: Role])[] = [
 /** Text needs 4.5:1 and marks 3:1 (WCAG 2.2, 1.4.3 and 1.4.11). */
 const least = { text: 4.5, mark: 3 } as const;
 
-describe.each(palettes)('colours of %s', (_, colours) => {
+describe.each(palettes)('colors of %s', (_, colours) => {
   const tooWeak = (pairs: readonly (readonly [Role, Role])[], bound: number): readonly string[] =>
     pairs.flatMap(([role, ground]) => {
       const ratio = contrast(colours[role], colours[ground]);
@@ -45,14 +45,14 @@ describe.each(palettes)('colours of %s', (_, colours) => {
   const all = (ones: readonly Role[], others: readonly Role[]) =>
     ones.flatMap((one) => others.map((other) => [one, other] as const));
 
-  it('have text that can be read on every ground', () => {
+  it('have text that is readable on every background', () => {
     expect(tooWeak(all(texts, grounds), least.text)).toEqual([]);
     expect(tooWeak(all(['text', 'muted'], tints), least.text)).toEqual([]);
     expect(tooWeak([['accent-text', 'moved-tint']], least.text)).toEqual([]);
     expect(tooWeak(badges, least.text)).toEqual([]);
   });
 
-  it('have marks that can be told from every ground', () => {
+  it('have marks that stand out from every background', () => {
     expect(tooWeak(all(marks, grounds), least.mark)).toEqual([]);
     expect(tooWeak(onTints, least.mark)).toEqual([]);
   });

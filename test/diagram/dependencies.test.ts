@@ -81,7 +81,7 @@ describe('the Dependencies view', () => {
   });
 });
 
-describe('what needs the selected element', () => {
+describe('the dependents of the selected element', () => {
   it.each([
     ['a shared volume', lab, 'disk:CSV2', ['WEB-02', 'SQL-01', 'BUILD-01']],
     ['a VM', lab, 'resource:SQL-01', ['Orders']],
@@ -97,7 +97,7 @@ describe('what needs the selected element', () => {
     expect([dependents?.count, dependents?.listed.map(({ name }) => name)]).toEqual([names.length, names]);
   });
 
-  it('stays bright, and the rest is dimmed', async () => {
+  it('stay bright, and the rest is dimmed', async () => {
     const { drawing, sentence } = await diagramOf(lab, { view, selected: 'disk:CSV2' });
     const dimmed = drawing.children.flatMap((child) =>
       typeof child !== 'string' && child.attributes['opacity'] ? [child.key] : [],
@@ -106,7 +106,7 @@ describe('what needs the selected element', () => {
     expect(sentence).toEqual({ lead: '3 of 4 roles need CSV2', rest: ': WEB-02, SQL-01 and BUILD-01.' });
   });
 
-  it('is nothing for an element of another view', async () => {
+  it('are empty for an element of another view', async () => {
     expect((await diagramOf(lab, { view, selected: 'node:LAB-01' })).dependents).toBeUndefined();
   });
 });

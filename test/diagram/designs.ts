@@ -1,3 +1,5 @@
+/** Generated designs for the tests of diagrams: random ones, and correct ones of any size. */
+
 import fc from 'fast-check';
 
 const index = fc.nat({ max: 5 });

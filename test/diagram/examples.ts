@@ -1,3 +1,5 @@
+/** Reads the example designs. */
+
 import { readFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 

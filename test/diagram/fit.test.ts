@@ -99,7 +99,7 @@ describe('nothing is too wide, overlaps, is shortened or is too small', () => {
     );
   });
 
-  it('is noticed when a card is moved onto another', async () => {
+  it('the check detects a card that is moved onto another', async () => {
     const diagram = await draw(sourceOf(exampleText('two-nodes-2008')), { view: 'overview' });
     const shapes = diagram.shapes.map((shape) => (shape.id === 'resource:VM2' ? { ...shape, y: shape.y - 10 } : shape));
     expect(fitProblems({ ...diagram, shapes })).toContain('resource:VM1 overlaps resource:VM2');

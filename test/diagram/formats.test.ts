@@ -21,7 +21,7 @@ describe('a scene as JSON', () => {
     });
   });
 
-  it('follows dependencies through gates, and says where one of several will do', () => {
+  it('follows dependencies through gates, and marks the alternatives of an OR', () => {
     const text =
       'group G {\n network_name N { depends_on = (I or J) and K }\n ip_address I { }\n ip_address J { }\n ip_address K { }\n}';
     const { nodes, edges } = sceneToJson(sceneOf(text, 'dependencies'), 'dependencies', () => undefined);
@@ -62,7 +62,7 @@ describe('a scene as Mermaid', () => {
 `);
   });
 
-  it('keeps names from meaning something', () => {
+  it('escapes characters in names that have a meaning in Mermaid', () => {
     const lines = toMermaid(sceneOf(nasty, 'dependencies')).split('\n');
     for (const line of lines.filter((one) => one.includes('"'))) {
       expect(line).toMatch(/^ *(subgraph )?n\d+(\[|\{\{)"[^"<>&`]*"(\]|\}\})$/);
@@ -70,7 +70,7 @@ describe('a scene as Mermaid', () => {
   });
 });
 
-describe('what Mermaid refuses with its default settings', () => {
+describe("the warning about Mermaid's default limits", () => {
   const chart = (edges: number): string => {
     const resources = Array.from({ length: edges }, (_, index) => ` ip_address I${index} { depends_on = N }`);
     return toMermaid(sceneOf(`group G {\n network_name N { }\n${resources.join('\n')}\n}`, 'dependencies'));
@@ -104,7 +104,7 @@ describe('a scene as DOT', () => {
 `);
   });
 
-  it('keeps names from ending their quotes', () => {
+  it('escapes quotation marks in names', () => {
     const strings = toDot(sceneOf(nasty, 'dependencies')).replace(/"(?:[^"\\]|\\.)*"/g, '…');
     expect(strings).toBe(`digraph … {
   rankdir=LR;

@@ -1,3 +1,5 @@
+/** A design whose hosts have little free memory. */
+
 const machines: readonly (readonly [name: string, host: string, gb: number, className?: string])[] = [
   ['ERP1', 'HV-01', 24],
   ['WEB1', 'HV-01', 8],

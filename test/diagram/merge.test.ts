@@ -14,8 +14,8 @@ function elementsOf({ shapes }: Diagram): readonly (string | undefined)[] {
   return shapes.map(({ element }) => element);
 }
 
-describe('what is alike', () => {
-  it('shares a card, which a click unfolds and folds', async () => {
+describe('elements that are alike', () => {
+  it('share a card, which a click unfolds and folds', async () => {
     const folded = await draw(medium, { view: 'overview' });
     expect(contentOf(folded, 'node:HV1')).toEqual(['25 VMs: online']);
     const id = folded.shapes.find(({ name }) => name === '25 VMs')?.toggle?.id ?? '';
@@ -24,18 +24,18 @@ describe('what is alike', () => {
     expect(shapeOf(unfolded, id).toggle).toEqual({ id, unfolded: true });
   });
 
-  it('leaves out the selected element', async () => {
+  it('do not include the selected element', async () => {
     const diagram = await draw(medium, { view: 'overview', selected: 'group:VM13' });
     expect(contentOf(diagram, 'node:HV1')).toEqual(['24 VMs: online', 'VM13: online']);
   });
 
-  it('is told apart by its needs in the Dependencies view', async () => {
+  it('get separate cards in the Dependencies view if their needs differ', async () => {
     const { shapes } = await draw(medium, { view: 'dependencies' });
     const merged = shapes.filter(({ kind }) => kind === 'virtual_machine').map(({ name }) => name);
     expect(merged).toEqual([...Array<string>(4).fill('38 VMs'), ...Array<string>(4).fill('37 VMs')]);
   });
 
-  it('shows the findings of its members', async () => {
+  it('show their findings on the merged card', async () => {
     const text = clusterWith({ nodes: 2, machines: 20, volumes: 1 }).replaceAll(
       'memory = 4GB',
       'memory = 4GB  generation = 9',
@@ -44,7 +44,7 @@ describe('what is alike', () => {
     expect(shapes.find(({ name }) => name === '10 VMs')?.findings).toMatchObject({ severity: 'error', count: 10 });
   });
 
-  it.each(views)('has a card of its own in %s if nothing is to be merged', async (view) => {
+  it.each(views)('get their own cards in %s if merging is off', async (view) => {
     const elements = new Set(elementsOf(await draw(medium, { view, unmerged: true })));
     expect(medium.cluster.virtualMachines.all.filter(({ name }) => !elements.has(`resource:${name}`))).toEqual([]);
   });

@@ -32,7 +32,7 @@ describe('the Overview', () => {
     ['luns-and-mount-points', 'node:OFFICE-01', ['Files and print: online']],
     ['stretched-sites', 'site:Airport', ['AIRPORT-1: up', 'FREIGHT-01: online', 'AIRPORT-2: up', 'TICKETS-01: online']],
     ['guests', 'guest_cluster:SQL-FC', ['Orders database: online']],
-  ])('of %s has in %s', async (name, id, expected) => {
+  ])('of %s shows the contents of %s', async (name, id, expected) => {
     expect(contentOf(await diagramOf(exampleText(name), { view }), id)).toEqual(expected);
   });
 
@@ -66,7 +66,7 @@ describe('the Overview', () => {
       'witness:Witness',
       '1 of 3 votes, 2 needed',
     ],
-  ])('says what is the case, case %#', async (text, actions, id, words) => {
+  ])('describes the state of an element, case %#', async (text, actions, id, words) => {
     const diagram = await (actions.length === 0 ? diagramOf(text, { view }) : diagramAfter(text, actions, { view }));
     expect(shapeOf(diagram, id).accessibleName).toContain(words);
   });
@@ -112,7 +112,7 @@ describe('the Overview', () => {
   });
 });
 
-describe('green', () => {
+describe('the color green', () => {
   const tooLarge = lab.replace('memory     = 16GB', 'memory     = 60GB');
   const withoutAddress = sql.replace(/depends_on *= "SQL IP Address 1"/, '');
   const largeWithError = clusterWith({ nodes: 4, machines: 600, volumes: 2 }).replace(
@@ -126,7 +126,7 @@ describe('green', () => {
     ['a role whose name has no address', withoutAddress, 'group:SQL Server (MSSQLSERVER)'],
     ['a VM with an error among hundreds', largeWithError, 'resource:VM1'],
     ['a VM without memory among hundreds', largeAndFull, 'resource:VM1'],
-  ])('is not %s', async (_, text, id) => {
+  ])('is not used for %s', async (_, text, id) => {
     for (const one of views) {
       const shown = (await diagramOf(text, { view: one, selected: id })).shapes.filter(({ element }) => element === id);
       expect(shown.length).toBeGreaterThan(0);
@@ -135,7 +135,7 @@ describe('green', () => {
   });
 
   it.each(['0s fail node LAB-03', '0s fail disk CSV2', '0s fail storage Array', '0s crash virtual_machine SQL-01'])(
-    'and every other state of a VM is the observed one at each step after %s',
+    'every state of a VM is the observed one at each step after %s',
     async (action) => {
       for (const step of stepsOf(lab, [action])) {
         const expected =

@@ -1,3 +1,5 @@
+/** Calculates the colors of diagrams from the style sheet of the panel. */
+
 import { readFileSync } from 'node:fs';
 import { roles, type Role } from '../../src/diagram/paint/theme';
 import { themes } from '../webview/harness/themes.mjs';

@@ -31,7 +31,7 @@ describe('the scene of the Overview has virtual machines', () => {
     expect(homes(text)).toEqual(expected);
   });
 
-  it('at their old place while they wait for memory, and on the node that took them over', () => {
+  it('at their old place while they wait for memory, and then on the node that took them over', () => {
     const state = stateAfter(fullHosts, '0s fail node HV-01');
     expect(homes(fullHosts, state).slice(0, 3)).toEqual([
       'ERP1 < node:HV-01 queued',
@@ -40,7 +40,7 @@ describe('the scene of the Overview has virtual machines', () => {
     ]);
   });
 
-  it('down where a machine outside any group lived on a node that failed', () => {
+  it('as down if they are outside any group and their node has failed', () => {
     const text = nodes + machine('V', 'host = B');
     expect(homes(text, stateAfter(text, '0s fail node B'))).toEqual(['V < node:B down']);
   });

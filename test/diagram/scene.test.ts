@@ -132,7 +132,7 @@ describe('the scene of the Dependencies view', () => {
     expect(edges).toEqual(expected);
   });
 
-  it('draws the dependency that a rule misses', () => {
+  it('draws a dependency that a rule reports as missing', () => {
     const text = twoNodes.replace('"VM1 Configuration" and LUN1', '"VM1 Configuration"');
     const cluster = clusterOf(text);
     const machine = cluster.resources.get('vm1');
@@ -152,7 +152,7 @@ describe('the scene of the Dependencies view', () => {
 });
 
 describe('paths to disks', () => {
-  it('lead from the owner and from the other nodes, and says which are missing', () => {
+  it('lead from the owner and from the other nodes, and are marked if they are missing', () => {
     const text = `${nodes}node C { memory = 8GB }\nstorage T { nodes = [A, B] }\ndisk D { storage = T }\ngroup G {\n owner = B\n physical_disk D\n}`;
     const scene = sceneOf(text, 'storage');
     expect(scene.edges.map(({ id, missing }) => `${id}${missing ? ' missing' : ''}`)).toEqual([
@@ -163,7 +163,7 @@ describe('paths to disks', () => {
   });
 });
 
-describe('a moment of a simulation', () => {
+describe('the scene at a step of a simulation', () => {
   const moment = (...values: readonly (readonly [SubjectKind, string, StateProperty, StateValue])[]) => {
     const state = emptyState();
     for (const [kind, name, property, value] of values) state.set({ kind, name }, property, value);
@@ -176,13 +176,13 @@ describe('a moment of a simulation', () => {
     expect(moved).toEqual(['disk:LUN2 < node:HostB', 'resource:VM2 < node:HostB']);
   });
 
-  it('gathers what nobody owns', () => {
+  it('puts elements without an owner into one container', () => {
     const lines = outline(twoNodes, 'storage', moment(['group', 'VM1', 'owner', 'HostB']));
     expect(lines).toContain('disk:LUN2 < gathering:no owner');
     expect(lines).toContain('resource:VM2 < gathering:no owner');
   });
 
-  it('leaves Available Storage to the first node that is up', () => {
+  it('gives Available Storage to the first node that is up', () => {
     const lines = outline(
       twoNodes,
       'storage',
@@ -191,7 +191,7 @@ describe('a moment of a simulation', () => {
     expect(lines).toContain('disk:Witness < node:HostB');
   });
 
-  it('shows the states of the moment', () => {
+  it('shows the states at that step', () => {
     const state = moment(['resource', 'VM2', 'state', 'online_pending'], ['group', 'VM2', 'state', 'pending']);
     const states = sceneOf(twoNodes, 'dependencies', state).nodes.map(({ id, state: shown }) => `${id} ${shown ?? ''}`);
     expect(states).toContain('resource:VM2 online_pending');
@@ -200,7 +200,7 @@ describe('a moment of a simulation', () => {
 });
 
 describe('paths of a disk', () => {
-  it('are not missed from a node that may not own it', () => {
+  it('are not marked as missing for a node that cannot own it', () => {
     const text = `node A { memory = 8GB }
 node B { memory = 8GB }
 node C { memory = 8GB }

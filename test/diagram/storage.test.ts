@@ -48,12 +48,12 @@ describe('the Storage view', () => {
     expect(added.map(({ kind }) => kind)).toEqual(kinds);
   });
 
-  it('does not speak of paths to a storage that has failed', async () => {
+  it('does not mention paths to a storage that has failed', async () => {
     const { sentence } = await diagramAfter(lab, ['0s fail storage Array'], { view });
     expect(sentence.rest).not.toContain('path');
   });
 
-  it('hangs a differencing disk from its parent', async () => {
+  it('shows a differencing disk below its parent', async () => {
     const diagram = await diagramOf(twoNodes, { view, unfolded: ['contents:disk:LUN2'] });
     const [parent, child] = [shapeOf(diagram, 'file:g:\\base\\data.vhd'), shapeOf(diagram, 'file:g:\\vm2\\data.vhd')];
     expect([child.x > parent.x, child.y]).toEqual([true, parent.y + parent.height]);
@@ -65,7 +65,7 @@ describe('the Storage view', () => {
     [guestDisks, 'disk:Data', 'owner SQL2 in SQL-FC'],
     [lab.replace('C:\\ClusterStorage\\Volume1\\WEB-01', 'C:\\VMs'), 'root:C:', 'local, not on a cluster disk'],
     [clusterWith({ nodes: 12, machines: 300, volumes: 8 }), 'disk:CSV3', 'owner HV3'],
-  ])('says what is the case, case %#', async (text, id, words) => {
+  ])('describes the state of the disks, case %#', async (text, id, words) => {
     expect(shapeOf(await diagramOf(text, { view }), id).accessibleName).toContain(words);
   });
 

@@ -44,7 +44,7 @@ async function failover() {
   return moving;
 }
 
-describe('the pictures of the walkthrough', () => {
+describe('the images of the walkthrough', () => {
   it.each([
     ['overview', () => diagramOf(firstDesign, options)],
     ['failover', failover],

@@ -14,7 +14,7 @@ const file = (inside: string): string => `{
 
 const program = '${workspaceFolder}/a "b".hacluster';
 
-describe('what is being written in a launch.json', () => {
+describe('the value at the cursor in launch.json', () => {
   it.each([
     ['the name of a scenario', '"scenario": "|"', { setting: 'scenario', written: '' }],
     ['a name that is begun', '"scenario": "Fail|ure" ', { setting: 'scenario', written: 'Failure' }],
@@ -36,12 +36,12 @@ describe('what is being written in a launch.json', () => {
     ['another value', '"until": "|"'],
     ['what is over', '"scenario": "A", "name": "|"'],
     ['nothing', '|'],
-  ])('is none of the names of a design in %s', (_, inside) => {
+  ])('is not a scenario or fault in %s', (_, inside) => {
     const marked = file(inside);
     expect(launchValueAt(marked.replace('|', ''), marked.indexOf('|'))).toBeUndefined();
   });
 
-  it('is nothing of ours in the configuration of another debugger, or outside of all', () => {
+  it('is ignored in the configuration of another debugger, and outside any configuration', () => {
     const other = '{ "configurations": [{ "type": "node", "scenario": "" }] }';
     expect(launchValueAt(other, other.indexOf('""') + 1)).toBeUndefined();
     for (let offset = 0; offset <= other.length; offset += 1) expect(launchValueAt(other, offset)).toBeUndefined();

@@ -56,14 +56,14 @@ describe('a file that the extension writes', () => {
   it.each<readonly [string, readonly (readonly [string, string])[]]>([
     ['the old one', [[target, 'old']]],
     ['nothing', []],
-  ])('leaves %s where the disk is full', async (_, before) => {
+  ])('leaves %s if the disk is full', async (_, before) => {
     const contents = new Map(before);
     const files = filesWith(contents, () => failure('Unknown'));
     await expect(writeWhole(files, uriOf(target), bytes)).rejects.toThrow('Unknown');
     expect([...contents]).toEqual(before);
   });
 
-  it('is written where it is if nothing may be put beside it', async () => {
+  it('is written directly if no other file can be created in its folder', async () => {
     const contents = new Map([[target, 'old']]);
     const files = filesWith(contents, (path) => (path === target ? undefined : failure('NoPermissions')));
     await writeWhole(files, uriOf(target), bytes);

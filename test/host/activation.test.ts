@@ -17,7 +17,7 @@ function theExtension(): vscode.Extension<unknown> {
 describe('activation', () => {
   after(closeAll);
 
-  it('comes with a folder that holds designs, so that their scenarios are found before one is opened', async () => {
+  it('happens in a folder with designs, so that their scenarios are found before one is opened', async () => {
     await until('the extension to be active', () => theExtension().isActive);
     const editor = await showFile('activation.hacluster', twoNodes);
     assert.equal(editor.document.languageId, 'hacluster');
@@ -40,7 +40,7 @@ describe('activation', () => {
     await until('the page', () => titles().some((title) => title.includes('simulation.md')));
   });
 
-  it('says in words what to do when there is no design to work on', async () => {
+  it('tells the user what to do if no design is open', async () => {
     await closeAll();
     await vscode.commands.executeCommand('hacluster.showStorage');
     assert.deepEqual(

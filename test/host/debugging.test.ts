@@ -52,7 +52,7 @@ describe('debugging a simulation', () => {
     assert.equal(event, '5.0 s  Group VM2 is pending on HostB');
   });
 
-  it('stops where a value changes, whichever way it goes', async () => {
+  it('stops where a value changes, forwards and backwards', async () => {
     const run = await simulate(design, { ...failHostA, stopOnEntry: true });
     const point = (await run.session.customRequest('dataBreakpointInfo', { name: 'VM2.owner' })) as DataPoint;
     assert.equal(point.description, 'owner of VM2');
@@ -64,7 +64,7 @@ describe('debugging a simulation', () => {
     assert.equal((await run.move('reverseContinue')).event, event);
   });
 
-  it('writes what log points say and does not stop there', async () => {
+  it('writes the messages of log points without stopping', async () => {
     const place = new vscode.Location(design, new vscode.Position(lineOf(twoNodes, 'group "VM2"'), 0));
     const log = 'now {state} on {owner}';
     vscode.debug.addBreakpoints([new vscode.SourceBreakpoint(place, true, undefined, undefined, log)]);
@@ -94,7 +94,7 @@ describe('debugging a simulation', () => {
     assert.deepEqual(await run.standing(), first);
   });
 
-  it('branches: two sessions go their own ways', async () => {
+  it('branches into two independent sessions', async () => {
     const run = await simulate(design, failHostA);
     const { session } = run;
     let branch: vscode.DebugSession | undefined;

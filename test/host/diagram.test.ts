@@ -15,7 +15,7 @@ describe('the diagram panel', () => {
   beforeEach(() => showFile('pictures.hacluster', twoNodes));
   afterEach(closeAll);
 
-  it('opens beside the editor, which keeps the keyboard', async () => {
+  it('opens beside the editor, which keeps the focus', async () => {
     await vscode.commands.executeCommand(show.storage);
     const [tab] = await until('the panel', () => (pictureTabs().length > 0 ? pictureTabs() : undefined));
     assert.equal(tab?.group.viewColumn, vscode.ViewColumn.Two);
@@ -34,7 +34,7 @@ describe('the diagram panel', () => {
     await until('one panel', () => labels() === 'Diagram: pictures', labels);
   });
 
-  it('follows the design in front, and stays with it while another file is', async () => {
+  it('follows the active design, and keeps it while another kind of file is active', async () => {
     await vscode.commands.executeCommand(show.storage);
     await showFile('other.hacluster', twoNodes);
     await until('the other design', () => labels() === 'Diagram: other', labels);

@@ -29,7 +29,7 @@ describe('editing', () => {
     assert.equal(document.getText(), 'disk "LUN1" {\n  storage = SAN1\n  lun     = 1\n}\n\nstorage "SAN1" { }\n');
   });
 
-  it('lists what a design declares', async () => {
+  it('lists the declarations of a design', async () => {
     const { document } = await showFile('symbols.hacluster', twoNodes);
     const symbols = await vscode.commands.executeCommand<vscode.DocumentSymbol[]>(
       'vscode.executeDocumentSymbolProvider',

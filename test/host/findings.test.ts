@@ -39,7 +39,7 @@ describe('findings', () => {
     });
   }
 
-  it('follow the typing', async () => {
+  it('are updated while the user types', async () => {
     const { document } = await showFile('typing.hacluster', twoNodes);
     const edit = new vscode.WorkspaceEdit();
     edit.insert(document.uri, document.positionAt(twoNodes.indexOf('LUN2" {')), 'X');
@@ -50,7 +50,7 @@ describe('findings', () => {
     assert.deepEqual(codesOf(document.uri), []);
   });
 
-  it('are those of the command line, late ones too', async () => {
+  it('are those of the command line, including the findings of simulations', async () => {
     const machine = (name: string, owner: string): string =>
       machineGroup({ name, group: `owner = ${owner}`, memory: '20GB' });
     const text = [headOf({ nodes: 2, version: '2022' }), machine('VM1', 'HV-01'), machine('VM2', 'HV-02')].join('\n');
@@ -70,7 +70,7 @@ describe('findings', () => {
     await until(`the findings ${expected.join()}`, isSame, shown);
   });
 
-  it('go with the design that is closed', async () => {
+  it('are removed when the design is closed', async () => {
     const { document } = await showUntitled(withoutDisk);
     await finding(document.uri, 'vm/storage-dependency-missing');
     await closeAll();

@@ -17,7 +17,7 @@ async function set(section: string, name: string, value: unknown): Promise<void>
   await vscode.workspace.getConfiguration(section).update(name, value, vscode.ConfigurationTarget.Global);
 }
 
-describe('what settings do with findings', () => {
+describe('the settings for findings', () => {
   afterEach(async () => {
     await set('files', 'autoSave', undefined);
     await set('editor', 'codeActionsOnSave', undefined);
@@ -25,7 +25,7 @@ describe('what settings do with findings', () => {
     await closeAll();
   });
 
-  it('fixes all when a design is saved, where that is wanted', async () => {
+  it('fix all findings on save if that is turned on', async () => {
     // A workbench in a browser saves automatically after one second. That would skip the fixes on save.
     await set('files', 'autoSave', 'off');
     await set('editor', 'codeActionsOnSave', { 'source.fixAll.hacluster': 'explicit' });
@@ -43,7 +43,7 @@ describe('what settings do with findings', () => {
     assert.equal(document.getText(), `${twoNodes}\n# the end\n`);
   });
 
-  it('shows findings as the user wants them, as soon as the setting changes', async () => {
+  it('change the severities of findings as soon as they are changed', async () => {
     const { document } = await showFile('taste.hacluster', withoutDisk);
     assert.equal((await finding(document.uri, code)).severity, vscode.DiagnosticSeverity.Error);
     const severity = (): vscode.DiagnosticSeverity | undefined =>

@@ -69,7 +69,7 @@ describe('making a virtual machine highly available', () => {
     });
   }
 
-  it('asks which, with the one at the cursor first', async () => {
+  it('asks for the virtual machine, with the one at the cursor first', async () => {
     const second = disk3.replaceAll('LUN3', 'LUN5').replace('lun = 3', 'lun = 5').replace('H:', 'I:');
     const design = `${loose}${second}${vm3.replaceAll('VM3', 'VM5').replace('H:', 'I:')}`;
     const editor = await showFile('which.hacluster', design);
@@ -97,7 +97,7 @@ describe('making a virtual machine highly available', () => {
     await wizard.end();
   });
 
-  it('asks again, and loses nothing, where the text has changed meanwhile', async () => {
+  it('asks again, and loses no edit, if the text has changed meanwhile', async () => {
     const { document } = await showFile('meanwhile.hacluster', loose);
     const wizard = start(document.uri, 'VM3');
     // Usually enough for the list to appear. If it does not, the test covers the wizard without an edit in between.
@@ -139,7 +139,7 @@ describe('making a virtual machine highly available', () => {
     await wizard.end();
   });
 
-  it('says in words where there is nothing to do', async () => {
+  it('tells the user if there is nothing to do', async () => {
     const { document } = await showFile('nothing.hacluster', twoNodes);
     await vscode.commands.executeCommand(command, document.uri);
     await vscode.commands.executeCommand(command, document.uri, 'VM1');

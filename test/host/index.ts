@@ -1,3 +1,5 @@
+/** The entry point of the tests that run in the extension host. */
+
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import Mocha from 'mocha';

@@ -23,7 +23,7 @@ describe('states at the ends of lines', () => {
     await closeAll();
   });
 
-  it('appear with a simulation, follow it and the text, and go with it', async () => {
+  it('appear with a simulation, follow its steps and the text, and disappear when it ends', async () => {
     const editor = await showFile('states.hacluster', twoNodes);
     const { uri } = editor.document;
     const line = lineOf(twoNodes, 'node "HostA"');

@@ -32,7 +32,7 @@ describe('launch configurations', () => {
     if (folder) await vscode.workspace.fs.delete(vscode.Uri.joinPath(folder.uri, '.vscode'), { recursive: true });
   });
 
-  it('are completed: the scenarios of the design that is named', async () => {
+  it('complete the scenarios of the named design', async () => {
     const offered = await until('the scenarios', async () => {
       const all = await offeredIn('"scenario": "|"');
       return all.includes('HostA loses power') ? all : undefined;
@@ -40,7 +40,7 @@ describe('launch configurations', () => {
     assert.ok(!offered.some((one) => one.includes('fail node')));
   });
 
-  it('are completed: what may fail in it', async () => {
+  it('complete the faults of that design', async () => {
     const offered = await until('what may fail', async () => {
       const all = await offeredIn('"faults": ["0s fail node HostA", "|"]');
       return all.includes('0s fail node HostB') ? all : undefined;
@@ -48,7 +48,7 @@ describe('launch configurations', () => {
     assert.ok(!offered.includes('HostA loses power'));
   });
 
-  it('are completed: how far a step goes', async () => {
+  it('complete the granularity of steps', async () => {
     await until('the values', async () => {
       const all = await offeredIn('"stopAt": |');
       return ['phase', 'event', 'action', 'group', 'end'].every((value) => all.some((one) => one.includes(value)));

@@ -13,7 +13,7 @@ async function panelOpen(): Promise<void> {
   await until('the panel', () => pictureTabs().length > 0);
 }
 
-describe('from the beginning of simulations to their end', () => {
+describe('the life cycle of simulations', () => {
   let design: vscode.Uri;
 
   beforeEach(async () => {
@@ -24,7 +24,7 @@ describe('from the beginning of simulations to their end', () => {
     await closeAll();
   });
 
-  it('one that is stopped half-way is gone, and the next begins at the start', async () => {
+  it('a stopped simulation is removed, and the next one begins at the start', async () => {
     const run = await simulate(design, failHostA);
     const first = await run.standing();
     await run.move('next');
@@ -34,7 +34,7 @@ describe('from the beginning of simulations to their end', () => {
     assert.deepEqual(await (await simulate(design, failHostA)).standing(), first);
   });
 
-  it('one continues when its panel is closed, and a new panel shows it', async () => {
+  it('a simulation continues when its panel is closed, and a new panel shows it', async () => {
     const run = await simulate(design, failHostA);
     await panelOpen();
     await vscode.window.tabGroups.close(pictureTabs());
@@ -48,7 +48,7 @@ describe('from the beginning of simulations to their end', () => {
     assert.equal(await run.evaluate('VM2.owner'), 'HostB');
   });
 
-  it('two of two designs keep their positions, and the end of one does not affect the other', async () => {
+  it('simulations of two designs keep their positions, and the end of one does not affect the other', async () => {
     const one = await simulate(design, failHostA);
     const other = (await showFile('life-2.hacluster', twoNodes)).document.uri;
     const two = await simulate(other, { faults: ['0s fail node HostB'] });
@@ -62,7 +62,7 @@ describe('from the beginning of simulations to their end', () => {
     assert.equal(await two.evaluate('VM1.owner'), 'HostA');
   });
 
-  it('one keeps its design while the text is edited, and begins again with the new one', async () => {
+  it('a simulation keeps its design while the text is edited, and restarts with the new one', async () => {
     const run = await simulate(design, failHostA);
     const editor = await vscode.window.showTextDocument(design);
     const line = lineOf(twoNodes, 'owner            = HostA');
@@ -74,7 +74,7 @@ describe('from the beginning of simulations to their end', () => {
     assert.equal(await run.evaluate('VM2.owner'), 'HostB');
   });
 
-  it('none begins for a design with errors, and none is left behind', async () => {
+  it('no simulation starts for a design with errors, and no session is left behind', async () => {
     const broken = (await showFile('life-3.hacluster', twoNodes.replace('[HostB, HostA]', '[HostB, Nobody]'))).document
       .uri;
     const configuration = { type: 'hacluster', request: 'launch', name: 'Broken', program: broken.toString() };

@@ -14,7 +14,7 @@ describe('verifying moves', () => {
     await closeAll();
   });
 
-  it('shows one table for a design, beside the text, which keeps the keyboard', async () => {
+  it('shows one table for a design, beside the text, which keeps the focus', async () => {
     const { document } = await showFile('moves.hacluster', twoNodes);
     await vscode.commands.executeCommand('hacluster.verifyMoves', document.uri);
     const [tab] = await until('the table', () =>
@@ -40,7 +40,7 @@ describe('a branch', () => {
     await closeAll();
   });
 
-  it('is shown side by side with what it branched from, until it is closed', async () => {
+  it('is shown side by side with the original run, until it is closed', async () => {
     const design = (await showFile('branch.hacluster', twoNodes)).document.uri;
     const run = await simulate(design, { faults: ['0s fail node HostA'], name: 'Fail HostA' });
     let branch: vscode.DebugSession | undefined;

@@ -1,3 +1,5 @@
+/** The Mocha reporter of the tests that run in the extension host. */
+
 import path from 'node:path';
 import Mocha from 'mocha';
 

@@ -26,7 +26,7 @@ describe('simulations', () => {
     await closeAll();
   });
 
-  it('step forwards and back to the same moment, run on, and stop', async () => {
+  it('step forwards and back to the same state, continue, and stop', async () => {
     const run = await simulate(design, failHostA);
     const first = await run.standing();
     assert.match(first.event, /HostA loses power/);
@@ -101,7 +101,7 @@ describe('simulations', () => {
     assert.ok(run.console().includes('2 of 2 expectations passed.'));
   });
 
-  it('are started by the command with what it is given', async () => {
+  it('are started by the command with its arguments', async () => {
     await vscode.commands.executeCommand('hacluster.simulateFailover', design, ['fail node HostA']);
     const session = await until('the session', activeSession);
     assert.equal(session.name, 'Fail node HostA');

@@ -56,7 +56,7 @@ describe('scenarios as tests', () => {
     await until('no scenarios', async () => (await itemsIn(uri)).length === 0);
   });
 
-  it('are judged one by one, with the verdict over them', async () => {
+  it('are run one by one, and show their results in code lenses', async () => {
     const { document } = await showFile('tests-1.hacluster', twoNodes);
     const result = await testScenario(document.uri, scenario);
     assert.equal(result.passed, true);
@@ -64,7 +64,7 @@ describe('scenarios as tests', () => {
     assert.deepEqual(await verdicts(document.uri, 1), ['$(pass) Passed']);
   });
 
-  it('count what is typed before what is saved', async () => {
+  it('use the unsaved text', async () => {
     const editor = await showFile('tests-2.hacluster', twoNodes);
     const { document } = editor;
     const line = lineOf(twoNodes, 'expect VM2 online on HostB');
@@ -100,7 +100,7 @@ describe('scenarios as tests', () => {
     await tested;
   });
 
-  it('say at its line what was expected and found, and what led to it', async () => {
+  it('report the expected and actual result, and its causes, at the line of the expectation', async () => {
     const { document } = await showFile('tests-3.hacluster', failing);
     const { expectations } = await testScenario(document.uri, scenario);
     const [failed] = expectations;
@@ -132,7 +132,7 @@ describe('scenarios as tests', () => {
     assert.deepEqual(await verdicts(editor.document.uri, 1), ['$(pass) Passed']);
   });
 
-  it('are stepped through, and judged when that is over', async () => {
+  it('are debugged, and get their result when the session ends', async () => {
     const editor = await showFile('tests-6.hacluster', twoNodes);
     const { uri } = editor.document;
     await until('the scenarios', async () => (await itemsIn(uri)).length > 0);
@@ -147,7 +147,7 @@ describe('scenarios as tests', () => {
     await debugging;
   });
 
-  it('that are stepped through end when the run is cancelled, also behind another simulation', async () => {
+  it('end their debug session when the run is canceled, also if another simulation is active', async () => {
     const other = (await showFile('tests-8.hacluster', twoNodes)).document.uri;
     const run = await simulate(other, { faults: ['0s fail node HostA'] });
     const editor = await showFile('tests-7.hacluster', twoNodes);
@@ -214,7 +214,7 @@ describe('the items of the Test Explorer', () => {
     assert.equal(item.children.size, 1);
   });
 
-  it('stay the same items where their scenarios stay, and go with them', () => {
+  it('are kept while their scenarios exist, and removed with them', () => {
     const items = createScenarioItems(controller);
     items.update([listed('One', 'Two')], true);
     const before = items.find(file, 'Two')?.item;
@@ -228,7 +228,7 @@ describe('the items of the Test Explorer', () => {
     assert.equal(controller.items.size, 0);
   });
 
-  it('stand for their scenario, each once: a file for all, an expectation for its own', () => {
+  it('select their scenarios without duplicates: a file selects all, an expectation its own', () => {
     const items = createScenarioItems(controller);
     items.update([listed('One', 'Two')], true);
     const [top] = [...controller.items].map(([, item]) => item);
@@ -244,7 +244,7 @@ describe('the items of the Test Explorer', () => {
     assert.deepEqual(names([top], [top]), []);
   });
 
-  it('are run again while somebody types, those of changed designs alone', async () => {
+  it('are run again while the user types, but only those of changed designs', async () => {
     const items = createScenarioItems(controller);
     const other = 'file:///designs/b.hacluster';
     items.update([listed('One'), { ...listed('Two'), uri: other }], true);
@@ -291,7 +291,7 @@ describe('coverage', () => {
     return { files, said };
   };
 
-  it('is of each file of the design, with how many scenarios exercised each declaration', async () => {
+  it('lists for each file of the design how many scenarios exercised each declaration', async () => {
     const { files } = await covered(1);
     assert.deepEqual(
       files.map(({ uri, declarationCoverage }) => [
@@ -316,7 +316,7 @@ describe('coverage', () => {
     );
   });
 
-  it('is none, and says so, where the design was edited meanwhile', async () => {
+  it('is left out with a message if the design was edited meanwhile', async () => {
     const { files, said } = await covered(2);
     assert.deepEqual(files, []);
     assert.match(said.join(''), /edited during the run/);

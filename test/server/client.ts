@@ -1,3 +1,5 @@
+/** A test client that talks to the real language server. */
+
 import { PassThrough } from 'node:stream';
 import {
   CodeActionRequest,

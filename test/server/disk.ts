@@ -1,3 +1,5 @@
+/** A file system in memory for the language server. */
+
 import type { FileReader } from '../../src/server/workspace/files';
 
 /** Simulates a disk with files in memory. Tests can change the files. */

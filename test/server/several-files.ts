@@ -1,3 +1,5 @@
+/** A design in several files, for the tests of includes. */
+
 import { marked, positionIn } from '../support/markers';
 import type { TestClient } from './client';
 

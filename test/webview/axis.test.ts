@@ -39,7 +39,7 @@ describe('the axis of a time line', () => {
     );
   });
 
-  it('is as wide as there is room, or wider; its parts follow each other', () => {
+  it('fills the available width or more, and its parts follow each other', () => {
     fc.assert(
       fc.property(timed, room, (of, width) => {
         const axis = axisOf(of, width);
@@ -63,7 +63,7 @@ describe('the axis of a time line', () => {
     );
   });
 
-  it('has ticks whose words are clear of each other', () => {
+  it('has ticks whose labels do not overlap', () => {
     fc.assert(
       fc.property(timed, room, (of, width) => {
         let end = -Infinity;
@@ -77,7 +77,7 @@ describe('the axis of a time line', () => {
     );
   });
 
-  it('gives the first seconds a wider scale where much happens in them', () => {
+  it('gives the first seconds a wider scale if much happens in them', () => {
     const { parts } = axisOf(view, 800);
     expect(parts.filter(({ fold }) => fold)).toHaveLength(2);
     const [opening, rest] = parts;
@@ -90,7 +90,7 @@ describe('the axis of a time line', () => {
     [tickWord(90_000), '1 min 30 s'],
     [tickWord(3_660_000), '1 h 1 min'],
   ];
-  it.each(words)('says %s', (said, expected) => {
+  it.each(words)('has the label %s', (said, expected) => {
     expect(said).toBe(expected);
   });
 });

@@ -89,7 +89,7 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
   };
 
   const looks = ['light', 'dark', 'high-contrast', 'high-contrast-light'] as const;
-  it.each(looks)('shows moments, states, figures and outages of both, in the %s theme', async (theme) => {
+  it.each(looks)('shows steps, states, key numbers and outages of both, in the %s theme', async (theme) => {
     const page = await open(compared(own, branch, 'other'), theme);
     for (const words of ['Complete runs', 'Different outages', 'VMs with an outage', 'HV-02 node']) {
       await page.getByText(words).first().waitFor();
@@ -100,7 +100,7 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
     await page.close();
   });
 
-  it.each([440, 560, 1000])('cuts no words where it is %i px wide', async (width) => {
+  it.each([440, 560, 1000])('cuts no words at a width of %i px', async (width) => {
     const page = await open(compared(own, branch, 'other'), 'dark', width);
     await page.screenshot({ path: `${pictures}branch-${width}.png` });
     const cut = await page
@@ -122,7 +122,7 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
     await page.close();
   });
 
-  it('says so while both are alike, and when one of them has ended', async () => {
+  it('says when both runs are equal, and when one of them has ended', async () => {
     const same = sessionAt('other', 'Fail node HV-01', 12);
     const page = await open(compared(own, same, 'own'));
     await page.getByText('Both runs are identical').waitFor();

@@ -87,7 +87,7 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
     await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'stepThroughPlan' });
   });
 
-  it('shows how far a long calculation has come, and stops it', async () => {
+  it('shows the progress of a long calculation, and stops it', async () => {
     const page = await open();
     await send(page, { type: 'working', values: {} });
     await send(page, { type: 'progress', done: 12, total: 64 });

@@ -159,7 +159,7 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await expect.poll(async () => (await lastSent(page))?.type).toBe('details');
   });
 
-  it('shows the rows with a failure alone, and those of a name', async () => {
+  it('filters the rows by failure and by name', async () => {
     const page = await open();
     const rows = page.locator('tbody th[scope="row"]');
     const failing = await page.locator('tr:has(td.fails)').count();
@@ -173,7 +173,7 @@ describe.skipIf(!hasBrowser)('the page of moves in a browser (needs scripts/work
     await expect.poll(() => rows.count()).toBe(table.rows.length);
   });
 
-  it('says how far it has come, what was not run, and that it was stopped', async () => {
+  it('shows its progress, the moves that were not simulated, and that it was stopped', async () => {
     const page = await blank('light', 1200);
     await send(page, { type: 'table', table });
     const [first] = tried;

@@ -1,3 +1,5 @@
+/** Checks the accessibility of a page. */
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from './harness/browser.mjs';

@@ -182,7 +182,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     expect(await page.locator('.tabs').evaluate((tabs) => tabs.scrollWidth - tabs.clientWidth)).toBe(0);
   });
 
-  it('shows how far it has come, stops, and says when the design has changed', async () => {
+  it('shows its progress, stops, and says when the design has changed', async () => {
     const page = await open({ ...table, isWorking: true, done: 3 });
     await page.locator('progress').waitFor();
     await page.getByRole('button', { name: 'Stop' }).click();

@@ -15,7 +15,7 @@ import type { ViewInput } from './input';
 import { roleEntries, secondariesOf, type NodeWithRoles } from './overview-nodes';
 import { isGhost, movableRoleCard, stateDetail } from './roles';
 
-/** The findings about cables, as the Network view shows them. */
+/** What the Network view derives from the cables: the storage switches, and the fixes of wrong cables. */
 export interface Cabling {
   readonly storageSwitches: ReadonlySet<Switch>;
   /** The switch that a wrongly cabled adapter should be plugged into. */

@@ -1,11 +1,11 @@
-// The command palette, menus, and the lists that commands ask with.
+// The command palette, menus and quick picks.
 import { until } from './until.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
 const rows = '.quick-input-widget .quick-input-list .monaco-list-row';
 
-/** What takes the keyboard closes the palette: a step that ends late gives it to the text. */
+/** The palette closes when it loses the focus, for example to a step that ends late, so it is opened several times. */
 const palette = { tries: 6, timeout: 10_000 };
 
 /**

@@ -1,12 +1,12 @@
-// What the pages complain about to the browser's console.
+// Watches the browser's console for violations of the content security policy.
 
 /** @typedef {import('playwright-core').Page} Page */
 
-/** A page that loads or runs what its policy forbids says so in these words. */
+/** The words with which the browser reports a violation. */
 const violation = /Content.Security.Policy/i;
 
 /**
- * Collects what a policy forbade in a webview, from now on. Frames of the workbench itself are not ours.
+ * Collects the violations in webviews from now on. Frames of the workbench itself are not ours.
  * @param {Page} page
  * @returns {readonly string[]} grows while the page lives
  */

@@ -3,7 +3,7 @@ import { runCommand } from './commands.mjs';
 import { until } from './until.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
-/** @typedef {{ event: string, line: string }} Standing the top frame of the call stack, and the text of the line it is at */
+/** @typedef {{ event: string, line: string }} Position the top frame of the call stack, and the text of the line it is at */
 
 const commands = {
   stepOver: 'Debug: Step Over',
@@ -31,7 +31,7 @@ export const isDebugging = (page) => page.locator('.activitybar [aria-label*="ac
 export const sessionEnded = (page) => isDebugging(page).waitFor({ state: 'detached' });
 
 /**
- * Shows the variables and the call stack of the session, once it is paused. {@link standing} reads them.
+ * Shows the variables and the call stack of the session, once it is paused. {@link currentPosition} reads them.
  * @param {Page} page
  */
 export async function showRun(page) {
@@ -62,9 +62,9 @@ const whatIsShown = (page) =>
 
 /**
  * @param {Page} page
- * @returns {Promise<Standing>} once call stack and editor agree
+ * @returns {Promise<Position>} once call stack and editor agree
  */
-export async function standing(page) {
+export async function currentPosition(page) {
   const { event, line } = await until(
     'the stopped line to be that of the call stack',
     () => whatIsShown(page),
@@ -77,15 +77,15 @@ export async function standing(page) {
  * Runs a command and waits until the session is paused at another event.
  * @param {Page} page
  * @param {keyof typeof commands} action
- * @returns {Promise<Standing>} the new event
+ * @returns {Promise<Position>} the new event
  */
 export async function stepTo(page, action) {
-  const before = await standing(page);
+  const before = await currentPosition(page);
   await debug(page, action);
   await until(
     `another event than “${before.event}”`,
     () => whatIsShown(page),
     ({ event }) => event !== '' && event !== before.event,
   );
-  return standing(page);
+  return currentPosition(page);
 }

@@ -1,4 +1,4 @@
-// The text editor: opening a file, going to a line, what is marked in it, and the fixes on offer.
+// The text editor: opening a file, going to a line, its findings and their fixes.
 import { listed, runCommand, typeInPalette } from './commands.mjs';
 import { designFile } from './design.mjs';
 import { until } from './until.mjs';
@@ -25,7 +25,7 @@ export async function openFile(page, name) {
   };
   await until(`the editor of ${name}`, isOpened, Boolean, 60_000);
   await page.locator(`${editor} .view-line`).first().waitFor();
-  // The palette offers what belongs to a language only once the editor knows the file's.
+  // The palette only offers the commands of a language once the editor has recognized it.
   await page.locator('[id="status.editor.mode"]', { hasText: 'HA Cluster Design' }).waitFor({ state: 'attached' });
 }
 
@@ -73,7 +73,7 @@ export async function typeOver({ page, folder }, name, { after, old, text }) {
  */
 export const squiggles = (page, severity) => page.locator(`${editor} .squiggly-${severity}`);
 
-/** How long the menu of fixes may take before it is asked for once more, and how often that is done. */
+/** How long to wait for the menu of fixes before it is opened again, and how often to try. */
 const menu = { waitMs: 5000, tries: 6 };
 
 /**

@@ -1,11 +1,11 @@
-// Pictures that are saved from the panel.
+// Exports diagrams from the panel.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pick } from './commands.mjs';
 import { fromMenu } from './picture.mjs';
 import { until } from './until.mjs';
 
-/** By what the menu calls a format: how its files end, and what one looks like from its first to its last byte. */
+/** By the name of a format in the menu: its file extension, and the pattern of a complete file. */
 export const formats = {
   SVG: { extension: 'svg', whole: /^<svg [^]*<\/svg>\s*$/ },
   PNG: { extension: 'png', whole: /^.PNG\r\n[^]*IEND[^]{4}$/ },
@@ -41,7 +41,7 @@ export async function saveAs(page, frame, format, name) {
 }
 
 /**
- * What a browser finds wrong with a text as an SVG file; null: nothing.
+ * Returns the browser's parse error for an SVG file; null if it has none.
  * @param {import('playwright-core').FrameLocator} frame
  * @param {string} svg
  * @returns {Promise<string | null>}

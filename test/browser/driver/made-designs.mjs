@@ -1,4 +1,4 @@
-// Designs that no example is: made for a test.
+// Generated designs for tests that no example fits.
 
 /**
  * A large design: racks of nodes, each with as many machines; one node is down, and one machine depends on what is not there.

@@ -1,4 +1,4 @@
-// What an extension shows in a webview: an outer frame that VS Code makes and, in it, the extension's document.
+// Finds the document of a webview, which is inside an outer frame of VS Code.
 
 /** @typedef {import('playwright-core').Page} Page */
 

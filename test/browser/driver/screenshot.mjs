@@ -1,4 +1,4 @@
-// Pictures of the workbench, for a person to look at.
+// Screenshots of the workbench, for a person to look at.
 import { inProject } from '../../../scripts/lib/project.mjs';
 import { saveScreenshot } from '../../../scripts/workbench/frames.mjs';
 

@@ -1,4 +1,4 @@
-// Gives a window that tests have used back the way it was opened.
+// Restores a window that tests have used to its initial state.
 import { runCommand } from './commands.mjs';
 import { isDebugging } from './debugging.mjs';
 import { until } from './until.mjs';
@@ -13,7 +13,7 @@ async function stopSessions(page) {
   });
 }
 
-/** What is not saved is lost. @param {Page} page */
+/** Closes all editors and discards unsaved changes. @param {Page} page */
 async function closeEditors(page) {
   const tabs = page.locator('.editor-group-container .tab');
   if ((await tabs.count()) === 0) return;
@@ -27,7 +27,7 @@ async function closeEditors(page) {
 }
 
 /**
- * Stops what is simulated, closes all editors and shows the files.
+ * Stops all simulations, closes all editors and shows the files.
  * @param {Page} page
  */
 export async function tidy(page) {

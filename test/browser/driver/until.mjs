@@ -1,12 +1,12 @@
-// Waiting for what is so, not for a time.
+// Waits for a condition instead of a fixed time.
 
 const usualPatienceMs = 30_000;
 const intervalMs = 50;
 
 /**
- * Asks again until the answer is right, and gives it.
+ * Calls `ask` until its answer is right, and returns that answer.
  * @template T
- * @param {string} what said when it never is
+ * @param {string} what names the condition in the error message
  * @param {() => Promise<T>} ask
  * @param {(answer: T) => unknown} isRight
  * @param {number} [patienceMs]

@@ -17,7 +17,7 @@ import { tidy } from './tidy.mjs';
  * @property {string} folder open in it, with a copy of the examples
  */
 
-/** How long a step of a test waits for what it needs: on a busy machine, much longer than on a quiet one. In ms. */
+/** The time limit for one step of a test, long enough for a busy machine. In ms. */
 const patienceMs = 60_000;
 
 const usualSettings = {
@@ -127,7 +127,7 @@ export function useWindow({ own, designs = {} } = {}) {
   after(async function () {
     const isClean = this.test?.parent?.tests.every(({ state }) => state === 'passed');
     if (!own && isClean) return;
-    // What a failed test leaves behind could make others fail.
+    // The state that a failed test leaves behind could make others fail.
     const used = own ? window : shared;
     if (!own) shared = undefined;
     await used?.page.close();

@@ -1,3 +1,5 @@
+/** Creates, shows and closes designs in the editor. */
+
 import * as vscode from 'vscode';
 
 /** Returns the folder for designs that the tests create. The open folder is a copy of the examples. */

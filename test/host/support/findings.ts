@@ -1,3 +1,5 @@
+/** Reads and waits for the diagnostics of a design, and their fixes. */
+
 import * as vscode from 'vscode';
 import { until } from './until';
 

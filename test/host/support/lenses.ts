@@ -1,3 +1,5 @@
+/** Reads the results of scenarios from the code lenses. */
+
 import * as vscode from 'vscode';
 import { until } from './until';
 

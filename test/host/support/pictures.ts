@@ -1,3 +1,5 @@
+/** Finds the tabs of the extension's webviews. */
+
 import * as vscode from 'vscode';
 import { panelType } from '../../../src/protocol/diagram-panel';
 

@@ -1,3 +1,5 @@
+/** Starts simulations as debug sessions, and controls them as a user would. */
+
 import * as vscode from 'vscode';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { languageId } from '../../../src/protocol/server';

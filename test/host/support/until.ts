@@ -1,3 +1,5 @@
+/** Waits for a condition. */
+
 /** The time limit for a condition on a busy machine, and the interval between checks. In ms. */
 const patience = 60_000;
 const interval = 20;

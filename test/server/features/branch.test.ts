@@ -27,7 +27,7 @@ function runOf(name: string): Run {
 const [one, two, other] = [runOf('one'), runOf('two'), runOf('other')];
 
 describe('two runs', () => {
-  it('share what they begin with', () => {
+  it('share their first events', () => {
     expect(sharedSteps(one, one)).toBe(one.events.length);
     expect(sharedSteps(one, other)).toBe(0);
     const shared = sharedSteps(one, two);
@@ -38,7 +38,7 @@ describe('two runs', () => {
     expect(two.events[shared]?.text).not.toBe(one.events[shared]?.text);
   });
 
-  it('are at the same step as long as they are alike', () => {
+  it('are at the same step as long as they are equal', () => {
     for (let step = 0; step <= sharedSteps(one, two); step += 1) {
       expect([alignedStep(one, step, two), alignedStep(two, step, one)]).toEqual([step, step]);
     }
@@ -48,7 +48,7 @@ describe('two runs', () => {
     ['one that is longer', one, two],
     ['one that is shorter', two, one],
     ['one that differs from the beginning', one, other],
-  ])('are never further in time than the one that leads: %s', (_, lead, follower) => {
+  ])('are aligned so that the other is never ahead of the leading one: %s', (_, lead, follower) => {
     let before = 0;
     for (let step = 0; step <= lead.events.length; step += 1) {
       const aligned = alignedStep(lead, step, follower);

@@ -55,7 +55,7 @@ async function findingsAfter(plan: HighAvailabilityPlan, texts: Readonly<Record<
 }
 
 describe('making a virtual machine highly available', () => {
-  it('begins with those outside any group, the one at the cursor first', async () => {
+  it('lists the virtual machines outside any group, the one at the cursor first', async () => {
     client.open(uri, loose);
     const listed = async (words?: string): Promise<unknown> =>
       client.request(looseMachinesRequest, {
@@ -70,7 +70,7 @@ describe('making a virtual machine highly available', () => {
     expect(await client.request(looseMachinesRequest, { uri: whole })).toEqual([]);
   });
 
-  it('says what will be built, with warnings, and the edits for this version of a text without a file', async () => {
+  it('returns the summary, the warnings and the edits for the current version of an unsaved design', async () => {
     client.open(uri, loose);
     const plan = await planOf(uri, 'VM3');
     expect(plan.checks.map(({ severity, message, range }) => [severity, message, range.start.line])).toEqual([
@@ -117,7 +117,7 @@ describe('the action that starts the wizard', () => {
   };
   const wizard = ['Make VM3 highly available… ["untitled:Untitled-1","VM3"]'];
 
-  it('is at a machine outside any group, and nowhere else', async () => {
+  it('is only offered at a virtual machine outside any group', async () => {
     client.open(uri, loose);
     expect(await titlesAt('vhd "H:')).toEqual(wizard);
     expect(await titlesAt('vhd "H:', ['refactor'])).toEqual(wizard);
@@ -125,7 +125,7 @@ describe('the action that starts the wizard', () => {
     expect(await titlesAt('virtual_machine "VM2"')).toEqual([]);
   });
 
-  it('is not there for a client that has no such command', async () => {
+  it('is not offered to a client without the command', async () => {
     client.stop();
     client = await startClient();
     client.open(uri, loose);

@@ -43,7 +43,7 @@ async function stateAt(text: string, design = twoNodes): Promise<LineState | und
 }
 
 describe('states at the ends of lines', () => {
-  it('are none while nothing runs, and none again when the run is over', async () => {
+  it('are absent before and after a simulation', async () => {
     expect(await statesIn()).toBe(null);
     await simulate(false);
     expect(await statesIn()).not.toEqual([]);
@@ -51,7 +51,7 @@ describe('states at the ends of lines', () => {
     expect(await statesIn()).toBe(null);
   });
 
-  it('are none of a file that is not open', async () => {
+  it('are absent for a file that is not open', async () => {
     expect(await client.request(lineStatesRequest, { uri: 'file:///designs/b.hacluster', ranges: everything })).toBe(
       null,
     );
@@ -67,7 +67,7 @@ describe('states at the ends of lines', () => {
     expect((await stateAt('cluster "HV-CLUSTER"'))?.text).toMatch(/^running · \d of 3 votes, 2 needed$/);
   });
 
-  it('say at the end where everything is, and what led there', async () => {
+  it('show the final owners and their causes at the end', async () => {
     await simulate(true);
     expect(await stateAt('group "VM2"')).toMatchObject({ text: 'online on HostB', tone: 'well' });
     expect(await stateAt('virtual_machine "VM2"')).toMatchObject({ text: 'online on HostB', tone: 'well' });
@@ -77,7 +77,7 @@ describe('states at the ends of lines', () => {
     expect(because.at(-1)).toBe('0 s  fail node HostA');
   });
 
-  it('are of the lines asked for alone', async () => {
+  it('are only returned for the requested lines', async () => {
     await simulate(false);
     const line = lineOf(twoNodes, 'node "HostB"');
     expect((await statesIn([{ start: line, end: line }]))?.map((state) => state.line)).toEqual([line]);

@@ -76,7 +76,7 @@ describe('the review of an import', () => {
     expect(remarks.map((one) => one.text).join(' ')).not.toMatch(/memory_reserve|release of Windows/);
   });
 
-  it('leads from what is missing to its place in the design', () => {
+  it('links each missing value to its line in the design', () => {
     const result = review([fileOf('cluster.json', JSON.stringify(collected({ Quorum: null })))]);
     const { text = '', remarks = [] } = 'refused' in result ? {} : result;
     const line = remarks.find((one) => one.text.startsWith('The quorum settings'))?.line ?? 0;
@@ -112,7 +112,7 @@ group "SQL" {
 }
 `);
 
-  it('begins with the failure that ends worse, and leads to the setting', () => {
+  it('lists the failure with a worse outcome first, and links to the setting', () => {
     const tables = collected({ Resources: machineResources('SQL', { PossibleOwners: ['HV01'] }) });
     expect(
       compareDesign(cluster, documents, { files: [fileOf('real.json', JSON.stringify(tables))], other: null }),

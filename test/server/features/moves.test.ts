@@ -119,7 +119,7 @@ describe('the table of moves', () => {
       { title: 'Tied starts on HV-03', action: 'move group Tied to HV-03' },
       ['group Tied', 'node HV-03'],
     ],
-  ])('tells of a cell %s', async (_, row, column, details, links) => {
+  ])('explains a cell %s', async (_, row, column, details, links) => {
     const { id } = await begin();
     await expect.poll(() => tried.at(-1)?.state).toBe('done');
     const found = await client.request(moveDetailsRequest, { id, row, column });
@@ -157,7 +157,7 @@ describe('the table of moves', () => {
     expect(found?.links.map(({ label }) => label)).toEqual(['Conf', 'group Lost', 'node HV-02']);
   });
 
-  it('stops when it is told to, before or after the work has begun, and is forgotten', async () => {
+  it('can be stopped before or after the work has begun, and is then discarded', async () => {
     client.stop();
     client = await startClient(undefined, { createRunner: () => new EndlessRunner() });
     client.connection.onNotification(movesTriedNotification, (params: MovesTriedParams) => void tried.push(params));
@@ -168,7 +168,7 @@ describe('the table of moves', () => {
     expect(await client.request(moveDetailsRequest, { id, row: 0, column: 0 })).toBeNull();
   });
 
-  it('gives up what was begun before for the design', async () => {
+  it('cancels earlier work on the same design', async () => {
     const first = await begin();
     const again = await client.request(verifyMovesRequest, { uri });
     const second = again.kind === 'table' ? again.table.id : 0;
@@ -177,7 +177,7 @@ describe('the table of moves', () => {
     expect(second).toBeGreaterThan(first.id);
   });
 
-  it('says once that an element has changed since; comments and scenarios are none', async () => {
+  it('reports once that an element has changed, but not for comments and scenarios', async () => {
     const outdated: unknown[] = [];
     client.connection.onNotification(movesOutdatedNotification, (params: unknown) => void outdated.push(params));
     const { id } = await begin();

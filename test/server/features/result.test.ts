@@ -163,12 +163,12 @@ describe('the result of a run', () => {
   it.each([
     ['fail node HV-01', ['ERP.', 'ERP.']],
     ['pause node HV-01', ['No running VM was interrupted.', 'Every VM that should run is running.']],
-  ])('names the virtual machines behind its figures: %s', (action, expected) => {
+  ])('names the virtual machines behind its key numbers: %s', (action, expected) => {
     const { figures } = resultFor(`${crowded}\nscenario "S" { at 0s ${action} }`);
     expect([figures[0]?.why, figures[3]?.why]).toEqual(expected);
   });
 
-  it('property: the parts of an outage follow on each other and cover it', () => {
+  it('property: the parts of an outage follow each other and cover it', () => {
     const time = fc.nat(1000);
     const window = fc.tuple(time, fc.nat(1000)).map(([from_ms, length]) => ({ from_ms, to_ms: from_ms + length + 1 }));
     fc.assert(
@@ -192,12 +192,12 @@ describe('the result of a run', () => {
     );
   });
 
-  it('as a page closes its contents if there are none', () => {
+  it('closes the empty table of contents of its HTML report', () => {
     const result = { ...resultFor(`${two}\nscenario "S" { at 0s fail node HV-01 }`), assumptions: [] };
     expect(resultReport(result, undefined, { format: 'html', origin: '' })).toContain('"Contents"></nav>');
   });
 
-  it('as a report escapes what names could mean in Markdown', () => {
+  it('escapes Markdown in names when it is written as a report', () => {
     const name = 'A | <b>*x*</b> [l](u)';
     const text = `${two}\n${machineGroup({ name: 'VM1', group: 'owner = HV-01' })}\nscenario "${name}" { at 0s fail node HV-01 }`;
     const report = resultReport(resultFor(text), undefined, markdown);

@@ -70,7 +70,7 @@ function judged(result: RunScenarioResult): JudgedScenario {
 describe('the list of scenarios', () => {
   const closed = `${folder}/closed.hacluster`;
 
-  it('has those of closed files, and the text of an open one before that of the disk', async () => {
+  it('includes closed files, and prefers the text in the editor to that on disk', async () => {
     const files = diskOf({
       [uri]: 'scenario "On the disk" { }',
       [closed]: 'scenario "Closed" { }',
@@ -160,7 +160,7 @@ describe('the list of scenarios', () => {
 });
 
 describe('a scenario that is run', () => {
-  it('is judged as by the command line, with the place of each expectation', async () => {
+  it('has the same result as on the command line, with the place of each expectation', async () => {
     const one = await started();
     one.open(uri, design);
     const told = await runCommand(['test', '-', '--format', 'json'], design);
@@ -217,7 +217,7 @@ describe('a scenario that is run', () => {
       { kind: 'refused', message: expect.stringMatching(/only a part of a design/) as unknown, range: null },
     ],
     ['is not there', design, 'Nothing', { kind: 'unknown' }],
-  ])('is refused with the reason where it %s', async (_, text, name, expected) => {
+  ])('is refused with the reason if it %s', async (_, text, name, expected) => {
     const one = await started();
     one.open(uri, text);
     expect(await one.request(runScenarioRequest, { uri, name })).toMatchObject(expected);
@@ -260,7 +260,7 @@ describe('a scenario that is run', () => {
     expect((await one.request(declaredRequest, { uri }))?.design).not.toBe(declared.design);
   });
 
-  it('has its verdict above it, which says so when the text has changed since', async () => {
+  it('shows its result in a code lens, which says when the text has changed since', async () => {
     const one = await started();
     one.open(uri, design);
     await one.request(runScenarioRequest, { uri, name: 'Holds' });
@@ -279,7 +279,7 @@ describe('a scenario that is run', () => {
     expect((await titles())[0]).toBe('$(pass) Passed, before the last change');
   });
 
-  it('is cancelled where the request is', async () => {
+  it('is canceled with its request', async () => {
     const one = await started();
     one.open(uri, design);
     const source = new CancellationTokenSource();

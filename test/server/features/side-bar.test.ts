@@ -137,7 +137,7 @@ describe('the tree', () => {
     });
   });
 
-  it('divides a long list into ranges, and finds the way to a row in them', async () => {
+  it('divides a long list into ranges, and finds the path to a row in them', async () => {
     const machines = Array.from(
       { length: 250 },
       (_, index) => `virtual_machine V${index + 1} { host = A  memory = 1MB }\n`,

@@ -28,7 +28,7 @@ function afterChoosing(source: string, label: string): string {
   );
 }
 
-describe('what the release of the design does not have', () => {
+describe('proposals that the release of the design does not support', () => {
   it.each([
     ['attributes', 'group G { ¦ }', 'priority', 'not in 2008, came with 2012'],
     ['values', 'storage S { kind = ¦ }', 'storage_spaces_direct', 'not in 2008, came with 2016'],
@@ -100,7 +100,7 @@ describe('completion offers', () => {
     expect(labelsAt(`${base}disk L { }\n${group}\n virtual_machine V { ${attribute} } }`)).toEqual(expected);
   });
 
-  it('the words that join dependencies behind one', () => {
+  it('the operators of a dependency expression after a name', () => {
     expect(labelsAt('group G { virtual_machine V { depends_on = A ¦ } }').slice(0, 2)).toEqual(['and', 'or']);
   });
 
@@ -146,14 +146,14 @@ describe('completion offers', () => {
     expect(labelsAt(`${base}scenario S {\n  at 0s fail node HostA\n  ${statement}\n}\n`)).toEqual(expected);
   });
 
-  it('states, and names of all kinds, behind expect', () => {
+  it('states, and names of all kinds, after expect', () => {
     expect(labelsAt(`${base}scenario S {\n  expect VM1 ¦\n}`)).toEqual(expect.arrayContaining(['online', 'owned']));
     const begin = labelsAt(`${base}scenario S {\n  expect ¦\n}`);
     expect(begin).toEqual(expect.arrayContaining(['VM1', 'LUN2', 'HostA', 'Orders', 'outage', 'cluster', 'group']));
     expect(begin.filter((label) => label === 'VM1')).toHaveLength(1);
   });
 
-  it('nodes with the memory they have left', () => {
+  it('nodes with their free memory', () => {
     const details = itemsAt(`${base}group G { owner = ¦ }`).map(({ label, detail }) => `${label}: ${detail ?? ''}`);
     expect(details).toEqual(['HostA: 25.9 GB free', 'Host B: 28 GB free']);
   });
@@ -167,7 +167,7 @@ describe('completion offers', () => {
     ]);
   });
 
-  it('as much as the letters choose where there are thousands', () => {
+  it('only the names that match the typed letters if there are thousands', () => {
     const many = Array.from({ length: 500 }, (_, index) => `virtual_machine V${index} { }\n`).join('');
     const subject = subjectOf(`${many}nlb_cluster N { members = [¦] }`);
     expect(completionAt(subject, subject.cursor, true)).toMatchObject({ isIncomplete: true });
@@ -206,7 +206,7 @@ describe('sizes that fit', () => {
     expect(labelsAt(base + source)).toEqual(expected);
   });
 
-  it('no attribute is followed by a block', () => {
+  it('no block as the value of an attribute', () => {
     for (const [keyword, { attributes }] of Object.entries<BlockSchema>(blocks)) {
       for (const name of Object.keys(attributes)) {
         const items = itemsAt(`${base}${keyword} X { ${name} = ¦ }`);
@@ -231,7 +231,7 @@ describe('blocks of this design', () => {
     ['vm', base, 'vhd "G:\\VM2\\os.vhd"'],
     ['vm', shared, 'vhd "C:\\ClusterStorage\\Volume1\\VM2\\os.vhd"'],
     ['scenario', base, 'at 0s fail node HostA\n\n  expect VM1 online within 10m'],
-  ])('%s has no finding but that nothing uses it yet', (label, design, expected) => {
+  ])('%s has no finding, except that nothing uses it yet', (label, design, expected) => {
     const text = filledIn(afterChoosing(`${design}¦\n`, label));
     expect(text).toContain(expected);
     const graveIn = (one: string): readonly string[] =>
@@ -243,7 +243,7 @@ describe('blocks of this design', () => {
   });
 });
 
-describe('what is chosen is written', () => {
+describe('the selected proposal is inserted', () => {
   it.each([
     ['in quotes where the name needs them', 'group G { owner = b¦ }', 'Host B', 'group G { owner = "Host B" }'],
     ['in the quotes that are there', 'group G { owner = "H¦" }', 'HostA', 'group G { owner = "HostA" }'],
@@ -262,7 +262,7 @@ describe('what is chosen is written', () => {
     expect(afterChoosing(base + source, label)).toBe(base + expected);
   });
 
-  it('without placeholders for a client that has none', () => {
+  it('without placeholders for a client that does not support them', () => {
     const item = itemsAt('node N { ¦ }', false).find(({ label }) => label === 'networks');
     expect(item).toMatchObject({ textEdit: { newText: 'networks = [' } });
     expect(item?.insertTextFormat).toBeUndefined();

@@ -45,7 +45,7 @@ describe('diagnostics', () => {
     expect(next.kind === 'full' && next.items.map(({ code }) => code)).not.toContain('language/unknown-attribute');
   });
 
-  it('are pushed to a client that cannot ask for them, and taken back when the file is closed', async () => {
+  it('are pushed to a client that cannot pull them, and cleared when the file is closed', async () => {
     client = await startClient({});
     client.open(uri, rangeOf(misspelt).text);
     await expect
@@ -56,14 +56,14 @@ describe('diagnostics', () => {
     await expect.poll(() => client.pushed.at(-1)).toEqual({ uri, diagnostics: [] });
   });
 
-  it('are none for a correct design and for a document that is not open', async () => {
+  it('are empty for a correct design and for a document that is not open', async () => {
     client = await startClient();
     client.open(uri, twoNodes);
     expect((await client.findings(uri)).filter(({ severity }) => severity === 1)).toEqual([]);
     expect(await client.findings('file:///designs/other.hacluster')).toEqual([]);
   });
 
-  it('come for the whole text where the client sends it as a whole, and for several changes at once', async () => {
+  it('follow a change of the whole text, and several changes at once', async () => {
     client = await startClient();
     client.open(uri, '');
     const { text, range } = rangeOf(misspelt);
@@ -93,7 +93,7 @@ describe('quick fixes', () => {
     });
   });
 
-  it('come without a version for a client that knows none, and not at all where something else is wanted', async () => {
+  it('have no version for a client without versions, and are left out if another kind is requested', async () => {
     client = await startClient({ textDocument: vscodeCapabilities.textDocument ?? {} });
     const { text, range } = rangeOf(misspelt);
     client.open(uri, text);
@@ -115,7 +115,7 @@ group G {
 }
 `;
 
-  it('is written out, and taken back', async () => {
+  it('is changed to the long form, and back to the short one', async () => {
     client = await startClient();
     const { text, range } = rangeOf(short);
     client.open(uri, text);

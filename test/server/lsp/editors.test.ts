@@ -118,7 +118,7 @@ const design = (memory: string): string =>
   ].join('\n');
 
 describe.each(Object.entries(editors))('%s', (_, capabilities) => {
-  it('shows late findings, and what an edit changes in another open file, each once', async () => {
+  it('shows the findings of simulations, and those that an edit causes in another open file, each once', async () => {
     const editor = await startEditor(capabilities);
     const codes = (uri: string): readonly string[] =>
       editor.shown(uri).flatMap((one) => /capacity\/not-tolerant|language\/unresolved-reference/.exec(one) ?? []);
@@ -153,7 +153,7 @@ describe('an included file that is opened alone', () => {
   });
 });
 
-it('an editor that sends the whole text for each edit has only the changed declarations read again', async () => {
+it('only the changed declarations are parsed again if an editor sends the whole text for each edit', async () => {
   const toServer = new PassThrough();
   const server = createConnection(new StreamMessageReader(toServer), new StreamMessageWriter(new PassThrough()));
   const editor = createProtocolConnection(

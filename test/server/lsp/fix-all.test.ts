@@ -64,7 +64,7 @@ function after(action: CodeAction, file: string, version: number | null, text: s
 }
 
 describe('fix all', () => {
-  it('is offered without its edit, and gives it when it is chosen: what the command line would write', async () => {
+  it('is offered without its edit, and resolves to the same edit as on the command line', async () => {
     client = await startClient(waiting);
     client.open(uri, broken);
     const [action, ...others] = await offered(everything, ['source.fixAll']);
@@ -77,7 +77,7 @@ describe('fix all', () => {
     expect(fixed).toContain('memory_reserve = 2GB');
   });
 
-  it('changes no more than has to be', async () => {
+  it('changes only the text that has to change', async () => {
     client = await startClient(waiting);
     client.open(uri, broken);
     const { edit } = await resolved((await offered(everything, [kind]))[0]);
@@ -99,7 +99,7 @@ describe('fix all', () => {
     expect(await offered(everything, [only])).toHaveLength(count);
   });
 
-  it('is not offered with what there is at a place, nor where nothing can be fixed', async () => {
+  it('is not offered among the actions at a position, or if nothing can be fixed', async () => {
     client = await startClient(waiting);
     client.open(uri, broken);
     expect((await offered(everything)).map((one) => one.kind)).not.toContain(kind);
@@ -107,7 +107,7 @@ describe('fix all', () => {
     expect(await offered(everything, ['source'])).toEqual([]);
   });
 
-  it('has its edit at once for a client that cannot wait', async () => {
+  it('includes its edit at once for a client that cannot resolve actions', async () => {
     client = await startClient();
     client.open(uri, broken);
     const [action] = await offered(everything, [kind]);
@@ -115,7 +115,7 @@ describe('fix all', () => {
     expect((await offered(everything)).map(({ title }) => title)).not.toContain(`Fix all: ${missing}`);
   });
 
-  it('gives nothing for a text that has changed since', async () => {
+  it('returns no edit if the text has changed since', async () => {
     client = await startClient(waiting);
     client.open(uri, broken);
     const [action] = await offered(everything, [kind]);
@@ -171,7 +171,7 @@ describe('fix all of a kind', () => {
     expect(fixed).toContain('"VM1 Configuration" and LUN1');
   });
 
-  it('is not offered where one finding has that code', async () => {
+  it('is not offered if only one finding has that code', async () => {
     client = await startClient(waiting);
     const text = twoNodes.replace('"VM2 Configuration" and LUN2', '"VM2 Configuration"');
     client.open(uri, text);

@@ -33,7 +33,7 @@ async function typed(source: string): Promise<string> {
     );
 }
 
-describe('layout while typing', () => {
+describe('formatting while typing', () => {
   it.each([
     ['a brace lays out the block that it ends', 'node A {\nmemory=8GB\n  }¦\n', 'node A {\n  memory = 8GB\n}\n'],
     [
@@ -60,7 +60,7 @@ describe('layout while typing', () => {
     expect(await typed(source)).toBe(expected);
   });
 
-  it('costs no more in a long file, and counts lines from its beginning', async () => {
+  it('formats the right lines at the end of a long file', async () => {
     const before = 'node   X { memory = 1GB }\n'.repeat(500);
     expect(await typed(`${before}\nnode A {\nmemory=8GB\n}¦\n`)).toBe(`${before}\nnode A {\n  memory = 8GB\n}\n`);
   });

@@ -13,7 +13,7 @@ function freeIn(text: string): readonly (readonly [string, number])[] {
   return [...freeMemoryOfNodes(subjectOf(text).design.cluster)].map(([key, mb]) => [key, mb / mbPerGb]);
 }
 
-describe('memory left on the nodes', () => {
+describe('the free memory of the nodes', () => {
   const nodes = 'node A { memory = 16GB }\nnode B { memory = 8GB  memory_reserve = 1GB }\n';
 
   it.each([
@@ -56,7 +56,7 @@ describe('memory left on the nodes', () => {
     ['where one node has no figure', 'node A { memory = 1GB }\nnode B { }'],
     ['where there is one node', 'node A { memory = 1GB }'],
     ['where the other is down', 'node A { memory = 1GB }\nnode B { memory = 1GB  state = down }'],
-  ])('after a failure says nothing %s', (_, text) => {
+  ])('is not calculated after a failure %s', (_, text) => {
     expect(afterFailures(subjectOf(text).design.cluster).size).toBe(0);
   });
 
@@ -87,7 +87,7 @@ describe('memory left on the nodes', () => {
     [2048 * mbPerGb, '2048 GB free'],
     [-512, '512 MB short'],
     [0, '0 MB free'],
-  ])('%d MB in words', (mb, free) => {
+  ])('formats %d MB', (mb, free) => {
     expect(describeFreeMemory(mb)).toBe(free);
   });
 });

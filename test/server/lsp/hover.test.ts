@@ -12,7 +12,7 @@ function hover(source: string): { readonly over: string; readonly says: string }
   return { over, says: MarkupContent.is(found.contents) ? found.contents.value : '' };
 }
 
-describe('what a design says is text, whatever Markdown makes of it', () => {
+describe('text from a design is escaped in Markdown', () => {
   it.each([
     ['an entity', 'R&amp;D', String.raw`**R\&amp;D**`],
     ['an address', 'https://example.com', String.raw`**https\://example.com**`],
@@ -112,7 +112,7 @@ describe('hover says', () => {
     expect(hover(source)).toBeNull();
   });
 
-  it('what is right beside a broken declaration', () => {
+  it('the details of an element next to a broken declaration', () => {
     expect(hover(`group "A {\n = = ( [\n${base}group G { owner = Host¦A }`)?.says).toContain('25.9 GB free');
   });
 });

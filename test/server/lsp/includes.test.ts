@@ -89,7 +89,7 @@ describe('over all files of the design', () => {
     ]);
   });
 
-  it('rename is refused where any design of the part has the name already, and says in which file', async () => {
+  it('rename is refused if any design of the file already has the name, and says in which file', async () => {
     client = await startClient();
     client.open(other, `${head}include "parts/disks.hacluster"\ndisk LUN9 { storage = SAN }\n`);
     openMarked(client, { [whole]: files[whole] });
@@ -106,7 +106,7 @@ describe('over all files of the design', () => {
     expect(found?.map(({ location }) => location.uri)).toEqual([disks]);
   });
 
-  it('faults and pictures asked for from a part are those of the design', async () => {
+  it('faults and diagrams that are requested for an included file are those of the whole design', async () => {
     client = await startClient();
     openMarked(client, files);
     const faults = await client.request(faultsRequest, { uri: disks });

@@ -92,7 +92,7 @@ describe('over the connection', () => {
     expect(await client.connection.sendRequest(DocumentHighlightRequest.type, at('networks = [LAN'))).toHaveLength(3);
   });
 
-  it('rename, and why not', async () => {
+  it('rename, and the reason for a refusal', async () => {
     const place = at('networks = [LAN');
     expect(await client.connection.sendRequest(PrepareRenameRequest.type, place)).toMatchObject({ placeholder: 'LAN' });
     const edit = await client.connection.sendRequest(RenameRequest.type, { ...place, newName: 'Front' });
@@ -132,7 +132,7 @@ describe('over the connection', () => {
     expect(all?.data.length).toBeGreaterThan(500);
   });
 
-  it('semantic tokens after an edit: what changed', async () => {
+  it('semantic tokens after an edit contain only the changes', async () => {
     const before = await client.connection.sendRequest(SemanticTokensRequest.type, { textDocument });
     const start = at('networks = [LAN').position;
     client.change(uri, 2, [{ range: { start, end: start }, text: ', Heartbeat' }]);

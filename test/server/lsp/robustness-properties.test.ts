@@ -88,8 +88,8 @@ const mutated = fc
   )
   .map((edits) => edits.reduce((text, { at, length, put }) => text.slice(0, at) + put + text.slice(at + length), base));
 
-describe('whatever the text', () => {
-  it('every feature answers, and with places inside it', () => {
+describe('for any text', () => {
+  it('every feature answers, with positions inside the text', () => {
     fc.assert(
       fc.property(mutated, fc.double({ min: 0, max: 1, noNaN: true }), (text, share) => {
         const document = createDocument(uri, text);
@@ -135,7 +135,7 @@ describe('whatever the text', () => {
     'node X {{{ ',
     'scenario S {\n at 1 2 3 expect\n expect',
     'disk D { volume "',
-  ])('what is broken (%s) takes nothing from the declarations after it', (broken) => {
+  ])('a syntax error (%s) does not affect the declarations after it', (broken) => {
     const plain = createDocument(uri, base);
     const beside = createDocument(uri, `${broken}\n${base}`);
     const lines = broken.split('\n').length;

@@ -149,7 +149,7 @@ describe('a very large document', () => {
   it.each([
     [10, '32 lenses', '11 symbols, 10 in them'],
     [4000, '2 lenses', '4001 symbols, 0 in them'],
-  ])('of %i groups gives the editor no more than it can take: %s, %s', (groups, lenses, symbols) => {
+  ])('of %i groups limits its lenses and outline: %s, %s', (groups, lenses, symbols) => {
     const { document } = subjectOf(designOf(groups));
     const outline = symbolsOf(document);
     const inner = outline.reduce((sum, { children = [] }) => sum + children.length, 0);

@@ -1,3 +1,5 @@
+/** Parses designs with markers for the cursor and ranges, for the tests of the language features. */
+
 import { createDocument } from '../../../src/language/document';
 import type { Position, Range } from '../../../src/language/span';
 import { readDesign } from '../../../src/model/design';

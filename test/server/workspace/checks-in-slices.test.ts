@@ -19,7 +19,7 @@ const none: readonly Finding[] = [];
 const nothingToPrepare = (): boolean => false;
 
 describe('the check of a version', () => {
-  it('is begun by whoever asks first, and done once', async () => {
+  it('is started by the first request, and runs once', async () => {
     const done: string[] = [];
     const check = createCheck(slices('a', 2, done), undefined, nothingToPrepare);
     expect(done).toEqual([]);
@@ -29,7 +29,7 @@ describe('the check of a version', () => {
     expect(done).toEqual(['a 0', 'a 1']);
   });
 
-  it('goes on to its end at once where somebody cannot wait', () => {
+  it('is finished at once for a caller that cannot wait', () => {
     const done: string[] = [];
     const check = createCheck(slices('a', 3, done), undefined, nothingToPrepare);
     check.runSlice();
@@ -38,7 +38,7 @@ describe('the check of a version', () => {
     expect(done).toEqual(['a 0', 'a 1', 'a 2']);
   });
 
-  it('waits for that of the version before, whoever asks for either', () => {
+  it('waits for the check of the previous version, in any order of requests', () => {
     const done: string[] = [];
     const first = createCheck(slices('a', 2, done), undefined, nothingToPrepare);
     first.runSlice();
@@ -48,7 +48,7 @@ describe('the check of a version', () => {
     expect(first.finished()).toBeUndefined();
   });
 
-  it('fails by itself: the next one is made all the same', async () => {
+  it('does not prevent the next check if it fails', async () => {
     const done: string[] = [];
     const first = createCheck(slices('a', 1, done, true), undefined, nothingToPrepare);
     const second = createCheck(slices('b', 1, done), first, nothingToPrepare);
@@ -58,7 +58,7 @@ describe('the check of a version', () => {
     expect(second.findings()).toBe(none);
   });
 
-  it('prepares for the next one once it is at its end', async () => {
+  it('prepares the next check when it has ended', async () => {
     const done: string[] = [];
     let left = 3;
     const check = createCheck(slices('a', 1, done), undefined, () => {
@@ -76,7 +76,7 @@ describe('an analysis', () => {
   const machines = Array.from({ length: 200 }, (_, index) => `group G${index} { owner = Nobody${index} }`).join('\n');
   const text = `cluster C { }\nnode A { }\n${machines}\n`;
 
-  it("has its design before its findings, and those of an edit made meanwhile are the edit's", async () => {
+  it('has its design before its findings, and an edit in between gets its own findings', async () => {
     const analyses = createAnalyses();
     const document = createDocument('a', text);
     const gathered = gather(document, () => ({ missing: 'there is none.' }));

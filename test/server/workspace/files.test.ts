@@ -33,12 +33,12 @@ symlinkSync(folder, path.join(folder, 'parts', 'round'));
 
 const files = nodeFiles(noFiles);
 
-describe('files of this machine', () => {
+describe('local files', () => {
   it('are read without their byte order mark', async () => {
     expect(await files.read(plain)).toEqual({ text: 'node A { }\n' });
   });
 
-  it('are read in the encoding they have', async () => {
+  it('are read in their own encoding', async () => {
     expect(await files.read(utf16)).toEqual({ text: 'node Ä { }' });
     expect(await files.read(legacy)).toEqual({ text: 'node Ä { }', isLegacy: true });
   });
@@ -49,12 +49,12 @@ describe('files of this machine', () => {
     ['one beyond all bounds', huge, /^it is larger than 32 MB/],
     ['one that has no end', 'file:///dev/zero', /^it is not a regular file/],
     ['an address that is no path', 'file:///a%2Fb', /./],
-  ])('say why not: %s', async (_, uri, reason) => {
+  ])('give the reason if they cannot be read: %s', async (_, uri, reason) => {
     const found = await files.read(uri);
     expect('missing' in found && found.missing).toMatch(reason);
   });
 
-  it.skipIf(process.platform === 'win32')('a pipe is not waited for', async () => {
+  it.skipIf(process.platform === 'win32')('do not block on a pipe', async () => {
     const pipe = path.join(folder, 'pipe');
     execFileSync('mkfifo', [pipe]);
     expect(await files.read(pathToFileURL(pipe).href)).toMatchObject({
@@ -62,7 +62,7 @@ describe('files of this machine', () => {
     });
   });
 
-  it('are found in the folders of the workspace: not where nothing of the user is, and not by way of links', async () => {
+  it('are found in the folders of the workspace, except in ignored folders and through links', async () => {
     const found = await files.find([folderUri]);
     expect(found.map((uri) => uri.slice(folderUri.length))).toEqual([
       ...[
@@ -76,7 +76,7 @@ describe('files of this machine', () => {
     expect(await files.find([`${folderUri}/nowhere`])).toEqual([]);
   });
 
-  it('others are left to the editor', async () => {
+  it('do not include other URI schemes, which are left to the editor', async () => {
     const editor: FileReader = {
       read: (uri) => Promise.resolve({ text: uri }),
       find: (folders) => Promise.resolve(folders.map((one) => `${one}/x.hacluster`)),

@@ -51,7 +51,7 @@ function changeOnDisk(...uris: readonly string[]): void {
 }
 
 describe('a design in several files', () => {
-  it('is one: its parts are read from the disk, those of parts too', async () => {
+  it('is read from disk with its included files, also nested ones', async () => {
     client = await startClient(vscodeCapabilities, {
       files: diskOf({ [storage]: texts.storage, [disks]: texts.disks }),
     });
@@ -59,7 +59,7 @@ describe('a design in several files', () => {
     expect(await errorsIn(whole)).toEqual([]);
   });
 
-  it('counts what the editor has of a part, not the disk', async () => {
+  it('prefers the text in the editor to that on disk', async () => {
     const files = diskOf({ [storage]: texts.storage, [disks]: texts.disks });
     client = await startClient(vscodeCapabilities, { files });
     client.open(whole, design);
@@ -72,7 +72,7 @@ describe('a design in several files', () => {
     expect(await errorsIn(whole)).toEqual([]);
   });
 
-  it('names a file that is not there, and one that is included twice, where it is included', async () => {
+  it('reports a missing file, and one that is included twice, at the include', async () => {
     const files = diskOf({ [storage]: `${texts.storage}include "../whole.hacluster"\n`, [disks]: texts.disks });
     client = await startClient(vscodeCapabilities, { files });
     client.open(whole, `${design}include "nowhere.hacluster"\ninclude "parts/disks.hacluster"\n`);
@@ -85,13 +85,13 @@ describe('a design in several files', () => {
     expect(await errorsIn(storage)).toEqual(['1 language/duplicate-name', '2 language/duplicate-name']);
   });
 
-  it('is read by itself where the file is not saved yet', async () => {
+  it('is read alone if the file is not saved yet', async () => {
     client = await startClient();
     client.open('untitled:Untitled-1', 'cluster C { }\ninclude "a.hacluster"\n');
     expect(await messagesIn('untitled:Untitled-1')).toContain('this file has no folder yet: save it first.');
   });
 
-  it('knows one file by all spellings of its address', async () => {
+  it('recognizes a file by all spellings of its URI', async () => {
     client = await startClient();
     client.open('file:///c%3A/d/a.hacluster', `${head}include "C:\\D\\B.hacluster"\n${group}`);
     client.open('file:///C:/d/b.hacluster', 'disk LUN1 { }\n');
@@ -99,10 +99,10 @@ describe('a design in several files', () => {
   });
 });
 
-describe('findings land in the file they belong to', () => {
+describe('findings in an included file are', () => {
   const files = (): ReturnType<typeof diskOf> => diskOf({ [storage]: texts.storage, [disks]: faultyDisks });
 
-  it('pushed for a part that is not open, to a client that cannot take them with those of the design', async () => {
+  it('pushed for a closed file, to a client without related documents', async () => {
     client = await startClient(vscodeCapabilities, { files: files() });
     client.open(whole, design);
     expect(await errorsIn(whole)).toEqual([]);
@@ -122,7 +122,7 @@ describe('findings land in the file they belong to', () => {
     await expect.poll(() => pushedFor(disks)).toEqual([]);
   });
 
-  it('given as related documents to a client that takes them, and cleared there', async () => {
+  it('reported and cleared as related documents for a client that supports them', async () => {
     const diagnostic = { ...vscodeCapabilities.textDocument?.diagnostic, relatedDocumentSupport: true };
     client = await startClient({ ...vscodeCapabilities, textDocument: { diagnostic } }, { files: files() });
     client.open(whole, design);
@@ -137,7 +137,7 @@ describe('findings land in the file they belong to', () => {
     expect(client.pushed).toEqual([]);
   });
 
-  it('pushed for every file to a client that never asks', async () => {
+  it('pushed for every file to a client that never pulls', async () => {
     client = await startClient({}, { files: files() });
     client.open(whole, design);
     await expect.poll(() => pushedFor(disks)).toEqual(['0 language/unresolved-reference']);
@@ -160,8 +160,8 @@ describe('findings land in the file they belong to', () => {
   });
 });
 
-describe('the disk is followed', () => {
-  it('a part that changes, goes and comes back', async () => {
+describe('changes on disk', () => {
+  it('an included file is followed when it changes, is deleted and comes back', async () => {
     const files = diskOf({ [storage]: texts.storage, [disks]: texts.disks });
     client = await startClient(vscodeCapabilities, { files });
     client.open(whole, design);
@@ -177,7 +177,7 @@ describe('the disk is followed', () => {
     expect(await errorsIn(whole)).toEqual([]);
   });
 
-  it('the client is asked to ask again for the files that it shows', async () => {
+  it('the client is asked to refresh the files that it shows', async () => {
     const files = diskOf({ [storage]: texts.storage, [disks]: texts.disks });
     let refreshed = 0;
     const capabilities: ClientCapabilities = {
@@ -200,7 +200,7 @@ describe('the disk is followed', () => {
     expect(await errorsIn(whole)).not.toEqual([]);
   });
 
-  it('nothing is read for a design without parts', async () => {
+  it('nothing is read for a design without includes', async () => {
     const files = diskOf({ [storage]: texts.storage });
     client = await startClient(vscodeCapabilities, { files, folder });
     client.open(whole, head);
@@ -209,16 +209,16 @@ describe('the disk is followed', () => {
   });
 });
 
-describe('a part', () => {
+describe('an included file', () => {
   const part = 'disk LUN1 { storage = SAN }\ngroup H { owner = Z }\n';
 
-  it('alone: only what needs no reference is checked', async () => {
+  it('gets only the checks that need no references if it is alone', async () => {
     client = await startClient();
     client.open(disks, `${part}disk LUN1 { storage = SAN }\nnode A { memry = 1GB }\n`);
     expect(await errorsIn(disks)).toEqual(['3 language/unknown-attribute', '2 language/duplicate-name']);
   });
 
-  it('is checked inside an open design that takes it in', async () => {
+  it('is checked inside an open design that includes it', async () => {
     client = await startClient(vscodeCapabilities, { files: diskOf({ [storage]: texts.storage }) });
     client.open(disks, part);
     expect(await errorsIn(disks)).toEqual([]);
@@ -228,7 +228,7 @@ describe('a part', () => {
     expect(await errorsIn(disks)).toEqual([]);
   });
 
-  it('is checked inside a design of the workspace that nobody has open', async () => {
+  it('is checked inside a closed design of the workspace', async () => {
     const files = diskOf({ [whole]: design, [storage]: texts.storage, [other]: head });
     client = await startClient(vscodeCapabilities, { files, folder });
     client.open(disks, part);
@@ -262,7 +262,7 @@ describe('a part', () => {
 });
 
 describe('files that only the editor can read', () => {
-  it('are asked of it', async () => {
+  it('are requested from the editor', async () => {
     const kept = new Map([
       ['vfs://x/parts/storage.hacluster', texts.storage],
       ['vfs://x/parts/disks.hacluster', texts.disks],
@@ -283,7 +283,7 @@ describe('files that only the editor can read', () => {
     expect(await errorsIn('vfs://x/parts/disks.hacluster')).toEqual(['0 language/unresolved-reference']);
   });
 
-  it('are missing where it does not offer them', async () => {
+  it('are missing if the editor does not provide them', async () => {
     client = await startClient();
     client.open(whole, design);
     expect(await messagesIn(whole)).toContain('this editor cannot read files of this type.');

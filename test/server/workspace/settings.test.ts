@@ -64,7 +64,7 @@ function withRules(rules: string): string {
   return broken.replace('  quorum {', `  rules { ${rules} }\n  quorum {`);
 }
 
-describe('severities of one’s own', () => {
+describe('the severities in the user settings', () => {
   it.each([
     ['no setting', undefined, broken, 'error'],
     ['off', { [code]: 'off' }, broken, undefined],
@@ -83,7 +83,7 @@ describe('severities of one’s own', () => {
     expect(await severityOf(uri)).toBe(severity);
   });
 
-  it('cannot turn off what leaves unclear what a design means', async () => {
+  it('cannot turn off errors that block the simulation', async () => {
     await start({ [uri]: { 'language/syntax': 'off', 'language/unused': 'off' } });
     client.open(uri, `${twoNodes}\ndisk {`);
     expect(await severityOf(uri, 'language/syntax')).toBe('error');
@@ -92,7 +92,7 @@ describe('severities of one’s own', () => {
     ]);
   });
 
-  it('say once in the log what has no effect', async () => {
+  it('log a setting without effect once', async () => {
     const setting = { 'vm/storage-dependency-mising': 'off', [code]: 'fatal', constructor: 'off' };
     await start({ [uri]: setting, [other]: setting });
     client.open(uri, broken);
@@ -115,7 +115,7 @@ describe('severities of one’s own', () => {
     expect([await severityOf(uri), await severityOf(other)]).toEqual(['hint', 'error']);
   });
 
-  it('hold as soon as they are changed', async () => {
+  it('apply as soon as they are changed', async () => {
     const settings: Record<string, unknown> = {};
     const seen = await start(settings);
     client.open(uri, broken);
@@ -131,7 +131,7 @@ describe('severities of one’s own', () => {
     await expect.poll(() => severityOf(uri)).toBe('error');
   });
 
-  it('are followed where diagnostics are pushed', async () => {
+  it('also apply to pushed diagnostics', async () => {
     const settings: Record<string, unknown> = { [uri]: { [code]: 'off' } };
     await start(settings, { workspace: capabilities.workspace ?? {} });
     const last = (): unknown => client.pushed.at(-1)?.diagnostics.map((one) => one.code);
@@ -142,7 +142,7 @@ describe('severities of one’s own', () => {
     await expect.poll(last).toContain(code);
   });
 
-  it('leave no fix for what is not shown', async () => {
+  it('hide the fixes of findings that are turned off', async () => {
     await start({ [uri]: { [code]: 'off' } });
     client.open(uri, broken);
     expect(await client.codeActions(uri, everything, ['quickfix'])).toEqual([]);

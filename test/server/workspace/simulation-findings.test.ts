@@ -23,7 +23,7 @@ async function codesOf(one: TestClient): Promise<readonly unknown[]> {
   return (await one.findings(uri)).map((finding) => finding.code);
 }
 
-describe('findings that take runs of the simulation', () => {
+describe('findings that need simulations', () => {
   it('reach a client that pulls diagnostics, and disappear with the edits that fix them', async () => {
     let refreshed = 0;
     const able: ClientCapabilities = {
@@ -54,7 +54,7 @@ describe('findings that take runs of the simulation', () => {
     expect(await late()).toEqual([code]);
   });
 
-  it('are pushed to a client that does not ask, for the version they were found in', async () => {
+  it('are pushed to a client that does not pull, for the version they were found in', async () => {
     const one = await startClient({});
     client = one;
     one.open(uri, design);

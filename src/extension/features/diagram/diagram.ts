@@ -160,7 +160,6 @@ export async function exportDiagram(panel: DiagramPanel, server: DesignServer): 
 }
 
 /** The formats of *Export Diagram…*: images, and text for other tools. */
-
 export const formats = [
   { format: 'svg', label: 'SVG', description: 'sharp at any size, for documents and web pages', extension: 'svg' },
   { format: 'png', label: 'PNG', description: 'pixels at twice the size', extension: 'png' },

@@ -43,7 +43,7 @@ import { decodeText, importChosen, inputFiles, refusalOf, type ChosenImport } fr
 
 type Compared = Pick<CompareParams, 'files' | 'other'>;
 
-/** Reads what the design is compared with. Throws `ImportError`. */
+/** Reads the cluster or design to compare with. Throws `ImportError`. */
 function otherSide({ files, other }: Compared, { name }: Cluster): ChosenImport<ComparedSide> {
   const inputs = inputFiles(files);
   const [first] = inputs;

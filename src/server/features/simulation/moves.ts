@@ -1,4 +1,4 @@
-/** Lists the groups of a design and the nodes to which they can move, for *Move Role*. */
+/** Lists the groups of a design and the nodes to which they can move, for *Move or Migrate Role…*. */
 
 import { stateViewOf } from '../../../diagram/state-view';
 import { writeName } from '../../../language/tokens';

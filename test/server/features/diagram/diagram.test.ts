@@ -30,7 +30,7 @@ describe('diagrams', () => {
     expect(idsOf(result)).toEqual(expect.arrayContaining([...ids]));
   });
 
-  it('are of the newest text', async () => {
+  it('show the newest text', async () => {
     client = await startClient();
     client.open(uri, twoNodes);
     const line = lineOf(twoNodes, 'storage "SAN1"');
@@ -41,7 +41,7 @@ describe('diagrams', () => {
     expect(idsOf(result)).toContain('node:HostC');
   });
 
-  it('are withheld with the line while the text cannot be read, unless the panel has none', async () => {
+  it('are replaced by the line of a syntax error, unless the panel has no diagram yet', async () => {
     client = await startClient();
     client.open(uri, twoNodes.replace('lun     = 2', 'lun     = '));
     const result = await client.request(diagramRequest, { uri, width, view: 'storage' });
@@ -55,7 +55,7 @@ describe('diagrams', () => {
     expect(await client.request(diagramRequest, { uri, width, view: 'storage' })).toEqual({ kind: 'unknown' });
   });
 
-  it('lay out once more at most for requests that arrive together', async () => {
+  it('need at most one more layout for requests that arrive together', async () => {
     const inner = inlineLayout();
     let openGate = (): void => undefined;
     const gate = new Promise<void>((resolve) => {
@@ -83,7 +83,7 @@ describe('diagrams', () => {
     expect(together).toBe(2 * (runs - together));
   });
 
-  it('fail alone: the log has the version, and the next one works', async () => {
+  it('log an internal error with the version, and the next request works', async () => {
     const inner = inlineLayout();
     let broken = true;
     const layout: LayoutEngine = {
@@ -114,7 +114,7 @@ describe('shapes and the text', () => {
     expect(found).toMatchObject({ uri, range: { start: { line: lineOf(twoNodes, text) } } });
   });
 
-  it('a shape that is not there is declared nowhere', async () => {
+  it('an unknown shape has no declaration', async () => {
     client = await startClient();
     client.open(uri, twoNodes);
     expect(await client.request(locateRequest, { uri, id: 'node:HostZ' })).toBeNull();

@@ -50,7 +50,7 @@ describe('the details of a shape', () => {
     expect(details?.findings).toEqual([]);
   });
 
-  it('has its findings with their place and the fix that comes first', async () => {
+  it('include its findings, with their place and preferred fix', async () => {
     client = await startClient();
     client.open(uri, broken);
     const details = await client.request(shapeDetailsRequest, { uri, view: 'dependencies', id: 'resource:VM1' });

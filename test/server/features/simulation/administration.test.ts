@@ -14,7 +14,7 @@ function within(block: string, text: string): string {
   return isResource ? `group G { ${block} X { ${text} } }` : `${block} X { ${text} }`;
 }
 
-describe('what administrators set', () => {
+describe('administrative settings', () => {
   it.each([
     ['network', 'virtual_switches'],
     ['virtual_machine', 'protected_network'],

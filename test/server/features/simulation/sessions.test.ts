@@ -56,7 +56,7 @@ describe('a simulation in the server', () => {
     });
   });
 
-  it('is what the diagram shows while it runs, and no longer than that', async () => {
+  it('is shown in the diagram only while it runs', async () => {
     expect((await shape('node:HostA'))?.state).toBe('up');
     begin('one', ['0s fail node HostA']);
     const result = await client.request(diagramRequest, { uri, view: 'storage', width: 540 });
@@ -75,7 +75,7 @@ describe('a simulation in the server', () => {
     expect((await shape('disk:LUN2'))?.state).toBe('online');
   });
 
-  it('keeps its own text while the design is edited, and names lines of the new one', async () => {
+  it('keeps its own text while the design is edited, and reports lines of the new text', async () => {
     begin('one', ['0s fail node HostA']);
     const top = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
     client.change(uri, 2, [{ range: top, text: '# a line above\n\n' }]);
@@ -95,7 +95,7 @@ describe('a simulation in the server', () => {
     expect(client.debugMessages.at(-1)?.message).toMatchObject({ body: { breakpoints: [{ verified: true, line }] } });
   });
 
-  it('refuses a design that leaves open what it means, and names the line', async () => {
+  it('refuses a design with a blocking error, and names the line', async () => {
     client.change(uri, 2, [{ text: twoNodes.replace('lun     = 2', 'lun     = ') }]);
     ask('one', 'initialize', { adapterID: 'hacluster', pathFormat: 'path' });
     ask('one', 'launch', { program: uri, faults: ['0s fail node HostA'] });
@@ -126,7 +126,7 @@ describe('a simulation in the server', () => {
     ['evaluate', 'the last step'],
     ['stepBack', 'its end in the editor'],
     ['next', 'its end in the editor'],
-  ])('does not come back when %s arrives after %s', async (late, end) => {
+  ])('stays ended when %s arrives after %s', async (late, end) => {
     begin('one', ['0s fail node HostA']);
     ask('one', 'continue', { threadId: 1 });
     if (end === 'the last step') ask('one', 'next', { threadId: 1 });
@@ -148,7 +148,7 @@ describe('a simulation in the server', () => {
     expect(answer).toMatchObject({ success: false });
   });
 
-  it('drops a message that is none', async () => {
+  it('ignores an invalid message', async () => {
     client.debug('one', { hello: true });
     expect(await client.request(diagramRequest, { uri, view: 'storage', width: 540 })).toMatchObject({
       kind: 'diagram',

@@ -80,7 +80,7 @@ describe('two sessions of one design', () => {
     expect(await compare('own')).toBeNull();
   });
 
-  it('show differences in elements, figures and outages after an action in one of them', async () => {
+  it('show differences in elements, key numbers and outages after an action in one of them', async () => {
     await begin('one', { faults: ['0s fail node HostA'] });
     await move('one', 'continue');
     await begin('two', { branchOf: 'one', startAt: 3 });
@@ -106,7 +106,7 @@ describe('two sessions of one design', () => {
 });
 
 describe('the text', () => {
-  it('may change while sessions run: each says so once', async () => {
+  it('may change while sessions run, and each session reports that once', async () => {
     await begin('one', { faults: ['0s fail node HostA'] });
     const edit = (version: number): void => {
       const start = { line: 0, character: 0 };
@@ -136,7 +136,7 @@ describe('the diagram of a design', () => {
 });
 
 describe('a design with errors', () => {
-  it('is refused with all of them', async () => {
+  it('is refused with a list of all errors', async () => {
     const broken = 'file:///designs/broken.hacluster';
     client.open(broken, `${twoNodes}\ngroup "X" {\n  owner = Nobody\n}\ngroup "Y" {\n  owner = Nobody\n}\n`);
     ask('one', 'initialize');
@@ -166,7 +166,7 @@ describe('moves', () => {
   });
 });
 
-describe('what may fail', () => {
+describe('the fault picker', () => {
   const choices = async (asked: object): Promise<readonly string[]> => {
     const all = await client.request(faultsRequest, { uri, ...asked });
     const strikes = all.filter(({ group }) => group !== 'scenario');
@@ -178,7 +178,7 @@ describe('what may fail', () => {
     ['fail witness', 'The witness fails', 'The witness is available again', 'next'],
     ['fail disk LUN2', 'Disk LUN2 fails', 'Disk LUN2 is available again'],
     ['fail network LAN', 'Network LAN fails', 'Network LAN is up again'],
-  ])('after %s offers its end in a simulation, and nowhere else', async (action, before, after, step = '') => {
+  ])('offers the repair after %s, but only in a simulation', async (action, before, after, step = '') => {
     await begin('one', { faults: [`0s ${action}`] });
     if (step !== '') await move('one', step);
     const then = await choices({ session: 'one' });
@@ -187,7 +187,7 @@ describe('what may fail', () => {
     expect(await choices({})).toContain(before);
   });
 
-  it('begins with what a group hangs on, where one is named', async () => {
+  it('begins with the dependencies of a group if one is named', async () => {
     const all = await choices({ group: 'vm2' });
     expect(all.slice(0, 5)).toEqual([
       'HostA loses power, near',

@@ -44,7 +44,7 @@ describe('a run in the server', () => {
     expect(details?.chain.at(-1)?.place).toEqual({ uri, line });
   });
 
-  it('is not there under the name of another run, and not when it is over', async () => {
+  it('is not returned for the id of another run, or after it has ended', async () => {
     await begin('one');
     expect(await client.request(runRequest, { uri, run: 'other' })).toBeNull();
     expect(await client.request(runEventsRequest, { uri, run: 'other', words: '', first: 0, count: 1 })).toBeNull();
@@ -54,7 +54,7 @@ describe('a run in the server', () => {
     expect(await client.request(runEventRequest, { uri, run: 'one', step: 1 })).toBeNull();
   });
 
-  it('is another one when its session is started again', async () => {
+  it('gets a new id when its session is restarted', async () => {
     await begin('one');
     ask('one', 'restart');
     await expect.poll(() => client.moments.at(-1)?.moment?.run).toBe('one#2');

@@ -85,7 +85,7 @@ describe('a run that is saved', () => {
     one.stop();
   });
 
-  it('is nothing while none runs', async () => {
+  it('is null while no simulation runs', async () => {
     const one = await started();
     one.open(uri, twoNodes);
     expect(await one.request(saveTraceRequest, { uri, madeBy: 'Test 1' })).toBe(null);
@@ -111,12 +111,12 @@ describe('a run that is saved', () => {
     });
   });
 
-  it('has no design where none of its name is to be found', async () => {
+  it('has no design if no file with that name is found', async () => {
     const one = await started(diskOf({ [beside]: await savedText() }));
     expect(opened(await one.request(openTraceRequest, { uri: beside })).program).toBe(null);
   });
 
-  it('is shown again, event for event', async () => {
+  it('is replayed event by event', async () => {
     const text = await savedText();
     const one = await started(diskOf({ [uri]: twoNodes, [beside]: text }));
     one.open(uri, twoNodes);
@@ -128,7 +128,7 @@ describe('a run that is saved', () => {
     expect(anew.length).toBeGreaterThan(5);
   });
 
-  it('is stale when the text has changed, and shows what was all the same', async () => {
+  it('is stale when the text has changed, and still shows the saved events', async () => {
     const text = await savedText({ faults: ['0s fail node HostA'], until: '2h' });
     const one = await started(diskOf({ [beside]: text }));
     one.open(uri, twoNodes.replace('node "HostA" { memory = 32GB', 'node "HostA" { memory = 1GB'));
@@ -144,7 +144,7 @@ describe('a run that is saved', () => {
     expect(told).toContain('Group VM2 is online on HostB');
   });
 
-  it('may be of a design that cannot be simulated any more', async () => {
+  it('can be shown although its design can no longer be simulated', async () => {
     const text = await savedText();
     const one = await started(diskOf({ [beside]: text }));
     one.open(uri, twoNodes.replace('witness = Witness', 'witness = '));
@@ -153,7 +153,7 @@ describe('a run that is saved', () => {
     expect(one.moments.at(-1)).toMatchObject({ moment: { scenario: 'HostA loses power', step: 0 } });
   });
 
-  it('is refused by a session where it has not been opened', async () => {
+  it('is refused by a session if it has not been opened', async () => {
     const one = await started();
     one.open(uri, twoNodes);
     ask(one, 'saved', 'initialize', { adapterID: 'hacluster', pathFormat: 'path' });
@@ -169,7 +169,7 @@ describe('a run that is saved', () => {
     ['a file that is not there', undefined, /cannot be read: there is no such file/],
     ['another file', '{}', /is not a trace of HA Cluster Designer/],
     ['half a trace', '{ "format": "hatrace", ', /line 1, column/],
-  ])('is damaged: %s', async (_, text, message) => {
+  ])('is reported as damaged: %s', async (_, text, message) => {
     const one = await started(diskOf(text === undefined ? {} : { [beside]: text }));
     expect(await one.request(openTraceRequest, { uri: beside })).toMatchObject({
       kind: 'damaged',

@@ -61,7 +61,7 @@ describe('designs', () => {
     reported.push(error);
   };
 
-  it('are warmed once when it has been quiet after they were opened', async () => {
+  it('are prepared once, after a delay, when they are opened', async () => {
     const { workspace, change } = opened();
     createWarming(workspace, () => true, report);
     change('open');
@@ -74,7 +74,7 @@ describe('designs', () => {
     expect(warmed()).toBe(0);
   });
 
-  it('are not warmed while somebody types, and only as they are in the end', async () => {
+  it('are not prepared while the user types, but only in their last version', async () => {
     const { workspace, change } = opened();
     createWarming(workspace, () => true, report);
     for (let key = 0; key < 20; key += 1) {
@@ -86,7 +86,7 @@ describe('designs', () => {
     expect(warmed()).toBe(1);
   });
 
-  it('are warmed at once where somebody chooses what is to fail', async () => {
+  it('are prepared at once when the user opens the fault picker', async () => {
     const { workspace } = opened();
     createWarming(workspace, () => true, report).begin(analysed(clear));
     await vi.advanceTimersByTimeAsync(100);
@@ -97,7 +97,7 @@ describe('designs', () => {
     ['for a client that does not simulate', false, clear, 'open'],
     ['where no run takes them', true, [{ code: 'language/syntax' } as Finding], 'open'],
     ['because of settings', true, clear, 'settings'],
-  ] as const)('are left alone %s', async (_, simulates, findings, cause) => {
+  ] as const)('are not prepared %s', async (_, simulates, findings, cause) => {
     const { workspace, change } = opened(findings);
     createWarming(workspace, () => simulates, report);
     change(cause);
@@ -105,7 +105,7 @@ describe('designs', () => {
     expect(warmed()).toBe(0);
   });
 
-  it('are not warmed any more once the server ends', async () => {
+  it('are not prepared after the server has ended', async () => {
     const { workspace, change } = opened();
     const warming = createWarming(workspace, () => true, report);
     change('open');
