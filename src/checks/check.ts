@@ -12,13 +12,13 @@ import {
   checkDeclaration,
   checkedInSlices,
   checkedOf,
-  checkWhole,
+  runDesignRules,
   declarationsInSlice,
-  isPart,
+  isPartialDesign,
   listFindings,
   type FindingsOfRules,
 } from './run-rules';
-import { shownFindings, suppressingAt, suppressionsIn, type Suppressing } from './suppressions';
+import { shownFindings, suppressionsAt, suppressionsIn, type DeclarationSuppressions } from './suppressions';
 
 /** A check in slices of a few milliseconds. */
 export type Slices = Generator<undefined, readonly Finding[], undefined>;
@@ -31,9 +31,9 @@ export function checkDesign(design: Design): readonly Finding[] {
   return runToEnd(checkInSlices(design));
 }
 
-/** The same in slices. */
+/** Like `checkDesign`, but yields every few milliseconds. */
 export function* checkInSlices(design: Design): Slices {
-  if (isPart(design)) return yield* checkPart(design);
+  if (isPartialDesign(design)) return yield* checkPartialDesign(design);
   const checked = yield* checkedInSlices(design);
   const inDeclarations: FindingsOfRules[] = [];
   for (const [index, bound] of design.bound.entries()) {
@@ -42,7 +42,7 @@ export function* checkInSlices(design: Design): Slices {
     if (found) inDeclarations.push(found);
   }
   const unread = ofEach(design.bound, ({ findings }) => findings);
-  const inDesign = yield* checkWhole(checked);
+  const inDesign = yield* runDesignRules(checked);
   return shownFindings(design, listFindings(design, unread, inDeclarations, inDesign), suppressingIn(design));
 }
 
@@ -50,23 +50,23 @@ const declarationRules: readonly DeclarationRule[] = rules.filter((rule) => 'che
 
 const rulesOfMeaning = declarationRules.filter(({ code }) => blocksSimulation(code));
 
-/** Finds only what leaves the meaning of a design unclear. Before a simulation, that is enough, and takes a fraction of the time. */
-export function checkMeaning(design: Design): readonly Finding[] {
-  const isUnclear = ({ code }: Finding): boolean => blocksSimulation(code);
-  if (isPart(design)) return runToEnd(checkPart(design)).filter(isUnclear);
+/** Returns only the findings that block a simulation. This takes a fraction of the time of a full check. */
+export function blockingFindings(design: Design): readonly Finding[] {
+  const isBlocking = ({ code }: Finding): boolean => blocksSimulation(code);
+  if (isPartialDesign(design)) return runToEnd(checkPartialDesign(design)).filter(isBlocking);
   const checked = checkedOf(design);
   const found = ofEach(design.bound, (bound) => {
     const own = checkDeclaration(rulesOfMeaning, bound, checked);
     return own ? [own] : [];
   });
   const unread = ofEach(design.bound, ({ findings }) => findings);
-  return listFindings(design, unread, found, new Map()).filter(isUnclear);
+  return listFindings(design, unread, found, new Map()).filter(isBlocking);
 }
 
 const rulesOfParts = declarationRules.filter((rule) => rule.inParts === true);
 
 /** Checks a file that is only a part of a design, in slices. This is fast enough without reusing earlier results. */
-export function* checkPart(design: Design): Slices {
+export function* checkPartialDesign(design: Design): Slices {
   const checked = checkedOf(design);
   const found: FindingsOfRules[] = [];
   for (const [index, bound] of design.bound.entries()) {
@@ -78,11 +78,11 @@ export function* checkPart(design: Design): Slices {
   return shownFindings(design, listFindings(design, unread, found, new Map()), suppressingIn(design));
 }
 
-function suppressingIn(design: Design): readonly Suppressing[] {
-  const all: Suppressing[] = [];
+function suppressingIn(design: Design): readonly DeclarationSuppressions[] {
+  const all: DeclarationSuppressions[] = [];
   for (const [position, { declaration }] of design.bound.entries()) {
     const own = suppressionsIn(declaration);
-    const suppressing = own.length === 0 ? undefined : suppressingAt(design, position, own);
+    const suppressing = own.length === 0 ? undefined : suppressionsAt(design, position, own);
     if (suppressing) all.push(suppressing);
   }
   return all;

@@ -6,7 +6,7 @@ import type { Found } from './rule';
 import { rules } from './rules';
 
 /** A code under which findings are reported, with its usual severity. */
-interface Code {
+interface FindingCode {
   readonly code: string;
   readonly severity: Severity;
 }
@@ -21,9 +21,9 @@ const languageCodes = [
   { code: 'language/out-of-range', severity: 'error' },
   { code: 'language/rule-setting', severity: 'warning' },
   { code: 'language/unused-suppression', severity: 'hint' },
-] as const satisfies readonly Code[];
+] as const satisfies readonly FindingCode[];
 
-/** Found by simulations, or about what they assume (src/analysis/rules), later than the other findings. */
+/** Codes of the rules in src/analysis/rules. They need simulations, so their findings come later than the others. */
 const analysisCodes = [
   { code: 'capacity/not-tolerant', severity: 'error' },
   { code: 'capacity/rule-misses-placement', severity: 'warning' },
@@ -33,13 +33,13 @@ const analysisCodes = [
   { code: 'quorum/not-tolerant', severity: 'warning' },
   { code: 'quorum/witness-site-missing', severity: 'info' },
   { code: 'storage/site-missing', severity: 'info' },
-] as const satisfies readonly Code[];
+] as const satisfies readonly FindingCode[];
 
-/** Codes of ordinary rules under which simulations find more. */
-const sharedCodes = [{ code: 'affinity/unsatisfiable', severity: 'warning' }] as const satisfies readonly Code[];
+/** Codes of ordinary rules that simulations also report. */
+const sharedCodes = [{ code: 'affinity/unsatisfiable', severity: 'warning' }] as const satisfies readonly FindingCode[];
 
 /** Every code that can be reported, in alphabetical order. Each has a page in docs/rules. */
-export const knownCodes: readonly Code[] = [...languageCodes, ...rules, ...analysisCodes].sort((one, other) =>
+export const knownCodes: readonly FindingCode[] = [...languageCodes, ...rules, ...analysisCodes].sort((one, other) =>
   one.code < other.code ? -1 : Number(one.code > other.code),
 );
 
@@ -48,7 +48,7 @@ const severities: ReadonlyMap<string, Severity> = new Map(knownCodes.map(({ code
 const later: ReadonlySet<string> = new Set([...analysisCodes, ...sharedCodes].map(({ code }) => code));
 
 /** Path of a rule's page below `docs/rules`. */
-export function pageFile(code: string): string {
+export function rulePageFile(code: string): string {
   return `${code}.md`;
 }
 
@@ -74,7 +74,7 @@ export function blocksSimulation(code: string): boolean {
 }
 
 /** Checks whether some findings of the code come later than the others, from simulations. */
-export function comesLater(code: string): boolean {
+export function isSimulationCode(code: string): boolean {
   return later.has(code);
 }
 
@@ -91,7 +91,7 @@ export function analysisFinding(
   return findingOf(code, [...analysisCodes, ...sharedCodes], found);
 }
 
-function findingOf(code: string, codes: readonly Code[], found: Found): Finding {
+function findingOf(code: string, codes: readonly FindingCode[], found: Found): Finding {
   const severity = codes.find((one) => one.code === code)?.severity ?? 'error';
   return { ...found, code, severity, related: found.related ?? [], fixes: found.fixes ?? [] };
 }

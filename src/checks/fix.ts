@@ -12,7 +12,7 @@ export interface AppliedFix {
 }
 
 /** The result of `fixAll`. */
-export interface Fixed {
+export interface FixResult {
   /** All documents in the same order. Unchanged ones remain the same objects. */
   readonly documents: readonly Document[];
   /** The fixes, in the order in which they were applied. */
@@ -20,14 +20,14 @@ export interface Fixed {
 }
 
 /** Maximum number of rounds. Fixes that make others possible come in chains of a few. */
-const maxChanges = 100;
+const maxRounds = 100;
 
 /**
  * Returns the text of a document after the edits. Edits of other documents are ignored, and so are edits that overlap an earlier one. Insertions
  * at the same position keep their order.
  */
 export function applyEdits(document: Document, edits: readonly Edit[]): string {
-  return edited(document, edits).text();
+  return editedDocument(document, edits).text();
 }
 
 interface PlacedEdit {
@@ -49,14 +49,14 @@ function spansOf(document: Document, edits: readonly Edit[]): PlacedEdit[] {
  * returns true. A fix is skipped if it does not remove its finding or causes a new error. Running it again changes
  * nothing.
  */
-export function fixAll(documents: readonly Document[], only?: string | ((code: string) => boolean)): Fixed {
+export function fixAll(documents: readonly Document[], only?: string | ((code: string) => boolean)): FixResult {
   const isWanted = typeof only === 'string' ? (code: string): boolean => code === only : (only ?? (() => true));
   const validate = createFixValidator();
   const refused = new Set<string>();
   let state = validate(documents);
   const applied: AppliedFix[] = [];
-  for (let changes = 0; changes < maxChanges;) {
-    const candidates = apart(state.documents, candidatesOf(state.findings, isWanted, refused));
+  for (let changes = 0; changes < maxRounds;) {
+    const candidates = independentFixes(state.documents, candidatesOf(state.findings, isWanted, refused));
     if (candidates.length === 0) break;
     const next = applyAll(validate, state, candidates, refused);
     if (next.taken.length === 0) continue;
@@ -95,10 +95,10 @@ function identityOf({ finding, fix }: Candidate): string {
 }
 
 /**
- * Codes of text that could not be read. Findings that depend on it appear only after it is fixed, so after such a fix only new errors of the
- * language count against it.
+ * Codes of findings about text that could not be parsed. Fixing such text can reveal other findings, so such a fix is
+ * only rejected for new errors of the language.
  */
-const unread: ReadonlySet<string> = new Set([
+const syntaxCodes: ReadonlySet<string> = new Set([
   'language/syntax',
   'language/unknown-block',
   'language/unknown-attribute',
@@ -118,12 +118,12 @@ function candidatesOf(
       return fix ? [{ finding, fix }] : [];
     })
     .filter((candidate) => !refused.has(identityOf(candidate)));
-  const first = candidates.filter(({ finding }) => unread.has(finding.code));
+  const first = candidates.filter(({ finding }) => syntaxCodes.has(finding.code));
   return first.length > 0 ? first : candidates;
 }
 
 /** Selects fixes that can be applied together because they change different lines. */
-function apart(documents: readonly Document[], candidates: readonly Candidate[]): readonly Candidate[] {
+function independentFixes(documents: readonly Document[], candidates: readonly Candidate[]): readonly Candidate[] {
   const taken = documents.map(() => new Set<number>());
   const lines = (document: Document, edits: readonly Edit[]): readonly number[] =>
     edits.flatMap(({ place }) => {
@@ -152,7 +152,7 @@ function applyAll(
   refused: Set<string>,
 ): Outcome {
   const edits = candidates.flatMap(({ fix }) => fix.edits);
-  const next = validate(state.documents.map((document) => edited(document, edits)));
+  const next = validate(state.documents.map((document) => editedDocument(document, edits)));
   if (isImprovement(state.findings, next.findings, candidates)) return { state: next, taken: candidates };
   const [single] = candidates;
   if (single && candidates.length === 1) {
@@ -167,15 +167,15 @@ function applyAll(
  * Applies edits to a document, starting with the last one, so that the positions of the others remain valid. Unchanged
  * declarations remain the same objects.
  */
-export function edited(document: Document, edits: readonly Edit[]): Document {
+export function editedDocument(document: Document, edits: readonly Edit[]): Document {
   const placed = spansOf(document, edits).sort((a, b) => a.start - b.start || a.end - b.end);
   let at = 0;
-  const apart = placed.filter(({ start, end }) => {
+  const independentFixes = placed.filter(({ start, end }) => {
     const isApart = start >= at;
     if (isApart) at = end;
     return isApart;
   });
-  return apart.reduceRight((before, { start, end, newText }) => {
+  return independentFixes.reduceRight((before, { start, end, newText }) => {
     const range = { start: before.positionAt(start), end: before.positionAt(end) };
     return before.change(range, newText);
   }, document);
@@ -199,7 +199,7 @@ function isImprovement(
   const isError = ({ severity }: Finding): boolean => severity === 'error';
   const oldErrors = countByCode(before.filter(isError));
   const errors = countByCode(after.filter(isError));
-  const mayReveal = candidates.every(({ finding }) => unread.has(finding.code));
+  const mayReveal = candidates.every(({ finding }) => syntaxCodes.has(finding.code));
   return [...errors].every(
     ([code, count]) => count <= (oldErrors.get(code) ?? 0) || (mayReveal && !code.startsWith('language/')),
   );

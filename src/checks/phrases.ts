@@ -1,3 +1,5 @@
+/** Phrases and thresholds that several rules share. */
+
 import type { Cluster } from '../model/cluster';
 import type { ClusterNode, Group } from '../model/elements';
 import { possibleOwners } from '../model/owners';
@@ -22,8 +24,8 @@ function failoverOf(cluster: Cluster, group: Group): Failover | undefined {
   return from && to ? { from, to } : undefined;
 }
 
-/** Returns `when HostA fails, VM2 will not start on HostB`, or `VM2 will not start` if there is no other node. */
-export function failsToStart(cluster: Cluster, group: Group, name: string): string {
+/** Returns `if HostA fails, VM2 cannot start on HostB`, or `VM2 cannot start` if there is no other node. */
+export function describeFailedStart(cluster: Cluster, group: Group, name: string): string {
   const failover = failoverOf(cluster, group);
   return failover
     ? `if ${failover.from.name} fails, ${name} cannot start on ${failover.to.name}`
@@ -31,14 +33,17 @@ export function failsToStart(cluster: Cluster, group: Group, name: string): stri
 }
 
 /** Returns `A, B and C`. From a long list, only the first names and the number of the others. */
-export function namesOfSome(elements: readonly { readonly name: string }[]): string {
-  const most = figures.namesInSentence;
+export function formatSomeNames(elements: readonly { readonly name: string }[]): string {
+  const maxNames = thresholds.namesInSentence;
   const names = elements.map(({ name }) => name);
-  return shortListOf(names, names.length <= most ? most : most - 1);
+  return shortListOf(names, names.length <= maxNames ? maxNames : maxNames - 1);
 }
 
-/** Figures that several rules use, the same for every release. Shares are between 0 and 1. The pages of the rules name their sources. */
-export const figures = {
+/**
+ * Thresholds that several rules use, the same for every release. Shares are between 0 and 1. The pages of the rules
+ * name their sources.
+ */
+export const thresholds = {
   /** Memory usage above which the load balancer of Windows moves virtual machines away, in its most aggressive setting. */
   busyShare: 0.6,
   /** A node is far less loaded than another if it has less than this part of its load. Our own choice. */

@@ -39,10 +39,10 @@ export function checksFor({ words }: Pick<BoundDeclaration, 'words'>): Applicabl
   if (known) return known;
   const isApplicable = ({ about }: Pick<DeclarationRule, 'about'>): boolean =>
     about?.some((word) => words.has(word)) ?? true;
-  const asked: ApplicableChecks = {
+  const checks: ApplicableChecks = {
     facts: allFacts.map((step) => step.filter(({ fact }) => isApplicable(fact))),
     rules: declarationRules.filter(isApplicable),
   };
-  byWords.set(words, asked);
-  return asked;
+  byWords.set(words, checks);
+  return checks;
 }

@@ -31,7 +31,9 @@ export interface DeclarationRule extends Described {
   check(declaration: BoundDeclaration, design: Checked): readonly Found[];
 }
 
-/** A rule about the design as a whole, for example about its quorum. The same applies to `checkAll`. */
+/**
+ * A rule about the design as a whole, for example about its quorum. Like `check`, `checkAll` is pure and never throws.
+ */
 export interface DesignRule extends Described {
   checkAll(design: Checked): readonly Found[];
 }

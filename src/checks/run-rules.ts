@@ -15,19 +15,19 @@ import { rules } from './rules';
 export const declarationsInSlice = 100;
 
 /** Facts that nearly every complete check needs. Those of a step are collected together, because each pass over a large design takes time. */
-const usual: ReadonlySet<string> = new Set<keyof FactTypes>([
+const commonFacts: ReadonlySet<string> = new Set<keyof FactTypes>([
   'files',
   'filesOnDisk',
   'storedOnDisk',
   'resourcesOfDisk',
   'storageUses',
-  'lettered',
-  'claims',
-  'rings',
+  'letteredVolumes',
+  'configurationUsers',
+  'cyclicResources',
   'running',
   'groupsOn',
   'hosts',
-  'roaming',
+  'unownedProcessors',
   'familiesOn',
 ]);
 
@@ -39,10 +39,13 @@ export function checkedOf(design: Design): Checked {
   return runToEnd(checkedInSlices(design, new Set()));
 }
 
-/** The same, with the facts named in `ahead` collected in slices. */
-export function* checkedInSlices({ documents, bound, cluster }: Design, ahead = usual): Generator<undefined, Checked> {
-  const asked = bound.map(checksFor);
-  const different = [...new Set(asked)];
+/** Like `checkedOf`, but first collects the facts named in `ahead`, in slices. */
+export function* checkedInSlices(
+  { documents, bound, cluster }: Design,
+  ahead = commonFacts,
+): Generator<undefined, Checked> {
+  const checks = bound.map(checksFor);
+  const different = [...new Set(checks)];
   /** Collects facts of one step. They must not read each other: their rows are incomplete until the end. */
   function* collect(wanted: readonly NamedFact[]): Generator<undefined, void> {
     const tasks = wanted.map((named): Task => ({ named, row: new Map() }));
@@ -53,7 +56,7 @@ export function* checkedInSlices({ documents, bound, cluster }: Design, ahead = 
     if ([...tasksOf.values()].every((own) => own.length === 0)) return;
     for (const [index, one] of bound.entries()) {
       if (index % declarationsInSlice === 0) yield;
-      for (const { named, row } of tasksOf.get(asked[index]) ?? []) put(row, named.fact.collect(one, checked));
+      for (const { named, row } of tasksOf.get(checks[index]) ?? []) put(row, named.fact.collect(one, checked));
     }
   }
   const rows = namedFacts.map((named): FactTableRow => ({
@@ -74,8 +77,8 @@ interface Task {
   readonly row: Map<string, unknown[]>;
 }
 
-function put(row: Task['row'], said: CollectedFacts): void {
-  for (const fact of said) {
+function put(row: Task['row'], collected: CollectedFacts): void {
+  for (const fact of collected) {
     const values = row.get(fact[0]);
     if (values) values.push(fact[1]);
     else row.set(fact[0], [fact[1]]);
@@ -83,7 +86,7 @@ function put(row: Task['row'], said: CollectedFacts): void {
 }
 
 /** Checks whether a design is only a part of another one. It has no `cluster` block, and few rules apply to it. */
-export function isPart({ cluster }: Design): boolean {
+export function isPartialDesign({ cluster }: Design): boolean {
   return cluster.settings === undefined;
 }
 
@@ -103,12 +106,12 @@ export function findingOf(rule: Rule, found: Found): Finding {
 
 /** Runs rules on one declaration. Undefined if there are no findings, as in most declarations. */
 export function checkDeclaration(
-  asked: readonly DeclarationRule[],
+  checks: readonly DeclarationRule[],
   bound: BoundDeclaration,
   design: Checked,
 ): FindingsOfRules | undefined {
   let findings: Map<Rule, readonly Finding[]> | undefined;
-  for (const rule of asked) {
+  for (const rule of checks) {
     const found = rule.check(bound, design);
     if (found.length === 0) continue;
     findings ??= new Map();
@@ -121,7 +124,7 @@ export function checkDeclaration(
 }
 
 /** Runs all rules that check the whole design, one in each slice. */
-export function* checkWhole(design: Checked): Generator<undefined, ReadonlyMap<DesignRule, readonly Finding[]>> {
+export function* runDesignRules(design: Checked): Generator<undefined, ReadonlyMap<DesignRule, readonly Finding[]>> {
   const found = new Map<DesignRule, readonly Finding[]>();
   for (const rule of designRules) {
     found.set(rule, checkRule(rule, design));
@@ -149,7 +152,7 @@ export function listFindings(
   inDesign: ReadonlyMap<DesignRule, readonly Finding[]>,
 ): readonly Finding[] {
   const list = [...unread];
-  const few = isPart(design);
+  const few = isPartialDesign(design);
   for (const rule of rules) {
     if (few && rule.inParts !== true) continue;
     const found =

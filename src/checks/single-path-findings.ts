@@ -4,7 +4,7 @@ import { writeName } from '../language/tokens';
 import { adaptersOf } from '../model/cabling';
 import type { Cluster } from '../model/cluster';
 import type { Adapter, ClusterNode } from '../model/elements';
-import type { Miscabled } from '../model/single-paths';
+import type { MiscabledPaths } from '../model/single-paths';
 import { shortListOf } from '../util/text';
 import { setAttribute } from './edits/text';
 import { insertStatements } from './edits/text';
@@ -38,7 +38,7 @@ export function byAdapterBlock<T extends { readonly adapter: Adapter }>(
 /** Reports wrong cables at their adapters. `describeEffect` says what happens to the nodes if their switch fails. */
 export function wrongCableFindings(
   cluster: Cluster,
-  cables: readonly Miscabled[],
+  cables: readonly MiscabledPaths[],
   describeEffect: (nodes: string, isPlural: boolean) => string,
 ): readonly Found[] {
   return byAdapterBlock(cables).map((group) => {
@@ -62,12 +62,16 @@ export function wrongCableFindings(
 }
 
 /** Not preferred, so that it is never applied with other fixes: somebody has to move the real cable too. */
-function reconnect(cluster: Cluster, group: readonly [Miscabled, ...Miscabled[]]): Fix {
+function reconnect(cluster: Cluster, group: readonly [MiscabledPaths, ...MiscabledPaths[]]): Fix {
   const [{ adapter, proposed }] = group;
   const users = adaptersOf(cluster).filter(({ block }) => block === adapter.block);
   const isSameForAll = users.length === group.length && group.every((one) => one.proposed === proposed);
-  const override = ({ node, proposed: { name } }: Miscabled): Edit =>
-    insertStatements(node, [`adapter ${writeName(adapter.name)} { switch = ${writeName(name)} }`], node.block.items.at(-1));
+  const override = ({ node, proposed: { name } }: MiscabledPaths): Edit =>
+    insertStatements(
+      node,
+      [`adapter ${writeName(adapter.name)} { switch = ${writeName(name)} }`],
+      node.block.items.at(-1),
+    );
   return {
     title: `Connect ${adapter.name} to ${proposed.name}`,
     preferred: false,

@@ -7,12 +7,12 @@ import type { Block, ListValue, Value } from '../language/tree';
 import type { Design } from '../model/design';
 import type { RuleSettings } from '../model/elements';
 import { ofEach } from '../util/arrays';
-import { blocksSimulation, comesLater, isCode, languageFinding, nearestCode } from './codes';
+import { blocksSimulation, isSimulationCode, isCode, languageFinding, nearestCode } from './codes';
 import { isBlank, removal, removeFromList, removeStatement, startOfNextLine } from './edits/text';
 import type { Found } from './rule';
 
 /** The comments of a declaration that hide findings, and the next declaration: a comment above a block belongs to the previous declaration. */
-export interface Suppressing {
+export interface DeclarationSuppressions {
   readonly declaration: Declaration;
   /** Undefined at the end of a file. */
   readonly next: Declaration | undefined;
@@ -20,28 +20,31 @@ export interface Suppressing {
 }
 
 /** Returns the comments that hide findings in the declaration at a position of the design. */
-export function suppressingAt(
+export function suppressionsAt(
   { bound }: Design,
   position: number,
   suppressions: readonly Suppression[],
-): Suppressing | undefined {
+): DeclarationSuppressions | undefined {
   const own = bound[position]?.declaration;
   const next = bound[position + 1]?.declaration;
   return own && { declaration: own, next: next?.file === own.file ? next : undefined, suppressions };
 }
 
-/** Finds what the comment hides on the next line, and in blocks that begin there. Lines with only comments are skipped. */
+/**
+ * Returns the range that a comment covers: the next line and the blocks that begin there. Lines with only comments are
+ * skipped.
+ */
 export function coveredNext(
-  { declaration, next }: Pick<Suppressing, 'declaration' | 'next'>,
+  { declaration, next }: Pick<DeclarationSuppressions, 'declaration' | 'next'>,
   { comment }: Suppression,
 ): Place | undefined {
-  const own = lineBehind(declaration, startOfNextLine(declaration.text, comment.span.end));
+  const own = nextCodeLine(declaration, startOfNextLine(declaration.text, comment.span.end));
   if (own) return own;
-  return next && lineBehind(next, 0);
+  return next && nextCodeLine(next, 0);
 }
 
 /** Finds the first line from `offset` on that is not a comment, with the blocks that begin on it. Undefined at the end of the text. */
-function lineBehind(declaration: Declaration, offset: number): Place | undefined {
+function nextCodeLine(declaration: Declaration, offset: number): Place | undefined {
   const { text, comments } = declaration;
   let start = offset;
   for (;;) {
@@ -78,9 +81,9 @@ function withBlocks(blocks: readonly Block[], line: Span): Span {
  * Reports comments that hide nothing, and single codes in them without effect. Not for files that are only a part of a
  * design, because their findings depend on the other files. Codes of findings that come later are ignored.
  */
-export function idleSuppressions(
+export function unusedSuppressions(
   { cluster }: Design,
-  suppressing: readonly Suppressing[],
+  suppressing: readonly DeclarationSuppressions[],
   used: ReadonlySet<NamedCode>,
 ): readonly Found[] {
   const isPart = cluster.settings === undefined;
@@ -101,7 +104,7 @@ export function idleSuppressions(
             const message = `${code.text} cannot be hidden: the design cannot be simulated before this error is fixed.`;
             return { message, place, fixes, faded: true as const };
           }
-          if (isPart || comesLater(code.text)) return [];
+          if (isPart || isSimulationCode(code.text)) return [];
           const message = `No ${code.text} to hide ${suppression.reach === 'next line' ? 'on the next line' : 'in the rest of the file'}. Remove the code.`;
           return { message, place, fixes, faded: true as const };
         });
@@ -123,9 +126,9 @@ function withoutCode(declaration: Declaration, { codes, comment }: Suppression, 
   const title = `Remove ${code.text} from the comment`;
   if (codes.length === 1) return { title, preferred: true, edits: [removeStatement(declaration, comment.span)] };
   const index = codes.indexOf(code);
-  const [before, behind] = [codes[index - 1], codes[index + 1]];
-  const start = behind ? code.span.start : (before?.span.end ?? code.span.start);
-  const end = behind ? behind.span.start : code.span.end;
+  const [before, after] = [codes[index - 1], codes[index + 1]];
+  const start = after ? code.span.start : (before?.span.end ?? code.span.start);
+  const end = after ? after.span.start : code.span.end;
   return { title, preferred: true, edits: [removal(declaration, { start, end })] };
 }
 
@@ -171,7 +174,7 @@ export function settingsIn(rules: RuleSettings | undefined): ReadonlyMap<string,
 }
 
 /** Reports codes in the lists that have no effect, or not the intended one. */
-export function idleMentions(rules: RuleSettings | undefined): readonly Found[] {
+export function ineffectiveMentions(rules: RuleSettings | undefined): readonly Found[] {
   if (!rules) return [];
   const first = new Map<string, Mention>();
   const mentions = mentionsIn(rules);
@@ -223,11 +226,11 @@ function removed({ declaration }: RuleSettings, { code, item, list }: Mention): 
 export function shownFindings(
   design: Design,
   findings: readonly Finding[],
-  suppressing: readonly Suppressing[],
+  suppressing: readonly DeclarationSuppressions[],
 ): readonly Finding[] {
   const { rules } = design.cluster;
   if (suppressing.length === 0 && !rules) return findings;
-  const hides = coverOf(design, suppressing);
+  const hides = createSuppressionLookup(design, suppressing);
   const used = new Set<NamedCode>();
   const kept = findings.filter((finding) => {
     if (blocksSimulation(finding.code)) return true;
@@ -238,35 +241,35 @@ export function shownFindings(
   const settings = settingsIn(rules);
   return [
     ...kept,
-    ...idleMentions(rules).map((found) => languageFinding('language/rule-setting', found)),
-    ...idleSuppressions(design, suppressing, used).map((found) =>
+    ...ineffectiveMentions(rules).map((found) => languageFinding('language/rule-setting', found)),
+    ...unusedSuppressions(design, suppressing, used).map((found) =>
       languageFinding('language/unused-suppression', found),
     ),
-  ].flatMap((finding) => graded(finding, settings.get(finding.code)));
+  ].flatMap((finding) => withSeverity(finding, settings.get(finding.code)));
 }
 
 /** Applies comments and `rules` to findings that come later than the others. Comments and lists without effect are already reported. */
-export function shownLater(design: Design, findings: readonly Finding[]): readonly Finding[] {
+export function shownSimulationFindings(design: Design, findings: readonly Finding[]): readonly Finding[] {
   if (findings.length === 0) return findings;
   const commented = design.bound.flatMap(({ declaration }, position) => {
     const own = suppressionsIn(declaration);
-    return own.length === 0 ? [] : (suppressingAt(design, position, own) ?? []);
+    return own.length === 0 ? [] : (suppressionsAt(design, position, own) ?? []);
   });
-  const hides = coverOf(design, commented);
+  const hides = createSuppressionLookup(design, commented);
   const settings = settingsIn(design.cluster.rules);
   return findings
     .filter((finding) => hides(finding).length === 0)
-    .flatMap((finding) => graded(finding, settings.get(finding.code)));
+    .flatMap((finding) => withSeverity(finding, settings.get(finding.code)));
 }
 
 /** Applies a severity to a finding. Returns nothing if the rule is turned off. */
-function graded(finding: Finding, setting: SeveritySetting = finding.severity): readonly Finding[] {
+function withSeverity(finding: Finding, setting: SeveritySetting = finding.severity): readonly Finding[] {
   if (setting === 'off') return [];
   return [setting === finding.severity ? finding : { ...finding, severity: setting }];
 }
 
 /** The range in which a comment hides findings. */
-interface Cover {
+interface SuppressedRange {
   readonly declaration: Declaration;
   readonly start: number;
   /** Undefined: the rest of the file. */
@@ -275,8 +278,11 @@ interface Cover {
 }
 
 /** Returns a function that finds the codes in comments which hide a finding. */
-function coverOf(design: Design, suppressing: readonly Suppressing[]): (finding: Finding) => readonly NamedCode[] {
-  const covers = new Map<string, Cover[]>();
+function createSuppressionLookup(
+  design: Design,
+  suppressing: readonly DeclarationSuppressions[],
+): (finding: Finding) => readonly NamedCode[] {
+  const covers = new Map<string, SuppressedRange[]>();
   for (const one of suppressing) {
     for (const suppression of one.suppressions) {
       for (const cover of coversOf(one, suppression)) {
@@ -288,7 +294,7 @@ function coverOf(design: Design, suppressing: readonly Suppressing[]): (finding:
     (covers.get(finding.code) ?? []).filter((one) => isCovered(design, one, finding)).map(({ code }) => code);
 }
 
-function coversOf(suppressing: Suppressing, suppression: Suppression): readonly Cover[] {
+function coversOf(suppressing: DeclarationSuppressions, suppression: Suppression): readonly SuppressedRange[] {
   const { codes, comment, reach } = suppression;
   const { declaration } = suppressing;
   if (reach === 'rest of the file') {
@@ -298,15 +304,15 @@ function coversOf(suppressing: Suppressing, suppression: Suppression): readonly 
   return covered ? codes.map((code) => ({ declaration: covered.declaration, ...covered.span, code })) : [];
 }
 
-function isCovered(design: Design, { declaration, start, end }: Cover, { place }: Finding): boolean {
+function isCovered(design: Design, { declaration, start, end }: SuppressedRange, { place }: Finding): boolean {
   const at = place.span.start;
   if (place.declaration === declaration) return at >= start && (end === undefined || at < end);
   return (
-    end === undefined && place.declaration.file === declaration.file && isBehind(design, place.declaration, declaration)
+    end === undefined && place.declaration.file === declaration.file && isAfter(design, place.declaration, declaration)
   );
 }
 
-function isBehind({ documents }: Design, one: Declaration, other: Declaration): boolean {
+function isAfter({ documents }: Design, one: Declaration, other: Declaration): boolean {
   const document = documents.find(({ file }) => file === other.file);
   return (document?.lineOf(one) ?? 0) > (document?.lineOf(other) ?? 0);
 }
@@ -327,7 +333,7 @@ export interface Suppression {
 const form = /^(?:#|\/\/|\/\*)[ \t]*hacluster-disable(-next-line)?(?![\w-])/;
 
 /** The text after the codes: a reason after two dashes, or the end of a block comment. */
-const behindCodes = /--|\*\/$/;
+const endOfCodes = /--|\*\/$/;
 
 /** Returns the comments of a declaration that hide findings. */
 export function suppressionsIn({ comments }: Declaration): readonly Suppression[] {
@@ -336,7 +342,7 @@ export function suppressionsIn({ comments }: Declaration): readonly Suppression[
     if (!start) return [];
     const offset = start[0].length;
     const rest = comment.text.slice(offset);
-    const listed = rest.slice(0, behindCodes.exec(rest)?.index);
+    const listed = rest.slice(0, endOfCodes.exec(rest)?.index);
     const codes = [...listed.matchAll(/[^\s,]+/g)].map(({ 0: text, index }): NamedCode => {
       const from = comment.span.start + offset + index;
       return { text, span: { start: from, end: from + text.length } };

@@ -21,16 +21,16 @@ import type {
 } from './call';
 import { formatOfFile, graphFormatOption, viewOption, widthOption } from './graph-options';
 import {
-  duration,
-  hostAndMemory,
+  parseDuration,
+  parseHostAndMemory,
   hostCount,
   kindsOf,
-  memory,
+  parseMemory,
   parseList,
   parseNames,
   parseSize,
-  percentage,
-  processors,
+  parsePercentage,
+  parseProcessors,
   wholeNumber,
 } from './option-values';
 
@@ -38,12 +38,12 @@ function formatOption(choices: readonly string[]): Option {
   return new Option('--format <format>', 'output format').choices(choices).default(choices[0]);
 }
 
-type Take = (call: Call) => void;
+type OnCall = (call: Call) => void;
 
 const filesArgument = ['<files...>', 'design files; - reads standard input'] as const;
 const fileArgument = ['<file>', 'design file; - reads standard input'] as const;
 
-function addCheck(program: Command, take: Take): void {
+function addCheck(program: Command, onCall: OnCall): void {
   program
     .command('check')
     .description('check designs and list the findings')
@@ -51,11 +51,11 @@ function addCheck(program: Command, take: Take): void {
     .addOption(formatOption(['text', 'json', 'sarif']))
     .option('--max-warnings <count>', 'exit with status 1 if there are more warnings than this', wholeNumber)
     .action((files: string[], { format, maxWarnings }: Pick<CheckCall, 'format'> & { maxWarnings?: number }) => {
-      take({ command: 'check', files, format, maxWarnings });
+      onCall({ command: 'check', files, format, maxWarnings });
     });
 }
 
-function addFix(program: Command, take: Take): void {
+function addFix(program: Command, onCall: OnCall): void {
   program
     .command('fix')
     .description('apply the preferred fix of every finding and print the changes')
@@ -65,12 +65,12 @@ function addFix(program: Command, take: Take): void {
     .option('--write', 'write the changes to the file')
     .action(
       (file: string, { format, rule, write = false }: Pick<FixCall, 'format'> & { rule?: string; write?: boolean }) => {
-        take({ command: 'fix', file, format, rule, write });
+        onCall({ command: 'fix', file, format, rule, write });
       },
     );
 }
 
-function addFormat(program: Command, take: Take): void {
+function addFormat(program: Command, onCall: OnCall): void {
   program
     .command('format')
     .description('print designs in the standard layout')
@@ -84,7 +84,7 @@ function addFormat(program: Command, take: Take): void {
     .option('--write', 'write the changes to the files')
     .action((files: string[], options: Pick<FormatCall, 'format'> & { check?: true; write?: true }) => {
       const mode = options.write ? 'write' : options.check ? 'check' : 'print';
-      take({ command: 'format', files, format: options.format, mode });
+      onCall({ command: 'format', files, format: options.format, mode });
     });
 }
 
@@ -95,7 +95,7 @@ interface SimulateOptions extends Pick<SimulateCall, 'format'> {
   readonly seed?: number;
 }
 
-function addSimulate(program: Command, take: Take): void {
+function addSimulate(program: Command, onCall: OnCall): void {
   program
     .command('simulate')
     .description('simulate a scenario or actions, and print the events with their causes')
@@ -103,14 +103,14 @@ function addSimulate(program: Command, take: Take): void {
     .addOption(formatOption(['text', 'json']))
     .option('--scenario <name>', 'name of a scenario in the design')
     .option('--at <action>', 'action with its time, for example "0s fail node HostA"; can be repeated', parseList)
-    .option('--until <time>', 'simulated time at which the run ends, for example 2h', duration)
+    .option('--until <time>', 'simulated time at which the run ends, for example 2h', parseDuration)
     .option('--seed <number>', 'number that is repeated in the output; it does not change the result', wholeNumber)
     .action((file: string, { format, scenario, at = [], until, seed }: SimulateOptions) => {
-      take({ command: 'simulate', file, format, scenario, at, until, seed });
+      onCall({ command: 'simulate', file, format, scenario, at, until, seed });
     });
 }
 
-function addTest(program: Command, take: Take): void {
+function addTest(program: Command, onCall: OnCall): void {
   program
     .command('test')
     .description('run all scenarios and check their expectations')
@@ -118,7 +118,7 @@ function addTest(program: Command, take: Take): void {
     .addOption(formatOption(['text', 'json']))
     .addOption(new Option('--reporter <reporter>', 'report for a CI server').choices(['junit']))
     .action((files: string[], { format, reporter }: Pick<TestCall, 'format'> & { reporter?: 'junit' }) => {
-      take({ command: 'test', files, format: reporter ?? format });
+      onCall({ command: 'test', files, format: reporter ?? format });
     });
 }
 
@@ -135,7 +135,7 @@ function kindsOption(): Option {
   ).argParser(kindsOf);
 }
 
-function addVerify(program: Command, take: Take): void {
+function addVerify(program: Command, onCall: OnCall): void {
   program
     .command('verify')
     .description('simulate every combination of faults and list those the design does not survive')
@@ -149,15 +149,15 @@ function addVerify(program: Command, take: Take): void {
     .addOption(kindsOption().default(['node'], 'node'))
     .option('--ordered', 'faults happen one after another, each after the effects of the previous one have ended')
     .option('--moves', 'also move every group to each of its possible owners')
-    .action((file: string, { format, failures, kinds: asked, ordered = false, moves = false }: VerifyOptions) => {
-      take({ command: 'verify', file, format, failures, kinds: asked, ordered, moves });
+    .action((file: string, { format, failures, kinds: kindNames, ordered = false, moves = false }: VerifyOptions) => {
+      onCall({ command: 'verify', file, format, failures, kinds: kindNames, ordered, moves });
     });
 }
 
 /** Two faults show the weak points of a redundant design. Combinations of three take long in large designs. */
 const usualOrder = 2;
 
-function addCutSets(program: Command, take: Take): void {
+function addCutSets(program: Command, onCall: OnCall): void {
   program
     .command('cutsets')
     .description('find the smallest combinations of faults that make an element unavailable')
@@ -167,11 +167,11 @@ function addCutSets(program: Command, take: Take): void {
     .option('--order <count>', 'maximum number of faults in a combination', wholeNumber, usualOrder)
     .addOption(kindsOption().default(faultKinds, 'all'))
     .action((file: string, options: Pick<CutSetsCall, 'format' | 'of' | 'order' | 'kinds'>) => {
-      take({ command: 'cutsets', file, ...options });
+      onCall({ command: 'cutsets', file, ...options });
     });
 }
 
-function addAvailability(program: Command, take: Take): void {
+function addAvailability(program: Command, onCall: OnCall): void {
   program
     .command('availability')
     .description('estimate the downtime of virtual machines and workloads in a year')
@@ -179,11 +179,11 @@ function addAvailability(program: Command, take: Take): void {
     .addOption(formatOption(['text', 'json']))
     .addOption(kindsOption().default(faultKinds, 'all'))
     .action((file: string, { format, kinds }: Pick<AvailabilityCall, 'format' | 'kinds'>) => {
-      take({ command: 'availability', file, format, kinds });
+      onCall({ command: 'availability', file, format, kinds });
     });
 }
 
-function addCapacity(program: Command, take: Take): void {
+function addCapacity(program: Command, onCall: OnCall): void {
   program
     .command('capacity')
     .description('find out which nodes and how much storage are needed, and how many more virtual machines fit')
@@ -194,21 +194,43 @@ function addCapacity(program: Command, take: Take): void {
       'nodes that can fail at once (default: tolerates in the design, at least 1)',
       wholeNumber,
     )
-    .option('--vm-memory <size>', 'memory of each further virtual machine (default: the most common size)', memory)
-    .option('--vm-processors <count>', 'their virtual processors (default: as in machines of that size)', processors)
-    .option('--host-memory <size>', 'memory of each node when counting the nodes needed (default: the largest)', memory)
-    .option('--host-processors <count>', 'logical processors of each of these nodes (default: the most)', processors)
-    .option('--growth <percent>', 'count the nodes and storage needed after this growth, for example 20', percentage)
-    .option('--replace <host=size>', 'also answer for a node with other memory, for example HV-03=512GB', hostAndMemory)
+    .option('--vm-memory <size>', 'memory of each further virtual machine (default: the most common size)', parseMemory)
+    .option(
+      '--vm-processors <count>',
+      'their virtual processors (default: as in machines of that size)',
+      parseProcessors,
+    )
+    .option(
+      '--host-memory <size>',
+      'memory of each node when counting the nodes needed (default: the largest)',
+      parseMemory,
+    )
+    .option(
+      '--host-processors <count>',
+      'logical processors of each of these nodes (default: the most)',
+      parseProcessors,
+    )
+    .option(
+      '--growth <percent>',
+      'count the nodes and storage needed after this growth, for example 20',
+      parsePercentage,
+    )
+    .option(
+      '--replace <host=size>',
+      'also answer for a node with other memory, for example HV-03=512GB',
+      parseHostAndMemory,
+    )
     .action((file: string, options: Omit<CapacityCall, 'command' | 'file'>) => {
-      take({ command: 'capacity', file, ...options });
+      onCall({ command: 'capacity', file, ...options });
     });
 }
 
-/** Installing updates and restarting a host, ms: a judgement, since it depends on the updates and the hardware. */
+/**
+ * Default time to install updates and restart a host, ms. Our own estimate: it depends on the updates and the hardware.
+ */
 const usualUpdateTime = 20 * 60_000;
 
-function addMaintenance(program: Command, take: Take): void {
+function addMaintenance(program: Command, onCall: OnCall): void {
   program
     .command('maintenance')
     .description('plan updates of all hosts, one after the other: order, moves, interruptions')
@@ -217,11 +239,11 @@ function addMaintenance(program: Command, take: Take): void {
     .option('--order <hosts>', 'hosts in their order, separated by commas (default: a suggested order)', parseNames)
     .addOption(
       new Option('--update-time <time>', 'time to install updates and restart one host')
-        .argParser(duration)
+        .argParser(parseDuration)
         .default(usualUpdateTime, '20m'),
     )
     .action((file: string, options: Omit<MaintenanceCall, 'command' | 'file'>) => {
-      take({ command: 'maintenance', file, ...options });
+      onCall({ command: 'maintenance', file, ...options });
     });
 }
 
@@ -232,7 +254,7 @@ interface GraphOptions extends Pick<GraphCall, 'view' | 'width'> {
   readonly output?: string;
 }
 
-function addGraph(program: Command, take: Take): void {
+function addGraph(program: Command, onCall: OnCall): void {
   program
     .command('graph')
     .description('draw a diagram of a design')
@@ -252,7 +274,7 @@ function addGraph(program: Command, take: Take): void {
         file: string,
         { output, format = formatOfFile(output), view, width, after = [], cards = false }: GraphOptions,
       ) => {
-        take({ command: 'graph', file, format, view, width, after, cards, output });
+        onCall({ command: 'graph', file, format, view, width, after, cards, output });
       },
     );
 }
@@ -267,7 +289,7 @@ interface ImportOptions extends Pick<ImportCall, 'format'> {
   readonly output?: string;
 }
 
-function addImport(program: Command, take: Take): void {
+function addImport(program: Command, onCall: OnCall): void {
   program
     .command('import')
     .description(
@@ -296,12 +318,12 @@ function addImport(program: Command, take: Take): void {
           hosts === undefined
             ? undefined
             : { count: hosts, memory: hostMemory, processors: hostProcessors, reserve: hostReserve };
-        take({ command: 'import', files, format, cluster: cluster ?? [], hosts: newHosts, exclude, output });
+        onCall({ command: 'import', files, format, cluster: cluster ?? [], hosts: newHosts, exclude, output });
       },
     );
 }
 
-function addExport(program: Command, take: Take): void {
+function addExport(program: Command, onCall: OnCall): void {
   program
     .command('export')
     .description('write a PowerShell script that builds the cluster, the design as data, or a report')
@@ -312,15 +334,15 @@ function addExport(program: Command, take: Take): void {
         .makeOptionMandatory(),
     )
     .option('-o, --output <file>', 'write to a file instead of standard output')
-    .option('--growth <percent>', 'markdown, html: size the cluster for this growth, for example 20', percentage)
+    .option('--growth <percent>', 'markdown, html: size the cluster for this growth, for example 20', parsePercentage)
     .action((file: string, { to, output, growth }: Omit<ExportCall, 'command' | 'file'>, command: Command) => {
       if (growth !== undefined && to !== 'markdown' && to !== 'html')
         command.error('error: --growth is for reports: use --to markdown or html');
-      take({ command: 'export', file, to, output, growth });
+      onCall({ command: 'export', file, to, output, growth });
     });
 }
 
-function addCompare(program: Command, take: Take): void {
+function addCompare(program: Command, onCall: OnCall): void {
   program
     .command('compare')
     .description('list the settings that differ between two designs, or between a design and a real cluster')
@@ -330,22 +352,22 @@ function addCompare(program: Command, take: Take): void {
     .option('--cluster <name>', 'cluster to compare if the files to import have several')
     .option('-o, --output <file>', 'write to a file instead of standard output')
     .action((a: string, b: string, { format, cluster, output }: Omit<CompareCall, 'command' | 'files'>) => {
-      take({ command: 'compare', files: [a, b], format, cluster, output });
+      onCall({ command: 'compare', files: [a, b], format, cluster, output });
     });
 }
 
-function addSchema(program: Command, take: Take): void {
+function addSchema(program: Command, onCall: OnCall): void {
   program
     .command('schema')
     .description('describe every block and attribute of the language, for other tools')
     .addOption(formatOption(['text', 'json']))
     .action(({ format }: Pick<SchemaCall, 'format'>) => {
-      take({ command: 'schema', format });
+      onCall({ command: 'schema', format });
     });
 }
 
 /** Declares all commands. `take` receives the call of the one that the arguments select. */
-export function addCommands(program: Command, take: Take): void {
+export function addCommands(program: Command, onCall: OnCall): void {
   for (const add of [
     addCheck,
     addFix,
@@ -363,5 +385,5 @@ export function addCommands(program: Command, take: Take): void {
     addCompare,
     addSchema,
   ])
-    add(program, take);
+    add(program, onCall);
 }

@@ -1,8 +1,13 @@
+/**
+ * The input and output of a command as plain data: its parsed arguments (a call), and what it prints and writes (an
+ * outcome).
+ */
+
 import type { FaultKind } from '../analysis/failures/fault-kinds';
 import type { ViewName } from '../diagram/diagram';
-import { escapedJson, visible } from './output';
+import { escapedJson, escapeControls } from './output';
 
-/** A command with its options, as plain data. A file is a path, or `-` for standard input. */
+/** A call of `hacluster check`. In all calls, a file is a path, or `-` for standard input. */
 export interface CheckCall {
   readonly command: 'check';
   readonly files: readonly string[];
@@ -96,10 +101,10 @@ export interface CapacityCall {
   readonly format: 'text' | 'json';
   /** Hosts that may fail at once; undefined: as many as the design tolerates, at least one. */
   readonly failures: number | undefined;
-  /** Bytes; undefined: what most virtual machines have. */
+  /** Bytes; undefined: the most common size in the design. */
   readonly vmMemory: number | undefined;
   readonly vmProcessors: number | undefined;
-  /** Bytes; undefined: as the largest host. */
+  /** Bytes; undefined: that of the largest host. */
   readonly hostMemory: number | undefined;
   readonly hostProcessors: number | undefined;
   /** Per cent. */
@@ -180,63 +185,63 @@ export type Call =
   | CompareCall;
 
 /** Exit statuses: success, problems found, invalid arguments or unreadable file. */
-export const statuses = { fine: 0, fallsShort: 1, unusable: 2 } as const;
+export const exitStatuses = { success: 0, problemsFound: 1, usageError: 2 } as const;
 
-/** A file and its new content. `like`: the file whose rights it gets, by default its own old ones. */
+/** A file and its new content. `like`: the file whose permissions it gets; by default it keeps its own. */
 export interface NewContent {
   readonly file: string;
   readonly like?: string;
   readonly bytes: Uint8Array;
 }
 
-/** What a command prints, the files it writes, and its exit status. */
+/** The result of a command: its output, the files to write, and its exit status. */
 export interface CommandOutcome {
   readonly status: number;
   readonly stdout: string;
-  /** Whether standard output is the text of a file, which is changed for a terminal only. */
+  /** Whether standard output is the content of a file. Its control characters are then only replaced on a terminal. */
   readonly isFileText?: true;
   readonly stderr: string;
   /** Written by the caller of the command, before anything is printed. */
   readonly writes?: readonly NewContent[];
 }
 
-/** Takes the progress of a long command, for example `120 of 2080 sets checked`. */
+/** Receives the progress of a long command, for example `120 of 2080 sets checked`. */
 export type OnProgress = (progress: string) => void;
 
-/** An answer on standard output. */
-export function answer(stdout: string, isFine: boolean): CommandOutcome {
-  return { status: isFine ? statuses.fine : statuses.fallsShort, stdout, stderr: '' };
+/** Returns the outcome of a command that prints `stdout` and either succeeds or has found problems. */
+export function printedOutcome(stdout: string, isSuccess: boolean): CommandOutcome {
+  return { status: isSuccess ? exitStatuses.success : exitStatuses.problemsFound, stdout, stderr: '' };
 }
 
-/** One JSON document. */
-export function json(value: unknown): string {
+/** Formats a value as a JSON document. */
+export function formatJson(value: unknown): string {
   return `${escapedJson(JSON.stringify(value))}\n`;
 }
 
 /** Thrown if a call or a file cannot be used. The message states the problem, its place and how to fix it; it is printed as one line. */
-export class Unusable extends Error {}
+export class UsageError extends Error {}
 
 /** Returns the outcome of a call that cannot be used: one line on standard error. */
-export function refusal(message: string): CommandOutcome {
-  const line = visible(message.replace(/\s*[\r\n]+\s*/g, ' ').trim());
-  return { status: statuses.unusable, stdout: '', stderr: `hacluster: ${line}\n` };
+export function usageErrorOutcome(message: string): CommandOutcome {
+  const line = escapeControls(message.replace(/\s*[\r\n]+\s*/g, ' ').trim());
+  return { status: exitStatuses.usageError, stdout: '', stderr: `hacluster: ${line}\n` };
 }
 
 /** Returns the outcome of an unexpected error, in one line. */
-export function defect(error: unknown, what: string): CommandOutcome {
+export function internalErrorOutcome(error: unknown, what: string): CommandOutcome {
   const message = error instanceof Error ? error.message : String(error);
-  return refusal(`internal error in '${what}': ${message}. Please report it and attach the design.`);
+  return usageErrorOutcome(`internal error in '${what}': ${message}. Please report it and attach the design.`);
 }
 
-/** The files of a call, as they were written. */
+/** Returns the files of a call, as the user wrote them. */
 export function calledFiles(call: Call): readonly string[] {
   if ('files' in call) return call.files;
   return 'file' in call ? [call.file] : [];
 }
 
-/** Command and files, as a person would name the call. */
+/** Returns the command and its files, for messages. */
 export function describeCall(call: Call): string {
-  return visible([call.command, ...calledFiles(call)].join(' '));
+  return escapeControls([call.command, ...calledFiles(call)].join(' '));
 }
 
 /** Whether the call reads standard input. */

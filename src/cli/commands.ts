@@ -1,43 +1,51 @@
 /** Finds the command for a call and runs it. */
 
-import { defect, describeCall, refusal, Unusable, type Call, type CommandOutcome, type OnProgress } from './call';
+import {
+  internalErrorOutcome,
+  describeCall,
+  usageErrorOutcome,
+  UsageError,
+  type Call,
+  type CommandOutcome,
+  type OnProgress,
+} from './call';
 import { withNotes } from './io/notes';
 import { matchingFiles } from './io/read';
-import { visible } from './output';
+import { escapeControls } from './output';
 
 /** Loads only the command that is called, so that the program starts quickly. */
 async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): Promise<CommandOutcome> {
   switch (call.command) {
     case 'schema':
-      return (await import('./commands/schema')).schema(call);
+      return (await import('./commands/schema')).schemaCommand(call);
     case 'check':
-      return (await import('./commands/check')).check(call, stdin);
+      return (await import('./commands/check')).checkCommand(call, stdin);
     case 'fix':
-      return (await import('./commands/fix')).fix(call, stdin);
+      return (await import('./commands/fix')).fixCommand(call, stdin);
     case 'format':
-      return (await import('./commands/format')).format(call, stdin);
+      return (await import('./commands/format')).formatCommand(call, stdin);
     case 'simulate':
-      return (await import('./commands/simulate')).simulate(call, stdin);
+      return (await import('./commands/simulate')).simulateCommand(call, stdin);
     case 'test':
-      return (await import('./commands/test')).test(call, stdin);
+      return (await import('./commands/test')).testCommand(call, stdin);
     case 'verify':
-      return (await import('./commands/verify')).verify(call, stdin, onProgress);
+      return (await import('./commands/verify')).verifyCommand(call, stdin, onProgress);
     case 'cutsets':
-      return (await import('./commands/availability')).cutSets(call, stdin, onProgress);
+      return (await import('./commands/availability')).cutSetsCommand(call, stdin, onProgress);
     case 'availability':
-      return (await import('./commands/availability')).availability(call, stdin, onProgress);
+      return (await import('./commands/availability')).availabilityCommand(call, stdin, onProgress);
     case 'capacity':
       return (await import('./commands/capacity')).capacityCommand(call, stdin, onProgress);
     case 'maintenance':
       return (await import('./commands/maintenance')).maintenanceCommand(call, stdin, onProgress);
     case 'graph':
-      return (await import('./commands/graph')).graph(call, stdin);
+      return (await import('./commands/graph')).graphCommand(call, stdin);
     case 'import':
       return (await import('./commands/import')).importCommand(call, stdin);
     case 'export':
       return (await import('./commands/export')).exportCommand(call, stdin, onProgress);
     case 'compare':
-      return (await import('./commands/compare')).compare(call, stdin, onProgress);
+      return (await import('./commands/compare')).compareCommand(call, stdin, onProgress);
   }
 }
 
@@ -52,11 +60,13 @@ export async function runCall(
       const expanded = 'files' in call ? { ...call, files: call.files.flatMap(matchingFiles) } : call;
       return await dispatch(expanded, stdin, onProgress);
     } catch (error) {
-      return error instanceof Unusable ? refusal(error.message) : defect(error, describeCall(call));
+      return error instanceof UsageError
+        ? usageErrorOutcome(error.message)
+        : internalErrorOutcome(error, describeCall(call));
     }
   };
   // `check` prints no notes about files, because it reports the same as findings.
   const outcome = await (call.command === 'check' ? run() : withNotes(run));
   const { stdout, stderr, isFileText } = outcome;
-  return { ...outcome, stdout: isFileText ? stdout : visible(stdout), stderr: visible(stderr) };
+  return { ...outcome, stdout: isFileText ? stdout : escapeControls(stdout), stderr: escapeControls(stderr) };
 }

@@ -26,8 +26,8 @@ const extensions: Readonly<Record<string, GraphFormat>> = { mmd: 'mermaid', gv: 
 
 /** Returns the format for the extension of a file; JSON for an unknown extension or without a file. */
 export function formatOfFile(name: string | undefined): GraphFormat {
-  const ending = /\.(\w+)$/.exec(name ?? '')?.[1]?.toLowerCase() ?? '';
-  return graphFormats.find((format) => format === ending) ?? extensions[ending] ?? 'json';
+  const extension = /\.(\w+)$/.exec(name ?? '')?.[1]?.toLowerCase() ?? '';
+  return graphFormats.find((format) => format === extension) ?? extensions[extension] ?? 'json';
 }
 
 export function viewOption(): Option {

@@ -9,16 +9,16 @@ import { Worker } from 'node:worker_threads';
 import { importLimits } from '../util/limits';
 import {
   calledFiles,
-  defect,
+  internalErrorOutcome,
   describeCall,
   readsStandardInput,
-  refusal,
+  usageErrorOutcome,
   type Call,
   type CommandOutcome,
   type OnProgress,
 } from './call';
 import { writeFiles } from './io/write';
-import { visible } from './output';
+import { escapeControls } from './output';
 import { parseArguments } from './parse';
 import { isOutcome, isReport, type CommandWork } from './worker-messages';
 
@@ -38,7 +38,7 @@ const firstSignalStatus = 128;
 
 function end({ status, stdout, isFileText, stderr }: CommandOutcome): void {
   process.exitCode = status;
-  process.stdout.write(isFileText && process.stdout.isTTY ? visible(stdout) : stdout);
+  process.stdout.write(isFileText && process.stdout.isTTY ? escapeControls(stdout) : stdout);
   process.stderr.write(stderr);
 }
 
@@ -59,7 +59,9 @@ async function readInput(): Promise<Uint8Array> {
 function watchOutput(): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') return;
-    const { status, stderr } = refusal(`cannot write the answer: the system reports ${error.code ?? error.message}.`);
+    const { status, stderr } = usageErrorOutcome(
+      `cannot write the answer: the system reports ${error.code ?? error.message}.`,
+    );
     process.exitCode = status;
     process.stderr.write(stderr);
   });
@@ -71,7 +73,7 @@ function watchOutput(): void {
 function runInWorker(work: CommandWork, onProgress: OnProgress): Promise<CommandOutcome> {
   return new Promise((resolve) => {
     const broken = (error: unknown): void => {
-      resolve(defect(error, describeCall(work.call)));
+      resolve(internalErrorOutcome(error, describeCall(work.call)));
     };
     const worker = new Worker(workerFile, { workerData: work });
     worker.on('message', (message: unknown) => {
@@ -95,7 +97,7 @@ function isQuick({ call, stdin }: CommandWork): boolean {
       const found = statSync(file);
       return found.isFile() ? found.size : Infinity;
     } catch {
-      // The command reports it.
+      // The command itself reports a file that cannot be read.
       return Infinity;
     }
   };
@@ -112,7 +114,7 @@ async function run(work: CommandWork, onProgress: OnProgress): Promise<CommandOu
 
 /** Shows the progress of a command on one line of a terminal, and remembers the last message. */
 interface ProgressLine {
-  readonly tell: OnProgress;
+  readonly onProgress: OnProgress;
   readonly last: () => string;
   readonly clear: () => void;
 }
@@ -125,7 +127,7 @@ function createProgressLine(): ProgressLine {
     if (process.stderr.isTTY) process.stderr.write(text);
   };
   return {
-    tell: (progress) => {
+    onProgress: (progress) => {
       last = progress;
       show(`${clearLine}${progress}`);
     },
@@ -164,13 +166,13 @@ async function main(): Promise<void> {
   };
   for (const signal of stopSignals) process.once(signal, stop);
   const stdin = readsStandardInput(call) ? await readInput() : new Uint8Array();
-  const outcome = await run({ call, stdin }, progress.tell);
+  const outcome = await run({ call, stdin }, progress.onProgress);
   progress.clear();
-  const written = writeFiles(outcome, (text) => process.stderr.write(`hacluster: ${visible(text)}\n`));
+  const written = writeFiles(outcome, (text) => process.stderr.write(`hacluster: ${escapeControls(text)}\n`));
   for (const signal of stopSignals) process.off(signal, stop);
   end(written);
 }
 
 main().catch((error: unknown) => {
-  end(defect(error, 'hacluster'));
+  end(internalErrorOutcome(error, 'hacluster'));
 });

@@ -11,7 +11,7 @@ export function wholeNumber(text: string): number {
 }
 
 /** Parses a duration and returns ms. */
-export function duration(text: string): number {
+export function parseDuration(text: string): number {
   const parts = /^(\d{1,9}(?:\.\d+)?)([A-Za-z]+)$/.exec(text);
   const factor = millisecondsOf(parts?.[2] ?? '');
   if (factor === undefined) throw new InvalidArgumentError('Expected a time with a unit, for example 90s or 2h.');
@@ -27,7 +27,7 @@ export function parseSize(text: string): number {
 }
 
 /** Parses a size above zero and returns bytes. */
-export function memory(text: string): number {
+export function parseMemory(text: string): number {
   const bytes = parseSize(text);
   if (bytes === 0) throw new InvalidArgumentError('Expected more than nothing, for example 16GB.');
   return bytes;
@@ -52,10 +52,10 @@ export function parseNames(text: string): readonly string[] {
 }
 
 /** Parses a node and its memory: `HV-03=512GB`. */
-export function hostAndMemory(text: string): CapacityCall['replace'] {
+export function parseHostAndMemory(text: string): CapacityCall['replace'] {
   const at = text.lastIndexOf('=');
   if (at < 1) throw new InvalidArgumentError('Expected a host and its new memory, for example HV-03=512GB.');
-  return { host: text.slice(0, at).trim(), memory: memory(text.slice(at + 1).trim()) };
+  return { host: text.slice(0, at).trim(), memory: parseMemory(text.slice(at + 1).trim()) };
 }
 
 /** The maximum number of nodes in a failover cluster. */
@@ -68,14 +68,14 @@ export function hostCount(text: string): number {
 }
 
 /** Reads a number of logical or virtual processors. */
-export function processors(text: string): number {
+export function parseProcessors(text: string): number {
   const count = wholeNumber(text);
   if (count < 1 || count > 2048) throw new InvalidArgumentError('Expected 1 to 2048 processors.');
   return count;
 }
 
 /** Reads a growth such as `20` or `20%`. */
-export function percentage(text: string): number {
+export function parsePercentage(text: string): number {
   const percent = Number(/^(\d{1,4}(?:\.\d{1,2})?) ?%?$/.exec(text)?.[1]);
   if (!(percent <= 1000)) throw new InvalidArgumentError('Expected 0 to 1000 per cent, for example 20.');
   return percent;

@@ -1,7 +1,7 @@
 /** Turns the arguments of `hacluster` into a call, or answers at once with help, the version or an error. */
 import { Command, CommanderError } from 'commander';
 import { addCommands } from './arguments';
-import { refusal, type Call, type CommandOutcome } from './call';
+import { usageErrorOutcome, type Call, type CommandOutcome } from './call';
 import { wholeNumber } from './option-values';
 import { version } from './version';
 
@@ -35,26 +35,26 @@ function reportUsageError({ message }: CommanderError, program: Command, args: r
   const command = program.commands.find((one) => one.name() === args[0]);
   const help = command ? `hacluster ${command.name()} --help` : 'hacluster --help';
   const plain = message.replace(/^error: /, '').replace(/[.\s]+$/, '');
-  return refusal(`${plain}. Run '${help}' to see what is available.`);
+  return usageErrorOutcome(`${plain}. Run '${help}' to see what is available.`);
 }
 
 /** Reads the arguments after the name of the program. */
 export function parseArguments(args: readonly string[]): ParsedArguments {
-  const asked: ParsedArguments[] = [];
+  const results: ParsedArguments[] = [];
   let help = '';
   const program = createProgram(
-    (call) => asked.push({ call }),
-    () => asked.push({ serve: true }),
+    (call) => results.push({ call }),
+    () => results.push({ serve: true }),
     (text) => {
       help += text;
     },
   );
-  if (args.length === 0) return { outcome: refusal("no command given. Run 'hacluster --help' for a list.") };
+  if (args.length === 0) return { outcome: usageErrorOutcome("no command given. Run 'hacluster --help' for a list.") };
   try {
     program.parse(args, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (!shown.has(error.code)) return { outcome: reportUsageError(error, program, args) };
   }
-  return asked[0] ?? { outcome: { status: 0, stdout: help, stderr: '' } };
+  return results[0] ?? { outcome: { status: 0, stdout: help, stderr: '' } };
 }

@@ -1,3 +1,5 @@
+/** Decodes and encodes text files, and describes errors of the file system. Used by the command line and the server. */
+
 import { isUtf8 } from 'node:buffer';
 import { legacyEncoding } from '../language/file-problems';
 import { lostBytes } from '../language/tokens';
@@ -44,8 +46,8 @@ const firstLegacy = 0x80;
  * Decodes UTF-8 and UTF-16, with or without a byte order mark, as written by editors and PowerShell. Everything else is
  * decoded as Windows-1252, which defines a character for every byte, so that no text is lost.
  */
-export function decode(bytes: Uint8Array, most: number = fileLimits.bytes): Decoded {
-  if (bytes.length > most) return { refused: tooLarge };
+export function decodeText(bytes: Uint8Array, maxBytes: number = fileLimits.bytes): Decoded {
+  if (bytes.length > maxBytes) return { refused: tooLarge };
   const content = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const marked = marks.find(([, mark]) => content.subarray(0, mark.length).equals(mark));
   const name = marked?.[0] ?? unmarkedEncoding(content);
@@ -106,7 +108,7 @@ function swapped(bytes: Buffer): Buffer {
 }
 
 /** Encodes a text; undefined if the encoding lacks one of its characters. */
-export function encode(text: string, { name, hasMark }: Encoding): Uint8Array | undefined {
+export function encodeText(text: string, { name, hasMark }: Encoding): Uint8Array | undefined {
   const marked = hasMark ? `\uFEFF${text}` : text;
   switch (name) {
     case 'UTF-8':
@@ -141,13 +143,13 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /** Returns the code of an error reported by the operating system, such as `ENOENT`. */
-export function codeOf(error: unknown): string | undefined {
+export function systemErrorCode(error: unknown): string | undefined {
   return error instanceof Error && 'code' in error ? String(error.code) : undefined;
 }
 
 /** Describes an error of the operating system for the user. */
-export function reasonOf(error: unknown): string {
+export function describeSystemError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const code = codeOf(error);
+  const code = systemErrorCode(error);
   return code === undefined ? error.message : (reasons[code] ?? `the system reports ${code}`);
 }

@@ -186,25 +186,25 @@ function replace(
 
   let part = reread(last);
   let split = splitDeclarations(part.text);
-  let behind = last + 1;
-  if (split.openComment && behind < declarations.length) {
+  let after = last + 1;
+  if (split.openComment && after < declarations.length) {
     part = reread(declarations.length - 1);
     split = splitDeclarations(part.text);
-    behind = declarations.length;
+    after = declarations.length;
   }
   const fresh = cut(file, part.text, split.starts, [...part.known, ...covered]);
-  const joined = spliced(declarations, first, behind - first, fresh);
-  const replaced = { declarations: joined, start: first, dropped: behind - first, added: fresh.length };
+  const joined = spliced(declarations, first, after - first, fresh);
+  const replaced = { declarations: joined, start: first, dropped: after - first, added: fresh.length };
   const comments = {
     openComment: split.openComment,
     covered: coveredAfter(covered, part.known, fresh, end - start),
   };
-  return assemble(file, joined, startsAfter(starts, replaced), comments);
+  return assemble(file, joined, shiftedStarts(starts, replaced), comments);
 }
 
 /**
- * Returns the declarations that are inside a comment after an edit. This is assumed if more declarations have
- * disappeared than the edit has removed text. They are forgotten when one of them reappears or their text is removed.
+ * Returns the declarations that an edit has commented out. This is assumed if more declarations have disappeared than
+ * the edit has removed text. They are forgotten when one of them reappears or their text is removed.
  */
 function coveredAfter(
   covered: readonly Declaration[],
@@ -233,7 +233,7 @@ const none: Starts = { offsets: new Int32Array(0), lines: new Int32Array(0), len
 
 /** Computes the starts of all declarations. */
 export function startsOf(declarations: readonly Declaration[]): Starts {
-  return startsAfter(none, { declarations, start: 0, dropped: 0, added: declarations.length });
+  return shiftedStarts(none, { declarations, start: 0, dropped: 0, added: declarations.length });
 }
 
 /** A list of declarations in which `added` ones, beginning at `start`, have replaced `dropped` others. */
@@ -245,7 +245,7 @@ export interface Replaced {
 }
 
 /** Measures only the new declarations and shifts the starts after them. */
-export function startsAfter(before: Starts, { declarations, start, dropped, added }: Replaced): Starts {
+export function shiftedStarts(before: Starts, { declarations, start, dropped, added }: Replaced): Starts {
   const offsets = new Int32Array(declarations.length);
   const lines = new Int32Array(declarations.length);
   offsets.set(before.offsets.subarray(0, start));
@@ -258,14 +258,14 @@ export function startsAfter(before: Starts, { declarations, start, dropped, adde
     offset += declarations[index]?.text.length ?? 0;
     line += (declarations[index]?.lineStarts.length ?? 1) - 1;
   }
-  const behind = start + dropped;
-  const further = offset - (before.offsets[behind] ?? before.length);
-  const lower = line - (before.lines[behind] ?? before.lastLine);
-  for (let index = start + added, old = behind; index < declarations.length; index += 1, old += 1) {
-    offsets[index] = (before.offsets[old] ?? 0) + further;
+  const after = start + dropped;
+  const shift = offset - (before.offsets[after] ?? before.length);
+  const lower = line - (before.lines[after] ?? before.lastLine);
+  for (let index = start + added, old = after; index < declarations.length; index += 1, old += 1) {
+    offsets[index] = (before.offsets[old] ?? 0) + shift;
     lines[index] = (before.lines[old] ?? 0) + lower;
   }
-  return { offsets, lines, length: before.length + further, lastLine: before.lastLine + lower };
+  return { offsets, lines, length: before.length + shift, lastLine: before.lastLine + lower };
 }
 
 /** The positions at which the declarations of a text begin. */

@@ -1,3 +1,5 @@
+/** Reports problems of a file as a whole: it is binary, or it is not Unicode. */
+
 import type { Declaration, Problem } from './declaration';
 import { lineStartsOf } from './span';
 
@@ -14,16 +16,16 @@ const controlCharacters = new RegExp(`[^\\t-\\r${String.fromCharCode(0x1b)} -~\\
  * Minimum number of control characters in a binary file, absolute and relative to its length. Files with fewer are
  * texts with errors, which are reported individually.
  */
-const binary = { least: 8, share: 0.001 } as const;
+const binary = { minCount: 8, share: 0.001 } as const;
 
 /** Checks whether a file contains an image, a program or an archive instead of text. */
 export function isBinary(text: string): boolean {
-  const least = Math.max(binary.least, text.length * binary.share);
+  const minCount = Math.max(binary.minCount, text.length * binary.share);
   controlCharacters.lastIndex = 0;
   let found = 0;
-  for (let run = controlCharacters.exec(text); run && found < least; run = controlCharacters.exec(text))
+  for (let run = controlCharacters.exec(text); run && found < minCount; run = controlCharacters.exec(text))
     found += run[0].length;
-  return found >= least;
+  return found >= minCount;
 }
 
 /** Creates a declaration for a binary file, with one error. */

@@ -31,17 +31,17 @@ export function wordBefore(at: number, tokens: readonly Token[]): Token | undefi
 /** Reads text that is not a token of the language, as what the user probably meant. Returns the offset after it. */
 export function lexInvalid(text: string, at: number, tokens: Token[], push: Push, report: ReportProblem): number {
   const character = text.charAt(at);
-  const begun = wordBefore(at, tokens);
+  const prefix = wordBefore(at, tokens);
   const bad = match(badRun, text, at) || character;
   const end = at + bad.length;
   if (/\s/.test(character)) return at + 1;
-  if (hidden.test(character) && (!begun || withoutHidden(bad) === '')) return at + 1;
-  if (bad === ':' && begun?.text.length !== 1 && lexColon(at, tokens, push, report)) return end;
-  if (begun) {
+  if (hidden.test(character) && (!prefix || withoutHidden(bad) === '')) return at + 1;
+  if (bad === ':' && prefix?.text.length !== 1 && lexColon(at, tokens, push, report)) return end;
+  if (prefix) {
     tokens.pop();
-    const word = match(pathWithSpaces, text, begun.start) || text.slice(begun.start, end);
-    lexUnquoted(word, begun.start, push, report, begun.startsLine);
-    return begun.start + word.length;
+    const word = match(pathWithSpaces, text, prefix.start) || text.slice(prefix.start, end);
+    lexUnquoted(word, prefix.start, push, report, prefix.startsLine);
+    return prefix.start + word.length;
   }
   const string = match(otherQuotes, text, at);
   if (string !== '') return lexOtherQuotes(string, at, push, report);

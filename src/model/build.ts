@@ -2,21 +2,21 @@
 
 import type { Version } from '../language/schema/version';
 import { changedBetween, ofEach } from '../util/arrays';
-import type { BoundDeclaration, Declared, Parts } from './bind/declaration';
+import type { BoundDeclaration, TopLevelElement, DeclarationParts } from './bind/declaration';
 import type { Cluster, Collection } from './cluster';
 import { collectionOf, withReplaced, type KeyOf } from './collection';
 import type { ClusterNode, Volume, DeclaredNode } from './elements';
-import { complete, isShort, type CompletedGroup } from './implied/complete';
+import { addImpliedResources, isShort, type CompletedGroup } from './implied/complete';
 import { pathIndexOf, withNodes, withVolumes, type PathIndex } from './paths';
 import { cacheReserveOf } from './pool-space';
 import { profileFor } from './profile';
 
-type Name = Exclude<keyof Parts, 'looseMachines'>;
-type PartOf<K extends Name> = Parts[K][number];
+type Name = Exclude<keyof DeclarationParts, 'standaloneMachines'>;
+type PartOf<K extends Name> = DeclarationParts[K][number];
 type Collections = { readonly [K in Name]: Collection<PartOf<K>> };
 
 /** A cluster with the data that the next version can reuse. */
-export interface Built {
+export interface BuiltCluster {
   readonly cluster: Cluster;
   readonly version: Version;
   readonly collections: Collections;
@@ -35,7 +35,11 @@ interface Implied {
  * Creates the cluster from all declarations. Collections without changes are reused from `before`. Changed ones share
  * its index, unless names were added or removed.
  */
-export function buildCluster(written: readonly BoundDeclaration[], version: Version, before: Built | undefined): Built {
+export function buildCluster(
+  written: readonly BoundDeclaration[],
+  version: Version,
+  before: BuiltCluster | undefined,
+): BuiltCluster {
   const collect = collector(written, before?.written, before?.collections);
   const declaredOnly = {
     cluster: collect('cluster'),
@@ -117,7 +121,7 @@ const largeCollections: ReadonlySet<Name> = new Set([
   'workloads',
 ]);
 
-function isDiskOrGroup({ kind }: Declared): boolean {
+function isDiskOrGroup({ kind }: TopLevelElement): boolean {
   return kind === 'disk' || kind === 'group';
 }
 
@@ -129,14 +133,14 @@ function impliedIn(
   version: Version,
   { cluster, storages, disks }: Pick<Collections, 'cluster' | 'storages' | 'disks'>,
   paths: PathIndex,
-  before: Built | undefined,
+  before: BuiltCluster | undefined,
 ): Implied | undefined {
   if (!written.some(isShort)) return undefined;
   const collect = collector(written, before?.written, before?.implied?.own);
   const own = { resources: collect('resources'), diskResources: collect('diskResources') };
   const quorum = cluster.all[0]?.quorum;
   const declaredOnly = { version, profile: profileFor(version), paths, storages, disks, quorum, ...own };
-  return { completion: complete(written, declaredOnly, before?.implied?.completion), own };
+  return { completion: addImpliedResources(written, declaredOnly, before?.implied?.completion), own };
 }
 
 function assemble(
@@ -180,7 +184,7 @@ function assemble(
 }
 
 /** Numbers the nodes in file order. Nodes with the same number and declaration stay the same objects. */
-function numbered(unnumbered: Collections['unnumberedNodes'], before: Built | undefined): Cluster['nodes'] {
+function numbered(unnumbered: Collections['unnumberedNodes'], before: BuiltCluster | undefined): Cluster['nodes'] {
   const known = before?.collections.unnumberedNodes;
   if (before && known === unnumbered) return before.cluster.nodes;
   const adapterNetworks = adapterNetworksOf(unnumbered.all, before?.cluster.nodes.all[0]?.adapterNetworks);
@@ -215,7 +219,7 @@ function adapterNetworksOf(
   return known?.size === keys.size && [...keys].every((key) => known.has(key)) ? known : keys;
 }
 
-function pathsOf(volumes: readonly Volume[], nodes: Cluster['nodes'], before: Built | undefined): PathIndex {
+function pathsOf(volumes: readonly Volume[], nodes: Cluster['nodes'], before: BuiltCluster | undefined): PathIndex {
   const known = before?.cluster;
   if (!known) return pathIndexOf(volumes, nodes.all);
   const paths = known.nodes === nodes ? known.paths : withNodes(known.paths, nodes.all);

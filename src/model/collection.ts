@@ -39,7 +39,7 @@ function createIndexed<T extends Named>(
     return since.size > 0 && since.has(key) ? since.get(key) : index.get(key);
   };
   const collection: Indexed<T> = { all, names, index, since, get, keyOf, spelling: (key) => get(key)?.name };
-  // The type is safe, because each collection is stored with its own index.
+  // The cast is safe, because each collection is stored with its own index.
   indexed.set(collection, collection as unknown as Indexed<Named>);
   return collection;
 }
@@ -59,7 +59,7 @@ export function collectionOf<T extends Named>(
 }
 
 /** Consecutive elements that are replaced by others. */
-export interface Replacement<T> {
+export interface RangeReplacement<T> {
   readonly old: readonly T[];
   readonly fresh: readonly T[];
   /** Returns the first element after the insertion point; undefined at the end. Only called if `old` is empty. */
@@ -72,7 +72,7 @@ export interface Replacement<T> {
  */
 export function withReplaced<T extends Named>(
   before: Collection<T>,
-  { old, fresh, next }: Replacement<T>,
+  { old, fresh, next }: RangeReplacement<T>,
 ): Collection<T> | undefined {
   if (old.length === 0 && fresh.length === 0) return before;
   const known = indexed.get(before) as Indexed<T> | undefined;

@@ -7,7 +7,7 @@ import type { Block } from '../language/tree';
 import { changedBetween, spliced, type Changed } from '../util/arrays';
 import { bindDeclaration, type BoundDeclaration } from './bind/declaration';
 import type { Defaults } from './bind/read-values';
-import { buildCluster, type Built } from './build';
+import { buildCluster, type BuiltCluster } from './build';
 import type { Cluster } from './cluster';
 import { hasCluster } from './includes';
 
@@ -29,7 +29,7 @@ interface ReadVersion {
   readonly files: readonly BoundFile[];
   /** Everything outside a declaration that influences how it is read. */
   readonly context: readonly unknown[];
-  readonly built: Built | undefined;
+  readonly built: BuiltCluster | undefined;
 }
 
 /**

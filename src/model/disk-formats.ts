@@ -9,12 +9,12 @@ const { GB, TB } = sizeUnits;
 /** A format of virtual hard disk files. Sizes in bytes. */
 export interface DiskFormat {
   /** File extension in lower case, with its dot. */
-  readonly ending: string;
+  readonly extension: string;
   readonly name: string;
   /** First release that supports the format. */
   readonly since: Version;
   /** Maximum recommended size. Sources differ on whether larger disks can be created. */
-  readonly advised: number;
+  readonly recommendedMax: number;
   /** Maximum size that can be created. */
   readonly largest: number;
   readonly source: Source;
@@ -23,26 +23,26 @@ export interface DiskFormat {
 /** The formats by file extension. */
 export const diskFormats: readonly DiskFormat[] = [
   {
-    ending: '.vhd',
+    extension: '.vhd',
     name: 'VHD',
     since: '2008',
-    advised: 2040 * GB,
+    recommendedMax: 2040 * GB,
     largest: 2048 * GB,
     source: sources.hyperVLimits,
   },
   {
-    ending: '.vhdx',
+    extension: '.vhdx',
     name: 'VHDX',
     since: '2012',
-    advised: 64 * TB,
+    recommendedMax: 64 * TB,
     largest: 64 * TB,
     source: sources.hyperVLimits,
   },
   {
-    ending: '.vhds',
+    extension: '.vhds',
     name: 'VHD Set',
     since: '2016',
-    advised: 64 * TB,
+    recommendedMax: 64 * TB,
     largest: 64 * TB,
     source: sources.hyperVLimits,
   },
@@ -51,5 +51,5 @@ export const diskFormats: readonly DiskFormat[] = [
 /** Returns the format for a path; undefined for other files. */
 export function diskFormatOf(path: string): DiskFormat | undefined {
   const own = path.slice(path.lastIndexOf('.')).toLowerCase();
-  return diskFormats.find(({ ending }) => ending === own);
+  return diskFormats.find(({ extension }) => extension === own);
 }

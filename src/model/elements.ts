@@ -190,7 +190,7 @@ export function isConfiguration(resource: Resource): resource is VirtualMachineC
 }
 
 /** Returns the lines in which the block of an element sets an attribute; none if its default applies. */
-export function itemsOf({ block }: { readonly block: Block }, name: string): Block['items'] {
+export function attributeItemsOf({ block }: { readonly block: Block }, name: string): Block['items'] {
   return block.items.filter((item) => item.kind === 'attribute' && item.name.text === name);
 }
 

@@ -8,7 +8,7 @@ import type { Cluster } from './cluster';
 import { collectionOf } from './collection';
 import {
   isDiskResource,
-  itemsOf,
+  attributeItemsOf,
   type ClusterNode,
   type ClusterSettings,
   type Disk,
@@ -72,10 +72,10 @@ function settingsOf(host: Cluster, guest: GuestCluster, version: Version): Clust
   const element: Element<'cluster'> = bindElement('cluster', blankBlock(guest, 'cluster'), bindingFor(version, guest));
   const { settings } = host;
   const given = inherited.flatMap((name) => {
-    const own = itemsOf(guest, name);
+    const own = attributeItemsOf(guest, name);
     if (own.length > 0) return [{ name, value: guest.values[name], items: own }];
     if (!settings || (name === 'dynamic_quorum' && !profileFor(version).dynamicQuorum)) return [];
-    const items = itemsOf(settings, name);
+    const items = attributeItemsOf(settings, name);
     return items.length > 0 ? [{ name, value: settings.values[name], items }] : [];
   });
   return {

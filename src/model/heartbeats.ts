@@ -3,7 +3,7 @@
 import { clusterBlocks } from '../language/schema/cluster';
 import { atVersion, isAtLeast } from '../language/schema/version';
 import type { Cluster } from './cluster';
-import { isVirtualMachine, itemsOf, type ClusterNode, type Network } from './elements';
+import { isVirtualMachine, attributeItemsOf, type ClusterNode, type Network } from './elements';
 import { carriesClients, carriesHeartbeats, isConnected } from './networks';
 import { areInDifferentSites } from './sites';
 
@@ -65,13 +65,13 @@ function clustersMachines({ groups }: Cluster): boolean {
 }
 
 /**
- * Returns how many heartbeats can be missed. 2012 R2 uses the default of the version before until a virtual machine
- * is clustered: a cluster of services alone, or inside virtual machines, never gets the higher one.
+ * Returns how many heartbeats can be missed. 2012 R2 uses the default of 2012 until a virtual machine is clustered, so
+ * a cluster without virtual machines, or a guest cluster, never gets the higher one.
  */
 function thresholdOf(cluster: Cluster, name: 'same_subnet_threshold' | 'cross_subnet_threshold'): number {
   const { settings, version } = cluster;
   const { default: byVersion } = clusterBlocks.cluster.attributes[name];
-  const isGiven = settings !== undefined && itemsOf(settings, name).length > 0;
+  const isGiven = settings !== undefined && attributeItemsOf(settings, name).length > 0;
   if (!isGiven && version === raisedWithMachines.in && !clustersMachines(cluster))
     return atVersion(byVersion, raisedWithMachines.before);
   return settings?.values[name] ?? atVersion(byVersion, version);
@@ -107,7 +107,7 @@ export function detectionTime({ delay, threshold }: Heartbeat): number {
   return delay * threshold;
 }
 
-/** Returns the heartbeat settings that detect a missing node sooner. */
-export function earlier(left: Heartbeat | undefined, right: Heartbeat): Heartbeat {
+/** Returns whichever of two heartbeat settings detects a missing node sooner. */
+export function fasterHeartbeat(left: Heartbeat | undefined, right: Heartbeat): Heartbeat {
   return left && detectionTime(left) <= detectionTime(right) ? left : right;
 }

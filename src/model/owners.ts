@@ -20,7 +20,7 @@ import type { PlacementPolicy } from './profile';
 import { storagesOf } from './replicas';
 import type { Dependency, Ref } from './values';
 
-/** Something that can own a resource: a name in a list, or a node. */
+/** A possible owner of a resource: a name in a list, or a node. */
 type Owner = Pick<Ref, 'key'>;
 
 /** A list of possible owners that restricts a group: the list of one resource, or the combined list of resources joined by `or`. */
@@ -242,8 +242,8 @@ export function affinityRulesOf({ affinityRules }: Cluster): (key: string) => re
 }
 
 /**
- * Returns a function for the anti-affinity classes of a group, in lower case. A `different_node` rule works like a class. It is named with
- * a line break, which no other class has.
+ * Returns a function for the anti-affinity classes of a group, in lower case. A `different_node` rule works like a
+ * class. Its name contains a line break, so that it differs from every declared class.
  */
 export function antiAffinityClassesOf(cluster: Cluster): (group: Group) => readonly string[] {
   const rulesOf = affinityRulesOf(cluster);

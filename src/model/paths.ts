@@ -8,11 +8,11 @@ import {
   volumeIndexAfter,
   volumeIndexOf,
   volumesByPath,
-  type Known,
+  type GuidMatch,
   type VolumeIndex,
 } from './volume-index';
 
-/** What a Windows path refers to. */
+/** The target of a Windows path. */
 export type Resolution =
   /** A volume of a declared disk. If only some nodes know the GUID in the path, `onlyOn` contains their keys. */
   | {
@@ -29,7 +29,7 @@ export type Resolution =
   /** A volume that the design does not declare. */
   | { readonly kind: 'unknown'; readonly volume: string };
 
-interface LookUp<T> {
+interface Lookup<T> {
   get(key: string): T | undefined;
 }
 
@@ -38,18 +38,18 @@ export interface PathIndex {
   /** The volumes from which the other properties are created. */
   readonly volumes: VolumeIndex;
   /** Finds a volume by path, in lower case and without a trailing backslash. */
-  readonly byPath: LookUp<Volume>;
+  readonly byPath: Lookup<Volume>;
   /** Maximum number of backslashes in the path of a volume. */
   readonly deepest: number;
   /**
    * Finds all volumes with a path, in the same format. Several volumes with one path are an error, but a group then
    * uses the one on its own disk.
    */
-  readonly allByPath: LookUp<readonly Volume[]>;
+  readonly allByPath: Lookup<readonly Volume[]>;
   /** Finds a volume by GUID, in lower case and without braces. */
-  readonly byGuid: LookUp<Known>;
+  readonly byGuid: Lookup<GuidMatch>;
   /** Finds the keys of the nodes that have a local drive, such as `c:`. */
-  readonly drives: LookUp<readonly string[]>;
+  readonly drives: Lookup<readonly string[]>;
 }
 
 /** Returns the local drives of a node. The default is `C:`. */

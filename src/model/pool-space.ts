@@ -19,7 +19,10 @@ export interface PoolHardware {
 /** The share of a volume with mirror-accelerated parity that is mirrored. An assumption: the language has no attribute for it. */
 export const usualMirrorShare = 0.2;
 
-/** The efficiency of dual parity from a number of servers on, the largest first. Below these it is one half. */
+/**
+ * The efficiency of dual parity by minimum number of servers, the largest number first. With fewer servers it is one
+ * half.
+ */
 const parityEfficiencies = {
   hybrid: [
     [12, 8 / 11],
@@ -46,7 +49,7 @@ export function footprintFactor(
 ): number {
   const { servers, drives, isAllFlash } = hardware;
   const efficiencies = parityEfficiencies[isAllFlash ? 'allFlash' : 'hybrid'];
-  const parity = 1 / (efficiencies.find(([least]) => servers >= least)?.[1] ?? 1 / 2);
+  const parity = 1 / (efficiencies.find(([minServers]) => servers >= minServers)?.[1] ?? 1 / 2);
   const columns = Math.max(2, Math.min(drives, maxNestedColumns));
   const mixed = (mirror: number, rest: number): number => mirrorShare * mirror + (1 - mirrorShare) * rest;
   const factors: Readonly<Record<Resiliency, number>> = {

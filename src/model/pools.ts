@@ -1,3 +1,5 @@
+/** Storage Spaces Direct pools: their servers, the resiliency of their volumes, and how many servers they can lose. */
+
 import type { Cluster } from './cluster';
 import type { ClusterNode, Disk, Storage } from './elements';
 import { reaches } from './owners';
@@ -87,7 +89,7 @@ export function defaultResiliency({ servers, racks }: PoolServers): Resiliency {
 }
 
 /** Returns why a pool does not support a resiliency, as the end of a sentence; undefined if it does. Only the number of servers counts. */
-export function unsuitable(
+export function whyResiliencyUnsupported(
   resiliency: Resiliency,
   { servers, racks }: Pick<PoolServers, 'racks'> & { readonly servers: { readonly length: number } },
 ): string | undefined {
@@ -98,7 +100,7 @@ export function unsuitable(
 }
 
 /** Checks whether all data of a volume is still available if some servers fail. */
-export function survives(
+export function volumeSurvives(
   resiliency: Resiliency,
   { servers, racks }: PoolServers,
   isMissing: (server: ClusterNode) => boolean,
@@ -129,7 +131,7 @@ export function poolsOf(cluster: Cluster, nodes: readonly ClusterNode[]): readon
   });
 }
 
-/** How many nodes a pool of at least this size can lose, from the largest down. */
+/** Pairs of a minimum pool size and the number of nodes that such a pool can lose, the largest size first. */
 const spares = [
   { nodes: 5, withWitness: 2, alone: 2 },
   { nodes: 4, withWitness: 2, alone: 1 },

@@ -20,8 +20,8 @@ export interface MachineLimits {
 }
 
 /**
- * Features, limits and behaviour of a Windows Server release. All figures are in the table below, each with its source.
- * Rules and simulation must not contain figures of their own.
+ * Features, limits and behavior of a Windows Server release. All values are in the table below, each with its source.
+ * Rules and simulation must not contain such values of their own.
  */
 export interface VersionProfile {
   readonly version: Version;
@@ -73,9 +73,9 @@ export interface VersionProfile {
   readonly groupWaitDelay: number;
 }
 
-type Figures = Omit<VersionProfile, 'version'>;
+type ProfileValues = Omit<VersionProfile, 'version'>;
 
-interface Figure<T> {
+interface SourcedValue<T> {
   readonly source: Source;
   readonly values: ByVersion<T>;
 }
@@ -93,7 +93,7 @@ const { GB, TB } = sizeUnits;
 const disks = { 1: 260, 2: 256 } as const;
 
 /** Each value is valid from its release until the next one listed. */
-const figures: { readonly [K in keyof Figures]: Figure<Figures[K]> } = {
+const profileTable: { readonly [K in keyof ProfileValues]: SourcedValue<ProfileValues[K]> } = {
   maximumNodes: { source: sources.hyperVLimits, values: { '2008': 16, '2012': 64 } },
   maximumMachines: {
     source: sources.hyperVLimits,
@@ -178,32 +178,32 @@ const figures: { readonly [K in keyof Figures]: Figure<Figures[K]> } = {
 function profileOf(version: Version): VersionProfile {
   return {
     version,
-    maximumNodes: atVersion(figures.maximumNodes.values, version),
-    maximumMachines: atVersion(figures.maximumMachines.values, version),
-    maximumMachinesOnNode: atVersion(figures.maximumMachinesOnNode.values, version),
-    maximumPoolServers: atVersion(figures.maximumPoolServers.values, version),
-    rackAwarePools: atVersion(figures.rackAwarePools.values, version),
-    machineLimits: atVersion(figures.machineLimits.values, version),
-    quorumModels: atVersion(figures.quorumModels.values, version),
-    dynamicQuorum: atVersion(figures.dynamicQuorum.values, version),
-    dynamicWitness: atVersion(figures.dynamicWitness.values, version),
-    witnessArbitrationDelay: atVersion(figures.witnessArbitrationDelay.values, version),
-    witnessRestartInterval: atVersion(figures.witnessRestartInterval.values, version),
-    sharedVolumes: atVersion(figures.sharedVolumes.values, version),
-    liveMigration: atVersion(figures.liveMigration.values, version),
-    liveMigrationsAtOnce: atVersion(figures.liveMigrationsAtOnce.values, version),
-    liveMigrationsPer: atVersion(figures.liveMigrationsPer.values, version),
-    queuesLiveMigrations: atVersion(figures.queuesLiveMigrations.values, version),
-    drains: atVersion(figures.drains.values, version),
-    drainsOnShutdown: atVersion(figures.drainsOnShutdown.values, version),
-    placement: atVersion(figures.placement.values, version),
-    priorities: atVersion(figures.priorities.values, version),
-    computeResiliency: atVersion(figures.computeResiliency.values, version),
-    queuesGroups: atVersion(figures.queuesGroups.values, version),
-    sites: atVersion(figures.sites.values, version),
-    preemption: atVersion(figures.preemption.values, version),
-    startsAtOnce: atVersion(figures.startsAtOnce.values, version),
-    groupWaitDelay: atVersion(figures.groupWaitDelay.values, version),
+    maximumNodes: atVersion(profileTable.maximumNodes.values, version),
+    maximumMachines: atVersion(profileTable.maximumMachines.values, version),
+    maximumMachinesOnNode: atVersion(profileTable.maximumMachinesOnNode.values, version),
+    maximumPoolServers: atVersion(profileTable.maximumPoolServers.values, version),
+    rackAwarePools: atVersion(profileTable.rackAwarePools.values, version),
+    machineLimits: atVersion(profileTable.machineLimits.values, version),
+    quorumModels: atVersion(profileTable.quorumModels.values, version),
+    dynamicQuorum: atVersion(profileTable.dynamicQuorum.values, version),
+    dynamicWitness: atVersion(profileTable.dynamicWitness.values, version),
+    witnessArbitrationDelay: atVersion(profileTable.witnessArbitrationDelay.values, version),
+    witnessRestartInterval: atVersion(profileTable.witnessRestartInterval.values, version),
+    sharedVolumes: atVersion(profileTable.sharedVolumes.values, version),
+    liveMigration: atVersion(profileTable.liveMigration.values, version),
+    liveMigrationsAtOnce: atVersion(profileTable.liveMigrationsAtOnce.values, version),
+    liveMigrationsPer: atVersion(profileTable.liveMigrationsPer.values, version),
+    queuesLiveMigrations: atVersion(profileTable.queuesLiveMigrations.values, version),
+    drains: atVersion(profileTable.drains.values, version),
+    drainsOnShutdown: atVersion(profileTable.drainsOnShutdown.values, version),
+    placement: atVersion(profileTable.placement.values, version),
+    priorities: atVersion(profileTable.priorities.values, version),
+    computeResiliency: atVersion(profileTable.computeResiliency.values, version),
+    queuesGroups: atVersion(profileTable.queuesGroups.values, version),
+    sites: atVersion(profileTable.sites.values, version),
+    preemption: atVersion(profileTable.preemption.values, version),
+    startsAtOnce: atVersion(profileTable.startsAtOnce.values, version),
+    groupWaitDelay: atVersion(profileTable.groupWaitDelay.values, version),
   };
 }
 

@@ -72,7 +72,7 @@ export interface QuorumSetup {
   readonly weighted: boolean;
 }
 
-/** Returns the quorum configuration of a cluster; what is not set follows from the witness. */
+/** Returns the quorum configuration of a cluster. Missing settings are derived from the witness. */
 export function quorumSetup(cluster: Cluster): QuorumSetup {
   const model = modelOf(cluster, cluster.quorum);
   const witness = model === 'node_majority' ? undefined : cluster.quorum?.values.witness;
@@ -101,13 +101,13 @@ function weights(cluster: Cluster, { model, weighted }: QuorumSetup): ReadonlyMa
 }
 
 /** Returns the node that an administrator has selected to lose its vote first. */
-function named(cluster: Cluster): string | undefined {
+function selectedToLoseVote(cluster: Cluster): string | undefined {
   return cluster.settings?.values.lower_quorum_priority_node?.key;
 }
 
 /** Returns the node that loses its vote: the selected one, else the voter with the highest number, outside the preferred site if possible. */
 function nodeThatLosesVote(cluster: Cluster, voters: readonly string[]): string | undefined {
-  const first = named(cluster);
+  const first = selectedToLoseVote(cluster);
   if (first !== undefined && voters.includes(first)) return first;
   const site = cluster.settings?.values.preferred_site?.key;
   const isElsewhere = (key: string): boolean => {
@@ -158,11 +158,11 @@ export function countVotes(
   return {
     nodes,
     witness,
-    ...(victim === undefined || victim === named(cluster) ? {} : { victim }),
+    ...(victim === undefined || victim === selectedToLoseVote(cluster) ? {} : { victim }),
   };
 }
 
 /** Returns how many of `total` votes are needed: more than half. */
-export function neededOf(total: number): number {
+export function majorityOf(total: number): number {
   return Math.floor(total / 2) + 1;
 }

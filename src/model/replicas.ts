@@ -16,7 +16,7 @@ export function availabilityGroupOf({ resources }: Group): AvailabilityGroup | u
   return resources.find(isAvailabilityGroup);
 }
 
-/** The type of the resource in Windows. */
+/** The name of the resource type in Windows. */
 export const availabilityGroupType = resourceBlocks.availability_group.property;
 
 /** Checks whether a group contains an availability group, also as a `resource` of that type, as an import writes it. */

@@ -20,7 +20,7 @@ export function heartbeatPathsOf({ nodes, networks }: Cluster): readonly Paths[]
   if (nodes.all.length < 2) return [];
   return nodes.all.flatMap((node) => {
     const adapters = node.adapters.filter((adapter) => carriers.some((network) => carries(adapter, network)));
-    return adapters.length === 0 || hasOtherWay(node, carriers) ? [] : [{ node, storage: undefined, adapters }];
+    return adapters.length === 0 || hasOtherPath(node, carriers) ? [] : [{ node, storage: undefined, adapters }];
   });
 }
 
@@ -28,11 +28,11 @@ export function heartbeatPathsOf({ nodes, networks }: Cluster): readonly Paths[]
 export function storagePathsOf({ nodes }: Cluster, storage: Storage): readonly Paths[] {
   return nodes.all.flatMap((node) => {
     const adapters = storagePaths(node, storage);
-    return adapters.length === 0 || hasOtherWay(node, pathNetworksOf(storage)) ? [] : [{ node, storage, adapters }];
+    return adapters.length === 0 || hasOtherPath(node, pathNetworksOf(storage)) ? [] : [{ node, storage, adapters }];
   });
 }
 
-function hasOtherWay(node: ClusterNode, networks: readonly Pick<Network, 'key'>[]): boolean {
+function hasOtherPath(node: ClusterNode, networks: readonly Pick<Network, 'key'>[]): boolean {
   return networks.some((network) => !node.adapterNetworks.has(network.key) && isConnected(node, network));
 }
 
@@ -43,7 +43,7 @@ export function commonSwitch({ switches }: Cluster, { adapters }: Paths): Switch
 }
 
 /** Several adapters of a node on one switch, of which one could be on another switch. */
-export interface Miscabled extends Paths {
+export interface MiscabledPaths extends Paths {
   readonly adapter: Adapter;
   readonly current: Switch;
   readonly proposed: Switch;
@@ -52,7 +52,7 @@ export interface Miscabled extends Paths {
 }
 
 /** Returns the wrong cables of a design, one for each node and purpose. */
-export function miscabled(cluster: Cluster): readonly Miscabled[] {
+export function miscabledPathsOf(cluster: Cluster): readonly MiscabledPaths[] {
   return [...heartbeatPathsOf(cluster), ...cluster.storages.all.flatMap((one) => storagePathsOf(cluster, one))].flatMap(
     (paths) => wrongCable(cluster, paths) ?? [],
   );
@@ -62,7 +62,7 @@ export function miscabled(cluster: Cluster): readonly Miscabled[] {
  * Returns the cable to move if all paths are on one switch. An adapter that other nodes have on another switch is
  * preferred.
  */
-export function wrongCable(cluster: Cluster, paths: Paths): Miscabled | undefined {
+export function wrongCable(cluster: Cluster, paths: Paths): MiscabledPaths | undefined {
   const current = paths.adapters.length > 1 ? commonSwitch(cluster, paths) : undefined;
   if (!current) return undefined;
   const site = siteOf(cluster, paths.node);
@@ -82,7 +82,7 @@ export function wrongCable(cluster: Cluster, paths: Paths): Miscabled | undefine
         return { ...paths, adapter, current, proposed, models };
       });
   });
-  const position = ({ adapter }: Miscabled): number => paths.adapters.indexOf(adapter);
+  const position = ({ adapter }: MiscabledPaths): number => paths.adapters.indexOf(adapter);
   return options.toSorted((a, b) => b.models.length - a.models.length || position(b) - position(a))[0];
 }
 
@@ -114,7 +114,7 @@ export function pairsSeparatedBy(
   );
 }
 
-/** Returns the switches that have no way to the outside even while everything works. Their uplinks end in a loop. */
+/** Returns the switches that have no path to the outside even while everything works. Their uplinks end in a loop. */
 export function cutOffSwitches(cluster: Cluster): readonly Switch[] {
   const cabling = new Connectivity(cluster);
   return cluster.switches.all.filter((one) => cluster.switches.get(one.key) === one && !cabling.leadsOutside(one));

@@ -6,10 +6,10 @@ import type { Declaration } from '../language/declaration';
 import type { Block } from '../language/tree';
 import type { Defaults } from './bind/read-values';
 import type { Cluster } from './cluster';
-import { itemsOf } from './elements';
+import { attributeItemsOf } from './elements';
 
 /** An element of any kind. */
-export interface DeclaredElement {
+export interface AnyElement {
   readonly kind: string;
   readonly values: object;
   readonly block: Block;
@@ -30,8 +30,8 @@ export function isAssumed({ values }: { readonly values: object }, attribute = '
 }
 
 /** Whether an attribute is written in the block of an element or in the `defaults` of its file, and is not assumed. */
-export function isStated(cluster: Cluster, element: DeclaredElement, attribute: string): boolean {
+export function isStated(cluster: Cluster, element: AnyElement, attribute: string): boolean {
   if (isAssumed(element, attribute)) return false;
   const defaults = defaultsFor(cluster, element.declaration)?.blocks.get(element.kind);
-  return [element, defaults].some((one) => one !== undefined && itemsOf(one, attribute).length > 0);
+  return [element, defaults].some((one) => one !== undefined && attributeItemsOf(one, attribute).length > 0);
 }

@@ -4,7 +4,7 @@ import { distinct, indexInList } from '../util/arrays';
 import type { Volume } from './elements';
 
 /** A volume found by GUID. `onlyOn` contains the nodes on which the GUID is valid; undefined: all nodes. */
-export interface Known {
+export interface GuidMatch {
   readonly volume: Volume;
   readonly onlyOn: readonly string[] | undefined;
 }
@@ -25,15 +25,15 @@ export interface VolumeIndex {
 const maxChanges = 512;
 
 /** Removes the braces from a GUID and converts it to lower case. */
-function bare(guid: string): string {
+function normalizedGuid(guid: string): string {
   return guid.slice(guid.startsWith('{') ? 1 : 0, guid.endsWith('}') ? -1 : undefined).toLowerCase();
 }
 
 /** Returns the keys of a volume: its path and its GUIDs, in lower case. */
 export function pathKeysOf(volume: Volume): { readonly path: string | undefined; readonly guids: readonly string[] } {
   const { guid, guid_on: perNode } = volume.values;
-  const own = guid === undefined ? [] : [bare(guid)];
-  const guids = perNode.size === 0 ? own : [...own, ...[...perNode.values()].flat().map(bare)];
+  const own = guid === undefined ? [] : [normalizedGuid(guid)];
+  const guids = perNode.size === 0 ? own : [...own, ...[...perNode.values()].flat().map(normalizedGuid)];
   return { path: volume.path?.text.toLowerCase(), guids };
 }
 
@@ -113,15 +113,15 @@ export function volumesByPath(index: VolumeIndex, path: string): readonly Volume
  * Returns the volume with this GUID, in lower case and without braces. A GUID managed by the cluster is valid on every
  * node and takes precedence over GUIDs of single nodes.
  */
-export function volumeByGuid(index: VolumeIndex, guid: string): Known | undefined {
+export function volumeByGuid(index: VolumeIndex, guid: string): GuidMatch | undefined {
   const all = named(index, `{${guid}}`);
   // If no node has GUIDs of its own, each volume is only listed under its `guid`.
   const managed = all.find(
-    ({ values }) => values.guid !== undefined && (values.guid_on.size === 0 || bare(values.guid) === guid),
+    ({ values }) => values.guid !== undefined && (values.guid_on.size === 0 || normalizedGuid(values.guid) === guid),
   );
   if (managed) return { volume: managed, onlyOn: undefined };
   const [volume] = all;
   if (!volume) return undefined;
-  const nodes = [...volume.values.guid_on].filter(([, guids]) => guids.some((one) => bare(one) === guid));
+  const nodes = [...volume.values.guid_on].filter(([, guids]) => guids.some((one) => normalizedGuid(one) === guid));
   return { volume, onlyOn: nodes.map(([node]) => node) };
 }

@@ -8,7 +8,7 @@ export function ofEach<T, R>(list: readonly T[], find: (one: T) => readonly R[])
   let first: readonly R[] = none;
   let all: R[] | undefined;
   const { length } = list;
-  // For lists of so many types, `for … of` would create an iterator and an object for each entry.
+  // This function sees lists of many types, for which `for … of` would create an iterator and an object for each entry.
   for (let at = 0; at < length; at += 1) {
     const found = find(list[at] as T);
     if (found.length === 0) continue;

@@ -32,11 +32,11 @@ export function distance(left: string, right: string, limit: number): number {
 export function nearest(word: string, candidates: Iterable<string>): string | undefined {
   const limit = Math.max(1, Math.floor(word.length / 3));
   let best: string | undefined;
-  let least = limit + 1;
+  let rowMin = limit + 1;
   for (const candidate of candidates) {
     const steps = distance(word, candidate, limit);
-    if (steps < least && steps < Math.max(word.length, candidate.length)) {
-      least = steps;
+    if (steps < rowMin && steps < Math.max(word.length, candidate.length)) {
+      rowMin = steps;
       best = candidate;
     }
   }
@@ -49,15 +49,18 @@ export function formatList(words: readonly string[], joint: 'and' | 'or' = 'and'
   return `${words.slice(0, -1).join(', ')} ${joint} ${words.at(-1) ?? ''}`;
 }
 
-/** Lists at most `most` words and counts the others: `A, B and 3 more`. `count`: their number, if `words` are only the first. */
-export function shortListOf(words: readonly string[], most: number, count = words.length): string {
-  const first = words.slice(0, most);
+/**
+ * Lists at most `maxWords` words and counts the others: `A, B and 3 more`. `count`: their total, if `words` are only
+ * the first.
+ */
+export function shortListOf(words: readonly string[], maxWords: number, count = words.length): string {
+  const first = words.slice(0, maxWords);
   return formatList(count > first.length ? [...first, `${String(count - first.length)} more`] : first);
 }
 
-/** The same, but a single further word is listed instead of `1 more`. */
-export function someOf(words: readonly string[], most = 3): string {
-  return words.length === most + 1 ? formatList(words) : shortListOf(words, most);
+/** Like `shortListOf`, but lists a single remaining word instead of `1 more`. */
+export function someOf(words: readonly string[], maxWords = 3): string {
+  return words.length === maxWords + 1 ? formatList(words) : shortListOf(words, maxWords);
 }
 
 /** Returns `1 node` or `2 nodes`. */

@@ -59,7 +59,7 @@ const rows: readonly (readonly [string, string, string, string])[] = [
   ['a disk resource missing', '  physical_disk LUN1\n', '', 'dependency/unknown'],
 ];
 
-describe('one problem, one finding', () => {
+describe('one mistake causes only one finding', () => {
   it('starts from a design without errors', () => {
     expect(findingsOf(design).findings.filter(({ severity }) => severity === 'error')).toEqual([]);
   });

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { filesFromRulePages, readRulePages } from '../../scripts/lib/rule-pages.mjs';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { checkDesign } from '../../src/checks/check';
-import { knownCodes, blocksSimulation, pageFile } from '../../src/checks/codes';
+import { knownCodes, blocksSimulation, rulePageFile } from '../../src/checks/codes';
 import type { Finding } from '../../src/language/declaration';
 import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
@@ -23,7 +23,7 @@ function allFindingsOf(text: string): readonly Finding[] {
 describe('the pages of the rules', () => {
   it('exist for every code, and for no other', () => {
     expect(pages.map(({ code }) => code)).toEqual(knownCodes.map(({ code }) => code));
-    expect(pages.map(({ file }) => file)).toEqual(pages.map(({ code }) => pageFile(code)));
+    expect(pages.map(({ file }) => file)).toEqual(pages.map(({ code }) => rulePageFile(code)));
   });
 
   it.each(ruleExamples().map((example) => [example.code, example] as const))(

@@ -53,7 +53,7 @@ describe('rules that apply to a declaration', () => {
     },
   );
 
-  it('nor after random edits, or with attributes from defaults', () => {
+  it('skipped rules and facts also find nothing after random edits, or with attributes from defaults', () => {
     const examples = ruleExamples().map(({ incorrect }) => incorrect);
     fc.assert(
       fc.property(fc.constantFrom(...examples), fc.constantFrom(...inDefaults), fc.nat(), (example, block, seed) => {

@@ -121,7 +121,7 @@ describe('fixes', () => {
   });
 });
 
-describe('typing', () => {
+describe('incremental checking', () => {
   it('a new comment has the same effect as after a full check', () => {
     const reader = createDesignReader();
     const checker = createChecker();

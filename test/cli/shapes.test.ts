@@ -14,7 +14,7 @@ async function answerOf(...args: readonly string[]): Promise<unknown> {
 const range = { start: { line: 6, character: 15 }, end: { line: 6, character: 20 } };
 
 describe('JSON output', () => {
-  it('check', async () => {
+  it('of check has the documented fields', async () => {
     expect(await answerOf('check', faulty)).toMatchObject({
       version: 1,
       files: [
@@ -41,7 +41,7 @@ describe('JSON output', () => {
     });
   });
 
-  it('check as SARIF 2.1.0', async () => {
+  it('of check as SARIF follows version 2.1.0', async () => {
     const { stdout } = await run(['check', twice, '--format', 'sarif']);
     const uri = encodeURI(twice.replaceAll('\\', '/'));
     const region = { startLine: 7, startColumn: 16, endLine: 7, endColumn: 21 };
@@ -79,7 +79,7 @@ describe('JSON output', () => {
     });
   });
 
-  it('test', async () => {
+  it('of test has the documented fields', async () => {
     expect(await answerOf('test', sound)).toMatchObject({
       version: 1,
       files: [
@@ -102,7 +102,7 @@ describe('JSON output', () => {
     });
   });
 
-  it('simulate: a refused design has its errors', async () => {
+  it('of simulate lists the errors of a refused design', async () => {
     expect(await answerOf('simulate', faulty, '--at', '0s fail node HostA')).toMatchObject({
       version: 1,
       events: [],
@@ -110,11 +110,11 @@ describe('JSON output', () => {
     });
   });
 
-  it('simulate: the seed is the one asked for', async () => {
+  it('of simulate contains the requested seed', async () => {
     expect(await answerOf('simulate', sound, '--at', '0s fail node HostA', '--seed', '7')).toMatchObject({ seed: 7 });
   });
 
-  it('graph', async () => {
+  it('of graph has the documented fields', async () => {
     const graph = await answerOf('graph', sound, '--view', 'dependencies', '--after', '0s fail node HostA');
     expect(graph).toMatchObject({
       version: 1,
@@ -132,14 +132,14 @@ describe('JSON output', () => {
     });
   });
 
-  it('format', async () => {
+  it('of format has the documented fields', async () => {
     expect(await answerOf('format', sound, '--check')).toEqual({
       version: 1,
       files: [{ file: sound, changed: false }],
     });
   });
 
-  it('fix', async () => {
+  it('of fix has the documented fields', async () => {
     expect(await answerOf('fix', faulty)).toMatchObject({
       version: 1,
       applied: [{ code: 'language/unknown-attribute' }],

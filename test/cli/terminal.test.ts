@@ -20,7 +20,7 @@ scenario "S${evil}" {
 const file = put(folder, `a${evil}\n.hacluster`, `${design}\nnodes "${evil}" { }\n`);
 const running = put(folder, `b${evil}.hacluster`, design);
 
-describe('nothing from a file is a command for the terminal', () => {
+describe('control characters from a file never reach the terminal', () => {
   it.each<readonly [string, readonly string[]]>([
     ['check', [file]],
     ['check', [file, '--format', 'json']],

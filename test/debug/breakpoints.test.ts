@@ -31,7 +31,7 @@ function stops(): readonly string[] {
 }
 
 describe('breakpoints on lines', () => {
-  it('stop where a scenario begins and where an expectation is settled', () => {
+  it('stop where a scenario begins and where an expectation is decided', () => {
     session.start(scenario);
     const found = lines({ line: at('scenario "HostA loses power"') }, { line: at('expect LUN2 owned') });
     expect(found).toMatchObject([{ verified: true }, { verified: true }]);
@@ -58,7 +58,7 @@ describe('breakpoints on lines', () => {
     expect(stops()).toEqual(expected);
   });
 
-  it('count hits from the beginning of the run, whichever way it goes', () => {
+  it('count hits from the beginning of the run, forwards and backwards', () => {
     session.start(failHostA);
     lines({ line: at('group "VM2"'), hitCondition: '2' });
     const forwards = session.move('continue');
@@ -66,19 +66,19 @@ describe('breakpoints on lines', () => {
     expect(session.move('reverseContinue')).toBe(forwards);
   });
 
-  it('count only what meets the condition', () => {
+  it('count only hits that meet the condition', () => {
     session.start(failHostA);
     lines({ line: at('group "VM2"'), condition: 'owner == HostB', hitCondition: '2' });
     expect(stops()).toEqual(['5.0 s  Group VM2 is pending on HostB']);
   });
 
-  it('test the cluster as a whole too', () => {
+  it('accept conditions about the whole cluster', () => {
     session.start(failHostA);
     lines({ line: at('virtual_machine "VM2" {'), condition: 'state == online and HostB.free_memory < 25 GB' });
     expect(stops()).toEqual(['26.5 s  VM2 is online on HostB']);
   });
 
-  it('that log write their message and continue', () => {
+  it('with a log message write it and continue', () => {
     session.start(failHostA);
     lines({ line: at('group "VM2"'), logMessage: 'now on {owner}, {state}, {HostA.state} {nonsense}' });
     expect(stops()).toEqual([]);
@@ -124,7 +124,7 @@ describe('breakpoints on lines', () => {
     expect(found).not.toContain(at('  lun     = 2'));
   });
 
-  it('keep their number when the run begins again, and say which of them was hit', () => {
+  it('keep their id after a restart, and report which one was hit', () => {
     session.start(failHostA);
     const [first] = lines({ line: at('group "VM2"') });
     session.ask('restart');
@@ -140,7 +140,7 @@ describe('breakpoints on functions', () => {
     ['group VM2', '0 s  Group VM2 is offline on HostA'],
     ['group "VM2"', '0 s  Group VM2 is offline on HostA'],
     ['HostA', '0 s  HostA loses power'],
-  ])('stop where something happens to %s', (name, event) => {
+  ])('stop at the events of %s', (name, event) => {
     session.start(failHostA);
     expect(session.body('setFunctionBreakpoints', { breakpoints: [{ name }] }).breakpoints).toMatchObject([
       { verified: true },
@@ -156,7 +156,7 @@ describe('breakpoints on functions', () => {
   });
 });
 
-describe('breakpoints on values', () => {
+describe('data breakpoints', () => {
   function info(given: object): DebugProtocol.DataBreakpointInfoResponse['body'] {
     return session.body('dataBreakpointInfo', given);
   }
@@ -192,20 +192,20 @@ describe('breakpoints on values', () => {
     ['VM2.owner', 'owner of VM2'],
     ['HostB.state', 'state of HostB'],
     ['group VM2', 'VM2'],
-  ])('are there for the watched expression %s', (name, description) => {
+  ])('are offered for the watched expression %s', (name, description) => {
     session.start(failHostA);
     expect(info({ name })).toMatchObject({ description });
   });
 
   it.each([{ name: 'HostB.free_memory' }, { name: 'now' }, { name: 'VM9.owner' }, { name: '(' }])(
-    'are not there for %j',
+    'are not offered for %j',
     (given) => {
       session.start(failHostA);
       expect(info(given).dataId).toBeNull();
     },
   );
 
-  it('hold only where their condition does', () => {
+  it('stop only where their condition holds', () => {
     session.start(scenario);
     const { dataId } = info({ name: 'VM2.owner' });
     session.body('setDataBreakpoints', { breakpoints: [{ dataId, condition: 'owner == HostA' }] });
@@ -222,7 +222,7 @@ describe('breakpoints on values', () => {
   );
 });
 
-describe('filters', () => {
+describe('exception filters', () => {
   function filter(...filters: readonly string[]): void {
     session.body('setExceptionBreakpoints', { filters });
   }
@@ -231,7 +231,7 @@ describe('filters', () => {
     ['quorumLost', { faults: ['0s fail node HostA', '1m fail witness'] }, 'Quorum lost'],
     ['groupFailed', { faults: ['0s fail disk LUN2'] }, 'Group failed'],
     ['noPlacement', { faults: ['0s fail node HostA', '0s fail node HostB'] }, undefined],
-  ])('%s stops where that happens', (id, launch, description) => {
+  ])('%s stops at the matching event', (id, launch, description) => {
     session.start({ ...launch, stopOnEntry: true });
     filter(id);
     session.ask('continue', { threadId: 1 });
@@ -244,7 +244,7 @@ describe('filters', () => {
     expect(session.body('exceptionInfo', { threadId: 1 }).exceptionId).toBe(description);
   });
 
-  it('stop where an expectation fails, at the time it is settled', () => {
+  it('stop where an expectation fails, at the time it is decided', () => {
     const text = twoNodes.replace('at 30m repair node HostA', 'expect VM2 online within 6s');
     const other = sessionOver(() => text);
     other.start(scenario);

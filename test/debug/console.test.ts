@@ -29,7 +29,7 @@ function beginning(of: SessionClient, count: number): string {
   return JSON.stringify(runToJson(recording.design.cluster, run, locate).events.slice(0, count));
 }
 
-describe('what is typed', () => {
+describe('input in the console', () => {
   it.each([
     'fail node HostB',
     'fail witness',
@@ -37,7 +37,7 @@ describe('what is typed', () => {
     'move group VM2 to HostB',
     'online group "VM2"',
     'at 5s repair disk LUN2',
-  ])('%s is to be done', (text) => {
+  ])('%s is an action', (text) => {
     expect(isAction(text)).toBe(true);
   });
 
@@ -52,7 +52,7 @@ describe('what is typed', () => {
     'stop and VM2',
     'not failed',
     '',
-  ])('%s is to be worked out', (text) => {
+  ])('%s is an expression', (text) => {
     expect(isAction(text)).toBe(false);
   });
 });
@@ -83,7 +83,7 @@ describe('an action in the console', () => {
     ['fail node', 'cannot be read'],
     ['1s fail node HostB', '1 s has passed: the simulation is at 1 min 26.5 s. Step back first, or omit the time.'],
     ['-1s fail node HostB', 'is before the start of the run'],
-  ])('%s is refused, and why, and everything stays as it was', (action, words) => {
+  ])('%s is refused with a reason, and changes nothing', (action, words) => {
     session.start(failHostA);
     session.move('continue');
     const before = beginning(session, Infinity);
@@ -99,13 +99,13 @@ describe('an action in the console', () => {
     );
   });
 
-  it('says so where it changes nothing', () => {
+  it('reports that it had no effect', () => {
     session.start(failHostA);
     session.move('continue');
     expect(session.body('inject', { action: 'fail node HostA' }).text).toContain('HostA already has no power');
   });
 
-  it('is forgotten when the run begins again', () => {
+  it('is forgotten after a restart', () => {
     session.start(failHostA);
     const before = beginning(session, Infinity);
     session.body('inject', { action: 'fail node HostB' });
@@ -114,7 +114,7 @@ describe('an action in the console', () => {
     expect(beginning(session, Infinity)).toBe(before);
   });
 
-  it('moves breakpoints to what happens now', () => {
+  it('updates breakpoints to the new course of the run', () => {
     session.start({ ...failHostA, stopOnEntry: true });
     session.body('setFunctionBreakpoints', { breakpoints: [{ name: 'VM1' }] });
     session.move('next');
@@ -125,7 +125,7 @@ describe('an action in the console', () => {
     });
   });
 
-  it('leaves everything before it as it was, byte for byte, wherever and whatever it is', () => {
+  it('leaves all earlier events unchanged, for any action at any step', () => {
     const actions = [
       'fail node HostB',
       'fail node HostA',
@@ -174,13 +174,13 @@ describe('values in the console', () => {
     ['VM2', /^(online|offline)/],
     ['"HostB"', /^up$/],
     ['group "VM2"', / on Host[AB]$|^offline|^pending/],
-  ])('of the name %s under the pointer are shown', (expression, expected) => {
+  ])('are shown when hovering over the name %s', (expression, expected) => {
     session.start(failHostA);
     expect(session.body('evaluate', { expression, context: 'hover', frameId: 1 }).result).toMatch(expected);
   });
 
   it.each(['owner', 'state', 'online', 'now', 'true', '12', 'Nobody', '='])(
-    'of the word %s under the pointer are none: it means something in the text',
+    'are not shown when hovering over the keyword %s',
     (expression) => {
       session.start(failHostA);
       expect(session.ask('evaluate', { expression, context: 'hover', frameId: 1 }).success).toBe(false);
@@ -232,11 +232,11 @@ describe('completion in the console', () => {
     ['fail node HostA ', []],
     ['cluster.zz', []],
     ['+', []],
-  ])('of %s offers %j alone', (text, expected) => {
+  ])('of %s offers only %j', (text, expected) => {
     expect(completed(text)).toEqual(expected);
   });
 
-  it('never throws, and replaces nothing but the piece that is typed', () => {
+  it('never throws, and only replaces the word that is being typed', () => {
     session.start(failHostA);
     fc.assert(
       fc.property(fc.string(), (text) => {

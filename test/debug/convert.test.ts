@@ -20,7 +20,7 @@ describe.each([
   const node = lineOf(twoNodes, 'node "HostA"') + firstLine;
   const group = lineOf(twoNodes, 'group "VM2"') + firstLine;
 
-  it('finds everything where it is, and is understood', () => {
+  it('sends and receives correct positions', () => {
     session.ask('initialize', { adapterID: 'hacluster', pathFormat: 'path', ...client });
     session.ask('launch', { program: uri, faults: ['0s fail node HostA'], stopOnEntry: true });
     const { breakpoints } = session.body('setBreakpoints', { source, breakpoints: [{ line: group }] });

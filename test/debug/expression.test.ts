@@ -96,15 +96,15 @@ describe('an expression', () => {
     ['now.state', '“state” cannot be read: the value before it has no properties.'],
     ['('.repeat(5000), 'nested too deeply'],
     ['not '.repeat(5000), 'nested too deeply'],
-  ])('%s cannot be worked out, and says why', (text, words) => {
+  ])('%s cannot be evaluated, and says why', (text, words) => {
     expect(valueOf(text)).toContain(words);
   });
 
-  it('takes every state for a word of its own', () => {
+  it('recognizes every state as a word', () => {
     for (const word of expressionStates) expect(valueOf(`state == ${word}`)).toBe(String(word === 'online'));
   });
 
-  it('never throws, whatever is written', () => {
+  it('never throws for any text', () => {
     const words = fc.constantFrom(
       'VM2',
       'group',

@@ -51,7 +51,7 @@ describe('the elements of a design', () => {
     ['subnet = "10', 'network LAN'],
     ['kind = fibre', 'storage SAN1'],
     ['expect VM2', undefined],
-  ])('%s stands in %s', (text, subject) => {
+  ])('%s is inside %s', (text, subject) => {
     expect(at(text)).toBe(subject);
   });
 

@@ -81,7 +81,7 @@ async function after(request: () => Promise<unknown>): Promise<string> {
   return top();
 }
 
-describe('the adapter, asked by the client of the protocol', () => {
+describe('the adapter with the official client of the debug protocol', () => {
   it('stops at a breakpoint on a line, at the line', async () => {
     const line = at('group "VM2"');
     await client.hitBreakpoint({ ...launch, stopAt: 'end' }, { path: program, line });
@@ -89,7 +89,7 @@ describe('the adapter, asked by the client of the protocol', () => {
     expect(body.stackFrames[0]).toMatchObject({ line, source: { path: program } });
   });
 
-  it('steps over, in and out, back, and runs either way', async () => {
+  it('steps over, in, out and back, and runs forwards and backwards', async () => {
     await begin();
     const first = await top();
     const second = await after(() => client.nextRequest(thread));
@@ -102,7 +102,7 @@ describe('the adapter, asked by the client of the protocol', () => {
     expect(await after(() => client.customRequest('goToStep', { step: 1 }))).toMatch(/fail node HostA$/);
   });
 
-  it('stops where the owner of a group changes, and where a group fails or none can take it', async () => {
+  it('stops where the owner of a group changes, and where a group fails or no node can take it', async () => {
     await begin({ stopOnEntry: true });
     const { body } = await client.dataBreakpointInfoRequest({ name: 'VM2.owner' });
     await client.setDataBreakpointsRequest({ breakpoints: [{ dataId: body.dataId ?? '' }] });
@@ -129,7 +129,7 @@ describe('the adapter, asked by the client of the protocol', () => {
     expect(typed.body.targets.map(({ label }) => label)).toContain('node');
   });
 
-  it('begins again, pauses where the run is to end, and ends', async () => {
+  it('restarts, pauses at the end of the run, and terminates', async () => {
     const again: object = { ...launch, until: '5s' };
     await begin({ until: '5s' });
     const first = await top();

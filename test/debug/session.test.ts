@@ -45,7 +45,7 @@ describe('starting', () => {
     });
   });
 
-  it('stops at what the first action brings about, or before it where that is asked for', () => {
+  it('stops at the first effect of the first action, or before it on request', () => {
     session.start(failHostA);
     expect(stop()).toMatchObject({ reason: 'step', text: 'HostA loses power', threadId: 1 });
     const other = sessionOver(() => text);
@@ -55,7 +55,7 @@ describe('starting', () => {
     other.dispose();
   });
 
-  it('stops at what the first action brings about, also where something is wrong from the start', () => {
+  it('stops at the first effect of the first action, also if something fails from the start', () => {
     const other = sessionOver(() => text.replace('node "HostB" {', 'node "HostB" { state = down '));
     other.start(failHostA);
     expect(other.frames()[0]?.name).toBe('0 s  HostA loses power');
@@ -72,7 +72,7 @@ describe('starting', () => {
     ['a time that is none', { ...failHostA, until: 'soon' }, '“soon” is not a valid time'],
     ['an unknown granularity', { ...failHostA, stopAt: 'noon' }, 'must be one of phase, event, action, group, end'],
     ['faults that are no list', { faults: 'fail node HostA' }, '“faults” in the launch configuration must be a list'],
-  ])('says in words what is wrong with %s', (_what, launch, words) => {
+  ])('explains what is wrong with %s', (_what, launch, words) => {
     session.ask('initialize', { adapterID: 'hacluster', pathFormat: 'path' });
     const answer = session.ask('launch', { program: uri, ...launch });
     expect(answer.success).toBe(false);
@@ -84,7 +84,7 @@ describe('starting', () => {
     expect(session.body('threads').threads).toEqual([{ id: 1, name: 'HostA loses power' }]);
   });
 
-  it('runs without stopping where debugging is not wanted', () => {
+  it('runs without stopping if started without debugging', () => {
     session.start({ ...scenario, noDebug: true });
     expect(session.events('stopped')).toEqual([]);
     expect(ended()).toBe(true);
@@ -93,12 +93,12 @@ describe('starting', () => {
     expect(text).toMatch(/Assumption: Missed heartbeats .+ \(manual: simulation\.md#node-failure\)/);
   });
 
-  it('runs through breakpoints where debugging is not wanted', () => {
+  it('ignores breakpoints if started without debugging', () => {
     session.start({ ...scenario, noDebug: true }, [{ line: at('node "HostA"') }]);
     expect(consoleText()).toContain('End of the run');
   });
 
-  it('answers a request it does not know, or one before the launch, with words', () => {
+  it('answers an unknown request, or one before the launch, with an error message', () => {
     expect(session.ask('writeMemory').message).toContain('does not support the request “writeMemory”');
     expect(session.ask('stackTrace', { threadId: 1 }).message).toBe('The simulation has not been started.');
   });
@@ -151,7 +151,7 @@ describe('stepping', () => {
     expect(steps).toEqual([6, 9, 14, 15, 21, 14, 9]);
   });
 
-  it('goes by phase for the panel whatever the size of a step is, and does not end with the last one', () => {
+  it('steps by phase for the panel regardless of the step size, and does not terminate at the last phase', () => {
     session.start(failHostA);
     const steps = ['nextPhase', 'nextPhase', 'nextPhase', 'nextPhase', 'nextPhase', 'previousPhase'].map((command) => {
       session.ask(command);
@@ -174,7 +174,7 @@ describe('stepping', () => {
     expect(session.frames()[0]?.name).toBe('5.0 s  Group VM2 is now owned by HostB');
   });
 
-  it('steps out of what follows from one action, to the next', () => {
+  it('steps out of the effects of one action to the next action', () => {
     session.start(scenario);
     expect(session.move('stepOut')).toBe('30 min  repair node HostA');
   });
@@ -201,7 +201,7 @@ describe('stepping', () => {
     expect(session.scope('Nodes')).toEqual(['HostA = up', 'HostB = up']);
   });
 
-  it('comes to the same moment from either side', () => {
+  it('reaches the same step forwards and backwards', () => {
     const forwards = sessionOver(() => text);
     forwards.start({ ...scenario, stopOnEntry: true });
     const moments = [forwards.scope('Groups')];
@@ -226,7 +226,7 @@ describe('stepping', () => {
     );
   });
 
-  it('begins again with the text as it is now', () => {
+  it('restarts with the current text', () => {
     session.start(failHostA);
     session.move('continue');
     text = twoNodes.replaceAll('HostB', 'HostX');
@@ -237,8 +237,8 @@ describe('stepping', () => {
   });
 });
 
-describe('beginning again', () => {
-  it('says in words why it cannot, and stays where it is', () => {
+describe('restarting', () => {
+  it('explains why it is not possible, and stays at the current step', () => {
     session.start(scenario);
     text = twoNodes.replace('scenario "HostA loses power"', 'scenario "Another"');
     expect(session.ask('restart')).toMatchObject({
@@ -269,7 +269,7 @@ describe('breakpoints', () => {
     expect(stop()?.reason).toBe('breakpoint');
   });
 
-  it('stop on the way back too', () => {
+  it('also stop when running backwards', () => {
     session.start(failHostA, [{ line: at('node "HostA"') }]);
     while (stop()?.reason === 'breakpoint' || session.presented.at(-1)?.step !== session.presented.at(-1)?.steps) {
       session.move('continue');
@@ -296,14 +296,14 @@ describe('breakpoints', () => {
     expect(found?.message).toContain(message);
   });
 
-  it('are kept when the run begins again', () => {
+  it('are kept after a restart', () => {
     session.start(failHostA, [{ line: at('virtual_machine "VM2" {') }]);
     session.ask('restart');
     expect(session.move('continue')).toBe('0 s  VM2 stops on HostA');
   });
 });
 
-describe('what is shown', () => {
+describe('call stack, variables and output', () => {
   it('has the chain of causes as call stack, down to the action', () => {
     session.start(scenario, [{ line: at('group "VM2"') }]);
     session.move('continue');
@@ -369,7 +369,7 @@ describe('what is shown', () => {
     expect(all).toContain('passed: VM2 online on HostB within 3m');
   });
 
-  it('presents each moment, and nothing once it is over', () => {
+  it('presents each step, and nothing after the session has ended', () => {
     session.start(failHostA);
     expect(session.presented.at(-1)).toMatchObject({
       step: 2,
@@ -381,7 +381,7 @@ describe('what is shown', () => {
     expect(ended()).toBe(true);
   });
 
-  it('presents its moment once more when it is chosen again, and stays there', () => {
+  it('presents its step again when the session is selected again, without moving', () => {
     session.start(failHostA);
     session.move('next');
     const presented = session.presented.length;

@@ -8,7 +8,7 @@ const main = 'C:\\Designs\\Köln 1\\main.hacluster';
 const shared = '\\\\server\\designs\\main.hacluster';
 const uriOf = (file: string): string => pathToFileURL(file, { windows: true }).href;
 
-describe('files of Windows', () => {
+describe('Windows paths', () => {
   it.each([
     ['on a drive', main],
     ['on a share', shared],
@@ -25,7 +25,7 @@ describe('files of Windows', () => {
     [main, '\\\\server\\parts\\disks.hacluster'],
     [shared, 'parts\\disks.hacluster'],
     [shared, 'C:\\parts\\disks.hacluster'],
-  ])('in %s the file %s is found where Windows finds it', (from, named) => {
+  ])('in %s the file %s is resolved as Windows does', (from, named) => {
     const there = path.win32.resolve(path.win32.dirname(from), named);
     const separators = [named, named.replaceAll('\\', '/')];
     expect(separators.map((file) => keyOf(addressOf(uriOf(from), file) ?? ''))).toEqual([

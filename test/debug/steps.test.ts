@@ -57,7 +57,7 @@ describe('a launch', () => {
     expect(session.ask('launch', { program: uri, ...launch }).message).toContain(words);
   });
 
-  it('takes an action without a time for one at the start', () => {
+  it('runs an action without a time at the start', () => {
     session.start({ faults: ['fail node HostA'] });
     expect(name()).toBe('0 s  HostA loses power');
   });
@@ -98,7 +98,7 @@ describe('steps', () => {
     expect(shown.length).toBeGreaterThan(changes.length);
   });
 
-  it('out of what happens to a group go to where it has settled', () => {
+  it('out of the events of a group go to its final state', () => {
     session.start(failHostA);
     session.body('setFunctionBreakpoints', { breakpoints: [{ name: 'physical_disk LUN2' }] });
     expect(session.move('continue')).toBe('0 s  LUN2 stops on HostA');
@@ -106,7 +106,7 @@ describe('steps', () => {
     expect(session.move('stepOut')).toBe('26.5 s  Group VM2 is online on HostB');
   });
 
-  it('stay at a breakpoint on their way', () => {
+  it('stop at a breakpoint that they pass', () => {
     session.start({ ...failHostA, stopAt: 'end', startAt: 2 });
     session.body('setFunctionBreakpoints', { breakpoints: [{ name: 'group VM2' }] });
     expect(session.move('stepOut')).toBe('0 s  Group VM2 is offline on HostA');
@@ -114,7 +114,7 @@ describe('steps', () => {
   });
 });
 
-describe('going to a moment', () => {
+describe('going to a step', () => {
   it('takes any number of events, and stops at the end of the run', () => {
     session.start(failHostA);
     const steps = session.playback()?.steps;
@@ -129,7 +129,7 @@ describe('going to a moment', () => {
     }
   });
 
-  it('stays there on pause, and says that this is why it stops', () => {
+  it('stays there on pause, and reports the pause as the reason', () => {
     session.start(failHostA);
     session.ask('goToStep', { step: 7 });
     session.ask('pause', { threadId: 1 });
@@ -142,7 +142,7 @@ describe('going to a moment', () => {
     for (const step of [-1, 1.5, 'x', undefined]) expect(session.ask('goToStep', { step }).success).toBe(false);
   });
 
-  it('can be asked for at a line: what is to come there, then what is past', () => {
+  it('works for a line: its future events first, then its past ones', () => {
     session.start(failHostA);
     session.body('setFunctionBreakpoints', { breakpoints: [{ name: 'group VM2', hitCondition: '2' }] });
     session.move('continue');
@@ -158,7 +158,7 @@ describe('going to a moment', () => {
     expect(session.body('gotoTargets', { source, line: 1000 }).targets).toEqual([]);
   });
 
-  it('does not write to the console what it passes', () => {
+  it('does not write the skipped events to the console', () => {
     session.start(failHostA);
     session.events('output');
     session.ask('goToStep', { step: 12 });
@@ -166,7 +166,7 @@ describe('going to a moment', () => {
   });
 });
 
-describe('the text', () => {
+describe('the text of the design', () => {
   it('may change while a simulation runs: the session keeps its design and says so once', () => {
     session.start(failHostA);
     session.events('output');
@@ -198,7 +198,7 @@ describe('a branch', () => {
     expect(other.reported).toEqual([]);
   });
 
-  it('that begins again is a run of its own, without what was done in the other', () => {
+  it('becomes an independent run after a restart, without the actions of the other session', () => {
     session.start(scenario);
     session.body('inject', { action: 'fail node HostB' });
     const other = sessionOver(() => twoNodes, { others: { first: () => session.playback() } });
@@ -210,7 +210,7 @@ describe('a branch', () => {
     other.dispose();
   });
 
-  it('begins at another step where one is named', () => {
+  it('starts at another step if one is given', () => {
     session.start(scenario);
     const other = sessionOver(() => twoNodes, { others: { first: () => session.playback() } });
     other.start({ branchOf: 'first', startAt: 9 });
@@ -219,8 +219,8 @@ describe('a branch', () => {
   });
 });
 
-describe('what is asked', () => {
-  it('why: the chain of causes of the current event, and the nodes that were considered', () => {
+describe('requests for explanations', () => {
+  it('return the chain of causes of the current event, and the nodes that were considered', () => {
     session.start(failHostA);
     session.move('continue');
     const answer = session.body('why', { subject: 'VM2' });
@@ -236,21 +236,21 @@ describe('what is asked', () => {
     expect(session.body('why').event).toBe(session.playback()?.step);
   });
 
-  it('why: nothing, where nothing has happened', () => {
+  it('return no causes before anything has happened', () => {
     session.start({ ...failHostA, stopOnEntry: true });
     expect(session.body('why')).toMatchObject({ text: 'Nothing has happened yet.', event: null });
     expect(session.body('why', { subject: 'group VM1' }).text).toContain('VM1 has not changed since the start');
     expect(session.ask('why', { subject: 'VM9' }).message).toContain('no element “VM9”');
   });
 
-  it('what is on its way: events to come that follow from what has happened', () => {
+  it('return the pending events that follow from past ones', () => {
     session.start(failHostA);
     expect(session.scope('Timers')[0]).toMatch(/^in 5 s = /);
     session.move('continue');
     expect(session.scope('Timers')).toEqual([]);
   });
 
-  it('the selected element, its group, and its node', () => {
+  it('return the selected element, its group, and its node', () => {
     session.start(failHostA, [{ line: at('virtual_machine "VM2" {') }]);
     session.move('continue');
     expect(session.scope('Resource VM2')).toEqual(expect.arrayContaining(['state = offline', 'group = VM2']));

@@ -31,8 +31,8 @@ function savedRun(): Run {
 /** In this version, VM1 starts on the node that fails. */
 const otherOwner = twoNodes.replace('owner            = HostB', 'owner            = HostA');
 
-describe('what is done in a saved run', () => {
-  it('happens in it where the design is the one it was saved with, and says from where on it is simulated', () => {
+describe('an action in a saved run', () => {
+  it('is applied if the design is the one that was saved, and reports from where the run is simulated', () => {
     const session = opened(twoNodes, savedRun());
     session.ask('goToStep', { step: 10 });
     expect(session.body('inject', { action: 'crash virtual_machine VM1' }).text).toContain(fromHereOn);
@@ -55,7 +55,7 @@ describe('what is done in a saved run', () => {
     expect(session.playback()?.step).toBe(saved.events.length);
   });
 
-  it('begins at the first moment as in any run: nothing has happened yet that could be otherwise', () => {
+  it('is applied at the first step as in any run, because no earlier events can differ', () => {
     const session = opened(otherOwner, savedRun());
     expect(session.body('inject', { action: 'fail witness' }).text).toContain(fromHereOn);
   });

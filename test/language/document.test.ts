@@ -23,7 +23,7 @@ scenario "S" {
 }
 `;
 
-describe('split into declarations', () => {
+describe('splitting a text into declarations', () => {
   it.each([
     ['each top-level line at column 1 begins one', design, ['# a', 'cluster', 'node A', 'node "', 'disk D', 'scenar']],
     ['a block that is not closed ends there', 'node A {\nnode B { }', ['node A', 'node B']],
@@ -83,7 +83,7 @@ describe('incremental document', () => {
       ],
     ],
     ['is closed', 'node B', [[2, 2, '*/']]],
-  ] as const)('has the same declarations again when a comment typed above them %s', (_, first, edits) => {
+  ] as const)('reuses the same declarations when a comment typed above them %s', (_, first, edits) => {
     const text = `${'\n'.repeat(3)}${design}/* the end */\nnode Z { }`;
     const before = createDocument('a', text);
     const edit = (document: Document, [start, end, newText]: readonly [number, number, string]): Document =>

@@ -136,11 +136,11 @@ const design = fc
 const runs = { numRuns: 400 };
 
 describe('formatting any file keeps its meaning, comments and incorrect declarations, and is stable', () => {
-  it('generated', () => {
+  it('for generated designs', () => {
     fc.assert(fc.property(design, holdsFor), runs);
   });
 
-  it('generated and damaged', () => {
+  it('for generated designs with random damage', () => {
     const damage = fc.tuple(
       fc.nat(),
       fc.nat({ max: 4 }),
@@ -155,7 +155,7 @@ describe('formatting any file keeps its meaning, comments and incorrect declarat
     );
   });
 
-  it('arbitrary', () => {
+  it('for arbitrary text', () => {
     fc.assert(
       fc.property(fc.string({ unit: pick(...'{}[]()=,;"#/* \n\r'.split(''), 'node', 'a', '1GB', 'and') }), holdsFor),
       runs,
@@ -166,7 +166,7 @@ describe('formatting any file keeps its meaning, comments and incorrect declarat
 const acceptance = join(import.meta.dirname, '../../../shared/acceptance/cases');
 
 describe.skipIf(!existsSync(acceptance))(
-  'the same for the designs of the acceptance kit (skipped where there is none)',
+  'formatting keeps the meaning of the acceptance designs (skipped without them)',
   () => {
     const designs = existsSync(acceptance)
       ? readdirSync(acceptance, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.hacluster'))

@@ -18,7 +18,7 @@ const designs = [
 
 const root = path.resolve(import.meta.dirname, '../..');
 
-describe('files made from the schema', () => {
+describe('files generated from the schema', () => {
   it.each(generatedFiles())('$path is up to date (npm run generate)', ({ path: file, text }) => {
     expect(readFileSync(path.join(root, file), 'utf8')).toBe(text);
   });
@@ -38,7 +38,7 @@ describe('schema', () => {
     Object.entries(block.attributes).map(([name, schema]) => [`${keyword}.${name}`, schema] as const),
   );
 
-  it.each(attributes)('%s has a sentence', (_, schema) => {
+  it.each(attributes)('%s has a description', (_, schema) => {
     expect(schema.doc).toMatch(/^[A-Z].*\.$/s);
   });
 

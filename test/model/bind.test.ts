@@ -301,14 +301,14 @@ group G {
 }
 `);
 
-  it('take sizes in bytes, times in ms, and defaults of the file before those of the product', () => {
+  it('have sizes in bytes and times in ms, and prefer the defaults of the file to the built-in ones', () => {
     expect(nodes.get('a')?.values).toMatchObject({ memory: 4 * 1024 ** 3, memory_reserve: 1024 ** 3, state: 'up' });
     expect(nodes.get('b')?.values.memory).toBe(2 * 1024 ** 4);
     expect(groups.get('g')?.values.failover_period).toBe(7_200_000);
     expect(resources.get('i')?.values.pending_timeout).toBe(500);
   });
 
-  it('take fractions, to the nearest byte or millisecond', () => {
+  it('round fractions to the nearest byte or millisecond', () => {
     const { nodes: halves, settings } = clusterOf(
       'cluster C { same_subnet_delay = 0.35s }\nnode A { memory = 1.1GB  boot_time = 0.07s }\nnode B { memory = 1.5TB }',
     );
@@ -317,12 +317,12 @@ group G {
     expect(settings?.values.same_subnet_delay).toBe(350);
   });
 
-  it('take the defaults of the version', () => {
+  it('use the defaults of the Windows release', () => {
     expect(clusterOf('cluster C { version = "2008" }').settings?.values.same_subnet_threshold).toBe(5);
     expect(clusterOf('cluster C { version = "2012R2" }').settings?.values.same_subnet_threshold).toBe(10);
   });
 
-  it('take dependencies as a tree', () => {
+  it('hold dependencies as a tree', () => {
     expect(resources.get('i')?.values.depends_on).toMatchObject({
       kind: 'and',
       operands: [
@@ -332,7 +332,7 @@ group G {
     });
   });
 
-  it('look names of owners in a guest cluster up among virtual machines', () => {
+  it('resolve the owners in a guest cluster to virtual machines', () => {
     const { bound } = own('guest_cluster G { members = [A]  group R { owner = A  preferred_owners = [B] } }\n').design;
     expect(
       bound.flatMap(({ uses }) => uses.map(({ namespaces, ref }) => `${namespaces.join(' ')} ${ref.name}`)),

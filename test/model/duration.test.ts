@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatTime } from '../../src/model/duration';
 
-describe('a moment', () => {
+describe('a formatted time', () => {
   it.each([
     [0, '0 s'],
     [5000, '5.0 s'],

@@ -5,8 +5,8 @@ import { followEdit, gather, hasCluster, includesOf } from '../../src/model/incl
 
 const pieces = ['node A { }\n', 'include "b"\n', 'cluster C { }\n', 'group G {\n', '}\n', '"', 'include', ' { ', '# '];
 
-describe('which files make a design', () => {
-  it('is known after every edit as if the text were read again from scratch', () => {
+describe("the list of a design's files", () => {
+  it('is the same after every edit as after reading the text again', () => {
     const edit = fc.record({ at: fc.nat(), length: fc.nat(12), text: fc.constantFrom(...pieces, '') });
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces)), fc.array(edit, { maxLength: 8 }), (start, edits) => {
@@ -29,7 +29,7 @@ describe('which files make a design', () => {
     );
   });
 
-  it('leaves out without a word what is still being read', () => {
+  it('leaves out files that are still being read, without a finding', () => {
     const first = createDocument('a', 'cluster C { }\ninclude "b"\ninclude "c"\n');
     const c = createDocument('c', 'node N { }\n');
     const gathered = gather(first, (path) => (path === 'c' ? { document: c } : { reading: true }));

@@ -141,7 +141,7 @@ it.each([
   expect(groupOfDisk(cluster, diskNamed(disk))?.name).toBe(group);
 });
 
-it('finds the disks of a machine, each once: files, parents and disks handed over', () => {
+it('finds the disks of a machine, each once: files, parents and pass-through disks', () => {
   const machine = cluster.virtualMachines.get('v');
   expect(machine && namesOf(disksOfMachine(cluster, machine))).toBe('D1 D2 D3');
 });

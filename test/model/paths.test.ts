@@ -27,7 +27,7 @@ function said(resolution: Resolution): string {
   }
 }
 
-describe('a path leads to the longest volume that is a prefix in whole parts', () => {
+describe('a path resolves to the longest volume path that ends at a backslash', () => {
   it.each([
     ['G:\\a.vhd', 'Data letter'],
     ['g:\\A.VHD', 'Data letter'],
@@ -54,7 +54,7 @@ describe('a path leads to the longest volume that is a prefix in whole parts', (
   });
 });
 
-describe('the volume a mount point is in', () => {
+describe('the volume that contains a mount point', () => {
   it.each([
     ['Data', undefined],
     ['Mounted', 'Data'],

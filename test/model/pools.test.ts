@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import {
   defaultResiliency,
   serversOf,
-  survives,
-  unsuitable,
+  volumeSurvives,
+  whyResiliencyUnsupported,
   type PoolServers,
   type Resiliency,
 } from '../../src/model/pools';
@@ -39,7 +39,7 @@ describe('volumes of Storage Spaces Direct', () => {
     ['four_copies', poolOf(6, 'XXXYYY'), 'ABC ABCD ADE', 'ABDE ABCDE'],
     ['two_way_mirror', poolOf(2, 'XY'), 'A B', 'AB'],
   ])('%s: %#', (resiliency, pool, survived, lost) => {
-    const after = (servers: string): boolean => survives(resiliency, pool, ({ name }) => servers.includes(name));
+    const after = (servers: string): boolean => volumeSurvives(resiliency, pool, ({ name }) => servers.includes(name));
     expect(survived.split(' ').filter((servers) => !after(servers))).toEqual([]);
     expect(lost.split(' ').filter(after)).toEqual([]);
   });
@@ -54,7 +54,7 @@ describe('volumes of Storage Spaces Direct', () => {
     ['a server in no rack', poolOf(4, 'XXY'), 'three_way_mirror'],
   ])('with %s have the default %#', (_, pool, expected) => {
     expect(defaultResiliency(pool)).toBe(expected);
-    expect(unsuitable(expected, pool)).toBeUndefined();
+    expect(whyResiliencyUnsupported(expected, pool)).toBeUndefined();
   });
 
   it.each<readonly [Resiliency, pool: PoolServers, reason: string | undefined]>([
@@ -65,7 +65,7 @@ describe('volumes of Storage Spaces Direct', () => {
     ['four_copies', poolOf(4), 'two racks'],
     ['three_way_mirror', poolOf(4, 'XXYY'), undefined],
   ])('cannot be a %s: %#', (resiliency, pool, reason) => {
-    if (reason === undefined) expect(unsuitable(resiliency, pool)).toBeUndefined();
-    else expect(unsuitable(resiliency, pool)).toContain(reason);
+    if (reason === undefined) expect(whyResiliencyUnsupported(resiliency, pool)).toBeUndefined();
+    else expect(whyResiliencyUnsupported(resiliency, pool)).toContain(reason);
   });
 });

@@ -21,7 +21,7 @@ describe('elements of one kind', () => {
     ['groups', cluster.groups.all],
     ['virtual machines', cluster.virtualMachines.all],
     ['virtual hard disks', cluster.virtualMachines.all.flatMap(({ vhds }) => vhds)],
-  ] as const)('have the same attributes in the same order, whatever is written in them: %s', (_, all) => {
+  ] as const)('have the same attributes in the same order, regardless of their text: %s', (_, all) => {
     const shapes = all.map((one) => [Object.keys(one), Object.keys(one.values)]);
     expect(new Set(shapes.map((shape) => JSON.stringify(shape))).size).toBe(1);
     expect(all.length).toBe(2);

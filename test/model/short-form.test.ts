@@ -83,12 +83,12 @@ describe('a virtual machine in the short form', () => {
     ],
     ['depends_on is written', vm('vhd "F:\\a.vhdx"  depends_on = LUN1'), ['VM1 <- LUN1']],
     ['configuration is written, perhaps misspelt', vm('vhd "F:\\a.vhdx"  configuraton = C'), ['VM1 <- -']],
-  ])('has what the wizard makes: %s', (_, resources, expected) => {
+  ])('implies the resources that the wizard creates: %s', (_, resources, expected) => {
     const { cluster } = readDesign([createDocument('a', `${ground}group G { ${resources} }\n`)]);
     expect(resourcesOf(cluster, 'g')).toEqual(expected);
   });
 
-  it('leaves a disk where the first group has it, and a name to what is written', () => {
+  it('leaves a disk in the first group that needs it, and avoids declared names', () => {
     const text = `${ground}group G { ${vm('vhd "F:\\a.vhdx"')} }
 group H { ${vm('vhd "F:\\b.vhdx"', 'VM2')} }
 group I { generic_service "VM2 Configuration" }
@@ -106,7 +106,7 @@ group I { generic_service "VM2 Configuration" }
     ['a disk becomes a shared volume', 'disk LUN1 { ', 'disk LUN1 { shared_volume = true '],
     ['an earlier group takes the disk', 'group G { ', 'group G { physical_disk LUN1 '],
     ['a written resource takes the name', 'generic_service S', 'generic_service "VM2 Configuration"'],
-  ])('follows what is declared elsewhere: %s', (_, from, to) => {
+  ])('is updated when another declaration changes: %s', (_, from, to) => {
     const text = `${ground}group G { generic_service S }\ngroup H { ${vm('vhd "F:\\b.vhdx"', 'VM2')} }\n`;
     const reader = createDesignReader();
     const document = createDocument('a', text);

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { writeVsix } from '../../scripts/lib/vsix.mjs';
-import { knownCodes, pageFile } from '../../src/checks/codes';
+import { knownCodes, rulePageFile } from '../../src/checks/codes';
 
 const root = path.resolve(__dirname, '../..');
 const vsce = path.join(path.dirname(createRequire(import.meta.url).resolve('@vscode/vsce/package.json')), 'vsce');
@@ -96,7 +96,7 @@ describe('the VSIX', () => {
   });
 
   it('holds the page of every code, which the editor links to', () => {
-    const wanted = knownCodes.map(({ code }) => `docs/rules/${pageFile(code)}`);
+    const wanted = knownCodes.map(({ code }) => `docs/rules/${rulePageFile(code)}`);
     expect(wanted.filter((file) => !packed.includes(file))).toEqual([]);
   });
 

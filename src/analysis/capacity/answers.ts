@@ -3,22 +3,22 @@ import type { Design, DesignReader } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import type { Progress } from '../progress';
 import { smallestHostMb } from './hosts-needed';
-import { capacity, capacityRequest, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
+import { findCapacity, capacityRequest, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
 import { sizeCluster, sizingRequest, type Sizing, type SizingChoices } from './sizing';
 import { startAll, type AllStarted } from './stopped-machines';
 
-/** What the user has chosen; the design suggests the rest. Memory in bytes. */
+/** The user's choices; the defaults of the others come from the design. Memory in bytes. */
 export interface CapacityQuestions extends SizingChoices {
   readonly vmMemory?: number | undefined;
   readonly vmProcessors?: number | undefined;
-  /** A node that gets another memory. */
+  /** A node to try with a different amount of memory. */
   readonly replace?: { readonly node: ClusterNode; readonly memory: number } | undefined;
 }
 
-/** Which nodes and storage are needed. */
+/** The nodes and storage that a design needs. */
 export interface SizingAnswers {
   readonly sizing: Sizing;
-  /** The least memory of each node with which as many are enough, MB; undefined if no number is enough. */
+  /** The least memory per node with which the same number of nodes is enough, MB; undefined if no number is enough. */
   readonly smallestMb: number | undefined;
   /** Undefined if no virtual machine is stopped, or the design does not survive as it is. */
   readonly started: AllStarted | undefined;
@@ -48,11 +48,11 @@ export function* answerMore(
 ): Generator<Progress, MoreAnswers, undefined> {
   const { replace } = questions;
   const request = capacityRequest(cluster, questions);
-  const now = yield* capacity(documents, request, reader);
+  const now = yield* findCapacity(documents, request, reader);
   const replaced = replace && {
     host: replace.node.name,
     memory: replace.memory,
-    capacity: yield* capacity(withNodeMemory(documents, replace.node, replace.memory), request, reader),
+    capacity: yield* findCapacity(withNodeMemory(documents, replace.node, replace.memory), request, reader),
   };
   return { request, now, replaced };
 }

@@ -9,7 +9,7 @@ import type { Fault } from '../failures/faults';
 import { placementProblem, type NodeLoad, type PlacementProblem, type PlacementSnapshot } from '../placement/snapshot';
 
 /** Extra virtual machines of one size. */
-interface Extra {
+interface ExtraMachines {
   /** Memory that each needs on its node, MB. */
   readonly needsMb: number;
   readonly maxCount: number;
@@ -18,14 +18,14 @@ interface Extra {
 }
 
 export interface Distribution {
-  /** The node of each extra virtual machine: one more than can fit. */
+  /** The node of each extra virtual machine. The list has one more entry than can fit. */
   readonly nodes: readonly ClusterNode[];
   /** How many of them find memory after each loss, according to the forecast. */
   readonly forecast: number;
 }
 
 export interface Distributions {
-  /** The free memory after the worst loss holds no more than this many. */
+  /** Upper limit: the free memory after the worst loss holds no more virtual machines than this. */
   readonly bound: number;
   /** The forecast if each goes to the node with the most free memory, as the cluster would place it. */
   readonly evenly: number;
@@ -33,26 +33,31 @@ export interface Distributions {
   readonly candidates: readonly Distribution[];
 }
 
-/** What is left after a loss. `left`: the positions of the remaining nodes among those that are up. */
+/** The placement problem after a loss. `left`: the indexes of the remaining nodes among those that are up. */
 interface Remainder extends PlacementProblem {
   readonly left: readonly number[];
 }
 
-/** A group that loses its node. */
-interface Moving {
+/** A group whose node has failed. */
+interface DisplacedGroup {
   readonly needsMb: number;
   readonly priority: number;
-  /** Positions of the remaining nodes that can take it. */
+  /** Indexes of the remaining nodes that can take it. */
   readonly places: readonly number[];
-  /** Those that are preferred owners, the most preferred first. */
+  /** Indexes of its preferred owners among them, the most preferred first. */
   readonly preferred: readonly number[];
   readonly classes: readonly string[];
 }
 
-/** Checks whether everything finds a node after one loss, with so many extra virtual machines on each node that is up. */
+/**
+ * Checks whether every group finds a node after one loss. `counts`: the extra virtual machines on each node that is up.
+ */
 type Forecast = (counts: readonly number[]) => boolean;
 
-/** From Windows Server 2012 on, groups move by priority and size: to a preferred owner, else to the node with the most free memory. */
+/**
+ * Models the placement from Windows Server 2012 on: groups move by priority and size, to a preferred owner or else to
+ * the node with the most free memory.
+ */
 function createForecast(
   { cluster }: PlacementSnapshot,
   up: readonly NodeLoad[],
@@ -62,10 +67,17 @@ function createForecast(
   const isEnforced = cluster.settings?.values.cluster_enforced_anti_affinity === true;
   const classesOf = antiAffinityClassesOf(cluster);
   const classesOn = left.map((node) => new Set(up[node]?.groups.flatMap(classesOf)));
-  const extra: Moving = { needsMb, priority: priorities.medium, places: [...left.keys()], preferred: [], classes: [] };
-  const byOrder = (one: Moving, other: Moving): number => other.priority - one.priority || other.needsMb - one.needsMb;
+  const extra: DisplacedGroup = {
+    needsMb,
+    priority: priorities.medium,
+    places: [...left.keys()],
+    preferred: [],
+    classes: [],
+  };
+  const byOrder = (one: DisplacedGroup, other: DisplacedGroup): number =>
+    other.priority - one.priority || other.needsMb - one.needsMb;
   const moving = unplaced
-    .map((one): Moving => {
+    .map((one): DisplacedGroup => {
       const { preferred_owners: owners = [], priority } = one.group.values;
       const preferred = owners.map(({ key }) => left.findIndex((node) => up[node]?.node.key === key));
       return {
@@ -85,7 +97,7 @@ function createForecast(
     const free = left.map((node, place) => (places[place]?.freeMb ?? 0) - countOn(node) * needsMb);
     if (free.some((mb, place) => mb < 0 && countOn(left[place] ?? -1) > 0)) return false;
     const arrived = left.map((): string[] => []);
-    const placeOf = (one: Moving, keepsApart: boolean): number | undefined => {
+    const placeOf = (one: DisplacedGroup, keepsApart: boolean): number | undefined => {
       const hasRival = (place: number): boolean =>
         one.classes.some((name) => classesOn[place]?.has(name) === true || arrived[place]?.includes(name));
       const isOpen = (place: number): boolean => (free[place] ?? 0) >= one.needsMb && !(keepsApart && hasRival(place));
@@ -95,7 +107,7 @@ function createForecast(
         if ((best === undefined || (free[place] ?? 0) > (free[best] ?? 0)) && isOpen(place)) best = place;
       return best;
     };
-    const findsNode = (one: Moving): boolean => {
+    const findsNode = (one: DisplacedGroup): boolean => {
       const place = placeOf(one, true) ?? (isEnforced ? undefined : placeOf(one, false));
       if (place === undefined) return false;
       free[place] = (free[place] ?? 0) - one.needsMb;
@@ -109,7 +121,10 @@ function createForecast(
   };
 }
 
-/** Returns how many extra ones fit at most: a group that moves takes at least as many of their places as it could hold. */
+/**
+ * Returns an upper limit for the extra virtual machines. A group that moves displaces at least as many as fit into its
+ * memory.
+ */
 function boundOf({ unplaced, places }: Remainder, needsMb: number): number {
   const sum = (sizes: readonly number[]): number => sizes.reduce((total, one) => total + one, 0);
   const [free, moving] = [places.map(({ freeMb }) => Math.max(0, freeMb)), unplaced.map((group) => group.needsMb)];
@@ -117,14 +132,23 @@ function boundOf({ unplaced, places }: Remainder, needsMb: number): number {
   return Math.max(0, Math.min(countIn(sum(free) - sum(moving)), sum(free.map(countIn)) - sum(moving.map(countIn))));
 }
 
-/** Nodes that are kept free in turn, for large groups: fewer if each takes more losses to verify. */
+/**
+ * Number of nodes that are kept free for large groups, one at a time. It is lower if each needs many losses to be
+ * verified.
+ */
 const maxSpared = { nodes: 8, losses: 64 } as const;
 
-/** Extra virtual machines that are added one by one after an even distribution: this pays in small clusters only. */
+/**
+ * Maximum number of extra virtual machines added one by one after an even distribution. This only helps in small
+ * clusters.
+ */
 const maxUneven = 16;
 
-/** Distributes extra virtual machines evenly as far as that goes, then wherever one more leaves the others their reserve. */
-export function distributions(snapshot: PlacementSnapshot, { needsMb, maxCount, losses }: Extra): Distributions {
+/** Distributes extra virtual machines evenly as far as possible, then adds more wherever enough reserve remains. */
+export function distributions(
+  snapshot: PlacementSnapshot,
+  { needsMb, maxCount, losses }: ExtraMachines,
+): Distributions {
   const up = snapshot.nodes.filter(({ node }) => node.values.state === 'up');
   if (up.length === 0) return { bound: 0, evenly: 0, candidates: [] };
   const remainders = losses.map((faults): Remainder => {
@@ -132,13 +156,13 @@ export function distributions(snapshot: PlacementSnapshot, { needsMb, maxCount, 
     return { ...placementProblem(snapshot, faults, { affinity: false, files: true }), left };
   });
   const bound = Math.min(maxCount, ...remainders.map((one) => boundOf(one, needsMb)));
-  // A forecast that fails without extra ones is wrong, because the design has been verified.
+  // The design has been verified, so a forecast that fails without extra virtual machines is wrong.
   const forecasts = remainders.map((one) => createForecast(snapshot, up, one, needsMb)).filter((holds) => holds([]));
   const isSafe = (list: readonly number[]): boolean => {
     const counts = up.map(() => 0);
     for (const node of list) counts[node] = (counts[node] ?? 0) + 1;
     const broken = forecasts.findIndex((holds) => !holds(counts));
-    // The loss that is the limit now will be it again: it is tried first.
+    // The loss that failed now is likely to fail again, so it is tried first.
     forecasts.unshift(...forecasts.splice(Math.max(broken, 0), 1));
     return broken < 0;
   };

@@ -1,4 +1,7 @@
-/** A design with another number of nodes, all of the same size, in which the cluster places every group itself. */
+/**
+ * Builds variants of a design with a different number of nodes, all of the same size. In them, the cluster places every
+ * group itself.
+ */
 import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { ClusterNode, Storage } from '../../model/elements';
@@ -22,14 +25,14 @@ export interface NodeSize {
   readonly processors: number | undefined;
 }
 
-/** Returns the memory of the largest node of a design, and the most processors in any node. */
+/** Returns the memory of the largest node of a design, and the highest number of processors in any node. */
 export function nodeSizeOf({ nodes }: Cluster): NodeSize {
   const { memory = 0, memory_reserve: reserve = 0 } = largestNode(nodes.all)?.values ?? {};
   const processors = nodes.all.flatMap(({ values }) => values.processors ?? []);
   return { memory, reserve, processors: processors.length > 0 ? Math.max(...processors) : undefined };
 }
 
-/** Returns names for further nodes that the design does not have yet. */
+/** Returns unused names for additional nodes. */
 function extraNodeNames({ nodes }: Cluster, count: number): readonly string[] {
   const names: string[] = [];
   for (let number = nodes.all.length + 1; names.length < count; number += 1)
@@ -37,7 +40,7 @@ function extraNodeNames({ nodes }: Cluster, count: number): readonly string[] {
   return names;
 }
 
-/** Returns the nodes of each rack, or else site. */
+/** Groups the nodes by rack or, if they have none, by site. */
 function byLocation(cluster: Cluster, nodes: readonly ClusterNode[]): readonly (readonly ClusterNode[])[] {
   const locationOf = (node: ClusterNode): string => `${siteOf(cluster, node) ?? ''} ${node.values.rack?.key ?? ''}`;
   return [...new Set(nodes.map(locationOf))].map((key) => nodes.filter((node) => locationOf(node) === key));
@@ -68,13 +71,13 @@ function removableNodes(cluster: Cluster, failures: number): readonly ClusterNod
   }
 }
 
-/** A further node, and the existing one whose networks, storage paths and location it has. */
+/** An additional node, and the existing one from which it copies networks, storage paths and location. */
 interface AddedNode {
   readonly node: ClusterNode;
   readonly like: ClusterNode;
 }
 
-/** Each further node is like the largest one in the rack or site with the fewest nodes. */
+/** Each additional node is a copy of the largest one in the rack or site with the fewest nodes. */
 function addedNodes(cluster: Cluster, count: number): readonly AddedNode[] {
   const locations = byLocation(cluster, cluster.nodes.all).map((nodes) => ({ nodes, size: nodes.length }));
   return extraNodeNames(cluster, count).flatMap((name) => {
@@ -102,7 +105,7 @@ function withPathsOf(storage: Storage, added: readonly AddedNode[]): Storage {
 export interface EqualNodes {
   /** With fewer nodes, a group would lack possible owners, or a virtual machine its host. */
   readonly minCount: number;
-  /** Returns the cluster with so many nodes, all of them up. */
+  /** Returns the cluster with `count` nodes, all of them up. */
   readonly build: (count: number, size: NodeSize) => Cluster;
 }
 

@@ -12,7 +12,7 @@ import { FailureSimulator } from '../failures/simulator';
 import { hostIn, isMachineRunning } from '../placement/snapshot';
 
 /** The owner of each extra virtual machine; undefined if the cluster places it. */
-export type Owners = readonly (ClusterNode | undefined)[];
+export type ExtraOwners = readonly (ClusterNode | undefined)[];
 
 /** The size of each extra virtual machine. */
 export interface MachineSize {
@@ -22,7 +22,7 @@ export interface MachineSize {
   readonly vmProcessors?: number | undefined;
 }
 
-/** Returns names that the design does not have yet. */
+/** Returns unused names for the extra virtual machines. */
 export function extraNames({ groups, resources, virtualMachines }: Cluster, count: number): readonly string[] {
   const names: string[] = [];
   for (let number = 1; names.length < count; number += 1) {
@@ -35,7 +35,7 @@ export function extraNames({ groups, resources, virtualMachines }: Cluster, coun
 /** Writes a line for each extra virtual machine. */
 export function extraMachines(
   cluster: Cluster,
-  owners: Owners,
+  owners: ExtraOwners,
   { vmMemory, vmProcessors }: MachineSize,
 ): readonly string[] {
   const size = `memory = ${writeSize(vmMemory)}${vmProcessors === undefined ? '' : `  processors = ${vmProcessors}`}`;
@@ -58,7 +58,7 @@ export function createExtender(
   { documents, cluster }: Design,
   size: MachineSize,
   reader: DesignReader,
-): (owners: Owners) => Cluster {
+): (owners: ExtraOwners) => Cluster {
   const [first, ...included] = documents;
   if (!first) return () => cluster;
   let document = append(first, first.length, '\n');
@@ -73,7 +73,7 @@ export function createExtender(
   };
 }
 
-/** Memory of a node in MB: what the design runs there, what extra virtual machines take, and the rest. */
+/** Memory of a node in MB: used by the design, used by extra virtual machines, and free. */
 export interface MemoryUse {
   readonly node: ClusterNode;
   readonly usedMb: number;

@@ -4,18 +4,18 @@
  */
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, machineMb, mbPerGb, nodeMb } from '../../model/memory';
-import { isPool, poolsOf, unsuitable } from '../../model/pools';
+import { isPool, poolsOf, whyResiliencyUnsupported } from '../../model/pools';
 import { servicesOf } from '../failures/services';
 import { pack } from '../placement/packing';
 import { enforcedClasses, groupMb } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { equalNodes, type EqualNodes, type NodeSize } from './equal-nodes';
-import { createLimitFinder, type Limit } from './limit';
+import { createLimitFinder, type CapacityLimit } from './limit';
 import { resourceShortages, type ResourceShortage } from './resources';
-import { findBoundary, type Boundary } from './search';
-import { totalsOf, withGrownMemory, type Totals } from './totals';
+import { findBoundary, type SearchBoundary } from './search';
+import { demandTotalsOf, withGrownMemory, type DemandTotals } from './totals';
 
-/** The nodes that are counted, and what they have to provide. */
+/** The size of the nodes to count, and the requirements that they must meet. */
 export interface SizingRequest {
   readonly node: NodeSize;
   /** Nodes that may fail at once. */
@@ -25,7 +25,7 @@ export interface SizingRequest {
 }
 
 /** Why a number of nodes is not enough. */
-export type Shortage = { readonly count: number } & (
+export type NodeShortage = { readonly count: number } & (
   | { readonly kind: 'memory'; readonly haveMb: number; readonly needsMb: number }
   | ResourceShortage
   /** `reason` is the end of a sentence. */
@@ -33,20 +33,23 @@ export type Shortage = { readonly count: number } & (
   /** The design names more nodes as possible owners, or as hosts of virtual machines outside the cluster. */
   | { readonly kind: 'named' }
   /** `couldBePacked`: the remaining nodes could hold all virtual machines if these were placed otherwise. */
-  | { readonly kind: 'failure'; readonly limit: Limit; readonly couldBePacked: boolean }
+  | { readonly kind: 'failure'; readonly limit: CapacityLimit; readonly couldBePacked: boolean }
 );
 
 export interface HostsNeeded extends SizingRequest {
   /** The demand after growth. */
-  readonly totals: Totals;
+  readonly totals: DemandTotals;
   /** Memory of each node that is left for virtual machines, MB. */
   readonly usableMb: number;
   /** Undefined if no number is enough. */
   readonly count: number | undefined;
-  /** The design with that many nodes, or else with as many as it has. */
+  /** The cluster with `count` nodes or, if no number is enough, with as many as the design has. */
   readonly built: Cluster;
-  /** Why one node fewer is not enough, or else the largest cluster; undefined if one node fewer would leave none. */
-  readonly shortage: Shortage | undefined;
+  /**
+   * Why one node fewer is not enough or, without a `count`, why the largest cluster is not. Undefined if one node fewer
+   * would leave none.
+   */
+  readonly shortage: NodeShortage | undefined;
 }
 
 /** Returns the memory of the virtual machines that have to run whichever nodes fail, MB. */
@@ -67,12 +70,12 @@ function couldBePacked(cluster: Cluster, count: number, usableMb: number): boole
   return pack(items, nodes).fits === true;
 }
 
-/** Only a declared resiliency counts: else it follows from the number of servers. */
-function volumeShortage(cluster: Cluster): Shortage | undefined {
+/** Only a declared resiliency can be unsupported: the default follows from the number of servers. */
+function volumeShortage(cluster: Cluster): NodeShortage | undefined {
   const count = cluster.nodes.all.length;
   for (const pool of poolsOf(cluster, cluster.nodes.all)) {
     for (const { disk, resiliency } of pool.volumes) {
-      const reason = disk.values.resiliency && unsuitable(resiliency, pool);
+      const reason = disk.values.resiliency && whyResiliencyUnsupported(resiliency, pool);
       if (reason) return { kind: 'volume', count, disk: disk.name, resiliency, reason };
     }
   }
@@ -87,7 +90,7 @@ function maxNodes({ profile, storages, nodes }: Cluster): number {
 /** The clusters of equal nodes for one request, with their virtual machines after growth. */
 interface Candidates extends EqualNodes {
   /** Verifies one of them. Returns undefined if it survives. */
-  readonly limitOf: (count: number, node: NodeSize) => Generator<Progress, Limit | undefined, undefined>;
+  readonly limitOf: (count: number, node: NodeSize) => Generator<Progress, CapacityLimit | undefined, undefined>;
 }
 
 function createCandidates(cluster: Cluster, { failures, growth }: SizingRequest): Candidates {
@@ -107,13 +110,13 @@ function createCandidates(cluster: Cluster, { failures, growth }: SizingRequest)
 export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generator<Progress, HostsNeeded, undefined> {
   const { node, failures, growth } = request;
   const { build, minCount, limitOf } = createCandidates(cluster, request);
-  const totals = totalsOf(cluster, growth);
-  const most = maxNodes(cluster);
-  const largest = build(most, node);
+  const totals = demandTotalsOf(cluster, growth);
+  const maxCount = maxNodes(cluster);
+  const largest = build(maxCount, node);
   const usableMb = Math.max(0, Math.min(...largest.nodes.all.map(nodeMb)));
   const anyUsableMb = Math.max(0, ...largest.nodes.all.map(nodeMb));
   const needsMb = protectedMb(largest);
-  const obviousShortage = (count: number): Shortage | undefined => {
+  const obviousShortage = (count: number): NodeShortage | undefined => {
     const haveMb = (count - failures) * anyUsableMb;
     if (haveMb < needsMb) return { kind: 'memory', count, haveMb, needsMb };
     if (count < minCount) return { kind: 'named', count };
@@ -121,13 +124,13 @@ export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generato
     const [lacking] = resourceShortages(built, totals, failures);
     return volumeShortage(built) ?? (lacking && { ...lacking, count });
   };
-  const counts = Array.from({ length: most - failures }, (_, index) => failures + 1 + index).filter(
+  const counts = Array.from({ length: maxCount - failures }, (_, index) => failures + 1 + index).filter(
     (count) => !obviousShortage(count),
   );
-  const search = (known: number): ReturnType<typeof findBoundary<Progress, Limit>> =>
+  const search = (known: number): ReturnType<typeof findBoundary<Progress, CapacityLimit>> =>
     findBoundary({ known, last: 0, guess: 0 }, (index) => limitOf(counts[index] ?? 0, node));
 
-  let found: Omit<Boundary<Limit>, 'next'> = counts.length === 0
+  let found: Omit<SearchBoundary<CapacityLimit>, 'next'> = counts.length === 0
     ? { value: 0, failure: undefined }
     : yield* search(counts.length);
   // More nodes do not always place the groups better, so the search can miss that the current number is enough.
@@ -136,8 +139,8 @@ export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generato
     found = present === 0 ? { value: 0, failure: undefined } : yield* search(present);
 
   const count = counts[found.value];
-  const fewer = count === undefined ? (counts.at(-1) ?? most) : count - 1;
-  const shortageOf = (limit: Limit | undefined): Shortage | undefined => {
+  const fewer = count === undefined ? (counts.at(-1) ?? maxCount) : count - 1;
+  const shortageOf = (limit: CapacityLimit | undefined): NodeShortage | undefined => {
     if (!limit) return undefined;
     const isPackable = limit.why === 'memory' && couldBePacked(largest, fewer - failures, usableMb);
     return { kind: 'failure', count: fewer, limit, couldBePacked: isPackable };
@@ -147,11 +150,14 @@ export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generato
   return { node, failures, growth, totals, usableMb, count, built, shortage };
 }
 
-/** What decides the number of nodes. `design`: quorum, the resiliency of a volume, possible owners or affinity. */
-export type Limiting = 'memory' | 'processors' | 'storage' | 'design';
+/**
+ * The factor that decides the number of nodes. `design`: quorum, the resiliency of a volume, possible owners or
+ * affinity.
+ */
+export type LimitingFactor = 'memory' | 'processors' | 'storage' | 'design';
 
 /** Returns what one node fewer would lack; undefined if no smaller cluster tolerates the failures at all. */
-export function limitingOf({ shortage }: HostsNeeded): Limiting | undefined {
+export function limitingFactorOf({ shortage }: HostsNeeded): LimitingFactor | undefined {
   if (!shortage) return undefined;
   const reason = shortage.kind === 'failure' ? shortage.limit.why : shortage.kind;
   if (reason === 'memory' || reason === 'processors') return reason;
@@ -160,14 +166,17 @@ export function limitingOf({ shortage }: HostsNeeded): Limiting | undefined {
 }
 
 /** Checks whether fewer nodes would have enough memory, but lose quorum. */
-export function isForQuorum({ count, shortage }: HostsNeeded): boolean {
+export function isLimitedByQuorum({ count, shortage }: HostsNeeded): boolean {
   return count !== undefined && shortage?.kind === 'failure' && shortage.limit.why === 'quorum';
 }
 
-/** The least memory is searched in steps of whole GB that are at most this share of a node. */
+/** Resolution of the search for the least memory, as a share of a node's memory. The steps are whole GB. */
 const memoryResolution = 1 / 64;
 
-/** Finds the least memory in MB with which as many nodes still survive. Undefined if no number is enough. */
+/**
+ * Finds the least memory per node, in MB, with which the same number of nodes still survives. Undefined if no number is
+ * enough.
+ */
 export function* smallestHostMb(
   cluster: Cluster,
   needed: HostsNeeded,

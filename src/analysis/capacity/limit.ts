@@ -1,4 +1,4 @@
-/** What limits the capacity of a design: the first loss of nodes that it does not survive. */
+/** Finds what limits the capacity of a design: the first loss of nodes that it does not survive. */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { machineMb } from '../../model/memory';
@@ -14,10 +14,13 @@ import { freeMemoryIn, groupMb, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { findCounterexample } from '../tolerance/verify';
 
-export interface Limit {
+export interface CapacityLimit {
   /** Empty if a service is down even without a failure. */
   readonly after: readonly Fault[];
-  /** The actions with which `simulate` shows it. They are later than 0 s if the load balancer has to move groups first. */
+  /**
+   * The actions with which `simulate` reproduces the loss. They are later than 0 s if the load balancer has to move
+   * groups first.
+   */
   readonly actions: readonly TimedAction[];
   /** The first service that stays down, and the number of the others. */
   readonly service: Pick<Service, 'kind' | 'name'>;
@@ -31,14 +34,17 @@ export interface Limit {
   readonly nodes: readonly ClusterNode[] | undefined;
 }
 
-/** Returns the nodes that only lack memory for a group. One with enough is excluded for another reason, such as anti-affinity. */
+/**
+ * Returns the nodes that could take a group if they had more memory. A node with enough memory was excluded for another
+ * reason, such as anti-affinity.
+ */
 function tooFull(cluster: Cluster, group: Group, free: readonly FreeMemory[]): readonly FreeMemory[] {
   const able = new Set(nodesThatCanTake(cluster, group));
   const unplugged = unpluggedFinder(cluster, cluster.nodes.all)(group);
   return free.filter(({ node, mb }) => mb < groupMb(group) && able.has(node) && !unplugged.has(node.key));
 }
 
-function limitOf(cluster: Cluster, { faults, run, down, whyDown }: FailureOutcome): Limit | undefined {
+function limitOf(cluster: Cluster, { faults, run, down, whyDown }: FailureOutcome): CapacityLimit | undefined {
   const [service] = down;
   if (!service) return undefined;
   const { kind, name, group, machine } = service;
@@ -58,11 +64,11 @@ function limitOf(cluster: Cluster, { faults, run, down, whyDown }: FailureOutcom
 }
 
 /** Verifies a cluster. Returns undefined if it survives. */
-export type LimitFinder = (cluster: Cluster) => Generator<Progress, Limit | undefined, undefined>;
+export type LimitFinder = (cluster: Cluster) => Generator<Progress, CapacityLimit | undefined, undefined>;
 
 /**
- * Returns a function that verifies variants of one design against the loss of any `failures` nodes. The loss that the last
- * variant did not survive is tried first, and the progress counts on from one variant to the next.
+ * Returns a function that verifies variants of one design against the loss of any `failures` nodes. The loss that the
+ * last variant did not survive is tried first. Progress accumulates over all variants.
  */
 export function createLimitFinder(failures: number): LimitFinder {
   let suspect: readonly Fault[] = [];

@@ -1,6 +1,6 @@
-/** How many more virtual machines fit. Every number is that of a design which has been verified. */
+/** Finds how many more virtual machines fit. Each number is confirmed by verifying a design with that many. */
 import { setAttribute } from '../../checks/edits/text';
-import { edited } from '../../checks/fix';
+import { editedDocument } from '../../checks/fix';
 import type { Document } from '../../language/document';
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
@@ -14,8 +14,8 @@ import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, snapshotOf } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { distributions } from './distribution';
-import { createExtender, extraNames, type MachineSize, type Owners } from './extra-machines';
-import { createLimitFinder, type Limit } from './limit';
+import { createExtender, extraNames, type MachineSize, type ExtraOwners } from './extra-machines';
+import { createLimitFinder, type CapacityLimit } from './limit';
 import { processorSupply, type ProcessorSupply } from './resources';
 import { findBoundary } from './search';
 import { virtualProcessors } from './totals';
@@ -34,20 +34,26 @@ export interface Capacity {
   readonly placement: readonly ClusterNode[];
   /** How many more fit if the cluster places them. */
   readonly withoutPlacement: number;
-  /** The free memory after the worst loss holds no more than this many. */
+  /** Upper limit: the free memory after the worst loss holds no more virtual machines than this. */
   readonly bound: number;
-  /** Why the design does not survive as it is, or with `tooMany`; undefined if a cluster cannot have more, or `processors` limit it. */
-  readonly limit: Limit | undefined;
+  /**
+   * Why the design does not survive as it is, or with `tooMany`. Undefined if the limit is the maximum of a cluster, or
+   * `processors`.
+   */
+  readonly limit: CapacityLimit | undefined;
   /** Set if one more would exceed the ratio of processors. `used`: the virtual processors with `more`. */
   readonly processors?: { readonly supply: ProcessorSupply; readonly used: number };
-  /** More than fit: one more, unless there are hundreds with a placement. */
-  readonly tooMany: Owners;
+  /**
+   * The owners of a set of extra virtual machines that does not fit. It has one more than `more`, unless hundreds fit
+   * with a placement.
+   */
+  readonly tooMany: ExtraOwners;
 }
 
 /** Virtual machines in a cluster. Source: Hyper-V maximum scale limits, learn.microsoft.com/windows-server/virtualization/hyper-v/maximum-scale-limits. */
-export const maxMachines = 8000;
+export const maxClusterMachines = 8000;
 
-/** Memory of an extra virtual machine if the design has none to go by, bytes. */
+/** Memory of an extra virtual machine in a design without any, bytes. */
 const defaultMemory = 8 * mbPerGb * bytesPerMb;
 
 /** Returns the memory that most running virtual machines have, bytes; of equally common sizes the largest. If none runs, all count. */
@@ -66,8 +72,10 @@ export function usualMemory(cluster: Cluster): number {
 function usualProcessors(cluster: Cluster, memory: number): number {
   const distanceOf = ({ values }: VirtualMachine): number => Math.abs((values.memory ?? 0) - memory);
   const running = runningMachines(cluster);
-  const least = running.reduce((distance, machine) => Math.min(distance, distanceOf(machine)), Infinity);
-  const counts = running.filter((machine) => distanceOf(machine) === least).map(({ values }) => values.processors);
+  const minDistance = running.reduce((distance, machine) => Math.min(distance, distanceOf(machine)), Infinity);
+  const counts = running
+    .filter((machine) => distanceOf(machine) === minDistance)
+    .map(({ values }) => values.processors);
   return counts.sort((one, other) => one - other)[counts.length >> 1] ?? 1;
 }
 
@@ -81,9 +89,9 @@ export function capacityRequest(
   return { failures, vmMemory, vmProcessors };
 }
 
-/** Returns the documents of a design in which a node has another memory, bytes. */
+/** Returns the documents of a design after setting the memory of a node, in bytes. */
 export function withNodeMemory(documents: readonly Document[], node: ClusterNode, memory: number): readonly Document[] {
-  return documents.map((document) => edited(document, [setAttribute(node, 'memory', writeSize(memory))]));
+  return documents.map((document) => editedDocument(document, [setAttribute(node, 'memory', writeSize(memory))]));
 }
 
 /** Returns the smallest number of extra virtual machines that is known not to fit. */
@@ -100,7 +108,7 @@ export function countsByNode({ placement }: Capacity): readonly { readonly node:
     .map(([{ name }, count]) => ({ node: name, count }));
 }
 
-/** Sets of nodes that distributions are planned for. With more, the first ones have to do: all are verified. */
+/** Maximum number of losses that distributions are planned for. The result is still verified against all losses. */
 const maxPlannedLosses = 2100;
 
 function plannedLosses(cluster: Cluster, failures: number): readonly (readonly Fault[])[] {
@@ -110,13 +118,13 @@ function plannedLosses(cluster: Cluster, failures: number): readonly (readonly F
   return losses;
 }
 
-/** A placement is only worth following, and searching for, if this share more fit with it. */
+/** A placement is only searched for and recommended if it lets at least this share more virtual machines fit. */
 const minGain = 0.05;
 
-/** The number that fit with a placement is searched to this share. Each further step would cost a verification. */
+/** Resolution of the search with a placement, as a share of the result. Each finer step would cost a verification. */
 const placementResolution = 0.02;
 
-function withoutOwners(count: number): Owners {
+function withoutOwners(count: number): ExtraOwners {
   return Array.from({ length: count }, () => undefined);
 }
 
@@ -133,7 +141,7 @@ function ownersChosen(before: Cluster, extended: Cluster, count: number): readon
  * Finds out how many more virtual machines can be added so that the design survives the loss of any `failures` nodes and keeps its
  * ratio of processors: first placed by the cluster, then with owners. A `reader` that has read a similar design saves time.
  */
-export function* capacity(
+export function* findCapacity(
   documents: readonly Document[],
   request: CapacityRequest,
   reader: DesignReader = createDesignReader(),
@@ -144,7 +152,7 @@ export function* capacity(
   const supply = processorSupply(cluster, failures);
   const used = virtualProcessors(cluster);
   const byProcessors = supply ? Math.max(0, Math.floor((supply.virtual - used) / vmProcessors)) : Infinity;
-  const maxCount = Math.min(byProcessors, maxMachines - cluster.virtualMachines.all.length);
+  const maxCount = Math.min(byProcessors, maxClusterMachines - cluster.virtualMachines.all.length);
   const found = yield* fitMachines(design, request, maxCount, reader);
   const isByProcessors = supply && !found.limit && found.more === byProcessors;
   return isByProcessors ? { ...found, processors: { supply, used: used + found.more * vmProcessors } } : found;
@@ -178,13 +186,13 @@ function* fitMachines(
   for (const { nodes, forecast } of candidates) {
     const worthwhile = Math.floor(best.more * (1 + minGain)) + 1;
     if (forecast < worthwhile) break;
-    const trial = (count: number): ReturnType<typeof findLimit> => findLimit(extend(nodes.slice(0, count)));
-    if (yield* trial(worthwhile)) continue;
+    const verifyCount = (count: number): ReturnType<typeof findLimit> => findLimit(extend(nodes.slice(0, count)));
+    if (yield* verifyCount(worthwhile)) continue;
     const last = Math.min(nodes.length, maxCount);
     const resolution = Math.max(1, Math.floor(forecast * placementResolution));
     const { value, next, failure } = yield* findBoundary(
       { known: worthwhile, last, guess: forecast, resolution },
-      trial,
+      verifyCount,
     );
     best = { more: value, limit: failure, tooMany: nodes.slice(0, next) };
   }
@@ -194,7 +202,7 @@ function* fitMachines(
     return { ...found, placement: best.tooMany.slice(0, best.more).filter((node) => node !== undefined) };
   if (best.more === 0) return { ...found, placement: [] };
   const placement = ownersChosen(cluster, extend(withoutOwners(best.more)), best.more);
-  // With owners, they are placed before the groups that have none, which can shift those.
+  // Extra virtual machines with owners are placed before groups without an owner, so those groups may end up elsewhere.
   const canShift = cluster.groups.all.some(({ values }) => !values.owner);
   return { ...found, placement: canShift && (yield* findLimit(extend(placement))) ? [] : placement };
 }

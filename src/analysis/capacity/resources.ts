@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Disk } from '../../model/elements';
 import { missingSpace, poolSpace, poolsWithReplicas, type PoolSpace } from '../../model/pool-space';
 import { processorRatio } from '../../model/processors';
-import type { Totals } from './totals';
+import type { DemandTotals } from './totals';
 
 /** The processors of a cluster after the loss of its largest nodes. */
 export interface ProcessorSupply {
@@ -25,7 +25,7 @@ export function processorSupply(cluster: Cluster, failures: number): ProcessorSu
 }
 
 /** Returns the space of the pools that declare their drives. A volume counts with its size, or with its contents if these are larger. */
-export function poolSpaces(cluster: Cluster, { byDisk }: Totals): readonly PoolSpace[] {
+export function poolSpaces(cluster: Cluster, { byDisk }: DemandTotals): readonly PoolSpace[] {
   const sizeOf = ({ key, values }: Disk): number => Math.max(values.size ?? 0, byDisk.get(key) ?? 0);
   return poolsWithReplicas(cluster).flatMap((pool) => poolSpace(pool, sizeOf) ?? []);
 }
@@ -36,7 +36,11 @@ export type ResourceShortage =
   | { readonly kind: 'pool'; readonly space: PoolSpace };
 
 /** Returns the shortages of a cluster, that of processors first. */
-export function resourceShortages(cluster: Cluster, totals: Totals, failures: number): readonly ResourceShortage[] {
+export function resourceShortages(
+  cluster: Cluster,
+  totals: DemandTotals,
+  failures: number,
+): readonly ResourceShortage[] {
   const supply = processorSupply(cluster, failures);
   const needed = totals.processors;
   return [

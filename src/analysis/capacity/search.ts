@@ -3,8 +3,8 @@
 /** Verifies the design for a value. Returns why it fails; undefined if it survives. */
 export type Verifier<S, F> = (value: number) => Generator<S, F | undefined, undefined>;
 
-/** A value that survives, and why the next one that was tried does not. */
-export interface Boundary<F> {
+/** A value with which the design survives, and why it fails with the next value that was tried. */
+export interface SearchBoundary<F> {
   readonly value: number;
   /** The neighbor of `value`, unless the search has a `resolution`. */
   readonly next: number;
@@ -13,7 +13,7 @@ export interface Boundary<F> {
 }
 
 interface Range {
-  /** A value that is known to survive, or the one before the range. It is not tried. */
+  /** A value with which the design is known to survive, or the value before the range. It is not tried. */
   readonly known: number;
   /** The end of the range. It can be smaller than `known`, to search downwards. */
   readonly last: number;
@@ -25,12 +25,12 @@ interface Range {
 
 /**
  * Searches from `known` towards `last`: in growing steps away from the guess, then by bisection. Placement is not
- * monotonic, so only the result and its neighbor are shown, not the values before or beyond them.
+ * monotonic, so the search proves only the result and its neighbor, not the values before or beyond them.
  */
 export function* findBoundary<S, F>(
   { known, last, guess, resolution = 1 }: Range,
   verifier: Verifier<S, F>,
-): Generator<S, Boundary<F>, undefined> {
+): Generator<S, SearchBoundary<F>, undefined> {
   const direction = last < known ? -1 : 1;
   // Distances from `known`.
   const end = Math.abs(last - known) + 1;

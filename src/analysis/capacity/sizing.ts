@@ -1,4 +1,4 @@
-/** The answer to "what do I need?": the nodes that a design needs, beside those that it has. Also proposes nodes for an inventory. */
+/** Compares the nodes that a design needs with those that it has, and proposes nodes for an inventory. */
 import { sizeUnits } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, machineMb, recommendedReserve, serverMemoryGb } from '../../model/memory';
@@ -7,11 +7,11 @@ import { runningMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import { nodeSizeOf, type NodeSize } from './equal-nodes';
 import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
-import { createLimitFinder, type Limit } from './limit';
+import { createLimitFinder, type CapacityLimit } from './limit';
 import { resourceShortages, type ResourceShortage } from './resources';
-import { totalsOf } from './totals';
+import { demandTotalsOf } from './totals';
 
-/** What the user has chosen. Memory in bytes, growth in per cent. */
+/** The user's choices for the sizing. Memory in bytes, growth in per cent. */
 export interface SizingChoices {
   readonly failures?: number | undefined;
   readonly memory?: number | undefined;
@@ -38,7 +38,7 @@ export function sizingRequest(cluster: Cluster, choices: SizingChoices = {}): Si
 export interface Sizing {
   readonly needed: HostsNeeded;
   /** The loss of nodes that the design does not survive. */
-  readonly limit: Limit | undefined;
+  readonly limit: CapacityLimit | undefined;
   readonly shortages: readonly ResourceShortage[];
 }
 
@@ -48,24 +48,30 @@ export function* sizeCluster(
   request = sizingRequest(cluster),
 ): Generator<Progress, Sizing, undefined> {
   const limit = yield* createLimitFinder(request.failures)(cluster);
-  const shortages = resourceShortages(cluster, totalsOf(cluster), request.failures);
+  const shortages = resourceShortages(cluster, demandTotalsOf(cluster), request.failures);
   return { needed: yield* hostsNeeded(cluster, request), limit, shortages };
 }
 
 /** Logical processors that servers are sold with. */
 const serverProcessors = [16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 2048] as const;
 
-/** Returns the most nodes of a size that are proposed before a larger size is. A judgement: few small nodes, and 16 as in a pool. */
+/**
+ * Returns how many nodes of a size are proposed at most before the next larger size is. Our own choice: few small
+ * nodes, otherwise 16, the limit of a pool.
+ */
 function maxProposed(gb: number): number {
   if (gb < 768) return 4;
   return gb < 2048 ? 16 : 64;
 }
 
-/** Returns a usual size of a server that holds the largest virtual machine twice, and of which not too many are needed. */
+/**
+ * Returns a usual amount of server memory that holds the largest virtual machine twice and does not need too many
+ * nodes.
+ */
 function usualMemory(cluster: Cluster, failures: number): number {
   const sizesMb = runningMachines(cluster).map(machineMb);
   const totalMb = sizesMb.reduce((sum, mb) => sum + mb, 0);
-  const largestMb = sizesMb.reduce((most, mb) => Math.max(most, mb), 0);
+  const largestMb = sizesMb.reduce((max, mb) => Math.max(max, mb), 0);
   const suitable = serverMemoryGb.find((gb) => {
     const usableMb = (gb * sizeUnits.GB - recommendedReserve(gb * sizeUnits.GB)) / bytesPerMb;
     return usableMb >= 2 * largestMb && Math.ceil(totalMb / usableMb) + failures <= maxProposed(gb);
@@ -91,11 +97,16 @@ export function* proposeNodes(
   const { memory = usualMemory(cluster, failures), reserve = recommendedReserve(memory), processors } = choices;
   const { count, totals } = yield* hostsNeeded(cluster, { node: { memory, reserve, processors }, failures, growth });
   if (count === undefined) return undefined;
-  const least = leastProcessors(cluster, totals, count - failures);
-  return { count, memory, reserve, processors: processors ?? serverProcessors.find((one) => one >= least) ?? least };
+  const minProcessors = requiredProcessors(cluster, totals, count - failures);
+  return {
+    count,
+    memory,
+    reserve,
+    processors: processors ?? serverProcessors.find((one) => one >= minProcessors) ?? minProcessors,
+  };
 }
 
 /** Returns the logical processors that each of the remaining nodes needs. */
-export function leastProcessors(cluster: Cluster, totals: HostsNeeded['totals'], remaining: number): number {
+export function requiredProcessors(cluster: Cluster, totals: HostsNeeded['totals'], remaining: number): number {
   return Math.max(totals.maxProcessors, Math.ceil(totals.processors / processorRatio(cluster) / remaining));
 }

@@ -1,19 +1,19 @@
 /** Whether a design would still survive if its stopped virtual machines were started. */
 import { setAttribute } from '../../checks/edits/text';
-import { edited } from '../../checks/fix';
+import { editedDocument } from '../../checks/fix';
 import type { Document } from '../../language/document';
 import { readDesign, type Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
 import { shouldRun } from '../../model/owners';
 import { stoppedMachines } from '../failures/services';
 import type { Progress } from '../progress';
-import { createLimitFinder, type Limit } from './limit';
+import { createLimitFinder, type CapacityLimit } from './limit';
 
 export interface AllStarted {
   /** Number of virtual machines that are off or saved now. */
   readonly count: number;
   /** Undefined if the design still survives. */
-  readonly limit: Limit | undefined;
+  readonly limit: CapacityLimit | undefined;
 }
 
 function withStarted({ documents, cluster }: Design, stopped: readonly VirtualMachine[]): readonly Document[] {
@@ -22,7 +22,7 @@ function withStarted({ documents, cluster }: Design, stopped: readonly VirtualMa
     ...stopped.filter(({ values }) => values.state !== 'running').map((one) => setAttribute(one, 'state', 'running')),
     ...[...groups].filter((group) => !shouldRun(group)).map((group) => setAttribute(group, 'state', 'online')),
   ];
-  return documents.map((document) => edited(document, edits));
+  return documents.map((document) => editedDocument(document, edits));
 }
 
 /** Verifies the design with all virtual machines running. Undefined if all run already. */

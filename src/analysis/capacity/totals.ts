@@ -19,13 +19,13 @@ export interface StorageTotals {
 }
 
 /** Memory and processors are those of the running virtual machines. Disk space includes the stopped ones. */
-export interface Totals extends StorageTotals {
+export interface DemandTotals extends StorageTotals {
   readonly machines: number;
   readonly running: number;
   /** Includes the memory that Hyper-V needs for each virtual machine. */
   readonly memoryMb: number;
   readonly processors: number;
-  /** The most virtual processors in one virtual machine. */
+  /** The highest number of virtual processors in one virtual machine. */
   readonly maxProcessors: number;
 }
 
@@ -73,14 +73,14 @@ export function virtualProcessors(cluster: Cluster): number {
 }
 
 /** Adds up what a design needs after a `growth` in per cent. */
-export function totalsOf(cluster: Cluster, growth = 0): Totals {
+export function demandTotalsOf(cluster: Cluster, growth = 0): DemandTotals {
   const running = runningMachines(cluster);
   return {
     machines: cluster.virtualMachines.all.length,
     running: running.length,
     memoryMb: running.reduce((sum, machine) => sum + machineMb(grownMachine(machine, growth)), 0),
     processors: grow(virtualProcessors(cluster), growth),
-    maxProcessors: running.reduce((most, { values }) => Math.max(most, values.processors), 0),
+    maxProcessors: running.reduce((max, { values }) => Math.max(max, values.processors), 0),
     ...storageTotals(cluster, growth),
   };
 }

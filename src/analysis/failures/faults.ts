@@ -4,7 +4,7 @@ import type { ActionPhrase } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Storage } from '../../model/elements';
 import { reaches } from '../../model/owners';
-import { isPool, neededInPool, survives } from '../../model/pools';
+import { isPool, neededInPool, volumeSurvives } from '../../model/pools';
 import { quorumSetup, siteOfWitness } from '../../model/quorum';
 import { usableReplicaOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
@@ -172,7 +172,7 @@ function lostInPools(cluster: Cluster, { nodes, hasWitness }: FailedElements): r
   return structureOf(cluster).pools.flatMap((pool) => {
     const left = pool.servers.filter((server) => !isMissing(server));
     const hasQuorum = left.length >= neededInPool(pool, isWitnessLeft);
-    const lost = pool.volumes.filter(({ resiliency }) => !hasQuorum || !survives(resiliency, pool, isMissing));
+    const lost = pool.volumes.filter(({ resiliency }) => !hasQuorum || !volumeSurvives(resiliency, pool, isMissing));
     return lost.filter(({ disk }) => !usableReplicaOf(cluster, disk)).map(({ disk }) => disk.key);
   });
 }

@@ -11,22 +11,22 @@ import { machinesOf } from '../../model/owners';
 import type { Candidate } from '../../run/trace';
 import type { Remedy, RemedyKind, AffectedGroup } from './remedy';
 
-/** Number of nodes with too little memory that are tried, those that lack the least first. */
+/** Maximum number of nodes for which more memory is tried, starting with the smallest shortage. */
 const maxNodes = 4;
 
 /** A virtual machine keeps at least this share of its memory. */
 const minShareKept = 0.5;
 
 /** A node that lacked memory for a group, and how much, MB. */
-export interface Shortage {
+export interface MemoryShortage {
   readonly node: string;
   readonly lacksMb: number;
   readonly freeMb: number;
 }
 
-/** Returns the nodes that had too little memory for a group, those that lack the least first. */
-export function shortagesOf({ candidates }: AffectedGroup): readonly Shortage[] {
-  const short = ({ node, rejected_by, needed_mb, free_mb }: Candidate): readonly Shortage[] =>
+/** Returns the nodes that had too little memory for a group, the smallest shortage first. */
+export function shortagesOf({ candidates }: AffectedGroup): readonly MemoryShortage[] {
+  const short = ({ node, rejected_by, needed_mb, free_mb }: Candidate): readonly MemoryShortage[] =>
     rejected_by === 'memory' && needed_mb !== undefined && free_mb !== undefined
       ? [{ node, lacksMb: needed_mb - free_mb, freeMb: free_mb }]
       : [];
@@ -54,7 +54,7 @@ export const largerNodes: RemedyKind = ({ cluster, affected }) =>
       }),
   );
 
-/** Reduces a virtual machine to the most free memory on one node. */
+/** Reduces the memory of a virtual machine to the largest amount that was free on one node. */
 export const smallerMachines: RemedyKind = ({ affected }) =>
   affected.flatMap((affectedGroup): readonly Remedy[] => {
     const [machine, ...others] = machinesOf(affectedGroup.group);

@@ -1,5 +1,5 @@
 /** Finds changes of a design that would have prevented or shortened the outages of a run. The run is repeated with each. */
-import { edited } from '../../checks/fix';
+import { editedDocument } from '../../checks/fix';
 import type { Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
@@ -13,17 +13,17 @@ import { anotherNode, largerNodes, smallerMachines } from './capacity';
 import { affectedGroupsOf, type Remedy, type RemedyKind } from './remedy';
 import {
   addPossibleOwner,
-  advice,
+  fixesOfFindings,
   guestWitnesses,
-  moreTries,
-  moveBeforehand,
-  otherPreference,
-  restarts,
+  raiseFailoverThreshold,
+  moveOtherGroup,
+  preferOtherOwner,
+  enableRestart,
   shareWitness,
   shorterPeriod,
 } from './settings';
 
-/** A design in files, and its findings. */
+/** The files of a design, and its findings. */
 export interface CheckedDesign {
   readonly documents: readonly Document[];
   readonly cluster: Cluster;
@@ -33,20 +33,20 @@ export interface CheckedDesign {
 /** A change, and the result of the same run with it. */
 export interface TestedRemedy {
   readonly remedy: Remedy;
-  /** The longest outage that is left among those the change is for. */
+  /** The longest remaining outage of the services that the change is meant to help. */
   readonly longest_ms: number;
   readonly passed: number;
   readonly expectations: number;
 }
 
-/** What is tried, the cheapest first. */
+/** The kinds of remedies that are tried, the cheapest first. */
 const kinds: readonly RemedyKind[] = [
-  moveBeforehand,
-  otherPreference,
+  moveOtherGroup,
+  preferOtherOwner,
   addPossibleOwner,
-  restarts,
-  moreTries,
-  advice,
+  enableRestart,
+  raiseFailoverThreshold,
+  fixesOfFindings,
   shareWitness,
   largerNodes,
   smallerMachines,
@@ -57,7 +57,7 @@ const kinds: readonly RemedyKind[] = [
 function createRepeater(documents: readonly Document[], { input }: Run): (remedy: Remedy) => FailureOutcome {
   const reader = createDesignReader();
   return ({ edits }) => {
-    const { cluster } = reader.read(documents.map((document) => edited(document, edits)));
+    const { cluster } = reader.read(documents.map((document) => editedDocument(document, edits)));
     return new FailureSimulator(cluster).evaluate(simulate(cluster, input));
   };
 }
@@ -99,7 +99,10 @@ export function* findRemedies(
   return found;
 }
 
-/** Returns the changes with which a service comes back sooner and nothing else is worse, also for a run in which all came back. */
+/**
+ * Returns the changes with which a service comes back sooner and nothing else gets worse. This also applies to a run in
+ * which all services came back.
+ */
 export function* shorterOutages(
   { documents, cluster }: Pick<CheckedDesign, 'documents' | 'cluster'>,
   run: Run,

@@ -1,4 +1,7 @@
-/** A remedy is one change of a design that might have prevented the outages of a run. It is looked for among the groups that the run affected. */
+/**
+ * Defines remedies, and selects the affected groups for which they are searched. A remedy is one change of a design
+ * that might have prevented the outages of a run.
+ */
 import type { Edit, Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
@@ -9,19 +12,19 @@ import type { Candidate, Outage, Run } from '../../run/trace';
 import type { Service } from '../failures/services';
 import type { PlacementSnapshot } from '../placement/snapshot';
 
-/** What a change costs. */
-export type Cost = 'none' | 'setting' | 'hardware' | 'smaller_guest';
+/** The cost of a change, by category. */
+export type RemedyCost = 'none' | 'setting' | 'hardware' | 'smaller_guest';
 
-/** One change of the design that might have saved a run. */
+/** One change of the design that might have prevented the outages of a run. */
 export interface Remedy {
   readonly title: string;
-  /** The line that is written, where it is one: `memory = 48GB`. */
+  /** The new line, if the change is a single line: `memory = 48GB`. */
   readonly line: string | undefined;
-  readonly cost: Cost;
+  readonly cost: RemedyCost;
   readonly edits: readonly Edit[];
 }
 
-/** The design, the run and the groups that remedies are looked for in. */
+/** The input of the search for remedies: the design, the run and the affected groups. */
 export interface RemedyContext {
   readonly documents: readonly Document[];
   readonly cluster: Cluster;
@@ -31,13 +34,13 @@ export interface RemedyContext {
   readonly affected: readonly AffectedGroup[];
 }
 
-/** A kind of remedy: all changes of that kind worth trying, the likeliest first. */
+/** Returns all changes of one kind that are worth trying, the most promising first. */
 export type RemedyKind = (context: RemedyContext) => readonly Remedy[];
 
-/** A change that may bring something back sooner. */
-export interface Shortening {
+/** A change that may shorten outages. */
+export interface OutageRemedy {
   readonly remedy: Remedy;
-  /** Names of what it is for: elements of one kind that were out of service. */
+  /** Kind and names of the elements whose outages it may shorten. */
   readonly kind: Outage['subject']['kind'];
   readonly names: ReadonlySet<string>;
 }
@@ -45,11 +48,11 @@ export interface Shortening {
 /** A group with an outage or a failed expectation. */
 export interface AffectedGroup {
   readonly group: Group;
-  /** The nodes of its last placement that found none; empty if there was no such placement. */
+  /** The nodes that were rejected in its last failed placement; empty if no placement failed. */
   readonly candidates: readonly Candidate[];
 }
 
-/** Groups that are looked at: what helps the first ones mostly helps all. */
+/** Maximum number of groups to find remedies for. A change that helps the first ones usually helps all. */
 const maxGroups = 3;
 
 function groupAt(cluster: Cluster, kind: string, name: string): Group | undefined {
@@ -60,7 +63,7 @@ function groupAt(cluster: Cluster, kind: string, name: string): Group | undefine
   return cluster.groups.get(cluster.resources.get(key)?.group ?? '');
 }
 
-/** Groups that failed expectations are about. */
+/** Returns the groups that failed expectations refer to. */
 function withFailedExpectations(cluster: Cluster, { input, verdicts }: Run): readonly (Group | undefined)[] {
   const failed = input.expectations.filter((_, index) => verdicts[index]?.passed === false);
   return failed.map(({ statement: { term } }) => {
@@ -69,7 +72,7 @@ function withFailedExpectations(cluster: Cluster, { input, verdicts }: Run): rea
   });
 }
 
-/** Groups with an outage, the longest first; one that does not end is the longest. */
+/** Returns the groups with an outage, the longest first. An outage that does not end counts as the longest. */
 function interrupted(cluster: Cluster, { outages }: Run): readonly (Group | undefined)[] {
   const lasting = ({ from_ms, to_ms }: Run['outages'][number]): number => (to_ms ?? Infinity) - from_ms;
   return outages

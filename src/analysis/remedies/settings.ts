@@ -1,7 +1,7 @@
 /** Remedies that change a setting: owners, restart policies, the resiliency period, or a witness. */
 import { setQuorum } from '../../checks/edits/quorum';
 import { addToList, attributeIn, setAttribute } from '../../checks/edits/text';
-import { splitOf } from '../../checks/queries/quorum';
+import { guestSplitOf } from '../../checks/queries/quorum';
 import { writeDuration } from '../../language/schema/units';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
@@ -12,16 +12,16 @@ import type { Run } from '../../run/trace';
 import { countOf, formatList } from '../../util/text';
 import { groupMb } from '../placement/snapshot';
 import { shortagesOf } from './capacity';
-import type { AffectedGroup, Remedy, RemedyContext, RemedyKind, Shortening } from './remedy';
+import type { AffectedGroup, Remedy, RemedyContext, RemedyKind, OutageRemedy } from './remedy';
 
-/** Changes of one kind that are tried for one group. */
+/** Maximum number of changes of one kind that are tried for one group. */
 const maxTries = 3;
 
 function ownerLine(node: ClusterNode): string {
   return `owner = ${writeName(node.name)}`;
 }
 
-/** Other groups that would free enough memory on a node if they were on another one, with a node that can take them. */
+/** Returns other groups whose move would free enough memory on a node, each with a node that can take it. */
 function groupsToMoveAway(
   { cluster, snapshot }: RemedyContext,
   { group }: AffectedGroup,
@@ -42,8 +42,8 @@ function groupsToMoveAway(
     .slice(0, maxTries);
 }
 
-/** A group starts on another node and frees memory on its own. */
-export const moveBeforehand: RemedyKind = (context) =>
+/** Lets another group start on a different node, which frees memory on its current owner. */
+export const moveOtherGroup: RemedyKind = (context) =>
   context.affected.flatMap((affectedGroup) =>
     shortagesOf(affectedGroup)
       .flatMap(({ node, lacksMb }) => groupsToMoveAway(context, affectedGroup, node, lacksMb))
@@ -56,8 +56,8 @@ export const moveBeforehand: RemedyKind = (context) =>
       })),
   );
 
-/** Another node is preferred before all others. */
-export const otherPreference: RemedyKind = ({ cluster, affected }) =>
+/** Puts another node first in the preferred owners. */
+export const preferOtherOwner: RemedyKind = ({ cluster, affected }) =>
   affected.flatMap(({ group }) => {
     const [first] = group.values.preferred_owners ?? [];
     const owner = group.values.owner?.key;
@@ -77,7 +77,7 @@ export const otherPreference: RemedyKind = ({ cluster, affected }) =>
       });
   });
 
-/** A node that was turned down as no possible owner becomes one. */
+/** Adds a node to the possible owners, if it was rejected because it is not one of them. */
 export const addPossibleOwner: RemedyKind = ({ cluster, affected }) =>
   affected.flatMap(({ group, candidates }) =>
     candidates
@@ -97,14 +97,14 @@ export const addPossibleOwner: RemedyKind = ({ cluster, affected }) =>
       }),
   );
 
-/** Failovers allowed in a period where the design's own limit was reached: one more than were needed in most runs. */
+/** The failover threshold to try for a group that reached its own. It is one more than most runs needed. */
 const moreFailovers = 5;
 
-/** Findings whose fixes are tried. */
+/** Maximum number of findings whose fixes are tried. */
 const maxFindings = 12;
 
-/** A group may fail over more often before it is left failed. */
-export const moreTries: RemedyKind = ({ affected }) =>
+/** Lets a group fail over more often before it is left failed. */
+export const raiseFailoverThreshold: RemedyKind = ({ affected }) =>
   affected
     .filter(({ candidates }) => candidates.some(({ rejected_by }) => rejected_by === 'threshold'))
     .map(({ group }): Remedy => ({
@@ -114,8 +114,8 @@ export const moreTries: RemedyKind = ({ affected }) =>
       edits: [setAttribute(group, 'failover_threshold', String(moreFailovers))],
     }));
 
-/** A resource that is left alone when it fails is restarted, and its group fails over. */
-export const restarts: RemedyKind = ({ affected }) =>
+/** Lets a resource restart, and its group fail over, if its policy does nothing after a failure. */
+export const enableRestart: RemedyKind = ({ affected }) =>
   affected.flatMap(({ group }) =>
     group.resources
       .filter(({ values, isImplied }) => values.restart_action !== 'restart_and_fail_over' && isImplied !== true)
@@ -127,25 +127,27 @@ export const restarts: RemedyKind = ({ affected }) =>
       })),
   );
 
-/** What the checks of the design advise anyway: a witness, a path, a list of owners that all resources share. */
-export const advice: RemedyKind = ({ findings }) =>
+/**
+ * Tries the fixes of the design's findings, such as a witness, a path, or a list of owners that all resources share.
+ */
+export const fixesOfFindings: RemedyKind = ({ findings }) =>
   findings
     .filter(({ severity }) => severity === 'error' || severity === 'warning')
     .flatMap(({ fixes }) => fixes.find(({ snippet, edits }) => snippet !== true && edits.length > 0) ?? [])
     .slice(0, maxFindings)
     .map(({ title, edits }): Remedy => ({ title, line: undefined, cost: 'setting', edits }));
 
-/** The period of Microsoft's guide for stretched clusters, ms: long enough for a short loss of contact. */
+/** The resiliency period in Microsoft's guide for stretched clusters, ms: long enough for a short loss of contact. */
 const shortPeriod = 10_000;
 
-/** Groups that are named one by one; more are a number. */
+/** Maximum number of groups to name; more are only counted. */
 const maxNames = 3;
 
 function namesOf(groups: readonly Group[]): string {
   return groups.length > maxNames ? countOf(groups.length, 'group') : formatList(groups.map(({ name }) => name));
 }
 
-/** Groups that the cluster left on a silent node for a time. */
+/** Returns the groups that were unmonitored for a time, because their node was isolated. */
 function unmonitoredIn(cluster: Cluster, { events }: Run): readonly Group[] {
   const names = new Set<string>();
   for (const { changes } of events) {
@@ -157,10 +159,11 @@ function unmonitoredIn(cluster: Cluster, { events }: Run): readonly Group[] {
 }
 
 /**
- * Virtual machines of a lost host start elsewhere after 10 s and not after 4 minutes. Groups with a longer period of their own get
- * the same. What never comes back is left out, since no period helps it.
+ * Shortens the resiliency period, so that the virtual machines of a lost host start elsewhere after 10 s instead of 4
+ * minutes. Groups with a longer period of their own get the same. Groups that never come back are left out, since no
+ * period helps them.
  */
-export function shorterPeriod(cluster: Cluster, run: Run): readonly Shortening[] {
+export function shorterPeriod(cluster: Cluster, run: Run): readonly OutageRemedy[] {
   const { settings } = cluster;
   if (!settings) return [];
   const lost = new Set(
@@ -200,10 +203,10 @@ export function shorterPeriod(cluster: Cluster, run: Run): readonly Shortening[]
   ];
 }
 
-/** A share that no node of the cluster holds; the name is there to be replaced. */
+/** Placeholder for a file share outside the cluster; the user replaces the name. */
 const share = '"\\\\fileserver\\witness"';
 
-/** A cluster without a witness gets a share as one, which needs no disk that all nodes see. */
+/** Adds a file share witness to a cluster without a witness. Unlike a disk witness, it needs no shared storage. */
 export const shareWitness: RemedyKind = ({ cluster: { settings, quorum, profile } }) => {
   const model = 'node_and_file_share_majority';
   if (!settings || quorum?.values.witness || !profile.quorumModels.includes(model)) return [];
@@ -217,13 +220,13 @@ export const shareWitness: RemedyKind = ({ cluster: { settings, quorum, profile 
   ];
 };
 
-/** A guest cluster that lost its majority with one host gets a share as its witness. */
-export function guestWitnesses(cluster: Cluster, { outages }: Run): readonly Shortening[] {
+/** Adds a file share witness to each guest cluster that lost its majority when one host failed. */
+export function guestWitnesses(cluster: Cluster, { outages }: Run): readonly OutageRemedy[] {
   const harmed = new Set(
     outages.filter(({ subject }) => subject.kind === 'guest_cluster').map(({ subject }) => subject.name),
   );
-  return cluster.guestClusters.all.flatMap((guest): readonly Shortening[] => {
-    const split = harmed.has(guest.name) ? splitOf(cluster, guest) : undefined;
+  return cluster.guestClusters.all.flatMap((guest): readonly OutageRemedy[] => {
+    const split = harmed.has(guest.name) ? guestSplitOf(cluster, guest) : undefined;
     if (!split) return [];
     const remedy: Remedy = {
       title: `Use a file share witness on another server for ${guest.name}`,

@@ -1,7 +1,7 @@
 /** The rules that need simulations. Their findings come later than the others. */
 import { checkDesign } from '../../checks/check';
 import { blocksSimulation } from '../../checks/codes';
-import { shownLater } from '../../checks/suppressions';
+import { shownSimulationFindings } from '../../checks/suppressions';
 import type { Finding } from '../../language/declaration';
 import type { Design } from '../../model/design';
 import { FailureSimulator } from '../failures/simulator';
@@ -27,7 +27,7 @@ export function* simulationFindings(
   yield { done: 0, total: 1 };
   const simulator = new FailureSimulator(cluster);
   const tolerance = yield* checkTolerance(simulator);
-  return shownLater(design, [
+  return shownSimulationFindings(design, [
     ...(yield* notTolerant(design, simulator, tolerance)),
     ...unsatisfiableAfter(cluster, tolerance),
     ...(yield* ruleMissesPlacement(design, tolerance)),

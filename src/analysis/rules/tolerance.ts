@@ -28,19 +28,19 @@ export interface Shortfall {
   readonly isRestricted: boolean;
 }
 
-/** After these faults there is memory for every group, but enforced anti-affinity keeps some from it. */
+/** After these faults there is memory for every group, but enforced anti-affinity keeps some offline. */
 export interface Conflict {
   readonly counterexample: Counterexample;
   readonly keptApart: readonly Group[];
 }
 
-/** The node failures that a cluster does not survive although it claims to. */
+/** The node failures that a cluster does not survive although `tolerates` says that it should. */
 export interface Tolerance {
   readonly shortfalls: Shortfall[];
   readonly conflicts: Conflict[];
-  /** The groups would fit, but the placement policy does not find out how. */
+  /** Failures after which the groups would fit, but the placement policy does not find a placement. */
   readonly misses: Counterexample[];
-  /** Memory is not what is missing. */
+  /** Failures with another cause than missing memory. */
   readonly others: Counterexample[];
   /** False if some combinations were skipped. */
   readonly isComplete: boolean;
@@ -55,7 +55,7 @@ function shortfallOf(
 ): Shortfall {
   const able = new Set(unplaced.flatMap((item) => item.places));
   const free = places.filter((_, position) => able.has(position)).map(({ freeMb }) => Math.max(freeMb, 0));
-  // Groups of high priority preempt others, so the run knows better which are left.
+  // Groups of high priority preempt others, so only the run shows which groups are left without a node.
   const simulated = counterexample.lost.flatMap(({ service, why }) => (why === 'memory' ? (service.group ?? []) : []));
   return {
     counterexample,
@@ -118,26 +118,26 @@ export function* checkTolerance(simulator: FailureSimulator): Generator<Progress
   return found;
 }
 
-/** Checks whether no failure of nodes was found that the cluster does not survive. */
+/** Checks whether the cluster survived all node failures that were simulated. */
 export function isTolerant({ shortfalls, conflicts, misses, others }: Tolerance): boolean {
   return shortfalls.length + conflicts.length + misses.length + others.length === 0;
 }
 
 /** Returns the place of `tolerates`, or the header of the cluster if it is not set. */
-export function claimPlace({ settings }: Cluster): Place | undefined {
+export function toleratesPlace({ settings }: Cluster): Place | undefined {
   if (!settings) return undefined;
   return attributeIn(settings.block, 'tolerates') ? writtenValueOf(settings, 'tolerates') : headerOf(settings);
 }
 
 /** Returns `If HV-01 and HV-02 fail at once` or `Even if no node fails`. */
-export function ifTheyFail({ faults, isAfterSettling }: Counterexample, word: 'If' | 'if' = 'If'): string {
+export function formatFailureCondition({ faults, isAfterSettling }: Counterexample, word: 'If' | 'if' = 'If'): string {
   if (faults.length === 0) return `${word === 'If' ? 'Even' : 'even'} if no node fails`;
   const when = isAfterSettling ? ' after the cluster has redistributed its roles' : '';
   return `${word} ${formatList(faults.map(({ name }) => name))} ${faults.length === 1 ? 'fails' : 'fail at once'}${when}`;
 }
 
 /** Returns ` 2 other combinations of node failures … would …`, or an empty text if there are none. */
-export function otherSets(count: number, outcome: string): string {
+export function describeOtherCombinations(count: number, outcome: string): string {
   if (count === 0) return '';
   return ` ${countOf(count, 'other combination')} of node failures that the cluster should tolerate would ${outcome}.`;
 }

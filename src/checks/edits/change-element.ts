@@ -10,8 +10,8 @@ import type { ClusterNode, Group, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, nodeMb, formatMemory } from '../../model/memory';
 import { startingNode } from '../../model/owners';
 import { checkInSlices } from '../check';
-import { edited } from '../fix';
-import { groupMb } from '../queries/load';
+import { editedDocument } from '../fix';
+import { groupMbAtStart } from '../queries/load';
 import { setAttribute } from './text';
 
 /** An edit that the user has asked for, or the reason why it is not possible. */
@@ -32,7 +32,7 @@ export function nodesByFreeMemory(cluster: Cluster): { readonly node: ClusterNod
   const usedMb = new Map<string | undefined, number>();
   for (const group of cluster.groups.all) {
     const key = startingNode(cluster, group)?.key;
-    usedMb.set(key, (usedMb.get(key) ?? 0) + groupMb(group));
+    usedMb.set(key, (usedMb.get(key) ?? 0) + groupMbAtStart(group));
   }
   return cluster.nodes.all
     .filter(({ values }) => values.state === 'up')
@@ -57,7 +57,7 @@ export function changeMemory(element: VirtualMachine | ClusterNode, memory: numb
 
 /** Returns the design after some edits. */
 export function editedDesign({ documents }: Design, edits: readonly Edit[]): Design {
-  return readDesign(documents.map((document) => edited(document, edits)));
+  return readDesign(documents.map((document) => editedDocument(document, edits)));
 }
 
 /**

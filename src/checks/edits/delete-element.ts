@@ -10,8 +10,8 @@ import { disksOfMachine, groupOfDisk } from '../../model/owners';
 import { nodesThatCanTake } from '../../model/owners';
 import { formatList, someOf } from '../../util/text';
 import { nameIndexOf } from '../queries/names';
-import { meaningOf, referencesOf } from '../queries/names';
-import { groupMb } from '../queries/load';
+import { resolveReference, referencesOf } from '../queries/names';
+import { groupMbAtStart } from '../queries/load';
 import { nodesByFreeMemory } from './change-element';
 import type { DesignEdit } from './change-element';
 import { declarationBefore } from './text';
@@ -49,7 +49,7 @@ function mentionsOf(design: Design, element: BlockAt): readonly Mention[] {
   const mentions = new Map<Item, Mention>();
   for (const reference of referencesOf(design)) {
     const { place } = reference.ref;
-    const declared = meaningOf(names, reference);
+    const declared = resolveReference(names, reference);
     if (!declared || !contains(element, declared.place) || contains(element, place)) continue;
     const isAround = ({ span }: Item): boolean => span.start <= place.span.start && place.span.end <= span.end;
     const blocks: Block[] = [];
@@ -88,11 +88,11 @@ function newOwners(cluster: Cluster, nodeKey: string): ReadonlyMap<Block, string
   const others = nodesByFreeMemory(cluster).filter(({ node }) => node.key !== nodeKey);
   const groups = cluster.groups.all.filter(({ values }) => values.owner?.key === nodeKey);
   const owners = new Map<Block, string>();
-  for (const group of groups.toSorted((one, other) => groupMb(other) - groupMb(one))) {
+  for (const group of groups.toSorted((one, other) => groupMbAtStart(other) - groupMbAtStart(one))) {
     const able = nodesThatCanTake(cluster, group);
     const best = others.sort((one, other) => other.freeMb - one.freeMb).find(({ node }) => able.includes(node));
     if (!best) continue;
-    best.freeMb -= groupMb(group);
+    best.freeMb -= groupMbAtStart(group);
     owners.set(group.block, best.node.name);
   }
   return owners;

@@ -22,7 +22,7 @@ export function writeTerm(name: string): string {
 }
 
 /** Returns the place of a dependency expression, including parentheses. */
-export function placeOf(dependency: Dependency): Place {
+export function dependencyPlace(dependency: Dependency): Place {
   return dependency.kind === 'resource' ? dependency.ref.place : dependency.place;
 }
 
@@ -43,7 +43,7 @@ export function requireAll(
   const written = attributeIn(block, 'depends_on');
   const last = block.items.findLast((item) => item.kind === 'attribute');
   if (old && written?.value) {
-    const { span } = placeOf(old);
+    const { span } = dependencyPlace(old);
     const open = old.kind === 'or' && !old.parenthesized;
     return [
       ...(others.length > 0 ? [insertStatements(resource, others, attributeBefore(resource, written))] : []),
@@ -64,7 +64,7 @@ function attributeBefore({ block }: Resource, written: { readonly span: { readon
 
 /** Writes a dependency inherited from `defaults` so that it can be extended in the block itself. */
 function inheritedText(dependency: Dependency): string {
-  const { declaration, span } = placeOf(dependency);
+  const { declaration, span } = dependencyPlace(dependency);
   const text = declaration.text.slice(span.start, span.end);
   return dependency.kind === 'or' && !dependency.parenthesized ? `(${text})` : text;
 }
@@ -90,9 +90,11 @@ function spanWithOperator(expression: Dependency, place: Place): Place['span'] |
   const [before, operand, after] = [operands[index - 1], operands[index], operands[index + 1]];
   if (!operand) return undefined;
   if (operand.kind !== 'resource') return spanWithOperator(operand, place);
-  const { start, end } = placeOf(operand).span;
+  const { start, end } = dependencyPlace(operand).span;
   if (start !== place.span.start) return undefined;
-  return before ? { start: placeOf(before).span.end, end } : { start, end: after ? placeOf(after).span.start : end };
+  return before
+    ? { start: dependencyPlace(before).span.end, end }
+    : { start, end: after ? dependencyPlace(after).span.start : end };
 }
 
 /** Finds the last operand that does not start after an offset, by binary search: there may be thousands, each with a fix. */
@@ -102,7 +104,7 @@ function operandAt(operands: readonly Dependency[], offset: number): number {
   while (low < high) {
     const middle = (low + high + 1) >> 1;
     const operand = operands[middle];
-    if (operand && placeOf(operand).span.start <= offset) low = middle;
+    if (operand && dependencyPlace(operand).span.start <= offset) low = middle;
     else high = middle - 1;
   }
   return low;

@@ -8,7 +8,7 @@ import type { Block } from '../../language/tree';
 import {
   commentsIn,
   declarationBefore,
-  deeper,
+  deeperIndentation,
   editedText,
   indentationOf,
   innerIndentation,
@@ -17,7 +17,7 @@ import {
   leadingComments,
   lineBreakOf,
   removal,
-  startOfLine,
+  lineStartAt,
   startOfNextLine,
   type BlockAt,
 } from './text';
@@ -101,22 +101,24 @@ export function splitGroup(group: BlockAt, name: string, blocks: readonly Block[
   const { block, declaration } = group;
   const { text } = declaration;
   const lines = blocks.map((one) => linesOf(group, one));
-  const behind = endOfLine(text, block.span.end);
-  if (lines.some((one) => one === undefined) || !isFree(group, { start: block.span.end, end: behind }))
+  const lineEnd = endOfLine(text, block.span.end);
+  if (lines.some((one) => one === undefined) || !hasOnlyComments(group, { start: block.span.end, end: lineEnd }))
     return undefined;
   const lineBreak = lineBreakOf(declaration);
   const outer = indentationOf(text, block.span.start);
   const attributes = block.items.flatMap((item) =>
-    item.kind === 'attribute' ? [deeper(outer) + text.slice(item.span.start, item.span.end)] : [],
+    item.kind === 'attribute' ? [deeperIndentation(outer) + text.slice(item.span.start, item.span.end)] : [],
   );
   const moved = lines.flatMap((one) => (one ? [one] : []));
   const from = innerIndentation(group);
   const inner = moved.flatMap(({ start, end }) => text.slice(start, end).trimEnd().split(/\r?\n/));
-  const reindented = inner.map((line) => (line.startsWith(from) ? deeper(outer) + line.slice(from.length) : line));
+  const reindented = inner.map((line) =>
+    line.startsWith(from) ? deeperIndentation(outer) + line.slice(from.length) : line,
+  );
   const fresh = ['', `${outer}group ${writeName(name)} {`, ...attributes, ...reindented, `${outer}}`];
   return [
     ...moved.map((span) => removal(declaration, span)),
-    insertion(declaration, behind, fresh.map((line) => lineBreak + line).join('')),
+    insertion(declaration, lineEnd, fresh.map((line) => lineBreak + line).join('')),
   ];
 }
 
@@ -124,16 +126,16 @@ export function splitGroup(group: BlockAt, name: string, blocks: readonly Block[
 function linesOf(group: BlockAt, { span, ...rest }: Block): Span | undefined {
   const { declaration } = group;
   const { text } = declaration;
-  const start = startOfLine(text, span.start);
+  const start = lineStartAt(text, span.start);
   const end = startOfNextLine(text, span.end);
-  if (!isBlank(text, { start, end: span.start }) || !isFree(group, { start: span.end, end })) return undefined;
+  if (!isBlank(text, { start, end: span.start }) || !hasOnlyComments(group, { start: span.end, end })) return undefined;
   // The header of the group is above, so comments cannot belong to another declaration.
   const above = leadingComments([], declaration, { span, ...rest });
   return { start: above?.declaration === declaration ? above.span.start : start, end };
 }
 
 /** Checks whether the span contains only comments. */
-function isFree({ declaration }: BlockAt, span: Span): boolean {
+function hasOnlyComments({ declaration }: BlockAt, span: Span): boolean {
   let text = declaration.text.slice(span.start, span.end);
   for (const comment of commentsIn(declaration, span)) text = text.replace(comment.text, '');
   return text.trim() === '';
@@ -146,7 +148,7 @@ export function insertAtEnd({ block, declaration }: BlockAt, lines: readonly str
   const joined = lines.join(lineBreak);
   if (!block.body) return insertion(declaration, block.header.end, ` {${lineBreak}${joined}${lineBreak}}`);
   const close = block.body.end - 1;
-  const start = startOfLine(text, close);
+  const start = lineStartAt(text, close);
   if (isBlank(text, { start, end: close })) return insertion(declaration, start, joined + lineBreak);
   return insertion(declaration, close, lineBreak + joined + lineBreak + indentationOf(text, block.keyword.span.start));
 }
@@ -186,8 +188,8 @@ export function removeBlock(documents: readonly Document[], source: BlockAt): re
   const { block, declaration } = source;
   const { text } = declaration;
   const leading = leadingComments(documents, declaration, block);
-  const start = isBlank(text, { start: startOfLine(text, block.span.start), end: block.span.start })
-    ? startOfLine(text, block.span.start)
+  const start = isBlank(text, { start: lineStartAt(text, block.span.start), end: block.span.start })
+    ? lineStartAt(text, block.span.start)
     : block.span.start;
   const end = endWithComments(source);
   const whole = isBlank(text, { start: end, end: endOfLine(text, end) });

@@ -11,9 +11,9 @@ import { formatList } from '../../util/text';
 import type { Checked } from '../facts/types';
 import { requires, waitsFor } from '../queries/dependencies';
 import { diskHomeOf, isBuiltIn } from '../queries/disks';
-import { filesOf } from '../queries/files';
-import { meaningOf, nameIndexOf } from '../queries/names';
-import { isBroken, isUnreadable, labelOf } from '../queries/syntax';
+import { filesOfResource } from '../queries/files';
+import { resolveReference, nameIndexOf } from '../queries/names';
+import { hasSyntaxErrors, isUnreadable, labelOf } from '../queries/syntax';
 import { requireAll } from './dependency';
 import { mergeGroups } from './groups';
 import { addDiskResources } from './resources';
@@ -31,11 +31,11 @@ export function mergeFix(
   if (!target || sources.length === 0) return [];
   const { cluster } = design;
   const groups = [target, ...sources];
-  if (groups.some(({ declaration }) => isBroken(declaration))) return [];
+  if (groups.some(({ declaration }) => hasSyntaxErrors(declaration))) return [];
   const [owners = [], ...others] = groups.map((group) => possibleOwners(cluster, group));
   const hasOwner = owners.some((node) => others.every((list) => list.includes(node)));
   const title = `Merge ${formatList(sources.map((group) => `group ${group.name}`))} into group ${target.name}`;
-  const second = secondResources(groups);
+  const second = duplicateResources(groups);
   const changes = [
     ...(available.length > 0 ? [addDiskResources(cluster, target, available)] : []),
     ...groups.flatMap((group) =>
@@ -43,14 +43,14 @@ export function mergeFix(
         .filter((resource) => !second.has(resource.block))
         .flatMap((resource) => newDependencies(design, groups, group, available, resource)),
     ),
-    ...renamed(design, target, sources),
+    ...renameInScenarios(design, target, sources),
   ];
   const edits = mergeGroups(design.documents, target, sources, changes, second);
   return [{ title, preferred: hasOwner && available.every((disk) => isBuiltIn(cluster, disk)), edits }];
 }
 
 /** Returns duplicate resources: blocks for a disk that has a resource in an earlier group too. */
-function secondResources([target, ...sources]: readonly Group[]): ReadonlySet<Block> {
+function duplicateResources([target, ...sources]: readonly Group[]): ReadonlySet<Block> {
   const known = new Set(target?.resources.filter(isDiskResource).map(({ disk }) => disk.key));
   const second = new Set<Block>();
   for (const resource of sources.flatMap(({ resources }) => resources.filter(isDiskResource))) {
@@ -88,7 +88,9 @@ function newDependencies(
  */
 function disksNeeded(design: Checked, resource: Resource): readonly Disk[] {
   if (isDiskResource(resource)) return hostDisks(design.cluster, resource);
-  return filesOf(design, resource).flatMap(({ resolution }) => (resolution.kind === 'volume' ? [resolution.disk] : []));
+  return filesOfResource(design, resource).flatMap(({ resolution }) =>
+    resolution.kind === 'volume' ? [resolution.disk] : [],
+  );
 }
 
 function hostDisks(cluster: Cluster, { disk: ref }: DiskResource): readonly Disk[] {
@@ -100,13 +102,13 @@ function hostDisks(cluster: Cluster, { disk: ref }: DiskResource): readonly Disk
 }
 
 /** Updates scenarios: references to removed groups now refer to the merged one. */
-function renamed(design: Checked, target: Group, sources: readonly Group[]): readonly Edit[] {
+function renameInScenarios(design: Checked, target: Group, sources: readonly Group[]): readonly Edit[] {
   const names = nameIndexOf(design);
   return sources.flatMap((source) => {
     const label = labelOf(source);
     return design.facts
       .groupsNamed(source.key)
-      .filter((reference) => meaningOf(names, reference)?.place.span === label.span)
+      .filter((reference) => resolveReference(names, reference)?.place.span === label.span)
       .map(({ ref }) => ({ place: ref.place, newText: writeName(target.name) }));
   });
 }

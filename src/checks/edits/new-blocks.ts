@@ -7,7 +7,7 @@ import type { Design } from '../../model/design';
 import { endWithComments } from './groups';
 import { innerIndentation } from './text';
 import type { BlockAt } from './text';
-import { insertion, isBlank, isOneLine, lineBreakOf, startOfLine } from './text';
+import { insertion, isBlank, isOneLine, lineBreakOf, lineStartAt } from './text';
 
 /** A block that is not written yet. Values of attributes are inserted unchanged; undefined ones are left out. */
 export interface NewBlock {
@@ -66,7 +66,7 @@ export function insertAfter(neighbor: BlockAt, lines: readonly string[], isApart
 /** Whether a block has several lines and is followed by a blank line, a comment or the end of the file. */
 export function isSetApart({ block, declaration: { text } }: BlockAt): boolean {
   if (isOneLine(text, block.span)) return false;
-  return text.slice(startOfLine(text, block.span.end)).split('\n').length > 2 || text.endsWith('}');
+  return text.slice(lineStartAt(text, block.span.end)).split('\n').length > 2 || text.endsWith('}');
 }
 
 /** The order in which designs usually declare their blocks. */

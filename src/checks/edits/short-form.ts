@@ -13,7 +13,7 @@ import {
   type VirtualMachine,
 } from '../../model/elements';
 import { inOrder } from '../../model/implied/group';
-import { disksNeeded, type Written } from '../../model/implied/needs';
+import { disksNeeded, type WrittenDesign } from '../../model/implied/needs';
 import { planGroup, type PlannedMachine } from '../../model/implied/plan';
 import type { Dependency } from '../../model/values';
 import { termsOf } from '../queries/dependencies';
@@ -28,14 +28,14 @@ import {
   isBlank,
   leadingComments,
   removeStatement,
-  startOfLine,
+  lineStartAt,
 } from './text';
 
 /**
  * Removes the resources and attributes that the short form of the virtual machines in a group implies. A resource is
  * kept if it differs from the implied one or has a comment. Undefined if the meaning of the group would change.
  */
-export function useDefaults(
+export function useShortForm(
   cluster: Cluster,
   documents: readonly Document[],
   group: Group,
@@ -80,7 +80,7 @@ function hasComment(documents: readonly Document[], resource: Resource): boolean
 function removeResource(documents: readonly Document[], resource: Resource): readonly Edit[] {
   const { declaration, block } = resource;
   const { text } = declaration;
-  const line = { start: startOfLine(text, block.span.start), end: endOfLine(text, block.span.end) };
+  const line = { start: lineStartAt(text, block.span.start), end: endOfLine(text, block.span.end) };
   const isAlone =
     isBlank(text, { start: line.start, end: block.span.start }) &&
     isBlank(text, { start: block.span.end, end: line.end });
@@ -98,7 +98,7 @@ function isSame(
   removed: ReadonlySet<Resource>,
 ): boolean {
   const isWritten = (one: Resource): boolean => one.isImplied !== true && !removed.has(one);
-  const written: Written = {
+  const written: WrittenDesign = {
     ...cluster,
     resources: only(cluster.resources, isWritten),
     diskResources: only(cluster.diskResources, isWritten),
@@ -149,7 +149,12 @@ function only<T>(collection: Collection<T>, isIncluded: (one: T) => boolean): Pi
  * Checks whether a virtual machine of another group has a file on the disk. The implied resource could then be in that
  * group.
  */
-function isNeededElsewhere({ virtualMachines }: Cluster, written: Written, { key }: Group, disk: string): boolean {
+function isNeededElsewhere(
+  { virtualMachines }: Cluster,
+  written: WrittenDesign,
+  { key }: Group,
+  disk: string,
+): boolean {
   return virtualMachines.all.some(
     (one) => one.shortForm && one.group !== key && disksNeeded(written, one).some((needed) => needed.key === disk),
   );
@@ -187,7 +192,7 @@ function needsAll(expression: Dependency | undefined, names: readonly string[]):
  * implied disks of the group, so that these keep their order. Undefined if this is not possible: a configuration needs
  * a path, and a disk resource the name of its disk.
  */
-export function writeOut(
+export function expandShortForm(
   cluster: Cluster,
   group: Group,
   machines: readonly VirtualMachine[],

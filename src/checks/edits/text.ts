@@ -14,7 +14,7 @@ export function lineBreakOf(declaration: Declaration): string {
 }
 
 /** Returns the start of the line that contains `offset`. */
-export function startOfLine(text: string, offset: number): number {
+export function lineStartAt(text: string, offset: number): number {
   let start = offset;
   while (start > 0 && text[start - 1] !== '\n' && text[start - 1] !== '\r') start -= 1;
   return start;
@@ -28,12 +28,12 @@ export function startOfNextLine(text: string, offset: number): number {
 
 /** Returns the white space at the start of the line that contains `offset`. */
 export function indentationOf(text: string, offset: number): string {
-  const start = startOfLine(text, offset);
+  const start = lineStartAt(text, offset);
   return /^[ \t]*/.exec(text.slice(start, endOfLine(text, start)))?.[0] ?? '';
 }
 
 /** Returns the indentation one level deeper. */
-export function deeper(indentation: string): string {
+export function deeperIndentation(indentation: string): string {
   return indentation.includes('\t') ? `${indentation}\t` : indentation + indentationStep;
 }
 
@@ -92,7 +92,7 @@ export function leadingComments(
   declaration: Declaration,
   block: Block,
 ): Place | undefined {
-  const start = startOfLine(declaration.text, block.span.start);
+  const start = lineStartAt(declaration.text, block.span.start);
   if (start > 0) return linesAbove(declaration, start);
   const before = declarationBefore(documents, declaration);
   return before && linesAbove(before, before.text.length);
@@ -111,7 +111,7 @@ function linesAbove(declaration: Declaration, offset: number): Place | undefined
   const { text, comments } = declaration;
   let top = offset;
   while (top > 0) {
-    const start = startOfLine(text, top - (text.startsWith('\r\n', top - 2) ? 2 : 1));
+    const start = lineStartAt(text, top - (text.startsWith('\r\n', top - 2) ? 2 : 1));
     const end = endOfLine(text, start);
     const first = start + (/^[ \t]*/.exec(text.slice(start, end))?.[0].length ?? 0);
     const own = comments.some(
@@ -147,8 +147,8 @@ export function addToList(declaration: Declaration, list: ListValue, items: read
 export function removeFromList(declaration: Declaration, list: ListValue, { span }: Value): Edit | undefined {
   if (list.items.length === 1) return removal(declaration, span);
   const { text } = declaration;
-  const behind = /^\s*,[ \t]*/.exec(text.slice(span.end, list.span.end));
-  if (behind) return removal(declaration, { start: span.start, end: span.end + behind[0].length });
+  const commaAfter = /^\s*,[ \t]*/.exec(text.slice(span.end, list.span.end));
+  if (commaAfter) return removal(declaration, { start: span.start, end: span.end + commaAfter[0].length });
   const before = /,\s*$/.exec(text.slice(list.span.start, span.start));
   return before ? removal(declaration, { start: span.start - before[0].length, end: span.end }) : undefined;
 }
@@ -220,10 +220,10 @@ function insertInLine(
 export function innerIndentation({ block, declaration }: BlockAt): string {
   const { text } = declaration;
   const own = block.items.find((item) =>
-    isBlank(text, { start: startOfLine(text, item.span.start), end: item.span.start }),
+    isBlank(text, { start: lineStartAt(text, item.span.start), end: item.span.start }),
   );
   if (own) return indentationOf(text, own.span.start);
-  return deeper(indentationOf(text, block.keyword.span.start));
+  return deeperIndentation(indentationOf(text, block.keyword.span.start));
 }
 
 /**
@@ -248,7 +248,7 @@ function endOfStatementLine({ block, declaration }: BlockAt, body: Span, offset:
 /** Removes a statement, and its whole line if nothing else is on it. */
 export function removeStatement(declaration: Declaration, span: Span): Edit {
   const { text } = declaration;
-  const start = startOfLine(text, span.start);
+  const start = lineStartAt(text, span.start);
   const end = endOfLine(text, span.end);
   const alone = isBlank(text, { start, end: span.start }) && isBlank(text, { start: span.end, end });
   if (alone) return removal(declaration, { start, end: startOfNextLine(text, span.end) });

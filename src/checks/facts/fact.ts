@@ -1,4 +1,7 @@
-/** The definition of a fact: what one declaration states about others, collected in an index for the rules. */
+/**
+ * Defines facts. A fact is something that one declaration states about other elements, such as "this group uses disk
+ * X". Facts are collected in an index, so that a rule can look them up without reading the whole design.
+ */
 
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { SchemaWord } from '../../model/bind/written-words';
@@ -14,16 +17,16 @@ export interface Fact<T> {
   readonly collect: FactSource<T>;
 }
 
-/** One step of the computation, with a row for each kind of fact. */
+/** The kinds of facts that are computed in one step, by name. */
 export type FactTable<Facts> = { readonly [F in keyof Facts]?: Fact<Facts[F]> };
 
 /** The key of facts that do not belong to a single name. */
 export const anyKey = '';
 
-/** Stores values under `anyKey`. */
-export function all<T>(values: readonly T[]): readonly (readonly [string, T])[] {
-  return values.length === 0 ? nothing : values.map((value) => [anyKey, value]);
+/** Returns the values as facts under `anyKey`. */
+export function underAnyKey<T>(values: readonly T[]): readonly (readonly [string, T])[] {
+  return values.length === 0 ? noFacts : values.map((value) => [anyKey, value]);
 }
 
-/** The result for declarations without facts. */
-export const nothing: readonly never[] = [];
+/** The shared empty result of declarations without facts. */
+export const noFacts: readonly never[] = [];

@@ -5,13 +5,13 @@ import type { VirtualMachine } from '../../model/elements';
 import { ofEach } from '../../util/arrays';
 import { classKeysOf } from '../edits/anti-affinity';
 import { waitsForItself } from '../queries/dependencies';
-import { elementsIn, groupsIn, looseMachinesIn, machinesIn, resourcesIn } from '../queries/elements';
-import { loosePathsOf } from '../queries/files';
-import { all, type FactTable } from './fact';
+import { elementsIn, groupsIn, standaloneMachinesIn, machinesIn, resourcesIn } from '../queries/elements';
+import { standalonePathsOf } from '../queries/files';
+import { underAnyKey, type FactTable } from './fact';
 import type { GroupFacts, MachineFacts } from './types';
 
 export const groupFacts: FactTable<GroupFacts> = {
-  claims: {
+  configurationUsers: {
     about: ['virtual_machine'],
     collect: (bound) =>
       ofEach(machinesIn(bound), (machine) =>
@@ -22,9 +22,9 @@ export const groupFacts: FactTable<GroupFacts> = {
     about: ['anti_affinity_class_names='],
     collect: (bound) => ofEach(groupsIn(bound), (group) => classKeysOf(group).map((name) => [name, true] as const)),
   },
-  rings: {
+  cyclicResources: {
     about: ['group'],
-    collect: (bound, { cluster }) => all(resourcesIn(bound).filter((one) => waitsForItself(cluster, one))),
+    collect: (bound, { cluster }) => underAnyKey(resourcesIn(bound).filter((one) => waitsForItself(cluster, one))),
   },
 };
 
@@ -36,10 +36,10 @@ export const machineFacts: FactTable<MachineFacts> = {
         (values.members ?? []).map(({ key }) => [key, true] as const),
       ),
   },
-  looseOnDisk: {
+  standaloneOnDisk: {
     about: ['virtual_machine'],
     collect: (bound, { cluster }) =>
-      ofEach(looseMachinesIn(bound), (machine) =>
+      ofEach(standaloneMachinesIn(bound), (machine) =>
         [...diskKeysOf(cluster, machine)].map((key) => [key, machine] as const),
       ),
   },
@@ -47,7 +47,7 @@ export const machineFacts: FactTable<MachineFacts> = {
 
 function diskKeysOf(cluster: Cluster, machine: VirtualMachine): ReadonlySet<string> {
   const keys = new Set(machine.passthroughDisks.map(({ disk }) => disk.key));
-  for (const { resolution } of loosePathsOf(machine, cluster)) {
+  for (const { resolution } of standalonePathsOf(machine, cluster)) {
     if (resolution.kind === 'volume') keys.add(resolution.disk.key);
   }
   return keys;

@@ -5,11 +5,11 @@ import type { BoundDeclaration } from '../../model/bind/declaration';
 import { hostVolumeOf, resolvePath, type Resolution } from '../../model/paths';
 import { shareOfPath } from '../../model/shares';
 import { ofEach, together } from '../../util/arrays';
-import { elementsIn, looseMachinesIn, resourcesIn } from '../queries/elements';
+import { elementsIn, standaloneMachinesIn, resourcesIn } from '../queries/elements';
 import { filesIn } from '../queries/files';
 import { danglingIn, referencesIn, type Namespace, type Reference } from '../queries/names';
 import { brokenTextIn, unknownKeywordsIn, unknownLabelsIn } from '../queries/unparsed';
-import { all, nothing, type FactTable } from './fact';
+import { underAnyKey, noFacts, type FactTable } from './fact';
 import type { Checked, NameFacts } from './types';
 
 /** Returns a key for references that are looked up in the same namespaces. */
@@ -28,7 +28,7 @@ export const nameFacts: FactTable<NameFacts> = {
     about: ['storage=', 'replica', 'scenario'],
     collect: (bound, design) => usesIn(bound, design, 'storage'),
   },
-  taken: {
+  takenValues: {
     collect: ({ uses }) =>
       ofEach(uses, ({ attribute, ref }) => (exclusive.has(attribute) ? [[attribute, ref.key] as const] : [])),
   },
@@ -36,7 +36,7 @@ export const nameFacts: FactTable<NameFacts> = {
     about: ['scenario'],
     collect: (bound, design) =>
       elementsIn(bound, 'scenario').length === 0
-        ? nothing
+        ? noFacts
         : referencesIn(bound, design)
             .filter(({ namespaces }) => namespaces.includes('group'))
             .map((reference) => [reference.ref.key, reference]),
@@ -46,8 +46,8 @@ export const nameFacts: FactTable<NameFacts> = {
   },
   brokenTexts: { collect: brokenTextIn },
   unknownLabels: { collect: (bound) => unknownLabelsIn(bound).map((label) => [label, true]) },
-  unknownKeywords: { collect: (bound) => all(unknownKeywordsIn(bound)) },
-  damaged: {
+  unknownKeywords: { collect: (bound) => underAnyKey(unknownKeywordsIn(bound)) },
+  undecodable: {
     collect: ({ declaration }) => (declaration.text.includes(lostBytes) ? [[declaration.file, declaration]] : []),
   },
 };
@@ -63,10 +63,10 @@ function usesIn(bound: BoundDeclaration, design: Checked, namespace: Namespace):
 /** Disks are also used by files on them, and by volumes mounted in their folders. */
 function disksOfPathsIn(bound: BoundDeclaration, design: Checked): Uses {
   const { cluster } = design;
-  const use = (key: string | undefined): Uses => (key === undefined ? nothing : [[key, true]]);
+  const use = (key: string | undefined): Uses => (key === undefined ? noFacts : [[key, true]]);
   const useDisk = (path: string, resolution: Resolution): Uses => {
     if (resolution.kind === 'volume') return use(resolution.disk.key);
-    return resolution.kind === 'share' ? use(shareOfPath(cluster, path)?.key) : nothing;
+    return resolution.kind === 'share' ? use(shareOfPath(cluster, path)?.key) : noFacts;
   };
   return together(
     ofEach(filesIn(bound, design), ({ path, resolution }) => useDisk(path.text, resolution)),
@@ -77,13 +77,13 @@ function disksOfPathsIn(bound: BoundDeclaration, design: Checked): Uses {
 
 /** Returns the paths of virtual machines that are not clustered, and of other resources. */
 function otherPathsIn(bound: BoundDeclaration): readonly string[] {
-  const ofMachines = ofEach(looseMachinesIn(bound), ({ vhds, values }) => [
+  const ofMachines = ofEach(standaloneMachinesIn(bound), ({ vhds, values }) => [
     ...vhds.flatMap((vhd) => [vhd.path, vhd.values.parent]),
     values.configuration_path,
   ]);
   const ofOthers = ofEach(resourcesIn(bound), (resource) => {
     if (resource.kind === 'file_share') return [resource.values.path];
-    return resource.kind === 'generic_script' ? [resource.values.script_file_path] : nothing;
+    return resource.kind === 'generic_script' ? [resource.values.script_file_path] : noFacts;
   });
-  return ofEach([ofMachines, ofOthers], (paths) => ofEach(paths, (path) => (path ? [path.text] : nothing)));
+  return ofEach([ofMachines, ofOthers], (paths) => ofEach(paths, (path) => (path ? [path.text] : noFacts)));
 }

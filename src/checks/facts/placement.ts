@@ -6,9 +6,9 @@ import { machineMb } from '../../model/memory';
 import { ownerListsOf, shouldRun, startingMachines, startingNode } from '../../model/owners';
 import { ofEach, together } from '../../util/arrays';
 import { classKeysOf } from '../edits/anti-affinity';
-import { elementsIn, groupsIn, looseMachinesIn } from '../queries/elements';
+import { elementsIn, groupsIn, standaloneMachinesIn } from '../queries/elements';
 import { memberRefs } from '../queries/guests';
-import { familyOf } from '../queries/owners';
+import { nameFamilyOf } from '../queries/owners';
 import { anyKey, type FactTable } from './fact';
 import type { Checked, AffinityFacts, CapacityFacts, NodeFacts } from './types';
 
@@ -34,7 +34,7 @@ export const affinityFacts: FactTable<AffinityFacts> = {
       ofEach(
         ofEach(groupsIn(bound), (group) => startingMachines(group)),
         ({ key }) => {
-          const family = familyOf(key);
+          const family = nameFamilyOf(key);
           return family === undefined ? [] : [[family, key] as const];
         },
       ),
@@ -43,7 +43,7 @@ export const affinityFacts: FactTable<AffinityFacts> = {
     about: ['virtual_machine'],
     collect: (bound, { cluster }) =>
       ofEach(groupsIn(bound), (group) => {
-        const families = startingMachines(group).map(({ key }) => familyOf(key));
+        const families = startingMachines(group).map(({ key }) => nameFamilyOf(key));
         const own = families.filter((family) => family !== undefined);
         const node = own.length > 0 ? startingNode(cluster, group) : undefined;
         return node ? own.map((family) => [node.key, family] as const) : [];
@@ -56,7 +56,7 @@ export const affinityFacts: FactTable<AffinityFacts> = {
         memberRefs(team).map(({ key }) => [key, team.name] as const),
       ),
   },
-  farmOf: {
+  nlbClusterOf: {
     about: ['nlb_cluster'],
     collect: (bound) =>
       elementsIn(bound, 'nlb_cluster').flatMap((team) => memberRefs(team).map(({ key }) => [key, team.name] as const)),
@@ -72,10 +72,10 @@ export const capacityFacts: FactTable<CapacityFacts> = {
         return node ? [[node.key, group] as const] : [];
       }),
   },
-  looseOn: {
+  standaloneOn: {
     about: ['host='],
     collect: (bound) =>
-      ofEach(looseMachinesIn(bound), (machine) =>
+      ofEach(standaloneMachinesIn(bound), (machine) =>
         machine.values.host ? [[machine.values.host.key, machine] as const] : [],
       ),
   },
@@ -84,10 +84,10 @@ export const capacityFacts: FactTable<CapacityFacts> = {
     collect: (bound, { cluster }) =>
       together(
         ofEach(groupsIn(bound), (group) => oneOn(startingNode(cluster, group))),
-        ofEach(looseMachinesIn(bound), ({ values }) => oneOn(values.host)),
+        ofEach(standaloneMachinesIn(bound), ({ values }) => oneOn(values.host)),
       ),
   },
-  roaming: {
+  unownedProcessors: {
     about: ['group'],
     collect: (bound, { cluster }) =>
       ofEach(groupsIn(bound), (group) =>
@@ -96,7 +96,7 @@ export const capacityFacts: FactTable<CapacityFacts> = {
   },
 };
 
-/** Totals computed from the facts of the first step. Rules that use a total only run again if it has changed. */
+/** Totals computed from the facts of earlier steps. Rules that use a total only run again if it has changed. */
 export const loadFacts: FactTable<CapacityFacts> = {
   loadMb: {
     about: ['node'],
@@ -128,7 +128,7 @@ function processorsOf(machines: readonly VirtualMachine[]): number {
  * Returns the virtual machines that run on a node at the start. Those outside groups come first, as in a simulation.
  */
 export function machinesOn({ facts }: Checked, { key }: Pick<ClusterNode, 'key'>): readonly VirtualMachine[] {
-  const loose = facts.looseOn(key).filter(({ values }) => values.state === 'running');
+  const loose = facts.standaloneOn(key).filter(({ values }) => values.state === 'running');
   return together(loose, ofEach(facts.groupsOn(key), startingMachines));
 }
 
@@ -141,7 +141,9 @@ export const nodeFacts: FactTable<NodeFacts> = {
           const machine = group.resources.find(isVirtualMachine);
           return machine ? hostKeysOf(group).map((key) => [key, machine.name] as const) : [];
         }),
-        ofEach(looseMachinesIn(bound), ({ name, values }) => (values.host ? [[values.host.key, name] as const] : [])),
+        ofEach(standaloneMachinesIn(bound), ({ name, values }) =>
+          values.host ? [[values.host.key, name] as const] : [],
+        ),
       ),
   },
   running: {
@@ -154,7 +156,7 @@ export const nodeFacts: FactTable<NodeFacts> = {
           const keys = node ? [anyKey, node.key] : [anyKey];
           return ofEach(machines, () => keys.map((key) => [key, true] as const));
         }),
-        ofEach(looseMachinesIn(bound), ({ values }) =>
+        ofEach(standaloneMachinesIn(bound), ({ values }) =>
           values.host && values.state === 'running' ? [[values.host.key, true] as const] : [],
         ),
       ),

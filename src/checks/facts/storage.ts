@@ -3,10 +3,10 @@
 import { isDiskResource } from '../../model/elements';
 import { resolvePath } from '../../model/paths';
 import { ofEach } from '../../util/arrays';
-import { disksByStorage, isLettered, isPartial, mountHostOf } from '../queries/disks';
+import { disksByStorage, isLettered, isPartlyConnected, mountHostOf } from '../queries/disks';
 import { allGroupsIn, disksIn, elementsIn, groupsIn, machinesIn, ofResources } from '../queries/elements';
-import { filesIn, isInRing, resolvedFiles, storedPathsIn } from '../queries/files';
-import { all, anyKey, nothing, type FactTable } from './fact';
+import { filesIn, isOwnAncestor, resolvedFiles, storedPathsIn } from '../queries/files';
+import { underAnyKey, anyKey, noFacts, type FactTable } from './fact';
 import type { StorageFacts, FileFacts } from './types';
 
 export const storageFacts: FactTable<StorageFacts> = {
@@ -38,7 +38,7 @@ export const storageFacts: FactTable<StorageFacts> = {
     about: ['physical_disk', 'storage_class'],
     collect: (bound) => ofResources(bound, isDiskResource, (resource) => [[resource.disk.key, resource] as const]),
   },
-  passedTo: {
+  passthroughUsers: {
     about: ['passthrough_disk'],
     collect: (bound) =>
       ofEach(machinesIn(bound), (machine) => machine.passthroughDisks.map(({ disk }) => [disk.key, machine] as const)),
@@ -58,15 +58,15 @@ export const storageFacts: FactTable<StorageFacts> = {
     collect: (bound) =>
       ofEach(machinesIn(bound), ({ vhds }) => vhds.map((vhd) => [vhd.path.text.toLowerCase(), vhd] as const)),
   },
-  lettered: {
+  letteredVolumes: {
     about: ['volume'],
-    collect: (bound) => all(bound.parts.volumes.filter(isLettered)),
+    collect: (bound) => underAnyKey(bound.parts.volumes.filter(isLettered)),
   },
   partialStorages: {
     about: ['storage'],
     collect: (bound, { cluster }) =>
       ofEach(
-        elementsIn(bound, 'storage').filter((storage) => isPartial(cluster, storage)),
+        elementsIn(bound, 'storage').filter((storage) => isPartlyConnected(cluster, storage)),
         (storage) => [
           [storage.key, true],
           [anyKey, true],
@@ -75,18 +75,20 @@ export const storageFacts: FactTable<StorageFacts> = {
   },
 };
 
-/** These facts depend on the facts of earlier steps. */
+/** Facts about storage that only some nodes can access. They depend on the facts of earlier steps. */
 export const zoningFacts: FactTable<StorageFacts> = {
-  ringedVhds: {
+  cyclicVhds: {
     about: ['parent='],
     collect: (bound, design) =>
-      all(ofEach(machinesIn(bound), ({ vhds }) => vhds.filter((vhd) => vhd.values.parent && isInRing(vhd, design)))),
+      underAnyKey(
+        ofEach(machinesIn(bound), ({ vhds }) => vhds.filter((vhd) => vhd.values.parent && isOwnAncestor(vhd, design))),
+      ),
   },
   zoned: {
     about: ['group'],
     collect: (bound, design) =>
       design.facts.partialStorages(anyKey).length === 0
-        ? nothing
+        ? noFacts
         : ofEach(groupsIn(bound), (group) => disksByStorage(design, group)),
   },
 };

@@ -19,11 +19,11 @@ import type { Reference } from '../queries/names';
 /** Facts about groups and their resources. */
 export interface GroupFacts {
   /** By configuration key: the virtual machines that use the configuration. */
-  readonly claims: VirtualMachine;
+  readonly configurationUsers: VirtualMachine;
   /** By anti-affinity class in lower case: one entry for each of its groups. */
   readonly classMembers: true;
   /** By `anyKey`: resources that depend on themselves, directly or indirectly. */
-  readonly rings: Resource;
+  readonly cyclicResources: Resource;
 }
 
 /** Facts about virtual machines. */
@@ -31,7 +31,7 @@ export interface MachineFacts {
   /** By virtual machine key: one entry if it belongs to a guest cluster or NLB cluster. */
   readonly memberships: true;
   /** By disk key: virtual machines outside groups with a file on the disk, or with the disk as a pass-through disk. */
-  readonly looseOnDisk: VirtualMachine;
+  readonly standaloneOnDisk: VirtualMachine;
 }
 
 /** Facts about names: which are used, which are not declared, and which may be declared in text that could not be read. */
@@ -43,7 +43,7 @@ export interface NameFacts {
   readonly resourceUses: true;
   readonly storageUses: true;
   /** By attribute: names to which it is set. Only for attributes whose value must be unique. */
-  readonly taken: string;
+  readonly takenValues: string;
   /** By name in lower case: references in scenarios that can mean a group. */
   readonly groupsNamed: Reference;
   /** By `danglingKey`: references to undeclared names. */
@@ -55,7 +55,7 @@ export interface NameFacts {
   /** By `anyKey`: unknown keywords of top-level blocks. */
   readonly unknownKeywords: string;
   /** By file: declarations with bytes that could not be decoded. */
-  readonly damaged: Declaration;
+  readonly undecodable: Declaration;
 }
 
 /** Facts about virtual machines that should run on different nodes. */
@@ -71,7 +71,7 @@ export interface AffinityFacts {
   /** By virtual machine key: names of the guest clusters it belongs to. */
   readonly guestClusterOf: string;
   /** By virtual machine key: names of the NLB clusters it belongs to. */
-  readonly farmOf: string;
+  readonly nlbClusterOf: string;
 }
 
 /** Facts about the load of the nodes at the start of a simulation. */
@@ -79,11 +79,11 @@ export interface CapacityFacts {
   /** By node key: the groups on the node. */
   readonly groupsOn: Group;
   /** By node key: the virtual machines outside groups on the node. */
-  readonly looseOn: VirtualMachine;
-  /** By node key: one entry for each of `groupsOn` and `looseOn`. For rules that only need the number. */
+  readonly standaloneOn: VirtualMachine;
+  /** By node key: one entry for each of `groupsOn` and `standaloneOn`. For rules that only need the number. */
   readonly hosts: true;
   /** By `anyKey`: virtual processors of each group that Windows places by load. */
-  readonly roaming: number;
+  readonly unownedProcessors: number;
   /** By node key: memory used by its virtual machines, in MB. */
   readonly loadMb: number;
   /** By node key: number of virtual processors that run on the node. */
@@ -119,15 +119,15 @@ export interface StorageFacts {
   /** By disk key: its resources in groups of the host cluster. */
   readonly resourcesOfDisk: DiskResource;
   /** By disk key: virtual machines that use it as a pass-through disk. */
-  readonly passedTo: VirtualMachine;
+  readonly passthroughUsers: VirtualMachine;
   /** By disk key: other disks with a volume mounted in one of its folders. */
   readonly mountedOn: Disk;
   /** Virtual hard disks, by path in lower case. */
   readonly vhds: Vhd;
   /** By `anyKey`: differencing disks that are their own ancestors. */
-  readonly ringedVhds: Vhd;
+  readonly cyclicVhds: Vhd;
   /** By `anyKey`: volumes with a drive letter. */
-  readonly lettered: Volume;
+  readonly letteredVolumes: Volume;
   /** By storage key: one entry if some nodes have no access. By `anyKey`: one entry for each such storage. */
   readonly partialStorages: true;
   /** By key of a storage to which some nodes have no access: the groups with disks on it. */
@@ -166,7 +166,7 @@ export interface FactTypes
 /** Returns the facts under a key, in the order of the declarations. */
 export type Facts = { readonly [F in keyof FactTypes]: (key: string) => readonly FactTypes[F][] };
 
-/** The design that a rule checks, and `facts` about how its declarations use each other. */
+/** The design that a rule checks, with `facts` about how its declarations use each other. */
 export interface Checked extends Design {
   readonly facts: Facts;
 }

@@ -8,10 +8,10 @@ import { resolvePath, type Resolution } from '../../model/paths';
 import type { PathValue } from '../../model/values';
 import type { Checked } from '../facts/types';
 import { diskHomeOf, groupsOnDisk, mountHostOf } from '../queries/disks';
-import { chainOf, managedPath } from '../queries/files';
+import { vhdChainOf, managedPath } from '../queries/files';
 
 /** The configuration resource of a virtual machine: its path, and the disk resource it depends on. */
-export interface PlannedConfiguration {
+export interface ConfigurationPlan {
   readonly name: string;
   /** Undefined if the configuration is in the group already. */
   readonly path: string | undefined;
@@ -24,7 +24,7 @@ export interface MachineParts {
   /** The disk because of which the machine is added too; undefined for the selected machine. */
   readonly shared: Disk | undefined;
   /** Undefined if the location of its file cannot be determined. */
-  readonly configuration: PlannedConfiguration | undefined;
+  readonly configuration: ConfigurationPlan | undefined;
   /** Names of the disk resources it depends on. */
   readonly providers: readonly string[];
   /** Paths that are only valid on one node, and the path of the same file that is valid on all nodes. */
@@ -34,7 +34,7 @@ export interface MachineParts {
 /** Determines what a virtual machine needs in the group of its disks. */
 export function plannedPartsOf(design: Checked, machine: VirtualMachine, contents: GroupContents): MachineParts {
   const { cluster } = design;
-  const files = looseFilesOf(design, machine);
+  const files = standaloneFilesOf(design, machine);
   const own = files.filter(({ role }) => role === 'vhd' || role === 'parent');
   const providers = [
     ...own.map((file) => providerOf(design, file)),
@@ -43,7 +43,7 @@ export function plannedPartsOf(design: Checked, machine: VirtualMachine, content
   return {
     machine,
     shared: contents.shared.get(machine),
-    configuration: existing(design, machine, contents) ?? planned(design, machine, files),
+    configuration: existingConfiguration(design, machine, contents) ?? newConfiguration(design, machine, files),
     providers: [...new Set(providers.filter((name) => name !== undefined))],
     paths: own.flatMap(({ path, resolution }) => {
       if (resolution.kind !== 'volume' || resolution.by !== 'node_guid') return [];
@@ -54,7 +54,7 @@ export function plannedPartsOf(design: Checked, machine: VirtualMachine, content
 }
 
 /** Returns the name of the disk resource for a file, existing or new. Undefined for Cluster Shared Volumes and file shares. */
-function providerOf(design: Checked, { resolution }: LooseFile): string | undefined {
+function providerOf(design: Checked, { resolution }: StandaloneFile): string | undefined {
   return resolution.kind === 'volume' ? resourceOf(design, resolution.disk) : undefined;
 }
 
@@ -65,24 +65,24 @@ function resourceOf({ cluster }: Checked, disk: Disk | undefined): string | unde
 }
 
 /** Returns an existing configuration in the future group, if only this machine uses it. */
-function existing(
+function existingConfiguration(
   { cluster, facts }: Checked,
   { values }: VirtualMachine,
   { groups }: GroupContents,
-): PlannedConfiguration | undefined {
+): ConfigurationPlan | undefined {
   const named = values.configuration && cluster.resources.get(values.configuration.key);
-  if (!named || !isConfiguration(named) || facts.claims(named.key).length > 1) return undefined;
+  if (!named || !isConfiguration(named) || facts.configurationUsers(named.key).length > 1) return undefined;
   return groups.some(({ key }) => key === named.group)
     ? { name: named.name, path: undefined, provider: undefined }
     : undefined;
 }
 
 /** Plans a new configuration. Its file is the declared one, or is in the folder of the first virtual hard disk. */
-function planned(
+function newConfiguration(
   design: Checked,
   machine: VirtualMachine,
-  files: readonly LooseFile[],
-): PlannedConfiguration | undefined {
+  files: readonly StandaloneFile[],
+): ConfigurationPlan | undefined {
   const file = files.find(({ role }) => role === 'configuration') ?? files.find(({ role }) => role === 'vhd');
   if (!file) return undefined;
   const { resolution, path: written } = file;
@@ -98,7 +98,7 @@ function planned(
 }
 
 /** A file of a virtual machine outside groups. */
-export interface LooseFile {
+export interface StandaloneFile {
   readonly path: PathValue;
   /** `ancestor`: the parent of a parent, whose path is stored in another virtual hard disk. */
   readonly role: 'vhd' | 'parent' | 'ancestor' | 'configuration';
@@ -121,14 +121,14 @@ export interface GroupContents {
  * Returns the files of a virtual machine outside groups: its disks, all their ancestors, and its configuration if
  * declared.
  */
-export function looseFilesOf(design: Checked, { vhds, values }: VirtualMachine): readonly LooseFile[] {
+export function standaloneFilesOf(design: Checked, { vhds, values }: VirtualMachine): readonly StandaloneFile[] {
   const { cluster } = design;
-  const file = (path: PathValue | undefined, role: LooseFile['role']): readonly LooseFile[] =>
+  const file = (path: PathValue | undefined, role: StandaloneFile['role']): readonly StandaloneFile[] =>
     path ? [{ path, role, resolution: resolvePath(cluster, path.text) }] : [];
   return [
     ...vhds.flatMap((vhd) => [
       ...file(vhd.path, 'vhd'),
-      ...chainOf(vhd, design).flatMap((link) => file(link.values.parent, link === vhd ? 'parent' : 'ancestor')),
+      ...vhdChainOf(vhd, design).flatMap((link) => file(link.values.parent, link === vhd ? 'parent' : 'ancestor')),
     ]),
     ...file(values.configuration_path, 'configuration'),
   ];
@@ -137,7 +137,7 @@ export function looseFilesOf(design: Checked, { vhds, values }: VirtualMachine):
 /** Returns the disks with files of the virtual machine and its pass-through disks, each once. */
 export function disksOfContents(design: Checked, machine: VirtualMachine): readonly Disk[] {
   const disks = new Set<Disk>();
-  for (const { resolution } of looseFilesOf(design, machine))
+  for (const { resolution } of standaloneFilesOf(design, machine))
     if (resolution.kind === 'volume') disks.add(resolution.disk);
   for (const { disk: ref } of machine.passthroughDisks) {
     const disk = design.cluster.disks.get(ref.key);
@@ -163,13 +163,13 @@ export function groupContentsOf(design: Checked, machine: VirtualMachine): Group
       seen.add(disk);
       if (home.kind === 'available') available.add(disk);
       for (const group of groupsOnDisk(design, disk)) groups.add(group);
-      for (const other of facts.looseOnDisk(disk.key)) {
+      for (const other of facts.standaloneOnDisk(disk.key)) {
         if (!machines.has(other) && !shared.has(other) && other !== machine) {
           shared.set(other, disk);
           openMachines.push(other);
         }
       }
-      if (home.kind === 'available') open.push(...neighbours(cluster, design, disk));
+      if (home.kind === 'available') open.push(...disksLinkedByMounts(cluster, design, disk));
     }
   };
   for (let one = openMachines.shift(); one; one = openMachines.shift()) {
@@ -183,7 +183,7 @@ export function groupContentsOf(design: Checked, machine: VirtualMachine): Group
  * Returns the disks that must be in the same group as a disk: those on which its volumes are mounted, and those mounted
  * on it.
  */
-function neighbours(cluster: Cluster, { facts }: Checked, disk: Disk): readonly Disk[] {
+function disksLinkedByMounts(cluster: Cluster, { facts }: Checked, disk: Disk): readonly Disk[] {
   const hosts = disk.volumes.flatMap((volume) => {
     const host = mountHostOf(cluster, volume);
     return host?.kind === 'disk' ? [host.disk] : [];

@@ -9,7 +9,7 @@ import { formatList } from '../../util/text';
 import { endWithComments, insertAtEnd, leadingLines, removeBlock } from '../edits/groups';
 import { addDiskResources, configurationBlock, nameConfiguration } from '../edits/resources';
 import {
-  deeper,
+  deeperIndentation,
   editedText,
   indentationOf,
   innerIndentation,
@@ -19,15 +19,15 @@ import {
   lineBreakOf,
   removal,
   removeStatement,
-  startOfLine,
+  lineStartAt,
 } from '../edits/text';
 import type { Checked } from '../facts/types';
 import { diskResourceKeyword } from '../queries/disks';
 import { groupContentsOf, plannedPartsOf, type MachineParts } from './parts';
-import { confirmPlan, targetGroupOf, type PlanCheck, type TargetGroup } from './validate';
+import { validatePlan, targetGroupOf, type PlanCheck, type TargetGroup } from './validate';
 
 /** The steps that make a virtual machine highly available, as in the High Availability Wizard of Windows. */
-export interface HighAvailabilityPlan {
+export interface HighAvailabilityChange {
   /** The selected machine. */
   readonly machine: VirtualMachine;
   /** Undefined if its disks are in several groups. */
@@ -42,11 +42,11 @@ export interface HighAvailabilityPlan {
 }
 
 /** Plans how a virtual machine outside any group becomes highly available. Nothing is changed. */
-export function planHighAvailability(design: Checked, machine: VirtualMachine): HighAvailabilityPlan {
+export function planHighAvailability(design: Checked, machine: VirtualMachine): HighAvailabilityChange {
   const contents = groupContentsOf(design, machine);
   const target = targetGroupOf(design, machine, contents);
   const parts = contents.machines.map((one) => plannedPartsOf(design, one, contents));
-  const checks = confirmPlan(design, machine, { ...contents, target, parts });
+  const checks = validatePlan(design, machine, { ...contents, target, parts });
   const isPossible = target !== undefined && checks.every(({ severity }) => severity !== 'error');
   return {
     machine,
@@ -59,7 +59,7 @@ export function planHighAvailability(design: Checked, machine: VirtualMachine): 
 }
 
 /** Attributes that are only allowed outside groups. */
-const looseOnly: ReadonlySet<string> = new Set(['host', 'configuration_path']);
+const standaloneOnly: ReadonlySet<string> = new Set(['host', 'configuration_path']);
 
 /**
  * Returns the edits that move the virtual machines into their group, with the disks and configurations they need. All
@@ -105,7 +105,7 @@ function newGroup(
   const { block, declaration } = chosen.machine;
   const isAlone = others.length === 0;
   const base = startsLine(chosen.machine) ? indentationOf(declaration.text, block.span.start) : '';
-  const indentation = deeper(base);
+  const indentation = deeperIndentation(base);
   const comments = (machine: VirtualMachine): readonly string[] =>
     isAlone ? [] : leadingLines(design.documents, machine);
   const lines = [
@@ -129,7 +129,7 @@ function newGroup(
 }
 
 function startsLine({ block, declaration: { text } }: VirtualMachine): boolean {
-  return isBlank(text, { start: startOfLine(text, block.span.start), end: block.span.start });
+  return isBlank(text, { start: lineStartAt(text, block.span.start), end: block.span.start });
 }
 
 function configurationLines({ configuration }: MachineParts, indentation: string): readonly string[] {
@@ -149,7 +149,7 @@ function machineLines(
   base = indentationOf(machine.declaration.text, machine.block.span.start),
 ): readonly string[] {
   const { declaration, block } = machine;
-  const removed = block.items.filter((item) => item.kind === 'attribute' && looseOnly.has(item.name.text));
+  const removed = block.items.filter((item) => item.kind === 'attribute' && standaloneOnly.has(item.name.text));
   const kept = { ...machine, block: { ...block, items: block.items.filter((item) => !removed.includes(item)) } };
   const changes = [
     ...removed.map((item) => removeStatement(declaration, item.span)),
@@ -157,14 +157,14 @@ function machineLines(
     ...paths.map(({ old, managed }): Edit => ({ place: old.place, newText: writeString(managed) })),
   ];
   const span = { start: block.span.start, end: endWithComments(machine) };
-  return [indentation + shifted(machine, span, changes, indentation.slice(base.length))];
+  return [indentation + indentedText(machine, span, changes, indentation.slice(base.length))];
 }
 
 /**
  * Returns the text of a span after the edits, with all lines except the first indented by `by`. Lines inside a comment
  * stay unchanged.
  */
-function shifted({ declaration }: VirtualMachine, span: Span, changes: readonly Edit[], by: string): string {
+function indentedText({ declaration }: VirtualMachine, span: Span, changes: readonly Edit[], by: string): string {
   const { text, comments, lineStarts } = declaration;
   const moved = changes.map((edit) => ({ ...edit, newText: edit.newText.replaceAll('\n', `\n${by}`) }));
   const isInside = (offset: number, { start, end }: Span): boolean => start < offset && offset < end;
@@ -178,7 +178,7 @@ function shifted({ declaration }: VirtualMachine, span: Span, changes: readonly 
 }
 
 /** Describes the changes as short phrases, for the confirmation and for the notification afterwards. */
-export function summarizePlan({ target, disks, parts, edits }: HighAvailabilityPlan): readonly string[] {
+export function summarizeHighAvailability({ target, disks, parts, edits }: HighAvailabilityChange): readonly string[] {
   if (!target || edits.length === 0) return [];
   const group =
     target.kind === 'existing'
@@ -203,7 +203,7 @@ export function summarizePlan({ target, disks, parts, edits }: HighAvailabilityP
 }
 
 /** Creates the report as a Markdown document: what was checked, and the new configuration. Names and paths appear as in the file. */
-export function reportOf(plan: HighAvailabilityPlan): string {
+export function highAvailabilityReport(plan: HighAvailabilityChange): string {
   const { machine, checks, edits } = plan;
   const errors = checks.filter(({ severity }) => severity === 'error');
   const warnings = checks.filter(({ severity }) => severity === 'warning');
@@ -212,7 +212,7 @@ export function reportOf(plan: HighAvailabilityPlan): string {
     `# Make ${plain(machine.name)} highly available\n\n${outcome}`,
     section('Problems', errors.map(sentenceOf), edits.length > 0 ? 'Nothing.' : undefined),
     section('Warnings', warnings.map(sentenceOf), 'None.'),
-    section('New configuration', summarizePlan(plan), 'Nothing.'),
+    section('New configuration', summarizeHighAvailability(plan), 'Nothing.'),
     edits.length > 0
       ? `The virtual machine is in ${plain(writeName(plan.target?.name ?? ''))}. To test it, move the group to every node once.\n`
       : '',

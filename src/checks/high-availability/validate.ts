@@ -9,19 +9,19 @@ import { nodesWithPath, possibleOwners } from '../../model/owners';
 import { hasSwitch } from '../../model/virtual-switches';
 import { formatList } from '../../util/text';
 import type { Checked } from '../facts/types';
-import { namesOfSome } from '../phrases';
+import { formatSomeNames } from '../phrases';
 import { termsOf } from '../queries/dependencies';
 import { diskHomeOf, diskResourceKeyword } from '../queries/disks';
-import { isInRing, localText, managedPath } from '../queries/files';
+import { isOwnAncestor, describeLocalDrive, managedPath } from '../queries/files';
 import { nameIndexOf } from '../queries/names';
-import { lacks } from '../queries/nodes';
-import { isBroken, isUnreadable, labelOf, writtenValueOf } from '../queries/syntax';
+import { lacksInstalled } from '../queries/nodes';
+import { hasSyntaxErrors, isUnreadable, labelOf, writtenValueOf } from '../queries/syntax';
 import {
   disksOfContents,
-  looseFilesOf,
+  standaloneFilesOf,
   mustBeStopped,
   type GroupContents,
-  type LooseFile,
+  type StandaloneFile,
   type MachineParts,
 } from './parts';
 
@@ -32,56 +32,56 @@ export interface PlanDraft extends GroupContents {
 }
 
 /** Records a problem or a hint about a virtual machine. */
-export type Note = (severity: PlanCheck['severity'], message: string, place?: PlanCheck['place']) => void;
+export type AddCheck = (severity: PlanCheck['severity'], message: string, place?: PlanCheck['place']) => void;
 
 /** Checks whether the virtual machines can be made highly available, and whether every node can host them. */
-export function confirmPlan(design: Checked, machine: VirtualMachine, draft: PlanDraft): readonly PlanCheck[] {
+export function validatePlan(design: Checked, machine: VirtualMachine, draft: PlanDraft): readonly PlanCheck[] {
   const checks: PlanCheck[] = [];
   const noteAt =
-    (one: VirtualMachine): Note =>
+    (one: VirtualMachine): AddCheck =>
     (severity, message, place = labelOf(one)) => {
       checks.push({ severity, message, place });
     };
   checkGroups(machine, draft, noteAt(machine));
   for (const parts of draft.parts) {
-    const note = noteAt(parts.machine);
-    checkMachine(design, parts, draft, note);
-    checkStorage(design, parts.machine, note);
+    const addCheck = noteAt(parts.machine);
+    checkMachine(design, parts, draft, addCheck);
+    checkStorage(design, parts.machine, addCheck);
   }
   checkNodes(design, machine, draft, noteAt(machine));
   for (const { machine: one } of draft.parts) checkHost(design, one, draft, noteAt(one));
   return checks;
 }
 
-function checkGroups(machine: VirtualMachine, { target, groups }: PlanDraft, note: Note): void {
+function checkGroups(machine: VirtualMachine, { target, groups }: PlanDraft, addCheck: AddCheck): void {
   if (!target) {
     const names = formatList(groups.map(({ name }) => name));
-    note(
+    addCheck(
       'error',
       `The disks of ${machine.name} are in groups ${names}, but it can only be in one group. Merge the groups first.`,
     );
   }
-  if (target?.kind === 'existing' && isBroken(target.group.declaration)) {
-    note('error', `Group ${target.name} contains errors. Fix them first.`);
+  if (target?.kind === 'existing' && hasSyntaxErrors(target.group.declaration)) {
+    addCheck('error', `Group ${target.name} contains errors. Fix them first.`);
   }
 }
 
-function checkMachine(design: Checked, parts: MachineParts, draft: PlanDraft, note: Note): void {
+function checkMachine(design: Checked, parts: MachineParts, draft: PlanDraft, addCheck: AddCheck): void {
   const { machine, configuration } = parts;
   const { cluster } = design;
   const { name, key } = machine;
   if (mustBeStopped(cluster, machine)) {
-    note('warning', `${name} is running. Turn it off, shut it down or save it first.`);
+    addCheck('warning', `${name} is running. Turn it off, shut it down or save it first.`);
   }
-  if (isBroken(machine.declaration) || isUnreadable(machine, 'depends_on')) {
-    note('error', `${name} contains errors. Fix them first.`);
+  if (hasSyntaxErrors(machine.declaration) || isUnreadable(machine, 'depends_on')) {
+    addCheck('error', `${name} contains errors. Fix them first.`);
   }
   const isTaken = cluster.resources.get(key) !== undefined || draft.disks.some((disk) => disk.key === key);
   if (isTaken || cluster.virtualMachines.get(key) !== machine) {
-    note('error', `Another resource or virtual machine is also named ${name}. Rename one of them.`);
+    addCheck('error', `Another resource or virtual machine is also named ${name}. Rename one of them.`);
   }
   if (!configuration && machine.vhds.length === 0) {
-    note(
+    addCheck(
       'error',
       `${name} has no virtual hard disk, so the folder of its configuration is unknown. Set configuration_path.`,
     );
@@ -89,19 +89,19 @@ function checkMachine(design: Checked, parts: MachineParts, draft: PlanDraft, no
   for (const ref of termsOf(machine.values.depends_on)) {
     const provider = cluster.resources.get(ref.key);
     if (provider && !draft.groups.some((group) => group.key === provider.group)) {
-      note('error', `${name} depends on ${ref.name}, which will not be in its group.`, ref.place);
+      addCheck('error', `${name} depends on ${ref.name}, which will not be in its group.`, ref.place);
     }
   }
 }
 
 /** Checks the current host of a virtual machine and the owner of its future group. */
-function checkHost({ cluster }: Checked, machine: VirtualMachine, { target }: PlanDraft, note: Note): void {
+function checkHost({ cluster }: Checked, machine: VirtualMachine, { target }: PlanDraft, addCheck: AddCheck): void {
   const host = cluster.nodes.get(machine.values.host?.key);
   const owner = target?.kind === 'existing' ? cluster.nodes.get(target.group.values.owner?.key) : target?.owner;
   if (!host || !owner || host === owner) return;
   const owns =
     target?.kind === 'existing' ? `owns group ${target.name} with its disks` : `will own the group with its disks`;
-  note(
+  addCheck(
     'warning',
     `${machine.name} is on ${host.name}, but ${owner.name} ${owns}: the cluster will start it on ${owner.name}.`,
     writtenValueOf(machine, 'host'),
@@ -109,26 +109,26 @@ function checkHost({ cluster }: Checked, machine: VirtualMachine, { target }: Pl
 }
 
 /** Checks whether every possible owner can host the whole group. */
-export function checkNodes(design: Checked, machine: VirtualMachine, draft: PlanDraft, note: Note): void {
+export function checkNodes(design: Checked, machine: VirtualMachine, draft: PlanDraft, addCheck: AddCheck): void {
   const { cluster } = design;
   const nodes = possibleNodes(cluster, draft);
   if (nodes.length === 0) {
-    note('error', `No node can own ${machine.name} together with everything that moves with it.`);
+    addCheck('error', `No node can own ${machine.name} together with everything that moves with it.`);
     return;
   }
   const { target } = draft;
   const owner = target?.kind === 'existing' ? target.group.values.owner : undefined;
   if (owner && cluster.nodes.get(owner.key) && !nodes.some(({ key }) => key === owner.key)) {
-    note(
+    addCheck(
       'error',
       `Group ${target?.name ?? ''} is on ${owner.name}, which is not a possible owner of ${machine.name}.`,
       owner.place,
     );
   }
-  const unable = nodes.filter((node) => lacks(node, 'features', 'hyper_v'));
+  const unable = nodes.filter((node) => lacksInstalled(node, 'features', 'hyper_v'));
   if (unable.length > 0)
-    note('error', `${namesOfSome(unable)} cannot run virtual machines: the Hyper-V role is missing.`);
-  for (const { machine: one } of draft.parts) checkMachineOnNodes(design, one, nodes, note);
+    addCheck('error', `${formatSomeNames(unable)} cannot run virtual machines: the Hyper-V role is missing.`);
+  for (const { machine: one } of draft.parts) checkMachineOnNodes(design, one, nodes, addCheck);
 }
 
 /** Returns the nodes that are possible owners of all virtual machines and of the group they join. */
@@ -143,34 +143,34 @@ function checkMachineOnNodes(
   design: Checked,
   machine: VirtualMachine,
   nodes: readonly ClusterNode[],
-  note: Note,
+  addCheck: AddCheck,
 ): void {
   const { cluster } = design;
   for (const disk of disksOfContents(design, machine)) {
     const connected = nodesWithPath(cluster, disk);
     const cutOff = nodes.filter((node) => !connected.includes(node));
     if (cutOff.length > 0) {
-      note(
+      addCheck(
         'error',
-        `${namesOfSome(cutOff)} ${cutOff.length > 1 ? 'have' : 'has'} no path to disk ${disk.name}.`,
+        `${formatSomeNames(cutOff)} ${cutOff.length > 1 ? 'have' : 'has'} no path to disk ${disk.name}.`,
         labelOf(disk),
       );
     }
   }
   const small = nodes.filter((node) => nodeMb(node) < machineMb(machine));
   if (small.length > 0) {
-    note(
+    addCheck(
       'warning',
-      `${namesOfSome(small)} ${small.length > 1 ? 'do' : 'does'} not have enough memory for ${machine.name}.`,
+      `${formatSomeNames(small)} ${small.length > 1 ? 'do' : 'does'} not have enough memory for ${machine.name}.`,
       labelOf(machine),
     );
   }
   for (const name of machine.values.virtual_switches ?? []) {
     const unplugged = nodes.filter((node) => !hasSwitch(node, name));
     if (unplugged.length > 0) {
-      note(
+      addCheck(
         'warning',
-        `${namesOfSome(unplugged)} ${unplugged.length > 1 ? 'have' : 'has'} no virtual switch ${name}, which ${machine.name} uses.`,
+        `${formatSomeNames(unplugged)} ${unplugged.length > 1 ? 'have' : 'has'} no virtual switch ${name}, which ${machine.name} uses.`,
         labelOf(machine),
       );
     }
@@ -181,13 +181,14 @@ function checkMachineOnNodes(
 const sharesSince: Version = '2012';
 
 /** Checks whether all files and pass-through disks are on storage that moves with the group. */
-export function checkStorage(design: Checked, machine: VirtualMachine, note: Note): void {
-  for (const file of looseFilesOf(design, machine)) {
-    const fault = faultOf(design, file);
-    if (fault !== undefined) note('error', `${file.path.text} ${fault}.`, file.path.place);
+export function checkStorage(design: Checked, machine: VirtualMachine, addCheck: AddCheck): void {
+  for (const file of standaloneFilesOf(design, machine)) {
+    const fault = whyNotClustered(design, file);
+    if (fault !== undefined) addCheck('error', `${file.path.text} ${fault}.`, file.path.place);
   }
   for (const vhd of machine.vhds) {
-    if (isInRing(vhd, design)) note('error', `The parents of ${vhd.path.text} lead back to it.`, vhd.path.place);
+    if (isOwnAncestor(vhd, design))
+      addCheck('error', `The parents of ${vhd.path.text} lead back to it.`, vhd.path.place);
   }
   for (const passthrough of machine.passthroughDisks) {
     const disk = design.cluster.disks.get(passthrough.disk.key);
@@ -195,17 +196,19 @@ export function checkStorage(design: Checked, machine: VirtualMachine, note: Not
     const isOwnable = kind === 'group' || kind === 'available';
     const fault =
       disk &&
-      (isOwnable ? faultOfDisk(design, disk) : (faultOfDisk(design, disk) ?? 'is not a disk that one group can own'));
-    if (fault !== undefined) note('error', `Disk ${passthrough.disk.name} ${fault}.`, labelOf(passthrough));
+      (isOwnable
+        ? whyDiskCannotJoin(design, disk)
+        : (whyDiskCannotJoin(design, disk) ?? 'is not a disk that one group can own'));
+    if (fault !== undefined) addCheck('error', `Disk ${passthrough.disk.name} ${fault}.`, labelOf(passthrough));
   }
 }
 
 /** Returns why a file is not on clustered storage; undefined if it is. */
-function faultOf(design: Checked, { path, resolution, role }: LooseFile): string | undefined {
+function whyNotClustered(design: Checked, { path, resolution, role }: StandaloneFile): string | undefined {
   const { cluster } = design;
   switch (resolution.kind) {
     case 'local':
-      return `is on ${localText(cluster, resolution)}. Move it to clustered storage first`;
+      return `is on ${describeLocalDrive(cluster, resolution)}. Move it to clustered storage first`;
     case 'unknown':
       return 'is on a volume that the design does not declare';
     case 'share':
@@ -213,7 +216,7 @@ function faultOf(design: Checked, { path, resolution, role }: LooseFile): string
         ? undefined
         : `is on a file share, which virtual machines can use from Windows Server ${sharesSince} on`;
     case 'volume': {
-      const fault = faultOfDisk(design, resolution.disk);
+      const fault = whyDiskCannotJoin(design, resolution.disk);
       if (fault !== undefined) return `is on disk ${resolution.disk.name}, which ${fault}`;
       const isNameless = resolution.by === 'node_guid' && managedPath(path.text, resolution.volume) === undefined;
       return isNameless && role !== 'ancestor'
@@ -224,7 +227,7 @@ function faultOf(design: Checked, { path, resolution, role }: LooseFile): string
 }
 
 /** Returns why a disk cannot belong to a group; undefined if it can. */
-function faultOfDisk({ cluster }: Checked, disk: Disk): string | undefined {
+function whyDiskCannotJoin({ cluster }: Checked, disk: Disk): string | undefined {
   const { kind } = diskHomeOf(cluster, disk);
   if (kind === 'unclustered') return 'is not in the cluster. Add it to the cluster first';
   if (kind === 'reserved') return 'is the witness or belongs to a guest cluster';

@@ -5,41 +5,48 @@ import type { Collection } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { driveKeysOf } from '../../model/paths';
 import { pathKeysOf } from '../../model/volume-index';
-import { collectionNames, deepest, once, spelling, spellingsOf, whole } from './tracked-design';
+import {
+  collectionNames,
+  volumeDepthKey,
+  singletonTable,
+  spellingKey,
+  spellingTableOf,
+  wholeTableKey,
+} from './tracked-design';
 
-/** Called with the table and key of each cell that may have changed. */
-export type Touch = (table: string, key: string) => void;
+/** Called with the table and key of each cell that may have changed. See `dependencies.ts` for cells. */
+export type OnCellChanged = (table: string, key: string) => void;
 
 /**
  * Returns the cells that may differ between two versions of a design. `declarations` are those that exist in only one version or have moved: the
  * meaning of a name can only change together with a declaration that contains it.
  */
-export function touchedBetween(
+export function reportChangedCells(
   before: Design | undefined,
   after: Design,
   declarations: readonly BoundDeclaration[],
-  touch: Touch,
+  onChanged: OnCellChanged,
 ): void {
   if (!before) return;
-  touch(once, 'documents');
-  if (before.cluster.version !== after.cluster.version) touch(once, 'version');
+  onChanged(singletonTable, 'documents');
+  if (before.cluster.version !== after.cluster.version) onChanged(singletonTable, 'version');
   if (before.cluster.settings !== after.cluster.settings) {
-    touch(once, 'settings');
+    onChanged(singletonTable, 'settings');
   }
   for (const table of collectionNames) {
     const [old, fresh]: readonly Collection<{ readonly key: string }>[] = [before.cluster[table], after.cluster[table]];
     if (!old || !fresh || old === fresh) continue;
-    touch(table, whole);
-    if (old.names !== fresh.names) touch(table, spelling);
+    onChanged(table, wholeTableKey);
+    if (old.names !== fresh.names) onChanged(table, spellingKey);
     for (const bound of declarations) {
       for (const key of keysIn(bound, table)) {
-        touch(table, key);
-        if (old.spelling(key) !== fresh.spelling(key)) touch(spellingsOf(table), key);
+        onChanged(table, key);
+        if (old.spelling(key) !== fresh.spelling(key)) onChanged(spellingTableOf(table), key);
       }
     }
   }
-  touchedNodes(before, after, touch);
-  touchedPaths(before, after, declarations, touch);
+  reportChangedNodes(before, after, onChanged);
+  touchedPaths(before, after, declarations, onChanged);
 }
 
 /** Returns the keys of a declaration's elements in a collection. Disk resources have the key of their disk. */
@@ -49,14 +56,14 @@ function keysIn({ parts }: BoundDeclaration, table: (typeof collectionNames)[num
 }
 
 /** Nodes are numbered, so adding or removing one changes all later nodes. */
-function touchedNodes({ cluster: before }: Design, { cluster: after }: Design, touch: Touch): void {
+function reportChangedNodes({ cluster: before }: Design, { cluster: after }: Design, onChanged: OnCellChanged): void {
   if (before.nodes === after.nodes) return;
   for (const { key } of [...before.nodes.all, ...after.nodes.all]) {
-    if (before.nodes.get(key) !== after.nodes.get(key)) touch('nodes', key);
+    if (before.nodes.get(key) !== after.nodes.get(key)) onChanged('nodes', key);
   }
   const drives = new Set([...before.nodes.all, ...after.nodes.all].flatMap(driveKeysOf));
   for (const key of drives) {
-    if (before.paths.drives.get(key)?.join('\n') !== after.paths.drives.get(key)?.join('\n')) touch('drives', key);
+    if (before.paths.drives.get(key)?.join('\n') !== after.paths.drives.get(key)?.join('\n')) onChanged('drives', key);
   }
 }
 
@@ -64,16 +71,16 @@ function touchedPaths(
   { cluster: before }: Design,
   { cluster: after }: Design,
   declarations: readonly BoundDeclaration[],
-  touch: Touch,
+  onChanged: OnCellChanged,
 ): void {
   if (before.volumes === after.volumes) return;
-  touch('volumes', whole);
-  if (before.paths.deepest !== after.paths.deepest) touch('volumes', deepest);
+  onChanged('volumes', wholeTableKey);
+  if (before.paths.deepest !== after.paths.deepest) onChanged('volumes', volumeDepthKey);
   for (const bound of declarations) {
     for (const volume of bound.parts.volumes) {
       const { path, guids } = pathKeysOf(volume);
-      if (path !== undefined) touch('byPath', path);
-      for (const guid of guids) touch('byGuid', guid);
+      if (path !== undefined) onChanged('byPath', path);
+      for (const guid of guids) onChanged('byGuid', guid);
     }
   }
 }

@@ -5,44 +5,53 @@ import type { BoundDeclaration } from '../../model/bind/declaration';
 import type { Design } from '../../model/design';
 import { changedBetween, withoutKept } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
-import { checkInSlices as checkOnce, checkPart, type Slices } from '../check';
-import { nothing } from '../facts/fact';
+import { checkInSlices as checkOnce, checkPartialDesign, type Slices } from '../check';
+import { noFacts } from '../facts/fact';
 import { factTables } from '../facts/facts';
 import type { Checked } from '../facts/types';
 import type { DesignRule } from '../rule';
 import { checksFor, type ApplicableChecks } from '../rule-index';
-import { checkDeclaration, checkRule, designRules, isPart, listFindings, type FindingsOfRules } from '../run-rules';
-import { shownFindings, suppressingAt, suppressionsIn, type Suppression } from '../suppressions';
-import { touchedBetween } from './changes';
-import { createCells, type CellReader } from './dependencies';
-import { createFactBook, createPositions, type Statement } from './fact-store';
-import { createNodeWatch, watchedDesign } from './tracked-design';
+import {
+  checkDeclaration,
+  checkRule,
+  designRules,
+  isPartialDesign,
+  listFindings,
+  type FindingsOfRules,
+} from '../run-rules';
+import { shownFindings, suppressionsAt, suppressionsIn, type Suppression } from '../suppressions';
+import { reportChangedCells } from './changes';
+import { createReadTracker, type CellReader } from './dependencies';
+import { createFactIndex, createPositions, type DeclarationFacts } from './fact-store';
+import { createNodeTracker, trackedDesign } from './tracked-design';
 
 /** Checks successive versions of a design and reuses earlier results. */
 export interface Checker {
   /** Returns the same findings as a full check, but only repeats the checks that the change can affect. */
   check(design: Design): readonly Finding[];
-  /** The same in steps, so that the caller can do other work in between. Finish one version before you start the next. */
+  /**
+   * Like `check`, but in slices, so that the caller can do other work in between. Finish one version before you start
+   * the next.
+   */
   checkInSlices(design: Design): Slices;
   /** Does some work in advance for the check of the next version. Returns whether there is more to do. */
   prepare(): boolean;
 }
 
 /** Number of tasks in a slice. */
-const worksInSlice = 32;
+const tasksInSlice = 32;
 
-/** Number of notes to sort in one call; takes about a millisecond. */
-const notesInSlice = 4000;
+/** Number of recorded reads to index in one call of `prepare`; takes about a millisecond. */
+const readsInSlice = 4000;
 
 /**
- * Creates a checker without a design. If a check fails, the next one starts from scratch; if `prepare` fails, the next check throws its error.
- *
- * Recording what each rule reads takes time. The check of a design that is mostly new therefore records nothing, and `prepare`
- * repeats it with records when the findings are already shown.
+ * Creates an empty checker. If a check fails, the next one starts from scratch; if `prepare` fails, the next check
+ * throws its error. Recording what each rule reads takes time. A design that is mostly new is therefore checked without
+ * recording, and `prepare` repeats the check with recording after the findings are shown.
  */
 export function createChecker(): Checker {
-  let memory: Memory | undefined;
-  let recording: { readonly memory: Memory; readonly slices: Slices } | undefined;
+  let cache: CheckCache | undefined;
+  let recording: { readonly cache: CheckCache; readonly slices: Slices } | undefined;
   let failure: Error | undefined;
 
   /** Runs one slice of the recording. Returns whether there is more to do. */
@@ -50,7 +59,7 @@ export function createChecker(): Checker {
     const current = recording;
     if (!current) return false;
     recording = undefined;
-    if (current.slices.next().done === true) memory = current.memory;
+    if (current.slices.next().done === true) cache = current.cache;
     else recording = current;
     return recording !== undefined;
   };
@@ -60,17 +69,17 @@ export function createChecker(): Checker {
     if (error) throw error;
     // Keep the earlier results: the `cluster` block can be missing temporarily while the user types a comment around
     // it.
-    if (isPart(design)) return yield* checkPart(design);
+    if (isPartialDesign(design)) return yield* checkPartialDesign(design);
     while (record()) yield;
-    const current = memory;
-    memory = undefined;
+    const current = cache;
+    cache = undefined;
     // If most of the design is new, a complete check is faster and frees the memory used for the old text.
     const isFirst = !current || current.isMostlyNew(design);
     const findings = yield* isFirst ? checkOnce(design) : current.check(design);
     if (isFirst) {
-      const made = createMemory();
-      recording = { memory: made, slices: made.check(design) };
-    } else memory = current;
+      const created = createCheckCache();
+      recording = { cache: created, slices: created.check(design) };
+    } else cache = current;
     return findings;
   };
   return {
@@ -78,7 +87,7 @@ export function createChecker(): Checker {
     check: (design) => runToEnd(checkInSlices(design)),
     prepare: () => {
       try {
-        return record() || (memory?.sortNotes(notesInSlice) ?? false);
+        return record() || (cache?.indexReads(readsInSlice) ?? false);
       } catch (error) {
         // The next check reports it.
         failure = error instanceof Error ? error : new Error(String(error));
@@ -89,11 +98,11 @@ export function createChecker(): Checker {
 }
 
 /** The results that are kept between versions. */
-interface Memory {
+interface CheckCache {
   check(design: Design): Slices;
   /** Checks whether most declarations were not in the version that was checked last. */
   isMostlyNew(design: Design): boolean;
-  sortNotes(most: number): boolean;
+  indexReads(maxReads: number): boolean;
 }
 
 /**
@@ -102,10 +111,10 @@ interface Memory {
  */
 interface Task extends CellReader {
   readonly bound: BoundDeclaration;
-  readonly asked: ApplicableChecks;
+  readonly checks: ApplicableChecks;
   readonly step: number;
   /** The facts that were computed last. */
-  said: Statement;
+  facts: DeclarationFacts;
 }
 
 /** A rule that checks the whole design. */
@@ -123,14 +132,14 @@ function stepsOf({ facts, rules }: ApplicableChecks): readonly number[] {
   return steps.filter((step) => (step < rulesStep ? (facts[step]?.length ?? 0) : rules.length) > 0);
 }
 
-function createMemory(): Memory {
-  const cells = createCells<Task | DesignTask>();
+function createCheckCache(): CheckCache {
+  const tracker = createReadTracker<Task | DesignTask>();
   const positions = createPositions();
-  const book = createFactBook(positions, cells);
-  const nodes = createNodeWatch(cells);
+  const factIndex = createFactIndex(positions, tracker);
+  const nodes = createNodeTracker(tracker);
   const tasks = new Map<BoundDeclaration, readonly Task[]>();
-  /** Declarations with findings from reading them. */
-  const unread = new Set<BoundDeclaration>();
+  /** Declarations that have findings from parsing or binding. */
+  const withOwnFindings = new Set<BoundDeclaration>();
   /** Comments that hide findings, for the few declarations that have any. */
   const suppressions = new Map<BoundDeclaration, readonly Suppression[]>();
   const inDeclarations = new Map<BoundDeclaration, FindingsOfRules>();
@@ -139,33 +148,35 @@ function createMemory(): Memory {
 
   const forget = (bound: BoundDeclaration): void => {
     for (const task of tasks.get(bound) ?? []) {
-      cells.forget(task);
-      book.forget(task.asked.facts[task.step] ?? nothing, bound, task.said);
+      tracker.forget(task);
+      factIndex.forget(task.checks.facts[task.step] ?? noFacts, bound, task.facts);
     }
     tasks.delete(bound);
-    unread.delete(bound);
+    withOwnFindings.delete(bound);
     suppressions.delete(bound);
     inDeclarations.delete(bound);
   };
 
-  const begin = (bound: BoundDeclaration): readonly Task[] => {
-    const asked = checksFor(bound);
-    const own = stepsOf(asked).map((step): Task => ({ bound, asked, step, said: nothing, run: 0 }));
+  const createTasks = (bound: BoundDeclaration): readonly Task[] => {
+    const checks = checksFor(bound);
+    const own = stepsOf(checks).map((step): Task => ({ bound, checks, step, facts: noFacts, run: 0 }));
     tasks.set(bound, own);
-    if (bound.findings.length > 0) unread.add(bound);
+    if (bound.findings.length > 0) withOwnFindings.add(bound);
     const comments = suppressionsIn(bound.declaration);
     if (comments.length > 0) suppressions.set(bound, comments);
     return own;
   };
 
-  const work = (task: Task | DesignTask, design: Checked): void => {
+  const runTask = (task: Task | DesignTask, design: Checked): void => {
     if ('rule' in task) {
       inDesign.set(task.rule, checkRule(task.rule, design));
     } else if (task.step < rulesStep) {
-      const facts = task.asked.facts[task.step] ?? nothing;
-      task.said = before ? book.write(facts, task.bound, task.said, design) : book.begin(facts, task.bound, design);
+      const facts = task.checks.facts[task.step] ?? noFacts;
+      task.facts = before
+        ? factIndex.update(facts, task.bound, task.facts, design)
+        : factIndex.append(facts, task.bound, design);
     } else {
-      const findings = checkDeclaration(task.asked.rules, task.bound, design);
+      const findings = checkDeclaration(task.checks.rules, task.bound, design);
       if (findings) inDeclarations.set(task.bound, findings);
       else inDeclarations.delete(task.bound);
     }
@@ -176,39 +187,39 @@ function createMemory(): Memory {
       const { fresh } = changedBetween(before?.bound ?? [], bound);
       return 2 * fresh.filter((one) => !tasks.has(one)).length > bound.length;
     },
-    sortNotes: (most) => cells.sort(most),
+    indexReads: (maxReads) => tracker.indexReads(maxReads),
     *check(design) {
       const changed = withoutKept(changedBetween(before?.bound ?? [], design.bound));
       const waiting = steps.map(() => new Set<Task | DesignTask>());
-      const wait = (task: Task | DesignTask): void => void waiting[task.step]?.add(task);
-      const touch = (table: string, key: string): void => {
-        for (const task of cells.readersOf(table, key)) wait(task);
+      const enqueue = (task: Task | DesignTask): void => void waiting[task.step]?.add(task);
+      const onChanged = (table: string, key: string): void => {
+        for (const task of tracker.readersOf(table, key)) enqueue(task);
       };
       for (const bound of changed.old) forget(bound);
       positions.update(design.bound);
-      touchedBetween(before, design, [...changed.old, ...changed.fresh], touch);
-      for (const bound of changed.fresh) begin(bound).forEach(wait);
-      if (!before) for (const rule of designRules) wait({ rule, step: rulesStep, run: 0 });
+      reportChangedCells(before, design, [...changed.old, ...changed.fresh], onChanged);
+      for (const bound of changed.fresh) createTasks(bound).forEach(enqueue);
+      if (!before) for (const rule of designRules) enqueue({ rule, step: rulesStep, run: 0 });
 
-      const watched = watchedDesign(design, book.facts, cells, nodes);
-      let works = 0;
+      const tracked = trackedDesign(design, factIndex.facts, tracker, nodes);
+      let taskCount = 0;
       for (const [step, atStep] of waiting.entries()) {
         for (const task of atStep) {
-          cells.during(task, () => {
-            work(task, watched);
+          tracker.track(task, () => {
+            runTask(task, tracked);
           });
-          works += 1;
-          if (works % worksInSlice === 0) yield;
+          taskCount += 1;
+          if (taskCount % tasksInSlice === 0) yield;
         }
         // In a first check, no task has read a fact before it was complete.
-        if (before) book.tellTouched(step, touch);
+        if (before) factIndex.reportChanges(step, onChanged);
       }
       before = design;
       const inOrder = (one: BoundDeclaration, other: BoundDeclaration): number =>
         positions.of(one) - positions.of(other);
       const found = listFindings(
         design,
-        [...unread].sort(inOrder).flatMap(({ findings }) => findings),
+        [...withOwnFindings].sort(inOrder).flatMap(({ findings }) => findings),
         [...inDeclarations].sort(([one], [other]) => inOrder(one, other)).map(([, findings]) => findings),
         inDesign,
       );
@@ -216,7 +227,7 @@ function createMemory(): Memory {
       return shownFindings(
         design,
         found,
-        commented.flatMap(([bound, own]) => suppressingAt(design, positions.of(bound), own) ?? []),
+        commented.flatMap(([bound, own]) => suppressionsAt(design, positions.of(bound), own) ?? []),
       );
     },
   };

@@ -2,12 +2,12 @@
 
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { indexInList } from '../../util/arrays';
-import { nothing } from '../facts/fact';
+import { noFacts } from '../facts/fact';
 import { factNames, factsIn, factTables, type FactTableRow } from '../facts/facts';
 import type { Facts, Checked } from '../facts/types';
 import type { NamedFact } from '../rule-index';
-import type { Touch } from './changes';
-import type { Notes } from './dependencies';
+import type { OnCellChanged } from './changes';
+import type { ReadRecorder } from './dependencies';
 
 /** The facts of one declaration: pairs of key and value. */
 export type CollectedFacts = readonly (readonly [string, unknown])[];
@@ -19,11 +19,11 @@ export type CollectedFacts = readonly (readonly [string, unknown])[];
 export interface FactStore {
   get(key: string): readonly unknown[];
   /** Appends the facts of a declaration for the first time, after all others in the store. Readers are not notified. */
-  append(bound: BoundDeclaration, said: CollectedFacts): void;
+  append(bound: BoundDeclaration, facts: CollectedFacts): void;
   /** Replaces the facts of a declaration. */
-  replace(bound: BoundDeclaration, before: CollectedFacts, said: CollectedFacts): void;
+  replace(bound: BoundDeclaration, before: CollectedFacts, facts: CollectedFacts): void;
   /** Returns the keys whose facts have changed since the last call. */
-  takeTouched(): readonly string[];
+  takeChangedKeys(): readonly string[];
 }
 
 /** Creates a store. `positionOf` returns the position of a declaration in the design. */
@@ -61,8 +61,8 @@ export function createFactStore(positionOf: PositionOf): FactStore {
       const row = rows.get(key);
       return row ? valuesOf(row) : allTrue(counts.get(key) ?? 0);
     },
-    append: (bound, said) => {
-      for (const [key, value] of said) {
+    append: (bound, facts) => {
+      for (const [key, value] of facts) {
         if (value === true) {
           counts.set(key, (counts.get(key) ?? 0) + 1);
           continue;
@@ -72,34 +72,36 @@ export function createFactStore(positionOf: PositionOf): FactStore {
         else rows.set(key, createFactRow(key, bound, value, false));
       }
     },
-    replace: (bound, before, said) => {
-      if (isSame(before, said)) return;
+    replace: (bound, before, facts) => {
+      if (isSame(before, facts)) return;
       for (const [key, value] of before) {
         if (value === true) count(key, -1);
         else remove(key, bound);
       }
-      for (const [key, value] of said) {
+      for (const [key, value] of facts) {
         if (value === true) count(key, 1);
         else insert(key, bound, value);
       }
     },
-    takeTouched: () => {
-      const touched: string[] = [];
-      for (const [key, before] of countsBefore) if (before !== (counts.get(key) ?? 0)) touched.push(key);
+    takeChangedKeys: () => {
+      const changedKeys: string[] = [];
+      for (const [key, before] of countsBefore) if (before !== (counts.get(key) ?? 0)) changedKeys.push(key);
       for (const row of changed) {
         row.isListed = false;
-        if (takeTouched(row)) touched.push(row.key);
-        if (row.said.length === 0) rows.delete(row.key);
+        if (takeHasChanged(row)) changedKeys.push(row.key);
+        if (row.facts.length === 0) rows.delete(row.key);
       }
       countsBefore.clear();
       changed = [];
-      return touched;
+      return changedKeys;
     },
   };
 }
 
-function isSame(old: CollectedFacts, said: CollectedFacts): boolean {
-  return old.length === said.length && old.every(([key, value], at) => said[at]?.[0] === key && said[at][1] === value);
+function isSame(old: CollectedFacts, facts: CollectedFacts): boolean {
+  return (
+    old.length === facts.length && old.every(([key, value], at) => facts[at]?.[0] === key && facts[at][1] === value)
+  );
 }
 
 const rowsOfTrue: (readonly true[])[] = [[]];
@@ -109,63 +111,68 @@ function allTrue(length: number): readonly true[] {
   return (rowsOfTrue[length] ??= Array.from({ length }, () => true as const));
 }
 
-/** The facts of one declaration, for each kind that applies to it, in that order. */
-export type Statement = readonly CollectedFacts[];
+/** The facts of one declaration: one list for each kind of fact that applies to it, in the same order. */
+export type DeclarationFacts = readonly CollectedFacts[];
 
 /** The facts of all declarations, kept between versions of a design. */
-export interface FactBook {
-  /** Returns facts and records who has read them. */
+export interface FactIndex {
+  /** Looks up facts, and records each read. */
   readonly facts: Facts;
   /**
-   * Adds the facts of a declaration when they are requested for the first time. No later declaration may have facts yet. Readers are not
-   * notified, because this is for new books.
+   * Adds the facts of a declaration while a new index is filled, in the order of the declarations. Readers are not
+   * notified.
    */
-  begin(asked: readonly NamedFact[], bound: BoundDeclaration, design: Checked): Statement;
+  append(kinds: readonly NamedFact[], bound: BoundDeclaration, design: Checked): DeclarationFacts;
   /** Computes the facts of a declaration again and replaces its earlier ones (`before`). */
-  write(asked: readonly NamedFact[], bound: BoundDeclaration, before: Statement, design: Checked): Statement;
+  update(
+    kinds: readonly NamedFact[],
+    bound: BoundDeclaration,
+    before: DeclarationFacts,
+    design: Checked,
+  ): DeclarationFacts;
   /** Removes the facts of a declaration. Call it before the declaration leaves the design. */
-  forget(asked: readonly NamedFact[], bound: BoundDeclaration, before: Statement): void;
+  forget(kinds: readonly NamedFact[], bound: BoundDeclaration, before: DeclarationFacts): void;
   /**
-   * Notifies the readers of facts of a step that have changed since the last call. Call it after all facts of the step are written: until then,
-   * the facts of replaced declarations are missing.
+   * Reports the facts of a step that have changed since the last call. Call it after all facts of the step are written:
+   * until then, the facts of replaced declarations are missing.
    */
-  tellTouched(step: number, touch: Touch): void;
+  reportChanges(step: number, onChanged: OnCellChanged): void;
 }
 
 /** For each step, the indexes of its facts in `factNames`. */
-const placesByStep: readonly (readonly number[])[] = factTables.map((table) =>
+const factIndexesByStep: readonly (readonly number[])[] = factTables.map((table) =>
   Object.keys(table).map((name) => factNames.indexOf(name)),
 );
 
-/** Creates an empty book. */
-export function createFactBook(positions: Positions, cells: Notes): FactBook {
+/** Creates an empty index. */
+export function createFactIndex(positions: DeclarationPositions, tracker: ReadRecorder): FactIndex {
   const stores = factNames.map(() => createFactStore((bound) => positions.of(bound)));
-  const read = factNames.map((name, place) => readIn(stores[place], cells.readerOf(name)));
-  const replace = (place: number, bound: BoundDeclaration, before: CollectedFacts, said: CollectedFacts): void => {
-    stores[place]?.replace(bound, before, said);
+  const read = factNames.map((name, place) => recordingLookup(stores[place], tracker.tableRecorder(name)));
+  const replace = (place: number, bound: BoundDeclaration, before: CollectedFacts, facts: CollectedFacts): void => {
+    stores[place]?.replace(bound, before, facts);
   };
   return {
     facts: factsIn(read),
-    begin: (asked, bound, design) =>
-      asked.map(({ place, fact }) => {
-        const said = computeFacts(fact, bound, design);
-        stores[place]?.append(bound, said);
-        return said;
+    append: (kinds, bound, design) =>
+      kinds.map(({ place, fact }) => {
+        const facts = computeFacts(fact, bound, design);
+        stores[place]?.append(bound, facts);
+        return facts;
       }),
-    write: (asked, bound, before, design) =>
-      asked.map(({ place, fact }, index) => {
-        const said = computeFacts(fact, bound, design);
-        replace(place, bound, before[index] ?? nothing, said);
-        return said;
+    update: (kinds, bound, before, design) =>
+      kinds.map(({ place, fact }, index) => {
+        const facts = computeFacts(fact, bound, design);
+        replace(place, bound, before[index] ?? noFacts, facts);
+        return facts;
       }),
-    forget: (asked, bound, before) => {
-      asked.forEach(({ place }, index) => {
-        replace(place, bound, before[index] ?? nothing, nothing);
+    forget: (kinds, bound, before) => {
+      kinds.forEach(({ place }, index) => {
+        replace(place, bound, before[index] ?? noFacts, noFacts);
       });
     },
-    tellTouched: (step, touch) => {
-      for (const place of placesByStep[step] ?? []) {
-        for (const key of stores[place]?.takeTouched() ?? []) touch(factNames[place] ?? '', key);
+    reportChanges: (step, onChanged) => {
+      for (const place of factIndexesByStep[step] ?? []) {
+        for (const key of stores[place]?.takeChangedKeys() ?? []) onChanged(factNames[place] ?? '', key);
       }
     },
   };
@@ -173,15 +180,15 @@ export function createFactBook(positions: Positions, cells: Notes): FactBook {
 
 /** Computes the facts of a declaration. Most have none; these share one empty list to save memory. */
 function computeFacts(fact: NamedFact['fact'], bound: BoundDeclaration, design: Checked): CollectedFacts {
-  const said = fact.collect(bound, design);
-  return said.length > 0 ? said : nothing;
+  const facts = fact.collect(bound, design);
+  return facts.length > 0 ? facts : noFacts;
 }
 
 /** Returns a lookup that records which keys are read. */
-function readIn(store: FactStore | undefined, note: (key: string) => void): FactTableRow {
+function recordingLookup(store: FactStore | undefined, recordRead: (key: string) => void): FactTableRow {
   return {
     get: (key) => {
-      note(key);
+      recordRead(key);
       return store?.get(key);
     },
   };
@@ -191,24 +198,24 @@ function readIn(store: FactStore | undefined, note: (key: string) => void): Fact
 export interface FactRow {
   readonly key: string;
   readonly owners: BoundDeclaration[];
-  said: unknown[];
-  /** Whether a reader has received the array `said`. It must then be copied before a change. */
+  facts: unknown[];
+  /** Whether a reader has received the array `facts`. It must then be copied before a change. */
   isRead: boolean;
-  /** Whether the row was created since the last call of `takeTouched`. */
+  /** Whether the row was created since the last call of `takeChangedKeys`. */
   isNew: boolean;
-  /** Changes since the last call of `takeTouched`; undefined if there are none. */
+  /** Changes since the last call of `takeChangedKeys`; undefined if there are none. */
   changes: Changes | undefined;
   /** Whether the store has marked this row as changed. */
   isListed: boolean;
 }
 
 interface Changes {
-  readonly gone: Run[];
-  readonly come: Run[];
+  readonly removed: FactRange[];
+  readonly added: FactRange[];
 }
 
 /** Consecutive facts that were added or removed. */
-interface Run {
+interface FactRange {
   readonly place: number;
   readonly values: unknown[];
 }
@@ -218,78 +225,78 @@ export type PositionOf = (bound: BoundDeclaration) => number;
 
 /** Creates a row with its first fact. `isNew`: whether readers are notified. */
 export function createFactRow(key: string, bound: BoundDeclaration, value: unknown, isNew: boolean): FactRow {
-  return { key, owners: [bound], said: [value], isRead: false, isNew, changes: undefined, isListed: false };
+  return { key, owners: [bound], facts: [value], isRead: false, isNew, changes: undefined, isListed: false };
 }
 
 /** Returns the facts in order. */
 export function valuesOf(row: FactRow): readonly unknown[] {
   row.isRead = true;
-  return row.said;
+  return row.facts;
 }
 
 /** Returns the facts as an array that can be changed. */
-function ownSaid(row: FactRow): unknown[] {
-  if (row.isRead) row.said = row.said.slice();
+function writableFacts(row: FactRow): unknown[] {
+  if (row.isRead) row.facts = row.facts.slice();
   row.isRead = false;
-  return row.said;
+  return row.facts;
 }
 
 /** Removes the facts of a declaration. Call it before the declaration leaves the design. */
 export function removeFrom(row: FactRow, bound: BoundDeclaration, positionOf: PositionOf): void {
   const { owners } = row;
-  const place = placeFrom(owners, positionOf(bound), positionOf);
+  const place = firstIndexFrom(owners, positionOf(bound), positionOf);
   let count = 0;
   while (owners[place + count] === bound) count += 1;
   if (count === 0) return;
   owners.splice(place, count);
-  const values = ownSaid(row).splice(place, count);
-  changesOf(row)?.gone.push({ place, values });
+  const values = writableFacts(row).splice(place, count);
+  changesOf(row)?.removed.push({ place, values });
 }
 
 /** Inserts a fact of a declaration at its position. */
 export function insertInto(row: FactRow, bound: BoundDeclaration, value: unknown, positionOf: PositionOf): void {
   const { owners } = row;
-  const said = ownSaid(row);
-  const place = owners.at(-1) === bound ? owners.length : placeFrom(owners, positionOf(bound) + 1, positionOf);
+  const facts = writableFacts(row);
+  const place = owners.at(-1) === bound ? owners.length : firstIndexFrom(owners, positionOf(bound) + 1, positionOf);
   if (place === owners.length) {
     owners.push(bound);
-    said.push(value);
+    facts.push(value);
   } else {
     owners.splice(place, 0, bound);
-    said.splice(place, 0, value);
+    facts.splice(place, 0, value);
   }
-  const come = changesOf(row)?.come;
-  const last = come?.at(-1);
+  const added = changesOf(row)?.added;
+  const last = added?.at(-1);
   if (last && last.place + last.values.length === place) last.values.push(value);
-  else come?.push({ place, values: [value] });
+  else added?.push({ place, values: [value] });
 }
 
 /** Appends the facts of a declaration that comes after all others in the row, without notifying readers. */
 export function appendTo(row: FactRow, bound: BoundDeclaration, value: unknown): void {
   row.owners.push(bound);
-  ownSaid(row).push(value);
+  writableFacts(row).push(value);
 }
 
 /** Returns the list of changes; undefined for a new row, which needs none. */
 function changesOf(row: FactRow): Changes | undefined {
-  return row.isNew ? undefined : (row.changes ??= { gone: [], come: [] });
+  return row.isNew ? undefined : (row.changes ??= { removed: [], added: [] });
 }
 
-/** Checks whether the facts have changed since the last call. */
-export function takeTouched(row: FactRow): boolean {
+/** Returns whether the facts have changed since the last call, and resets that state. */
+export function takeHasChanged(row: FactRow): boolean {
   const { changes, isNew } = row;
   row.changes = undefined;
   row.isNew = false;
   if (!changes) return isNew;
-  const [before] = changes.gone;
-  const [after] = changes.come;
-  const isOne = changes.gone.length === 1 && changes.come.length === 1 && before && after;
+  const [before] = changes.removed;
+  const [after] = changes.added;
+  const isOne = changes.removed.length === 1 && changes.added.length === 1 && before && after;
   const isSame = isOne && before.place === after.place && isEqual(before.values, after.values);
-  return changes.gone.length + changes.come.length > 0 && !isSame;
+  return changes.removed.length + changes.added.length > 0 && !isSame;
 }
 
 /** Returns the index of the first declaration at or after a position. */
-function placeFrom(owners: readonly BoundDeclaration[], position: number, positionOf: PositionOf): number {
+function firstIndexFrom(owners: readonly BoundDeclaration[], position: number, positionOf: PositionOf): number {
   const last = owners.at(-1);
   if (!last || positionOf(last) < position) return owners.length;
   let low = 0;
@@ -308,14 +315,14 @@ function isEqual(one: readonly unknown[], other: readonly unknown[]): boolean {
 }
 
 /** Positions of declarations in a design. */
-export interface Positions {
+export interface DeclarationPositions {
   of(bound: BoundDeclaration): number;
   /** Updates the positions after a change. `all`: the declarations of the design. */
   update(all: readonly BoundDeclaration[]): void;
 }
 
-/** Starts with a design without declarations. */
-export function createPositions(): Positions {
+/** Creates the positions of an empty design. */
+export function createPositions(): DeclarationPositions {
   let row: readonly BoundDeclaration[] = [];
   return {
     of: (bound) => indexInList(row, bound) ?? 0,

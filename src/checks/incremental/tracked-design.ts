@@ -5,29 +5,29 @@ import type { Design } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import type { PathIndex } from '../../model/paths';
 import type { Facts, Checked } from '../facts/types';
-import type { Notes } from './dependencies';
+import type { ReadRecorder } from './dependencies';
 
 /** Returns a design that records everything that is read from it. */
-export function watchedDesign(design: Design, facts: Facts, cells: Notes, nodes: NodeWatch): Checked {
-  return new WatchedDesign(design, facts, cells, nodes);
+export function trackedDesign(design: Design, facts: Facts, tracker: ReadRecorder, nodes: NodeTracker): Checked {
+  return new TrackedDesign(design, facts, tracker, nodes);
 }
 
 /**
  * A class instead of an object with getters, so that the JavaScript engine can reuse compiled code for every version of
  * a design.
  */
-class WatchedDesign implements Checked {
+class TrackedDesign implements Checked {
   readonly cluster: Cluster;
   readonly #readDocuments: () => void;
 
   constructor(
     private readonly design: Design,
     readonly facts: Facts,
-    cells: Notes,
-    nodes: NodeWatch,
+    tracker: ReadRecorder,
+    nodes: NodeTracker,
   ) {
-    this.cluster = new WatchedCluster(design.cluster, cells, nodes);
-    this.#readDocuments = cells.noteOf(once, 'documents');
+    this.cluster = new TrackedCluster(design.cluster, tracker, nodes);
+    this.#readDocuments = tracker.cellRecorder(singletonTable, 'documents');
   }
 
   get documents(): Design['documents'] {
@@ -64,10 +64,10 @@ export const collectionNames = [
 ] as const satisfies readonly (keyof Cluster)[];
 
 /** Records that a key was read. */
-type Note = (key: string) => void;
+type RecordRead = (key: string) => void;
 
 /** A cluster that records everything that is read from it. */
-export class WatchedCluster implements Cluster {
+export class TrackedCluster implements Cluster {
   readonly #cluster: Cluster;
   readonly #readSettings: () => void;
   readonly #readVersion: () => void;
@@ -94,15 +94,15 @@ export class WatchedCluster implements Cluster {
   readonly scenarios: Cluster['scenarios'];
   readonly paths: PathIndex;
 
-  constructor(cluster: Cluster, cells: Notes, nodes: NodeWatch) {
+  constructor(cluster: Cluster, tracker: ReadRecorder, nodes: NodeTracker) {
     const watched = <T>(table: string, collection: Collection<T>): Collection<T> =>
-      new WatchedCollection(collection, table, cells);
+      new TrackedCollection(collection, table, tracker);
     this.#cluster = cluster;
-    this.#readSettings = cells.noteOf(once, 'settings');
-    this.#readVersion = cells.noteOf(once, 'version');
-    this.#readVolumes = cells.noteOf('volumes', whole);
-    this.#readDocuments = cells.noteOf(once, 'documents');
-    this.#readNodeNames = cells.noteOf('nodes', spelling);
+    this.#readSettings = tracker.cellRecorder(singletonTable, 'settings');
+    this.#readVersion = tracker.cellRecorder(singletonTable, 'version');
+    this.#readVolumes = tracker.cellRecorder('volumes', wholeTableKey);
+    this.#readDocuments = tracker.cellRecorder(singletonTable, 'documents');
+    this.#readNodeNames = tracker.cellRecorder('nodes', spellingKey);
     this.networks = watched('networks', cluster.networks);
     this.nodes = nodes(cluster.nodes);
     this.sites = watched('sites', cluster.sites);
@@ -121,7 +121,7 @@ export class WatchedCluster implements Cluster {
     this.guestClusters = watched('guestClusters', cluster.guestClusters);
     this.nlbClusters = watched('nlbClusters', cluster.nlbClusters);
     this.scenarios = watched('scenarios', cluster.scenarios);
-    this.paths = new WatchedPaths(cluster.paths, cells);
+    this.paths = new TrackedPaths(cluster.paths, tracker);
   }
 
   get name(): Cluster['name'] {
@@ -171,21 +171,21 @@ export class WatchedCluster implements Cluster {
   }
 }
 
-class WatchedCollection<T> implements Collection<T> {
-  readonly #read: Note;
-  readonly #readSpelling: Note;
+class TrackedCollection<T> implements Collection<T> {
+  readonly #read: RecordRead;
+  readonly #readSpelling: RecordRead;
   readonly #readWhole: () => void;
   readonly #readNames: () => void;
 
   constructor(
     private readonly collection: Collection<T>,
     table: string,
-    cells: Notes,
+    tracker: ReadRecorder,
   ) {
-    this.#read = cells.readerOf(table);
-    this.#readSpelling = cells.readerOf(spellingsOf(table));
-    this.#readWhole = cells.noteOf(table, whole);
-    this.#readNames = cells.noteOf(table, spelling);
+    this.#read = tracker.tableRecorder(table);
+    this.#readSpelling = tracker.tableRecorder(spellingTableOf(table));
+    this.#readWhole = tracker.cellRecorder(table, wholeTableKey);
+    this.#readNames = tracker.cellRecorder(table, spellingKey);
   }
 
   get all(): readonly T[] {
@@ -209,7 +209,7 @@ class WatchedCollection<T> implements Collection<T> {
   }
 }
 
-class WatchedPaths implements PathIndex {
+class TrackedPaths implements PathIndex {
   readonly byPath: PathIndex['byPath'];
   readonly allByPath: PathIndex['allByPath'];
   readonly byGuid: PathIndex['byGuid'];
@@ -218,14 +218,14 @@ class WatchedPaths implements PathIndex {
   readonly #readDeepest: () => void;
   readonly #readVolumes: () => void;
 
-  constructor(paths: PathIndex, cells: Notes) {
+  constructor(paths: PathIndex, tracker: ReadRecorder) {
     this.#paths = paths;
-    this.#readDeepest = cells.noteOf('volumes', deepest);
-    this.#readVolumes = cells.noteOf('volumes', whole);
-    this.byPath = new WatchedLookUp(paths.byPath, cells.readerOf('byPath'));
-    this.allByPath = new WatchedLookUp(paths.allByPath, cells.readerOf('byPath'));
-    this.byGuid = new WatchedLookUp(paths.byGuid, cells.readerOf('byGuid'));
-    this.drives = new WatchedLookUp(paths.drives, cells.readerOf('drives'));
+    this.#readDeepest = tracker.cellRecorder('volumes', volumeDepthKey);
+    this.#readVolumes = tracker.cellRecorder('volumes', wholeTableKey);
+    this.byPath = new TrackedLookup(paths.byPath, tracker.tableRecorder('byPath'));
+    this.allByPath = new TrackedLookup(paths.allByPath, tracker.tableRecorder('byPath'));
+    this.byGuid = new TrackedLookup(paths.byGuid, tracker.tableRecorder('byGuid'));
+    this.drives = new TrackedLookup(paths.drives, tracker.tableRecorder('drives'));
   }
 
   get deepest(): number {
@@ -239,14 +239,14 @@ class WatchedPaths implements PathIndex {
   }
 }
 
-interface LookUp<T> {
+interface Lookup<T> {
   get(key: string): T | undefined;
 }
 
-class WatchedLookUp<T> implements LookUp<T> {
+class TrackedLookup<T> implements Lookup<T> {
   constructor(
-    private readonly from: LookUp<T>,
-    private readonly read: Note,
+    private readonly from: Lookup<T>,
+    private readonly read: RecordRead,
   ) {}
 
   get(key: string): T | undefined {
@@ -256,59 +256,59 @@ class WatchedLookUp<T> implements LookUp<T> {
 }
 
 /** Keys of cells that represent a whole table, and the spelling of all its names. */
-export const whole = '*';
-export const spelling = '#';
+export const wholeTableKey = '*';
+export const spellingKey = '#';
 /** Key of the cell for the maximum depth of volume paths. */
-export const deepest = 'deepest';
+export const volumeDepthKey = 'deepest';
 /** Name of the table for values that exist only once in a design, such as its files and the settings of its cluster. */
-export const once = 'once';
+export const singletonTable = 'once';
 
 /** Returns the name of the table that contains the spelling of names in another table. */
-export function spellingsOf(table: string): string {
+export function spellingTableOf(table: string): string {
   return `${table} spelling`;
 }
 
 /**
  * Maximum number of nodes that a task can read individually. If it reads more, it is recorded as a reader of all nodes.
  */
-const mostApart = 12;
+const maxIndividualReads = 12;
 
 /** Wraps the nodes of one version of a design, to record what is read from them. */
-export type NodeWatch = (nodes: Collection<ClusterNode>) => Collection<ClusterNode>;
+export type NodeTracker = (nodes: Collection<ClusterNode>) => Collection<ClusterNode>;
 
 /**
  * Records which nodes are read, over several versions of a design. Thousands of groups use the names of nodes, but few
  * use their other properties. Names are therefore not recorded for each node. The wrapper of a node stays the same
  * object as long as the node does.
  */
-export function createNodeWatch(cells: Notes): NodeWatch {
-  const read = cells.readerOf('nodes');
-  const readNames = cells.noteOf('nodes', spelling);
-  const readSpelling = cells.readerOf(spellingsOf('nodes'));
+export function createNodeTracker(tracker: ReadRecorder): NodeTracker {
+  const read = tracker.tableRecorder('nodes');
+  const readNames = tracker.cellRecorder('nodes', spellingKey);
+  const readSpelling = tracker.tableRecorder(spellingTableOf('nodes'));
   const wrappers = new WeakMap<ClusterNode, ClusterNode>();
-  let turn = -1;
-  let looks = 0;
+  let runId = -1;
+  let readCount = 0;
   let last = '';
 
-  const look = (key: string): void => {
-    if (turn !== cells.turn()) looks = 0;
+  const recordRead = (key: string): void => {
+    if (runId !== tracker.runId()) readCount = 0;
     else if (last === key) return;
-    turn = cells.turn();
+    runId = tracker.runId();
     last = key;
-    looks += 1;
-    read(looks > mostApart ? whole : key);
+    readCount += 1;
+    read(readCount > maxIndividualReads ? wholeTableKey : key);
   };
   const wrapperOf = (node: ClusterNode): ClusterNode => {
     const known = wrappers.get(node);
     if (known) return known;
-    const made = new StandIn(node, look);
-    wrappers.set(node, made);
-    return made;
+    const wrapper = new TrackedNode(node, recordRead);
+    wrappers.set(node, wrapper);
+    return wrapper;
   };
-  return (nodes) => new WatchedNodes(nodes, wrapperOf, readNames, readSpelling);
+  return (nodes) => new TrackedNodes(nodes, wrapperOf, readNames, readSpelling);
 }
 
-class StandIn implements ClusterNode {
+class TrackedNode implements ClusterNode {
   readonly kind = 'node';
   readonly name: string;
   readonly key: string;
@@ -316,7 +316,7 @@ class StandIn implements ClusterNode {
 
   constructor(
     private readonly node: ClusterNode,
-    private readonly look: (key: string) => void,
+    private readonly recordRead: (key: string) => void,
   ) {
     this.name = node.name;
     this.key = node.key;
@@ -324,37 +324,37 @@ class StandIn implements ClusterNode {
   }
 
   get values(): ClusterNode['values'] {
-    this.look(this.key);
+    this.recordRead(this.key);
     return this.node.values;
   }
 
   get adapters(): ClusterNode['adapters'] {
-    this.look(this.key);
+    this.recordRead(this.key);
     return this.node.adapters;
   }
 
   get cacheReserve(): number {
-    this.look(this.key);
+    this.recordRead(this.key);
     return this.node.cacheReserve;
   }
 
   get adapterNetworks(): ClusterNode['adapterNetworks'] {
-    this.look(this.key);
+    this.recordRead(this.key);
     return this.node.adapterNetworks;
   }
 
   get block(): ClusterNode['block'] {
-    this.look(this.key);
+    this.recordRead(this.key);
     return this.node.block;
   }
 
   get declaration(): ClusterNode['declaration'] {
-    this.look(this.key);
+    this.recordRead(this.key);
     return this.node.declaration;
   }
 }
 
-class WatchedNodes implements Collection<ClusterNode> {
+class TrackedNodes implements Collection<ClusterNode> {
   #all: readonly ClusterNode[] | undefined;
 
   constructor(

@@ -6,8 +6,8 @@ import type { Checked } from '../facts/types';
 
 export type AffinityKind = NonNullable<AffinityRule['values']['kind']>;
 
-/** Where each kind of affinity rule wants its groups. */
-export const wishes: Readonly<Record<AffinityKind, string>> = {
+/** The placement that each kind of affinity rule asks for, as a phrase for messages. */
+export const affinityPhrases: Readonly<Record<AffinityKind, string>> = {
   same_node: 'on the same node',
   different_node: 'on different nodes',
   same_fault_domain: 'in the same fault domain',

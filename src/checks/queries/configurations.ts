@@ -12,11 +12,11 @@ import {
 import { nearest } from '../../util/text';
 import type { Checked } from '../facts/types';
 import { requires, termsOf } from './dependencies';
-import { filesOf } from './files';
+import { filesOfResource } from './files';
 
 /** Returns the configurations of a group that no virtual machine uses. */
 export function freeConfigurations({ facts }: Checked, group: Group): readonly VirtualMachineConfiguration[] {
-  return group.resources.filter(isConfiguration).filter((one) => facts.claims(one.key).length === 0);
+  return group.resources.filter(isConfiguration).filter((one) => facts.configurationUsers(one.key).length === 0);
 }
 
 /**
@@ -45,13 +45,17 @@ export function orphanConfigurations(design: Checked, group: Group): readonly Vi
   const free = freeConfigurations(design, group);
   if (free.length === 0) return [];
   const meant = new Set(
-    group.resources.filter(isVirtualMachine).flatMap((machine) => meantBy(design, group, machine) ?? []),
+    group.resources.filter(isVirtualMachine).flatMap((machine) => likelyConfiguration(design, group, machine) ?? []),
   );
   return free.filter((one) => !meant.has(one));
 }
 
 /** Returns the configuration that a virtual machine without a valid one is likely to need. */
-function meantBy(design: Checked, group: Group, machine: VirtualMachine): VirtualMachineConfiguration | undefined {
+function likelyConfiguration(
+  design: Checked,
+  group: Group,
+  machine: VirtualMachine,
+): VirtualMachineConfiguration | undefined {
   const ref = machine.values.configuration;
   const named = ref && design.cluster.resources.get(ref.key);
   if (named && isConfiguration(named)) return undefined;
@@ -85,7 +89,7 @@ export function ownResources(design: Checked, group: Group, machine: VirtualMach
 
 /** Returns the keys of the dependencies of a resource, of the disks with its files, and of its pass-through disks. */
 function keysUsedBy(design: Checked, resource: Resource): ReadonlySet<string> {
-  const files = filesOf(design, resource).flatMap(({ resolution }) =>
+  const files = filesOfResource(design, resource).flatMap(({ resolution }) =>
     resolution.kind === 'volume' ? [resolution.disk.key] : [],
   );
   const handed = isVirtualMachine(resource) ? resource.passthroughDisks.map(({ disk }) => disk.key) : [];

@@ -59,7 +59,7 @@ function leadsTo(cluster: Cluster, resources: readonly string[], provider: strin
  * Returns the keys of the resources that must be online before one of `terms`, each with the first term that depends on
  * it.
  */
-export function impliedBy(cluster: Cluster, terms: readonly Ref[]): ReadonlyMap<string, Ref> {
+export function indirectProviders(cluster: Cluster, terms: readonly Ref[]): ReadonlyMap<string, Ref> {
   const implied = new Map<string, Ref>();
   for (const term of terms) {
     const open = [...neededBy(cluster.resources.get(term.key)?.values.depends_on)];

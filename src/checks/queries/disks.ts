@@ -20,11 +20,11 @@ import { storagesOf } from '../../model/replicas';
 import { shareOfPath } from '../../model/shares';
 import { hasKnownNetworks } from '../../model/single-paths';
 import type { DisksOfGroup, Checked } from '../facts/types';
-import { figures } from '../phrases';
-import { filesOf } from './files';
+import { thresholds } from '../phrases';
+import { filesOfResource } from './files';
 
 /** The role of a disk in the cluster. */
-export type Home =
+export type DiskHome =
   /** Not managed by the cluster. */
   | { readonly kind: 'unclustered' }
   /** A Cluster Shared Volume: accessible on every node and not owned by a group. */
@@ -38,7 +38,7 @@ export type Home =
   | { readonly kind: 'group'; readonly group: Group; readonly resource: Resource };
 
 /** Returns how a disk belongs to the cluster. */
-export function diskHomeOf(cluster: Cluster, disk: Disk): Home {
+export function diskHomeOf(cluster: Cluster, disk: Disk): DiskHome {
   if (kindOfStorage(cluster, disk) === 'smb') return { kind: 'share' };
   if (!disk.values.clustered) return { kind: 'unclustered' };
   if (disk.values.shared_volume) return { kind: 'shared' };
@@ -93,7 +93,7 @@ export function groupsOnDisk({ cluster, facts }: Checked, disk: Disk): readonly 
  * Returns the group with which a disk moves: that of its resource, or the one with files on it, which needs the
  * resource. Undefined if there is neither, or if no group can own the disk.
  */
-export function groupOfDisk(design: Checked, disk: Disk): Group | undefined {
+export function groupMovingDisk(design: Checked, disk: Disk): Group | undefined {
   const home = diskHomeOf(design.cluster, disk);
   return home.kind === 'group' ? home.group : groupsOnDisk(design, disk)[0];
 }
@@ -121,8 +121,8 @@ export function isLettered({ path }: Volume): boolean {
 }
 
 /** Returns the number of drive letters that a node has for clustered volumes. */
-export function lettersFree(node: ClusterNode): number {
-  return figures.letters - figures.lettersTaken - new Set(driveKeysOf(node)).size;
+export function freeLetterCount(node: ClusterNode): number {
+  return thresholds.letters - thresholds.lettersTaken - new Set(driveKeysOf(node)).size;
 }
 
 /** The volume that contains a mount point: on another disk, or a local drive of the nodes. */
@@ -148,7 +148,7 @@ export function mountHostOf(cluster: Cluster, volume: Volume): MountHost | undef
 }
 
 /** Checks whether only one of a mounted volume and the volume with its mount point is clustered. */
-export function isMountFault(cluster: Cluster, volume: Volume): boolean {
+export function isMountHalfClustered(cluster: Cluster, volume: Volume): boolean {
   const host = mountHostOf(cluster, volume);
   const isClustered = cluster.disks.get(volume.disk)?.values.clustered;
   if (!host || host.kind === 'unknown' || isClustered === undefined) return false;
@@ -159,13 +159,13 @@ export function isMountFault(cluster: Cluster, volume: Volume): boolean {
  * Returns the beginning of paths on a volume: its letter or folder, or the GUID of the cluster. Undefined if it has
  * neither.
  */
-function rootOf({ path, values }: Volume): string | undefined {
+function volumeRootOf({ path, values }: Volume): string | undefined {
   if (path) return path.text;
   return values.guid === undefined ? undefined : `\\\\?\\Volume{${values.guid.replaceAll(/[{}]/g, '')}}`;
 }
 
 function rootsOn(disks: readonly (Disk | undefined)[]): readonly string[] {
-  return disks.flatMap((disk) => disk?.volumes ?? []).flatMap((volume) => rootOf(volume) ?? []);
+  return disks.flatMap((disk) => disk?.volumes ?? []).flatMap((volume) => volumeRootOf(volume) ?? []);
 }
 
 /** Returns how paths of a group can begin: on volumes of its disks and on Cluster Shared Volumes. */
@@ -184,7 +184,7 @@ export function withoutRoot(path: string): string {
  * Checks whether some nodes have no path to a storage. A list with an undeclared name is already reported, and may be complete once this is
  * fixed.
  */
-export function isPartial(cluster: Cluster, storage: Storage): boolean {
+export function isPartlyConnected(cluster: Cluster, storage: Storage): boolean {
   const [nodes, networks] = [storage.values.nodes, pathNetworksOf(storage)];
   if (!nodes && networks.length === 0) return false;
   const isWhole =
@@ -214,7 +214,7 @@ function disksUsed(design: Checked, group: Group): ReadonlySet<Disk> {
     if (isVirtualMachine(resource)) {
       for (const { disk } of resource.passthroughDisks) disks.add(cluster.disks.get(disk.key));
     }
-    for (const { path, resolution, role } of filesOf(design, resource)) {
+    for (const { path, resolution, role } of filesOfResource(design, resource)) {
       if (resolution.kind === 'share') disks.add(shareOfPath(cluster, path.text));
       if (resolution.kind !== 'volume') continue;
       const home = diskHomeOf(cluster, resolution.disk);

@@ -33,8 +33,8 @@ export function allGroupsIn(bound: BoundDeclaration): readonly Group[] {
 }
 
 /** Returns the virtual machines in a declaration that belong to no group. */
-export function looseMachinesIn(bound: BoundDeclaration): readonly VirtualMachine[] {
-  return bound.parts.looseMachines;
+export function standaloneMachinesIn(bound: BoundDeclaration): readonly VirtualMachine[] {
+  return bound.parts.standaloneMachines;
 }
 
 /** Returns the virtual machines in a declaration, in groups of the host cluster and outside groups. */

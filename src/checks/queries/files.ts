@@ -16,8 +16,8 @@ import { guidInPath, resolveInGroup, resolvePath, type Resolution } from '../../
 import type { PathValue } from '../../model/values';
 import { ofEach, together } from '../../util/arrays';
 import type { ClusteredFile, Checked, StoredPath } from '../facts/types';
-import { namesOfSome } from '../phrases';
-import { groupsIn, looseMachinesIn, machinesIn, ofResources } from './elements';
+import { formatSomeNames } from '../phrases';
+import { groupsIn, standaloneMachinesIn, machinesIn, ofResources } from './elements';
 
 /**
  * Resolves the paths of a resource's files. Returns nothing for resources other than virtual machines and
@@ -44,7 +44,7 @@ export function hasFiles(resource: Resource): resource is ClusteredFile['resourc
 }
 
 /** Returns the files of a resource. Returns nothing for resources other than virtual machines and configurations. */
-export function filesOf({ facts }: Pick<Checked, 'facts'>, resource: Resource): readonly ClusteredFile[] {
+export function filesOfResource({ facts }: Pick<Checked, 'facts'>, resource: Resource): readonly ClusteredFile[] {
   if (!hasFiles(resource)) return none;
   const files = facts.files(resource.key);
   // Another resource may have the same name by mistake.
@@ -53,7 +53,7 @@ export function filesOf({ facts }: Pick<Checked, 'facts'>, resource: Resource): 
 
 /** Returns the files of all groups of the host cluster in a declaration. */
 export function filesIn(bound: BoundDeclaration, design: Pick<Checked, 'facts'>): readonly ClusteredFile[] {
-  return ofResources(bound, hasFiles, (resource) => filesOf(design, resource));
+  return ofResources(bound, hasFiles, (resource) => filesOfResource(design, resource));
 }
 
 function pathsOf(
@@ -78,12 +78,12 @@ export function storedPathsIn(
   bound: BoundDeclaration,
   design: Pick<Checked, 'cluster' | 'facts'>,
 ): readonly StoredPath[] {
-  const loose = ofEach(looseMachinesIn(bound), (machine) => loosePathsOf(machine, design.cluster));
+  const loose = ofEach(standaloneMachinesIn(bound), (machine) => standalonePathsOf(machine, design.cluster));
   return together(filesIn(bound, design), loose);
 }
 
 /** Returns the paths of a virtual machine outside groups. */
-export function loosePathsOf({ vhds, values }: VirtualMachine, cluster: Cluster): readonly StoredPath[] {
+export function standalonePathsOf({ vhds, values }: VirtualMachine, cluster: Cluster): readonly StoredPath[] {
   const parents = vhds.map((vhd) => vhd.values.parent);
   return [
     ...vhds.map((vhd) => ({ path: vhd.path, vhd })),
@@ -92,21 +92,21 @@ export function loosePathsOf({ vhds, values }: VirtualMachine, cluster: Cluster)
 }
 
 /** Returns the declared parent of a differencing disk; undefined if it has none or the file is not declared. */
-function parentOf({ values }: Vhd, { facts }: Checked): Vhd | undefined {
+function parentVhdOf({ values }: Vhd, { facts }: Checked): Vhd | undefined {
   return values.parent && facts.vhds(values.parent.text.toLowerCase())[0];
 }
 
 /** Returns a disk and its declared ancestors without duplicates, so that a cycle ends. */
-export function chainOf(vhd: Vhd, design: Checked): readonly Vhd[] {
+export function vhdChainOf(vhd: Vhd, design: Checked): readonly Vhd[] {
   const chain = new Set<Vhd>();
-  for (let link: Vhd | undefined = vhd; link && !chain.has(link); link = parentOf(link, design)) chain.add(link);
+  for (let link: Vhd | undefined = vhd; link && !chain.has(link); link = parentVhdOf(link, design)) chain.add(link);
   return [...chain];
 }
 
 /** Checks whether a disk is its own ancestor. */
-export function isInRing(vhd: Vhd, design: Checked): boolean {
+export function isOwnAncestor(vhd: Vhd, design: Checked): boolean {
   const own = vhd.path.text.toLowerCase();
-  return chainOf(vhd, design).some(({ values }) => values.parent?.text.toLowerCase() === own);
+  return vhdChainOf(vhd, design).some(({ values }) => values.parent?.text.toLowerCase() === own);
 }
 
 /** Checks whether a path refers to a file, and not only to a volume or folder. */
@@ -115,7 +115,7 @@ export function namesFile(path: string): boolean {
 }
 
 /** A path of a virtual machine's file, and the element that cannot start without it. */
-export interface MachineFile {
+export interface MachineFileUse {
   readonly path: PathValue;
   readonly user: string;
 }
@@ -124,8 +124,8 @@ export interface MachineFile {
  * Returns the paths of virtual hard disks, parent disks and configurations in a declaration, including virtual machines
  * outside groups.
  */
-export function machineFilesIn(bound: BoundDeclaration): readonly MachineFile[] {
-  const files: MachineFile[] = [];
+export function machineFilesIn(bound: BoundDeclaration): readonly MachineFileUse[] {
+  const files: MachineFileUse[] = [];
   const add = (path: PathValue | undefined, user: string): void => {
     if (path) files.push({ path, user });
   };
@@ -143,7 +143,7 @@ export function machineFilesIn(bound: BoundDeclaration): readonly MachineFile[] 
 }
 
 /** Removes the braces from a GUID. */
-function bare(guid: string): string {
+function withoutBraces(guid: string): string {
   return guid.replace(/^\{|\}$/g, '');
 }
 
@@ -156,15 +156,15 @@ export function managedPath(path: string, volume: Volume): string | undefined {
   const guid = guidInPath(path);
   if (guid === undefined) return path;
   const managed = volume.values.guid;
-  if (managed !== undefined) return path.replace(guid, bare(managed));
+  if (managed !== undefined) return path.replace(guid, withoutBraces(managed));
   return volume.path && path.replace(/^[^}]*\}/, () => volume.path?.text ?? '');
 }
 
 /**
  * Returns a text such as `D:, a local drive of HV-01` or, for all nodes, `C:, a local drive of each node by itself`.
  */
-export function localText(cluster: Cluster, { drive, nodes }: Extract<Resolution, { kind: 'local' }>): string {
+export function describeLocalDrive(cluster: Cluster, { drive, nodes }: Extract<Resolution, { kind: 'local' }>): string {
   const owners = cluster.nodes.all.filter((node) => nodes.includes(node.key));
   const everywhere = owners.length === cluster.nodes.all.length && owners.length > 1;
-  return `${drive}, a local drive of ${everywhere ? 'each node' : namesOfSome(owners)}`;
+  return `${drive}, a local drive of ${everywhere ? 'each node' : formatSomeNames(owners)}`;
 }

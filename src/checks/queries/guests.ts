@@ -7,37 +7,37 @@ import type { ClusterNode, GuestCluster, NlbCluster, VirtualMachine } from '../.
 import { startingNode } from '../../model/owners';
 import type { Ref } from '../../model/values';
 import { elementsIn } from './elements';
-import { headerOf, isBroken, isUnreadable, writtenValueOf } from './syntax';
+import { headerOf, hasSyntaxErrors, isUnreadable, writtenValueOf } from './syntax';
 
 /** A guest cluster or NLB cluster. */
-export type GuestTeam = GuestCluster | NlbCluster;
+export type GuestOrNlbCluster = GuestCluster | NlbCluster;
 
 /** Returns the guest clusters and NLB clusters in a declaration whose members can be read. */
-export function teamsIn(bound: BoundDeclaration): readonly GuestTeam[] {
+export function guestAndNlbClustersIn(bound: BoundDeclaration): readonly GuestOrNlbCluster[] {
   return [...elementsIn(bound, 'guest_cluster'), ...elementsIn(bound, 'nlb_cluster')].filter(
     (team) => !isUnreadable(team, 'members') && team.values.members !== undefined,
   );
 }
 
 /** Returns the name for members: nodes of a guest cluster, hosts of an NLB cluster. */
-export function guestRoleOf({ kind }: GuestTeam): 'node' | 'host' {
+export function guestRoleOf({ kind }: GuestOrNlbCluster): 'node' | 'host' {
   return kind === 'guest_cluster' ? 'node' : 'host';
 }
 
 /** Returns the names of the members without duplicates. */
-export function memberRefs(team: GuestTeam): readonly Ref[] {
+export function memberRefs(team: GuestOrNlbCluster): readonly Ref[] {
   return [...new Map((team.values.members ?? []).map((ref) => [ref.key, ref])).values()];
 }
 
 /** Returns the host of a virtual machine at the start of a run; undefined if the cluster selects it. */
-export function startOf(cluster: Cluster, machine: VirtualMachine): ClusterNode | undefined {
+export function initialHostOf(cluster: Cluster, machine: VirtualMachine): ClusterNode | undefined {
   const group = cluster.groups.get(machine.group);
   return group ? startingNode(cluster, group) : cluster.nodes.get(machine.values.host?.key);
 }
 
 /** Returns the place of the list of members. */
-export function membersPlace(team: GuestTeam): Place {
-  return isBroken(team.declaration) ? headerOf(team) : writtenValueOf(team, 'members');
+export function membersPlace(team: GuestOrNlbCluster): Place {
+  return hasSyntaxErrors(team.declaration) ? headerOf(team) : writtenValueOf(team, 'members');
 }
 
 /** A guest operating system, as far as its name is known. */
@@ -71,7 +71,7 @@ const known: readonly Known[] = [
 ];
 
 /** Finds the operating system for a name such as `Windows Server 2008 R2`; undefined if it is unknown. */
-export function systemOf(text: string): GuestSystem | undefined {
+export function guestSystemOf(text: string): GuestSystem | undefined {
   const lower = text.toLowerCase().replaceAll(/[®™]|\s+/g, ' ');
   for (const { name, kind, generation } of known) {
     const found = name.exec(lower);

@@ -9,10 +9,10 @@ import { machineMb, nodeMb } from '../../model/memory';
 import { nodesThatCanTake, startingMachines } from '../../model/owners';
 import { setAttribute } from '../edits/text';
 import type { Checked } from '../facts/types';
-import { isBroken } from './syntax';
+import { hasSyntaxErrors } from './syntax';
 
 /** Checks whether a node is up at the start, with a declared amount of memory. */
-export function isInService({ values }: Pick<ClusterNode, 'values'>): boolean {
+export function isUpAtStart({ values }: Pick<ClusterNode, 'values'>): boolean {
   return values.state === 'up' && values.memory !== undefined;
 }
 
@@ -30,7 +30,7 @@ export function loadMb({ facts }: Checked, { key }: Pick<ClusterNode, 'key'>): n
 const taken = new WeakMap<Group, number>();
 
 /** Returns the memory in MB that the virtual machines of a group use at the start. */
-export function groupMb(group: Group): number {
+export function groupMbAtStart(group: Group): number {
   const known = taken.get(group);
   if (known !== undefined) return known;
   const sum = startingMachines(group).reduce((total, machine) => total + machineMb(machine), 0);
@@ -54,12 +54,12 @@ export function nodesWithFreeMemory(
   taken: ReadonlyMap<ClusterNode, number>,
 ): readonly { readonly node: ClusterNode; readonly freeMb: number }[] {
   return nodesThatCanTake(design.cluster, group)
-    .filter((node) => node !== from && isInService(node))
+    .filter((node) => node !== from && isUpAtStart(node))
     .map((node) => ({ node, freeMb: nodeMb(node) - loadMb(design, node) - (taken.get(node) ?? 0) }))
     .sort((one, other) => other.freeMb - one.freeMb);
 }
 
 /** Returns the edit that lets a group start on a node; undefined if its declaration has syntax errors. */
 export function startOn(group: Group, node: ClusterNode): Edit | undefined {
-  return isBroken(group.declaration) ? undefined : setAttribute(group, 'owner', writeName(node.name));
+  return hasSyntaxErrors(group.declaration) ? undefined : setAttribute(group, 'owner', writeName(node.name));
 }

@@ -5,7 +5,7 @@ import { subjectKinds } from '../../language/schema/actions';
 import type { RefKind } from '../../language/schema/types';
 import type { AtStatement, ExpectStatement, SubjectPhrase, Word } from '../../language/tree';
 import type { BoundDeclaration } from '../../model/bind/declaration';
-import { alone } from '../../model/bind/report';
+import { singleNamespaces } from '../../model/bind/report';
 import type { Cluster, Collection } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { Group, GuestCluster, Quorum } from '../../model/elements';
@@ -198,7 +198,7 @@ export function spellingOf({ cluster }: Pick<Design, 'cluster'>, { namespaces, r
 }
 
 /** Returns the element that a reference refers to; undefined if it is not declared. */
-export function meaningOf(names: NameIndex, reference: Reference): DeclaredName | undefined {
+export function resolveReference(names: NameIndex, reference: Reference): DeclaredName | undefined {
   for (const namespace of reference.namespaces) {
     const found = names.find(namespace, reference.ref.key);
     if (found) return found;
@@ -214,7 +214,7 @@ export function referencesIn(bound: BoundDeclaration, design: Design): readonly 
   const result: Reference[] = [...bound.uses];
   for (const quorum of quorumsIn(bound, design)) {
     const ref = witnessDisk(quorum);
-    if (ref) result.push({ ref, namespaces: alone.disk, attribute: 'witness' });
+    if (ref) result.push({ ref, namespaces: singleNamespaces.disk, attribute: 'witness' });
   }
   const names = nameIndexOf(design);
   for (const scenario of elementsIn(bound, 'scenario')) {
@@ -237,21 +237,21 @@ function quorumsIn(bound: BoundDeclaration, { cluster }: Design): readonly Quoru
 }
 
 const slots: Readonly<Record<string, readonly Namespace[]>> = {
-  NODE: alone.node,
-  NODES: alone.node,
-  DISK: alone.disk,
-  STORAGE: alone.storage,
-  NETWORK: alone.network,
-  SITE: alone.site,
-  RACK: alone.rack,
-  SWITCH: alone.switch,
-  SERVER: alone.server,
+  NODE: singleNamespaces.node,
+  NODES: singleNamespaces.node,
+  DISK: singleNamespaces.disk,
+  STORAGE: singleNamespaces.storage,
+  NETWORK: singleNamespaces.network,
+  SITE: singleNamespaces.site,
+  RACK: singleNamespaces.rack,
+  SWITCH: singleNamespaces.switch,
+  SERVER: singleNamespaces.server,
   ADAPTER: ['adapter'],
   NAME: ['disk', 'resource'],
   REPLICA: ['storage', 'node', 'virtual_machine'],
-  RESOURCE: alone.resource,
-  GROUP: alone.group,
-  VIRTUAL_MACHINE: alone.virtual_machine,
+  RESOURCE: singleNamespaces.resource,
+  GROUP: singleNamespaces.group,
+  VIRTUAL_MACHINE: singleNamespaces.virtual_machine,
   WORKLOAD: ['workload'],
 };
 
@@ -268,7 +268,7 @@ function targetsOf(statement: AtStatement, names: NameIndex): readonly Namespace
       block.span.start <= place.span.start &&
       place.span.end <= block.span.end,
   );
-  return isGuest === true ? owners : alone.node;
+  return isGuest === true ? owners : singleNamespaces.node;
 }
 
 function inStatement(

@@ -13,12 +13,12 @@ import {
 import { requireAll } from '../edits/dependency';
 import { addDiskResources } from '../edits/resources';
 import type { ClusteredFile, Checked } from '../facts/types';
-import { failsToStart } from '../phrases';
+import { describeFailedStart } from '../phrases';
 import type { Found } from '../rule';
 import { requires, waitsFor } from './dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from './disks';
-import { filesOf } from './files';
-import { headerOf, isBroken, isUnreadable, labelOf } from './syntax';
+import { filesOfResource } from './files';
+import { headerOf, hasSyntaxErrors, isUnreadable, labelOf } from './syntax';
 
 type Stored = VirtualMachine | VirtualMachineConfiguration;
 
@@ -50,7 +50,8 @@ export function missingDisks(design: Checked, group: Group, resource: Stored): r
     if (requires(resource.values.depends_on, provider.toLowerCase())) continue;
     result.push({ disk, use: useOf(first, disk, resource), provider, isAvailable });
   }
-  const isUnknown = result.length > 0 && (isBroken(resource.declaration) || isUnreadable(resource, 'depends_on'));
+  const isUnknown =
+    result.length > 0 && (hasSyntaxErrors(resource.declaration) || isUnreadable(resource, 'depends_on'));
   return isUnknown ? [] : result;
 }
 
@@ -61,7 +62,7 @@ export function missingDisks(design: Checked, group: Group, resource: Stored): r
 function disksUsed(design: Checked, resource: Stored): ReadonlyMap<Disk, ClusteredFile | PassthroughDisk> {
   const { cluster } = design;
   const uses = new Map<Disk, ClusteredFile | PassthroughDisk>();
-  for (const file of filesOf(design, resource)) {
+  for (const file of filesOfResource(design, resource)) {
     const { resolution } = file;
     if (resolution.kind === 'volume' && !uses.has(resolution.disk)) uses.set(resolution.disk, file);
   }
@@ -115,8 +116,8 @@ export function missingDisk(
   const preferred = !isAvailable || isBuiltIn(cluster, disk);
   const fixes: readonly Fix[] = edits ? [{ title, preferred, edits }] : [];
   const what = isAvailable
-    ? `and the disk is in Available Storage, not in group ${group.name}: ${failsToStart(cluster, group, machine)}, because the disk does not move with it`
-    : `so it may come online before the disk: ${failsToStart(cluster, group, machine)}`;
+    ? `and the disk is in Available Storage, not in group ${group.name}: ${describeFailedStart(cluster, group, machine)}, because the disk does not move with it`
+    : `so it may come online before the disk: ${describeFailedStart(cluster, group, machine)}`;
   return {
     message: `${resource.name} does not depend on disk ${disk.name}, which contains ${holds(needed, resource)}, ${what}.`,
     place: headerOf(resource),

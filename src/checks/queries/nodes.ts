@@ -10,7 +10,7 @@ import { hasKnownNetworks } from '../../model/single-paths';
 import { addToList, attributeIn, attributeText, insertStatements } from '../edits/text';
 
 /** A node as declared. */
-export type DeclaredNode = DeclaredElements['node'];
+export type NodeDeclaration = DeclaredElements['node'];
 
 /** Lists of installed components. If such a list is missing, everything is assumed to be installed. */
 type Installed = 'features' | 'updates';
@@ -28,12 +28,12 @@ export function isSameInstalled(one: string, other: string): boolean {
 }
 
 /** Checks whether a node has a list of installed components that does not contain the item. */
-export function lacks({ values }: DeclaredNode, list: Installed, item: string): boolean {
+export function lacksInstalled({ values }: NodeDeclaration, list: Installed, item: string): boolean {
   return values[list] !== undefined && !values[list].some((one) => isSameInstalled(one, item));
 }
 
 /** Adds items to a list of a node. A node that inherits the list from `defaults` gets a list of its own. */
-export function install(node: DeclaredNode, list: Installed, items: readonly string[]): Edit {
+export function addInstalled(node: NodeDeclaration, list: Installed, items: readonly string[]): Edit {
   const write = (text: string): string => (isBareName(text) && list === 'features' ? text : writeString(text));
   const written = attributeIn(node.block, list)?.value;
   if (written?.kind === 'list') return addToList(node.declaration, written, items.map(write));

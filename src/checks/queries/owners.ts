@@ -37,14 +37,14 @@ export function possibleCandidates(cluster: Cluster, group: Group): readonly Own
 }
 
 /** Possible owners of a group, those of them connected to the networks of its IP addresses, and the addresses that exclude others. */
-export interface Connected {
+export interface ConnectedOwners {
   readonly possible: readonly OwnerCandidate[];
   readonly nodes: readonly OwnerCandidate[];
   readonly addresses: readonly Resource[];
 }
 
 /** Returns which possible owners are connected to the networks of the group's IP addresses. */
-export function connectedOwners(cluster: Cluster, group: Group): Connected {
+export function connectedOwners(cluster: Cluster, group: Group): ConnectedOwners {
   if (group.guestCluster !== undefined) return unrestricted;
   const lists = ownerListsBy(group, (resource) => {
     const network = networkOfAddress(cluster, resource);
@@ -61,7 +61,7 @@ export function connectedOwners(cluster: Cluster, group: Group): Connected {
   };
 }
 
-const unrestricted: Connected = { possible: [], nodes: [], addresses: [] };
+const unrestricted: ConnectedOwners = { possible: [], nodes: [], addresses: [] };
 
 /** Checks whether the owner is declared: as a node or, for a group of a guest cluster, as any virtual machine. */
 export function isDeclaredOwner(cluster: Cluster, group: Group, owner: Ref): boolean {
@@ -70,7 +70,7 @@ export function isDeclaredOwner(cluster: Cluster, group: Group, owner: Ref): boo
 }
 
 /** Formats the resources that a list of possible owners belongs to. */
-export function resourcesOf({ resources }: OwnerList): string {
+export function formatListResources({ resources }: OwnerList): string {
   return formatList(
     resources.map(({ name }) => name),
     'or',
@@ -78,17 +78,17 @@ export function resourcesOf({ resources }: OwnerList): string {
 }
 
 /** Describes where the possible owners of resources are listed. */
-export function relatedLists(lists: readonly OwnerList[], say?: (list: OwnerList) => string): readonly Related[] {
+export function relatedLists(lists: readonly OwnerList[], describe?: (list: OwnerList) => string): readonly Related[] {
   return ofEach(lists, (list) =>
     list.resources.map((resource) => ({
       place: writtenValueOf(resource, 'possible_owners'),
-      message: say?.(list) ?? `${resource.name} lists its possible owners here.`,
+      message: describe?.(list) ?? `${resource.name} lists its possible owners here.`,
     })),
   );
 }
 
 /** Words that describe any computer. Virtual machines with these names need not have the same purpose. */
-const words: ReadonlySet<string> = new Set([
+const genericNames: ReadonlySet<string> = new Set([
   'computer',
   'guest',
   'host',
@@ -106,7 +106,7 @@ const words: ReadonlySet<string> = new Set([
 const numbered = /^(.*[a-z])[-_. ]*(?:\d+|\(\d+\)|[-_. ][a-z])$/;
 
 /** Returns the part of a name that virtual machines with the same purpose have in common. Undefined if there is no such part. */
-export function familyOf(key: string): string | undefined {
+export function nameFamilyOf(key: string): string | undefined {
   const stem = numbered.exec(key)?.[1]?.trim();
-  return stem === undefined || words.has(stem) ? undefined : stem;
+  return stem === undefined || genericNames.has(stem) ? undefined : stem;
 }

@@ -10,7 +10,7 @@ import { modelOf, witnessKinds } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
 import { attributeIn } from '../edits/text';
 import { elementsIn } from './elements';
-import { memberRefs, startOf } from './guests';
+import { memberRefs, initialHostOf } from './guests';
 import { guestRelease } from './releases';
 import { headerOf, isUnreadable, writtenValueOf } from './syntax';
 
@@ -113,12 +113,12 @@ export interface GuestSplit {
  * this. Undefined if it does not. This affects clusters with an even number of nodes, half of them on one host, with
  * fixed votes and with dynamic quorum.
  */
-export function splitOf(cluster: Cluster, guest: GuestCluster): GuestSplit | undefined {
+export function guestSplitOf(cluster: Cluster, guest: GuestCluster): GuestSplit | undefined {
   const scope = guestScope(cluster, guest);
   const half = memberRefs(guest).length / 2;
   if (witnessKinds[scope.model] !== undefined || half === 0 || !Number.isInteger(half)) return undefined;
   if (half === 1) return { scope, host: undefined };
-  const hosts = membersOf(cluster, guest).map((machine) => startOf(cluster, machine));
+  const hosts = membersOf(cluster, guest).map((machine) => initialHostOf(cluster, machine));
   const host = hosts.find((one) => one && hosts.filter((other) => other === one).length === half);
   return host && { scope, host };
 }

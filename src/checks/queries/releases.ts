@@ -15,7 +15,7 @@ import { attributeIn } from '../edits/text';
 import { writtenValueOf } from './syntax';
 
 /** A cluster with a release: the host cluster or a guest cluster. */
-type Released = ClusterSettings | GuestCluster;
+type ClusterWithRelease = ClusterSettings | GuestCluster;
 
 /** Returns the name of a release, for example `Windows Server 2008 R2`. */
 export function releaseName(version: Version): string {
@@ -32,7 +32,7 @@ export function guestRelease(cluster: Cluster, guest: Block): Version {
  * Returns the fix that changes the release of a cluster, if it is declared there. Not preferred, because it requires
  * another product.
  */
-export function raiseRelease(element: Released | undefined, to: Version): readonly Fix[] {
+export function raiseRelease(element: ClusterWithRelease | undefined, to: Version): readonly Fix[] {
   if (!element || !attributeIn(element.block, 'version')?.value) return [];
   const edits = [{ place: writtenValueOf(element, 'version'), newText: writeString(to) }];
   return [{ title: `Change the version to ${releaseName(to)}`, preferred: false, edits }];

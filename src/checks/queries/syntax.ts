@@ -7,7 +7,7 @@ import type { Attribute, Block } from '../../language/tree';
 import { nearest } from '../../util/text';
 import { attributeIn } from '../edits/text';
 
-/** The place of an element. */
+/** An element's block and the declaration that contains it. */
 interface Written {
   readonly block: Block;
   readonly declaration: Declaration;
@@ -30,7 +30,7 @@ export function writtenValueOf(element: Written, name: string): Place {
 }
 
 /** Checks whether a declaration has syntax errors. Elements or attributes that seem to be missing may then exist. */
-export function isBroken(declaration: Declaration): boolean {
+export function hasSyntaxErrors(declaration: Declaration): boolean {
   return declaration.problems.some((problem) => problem.severity === 'error');
 }
 

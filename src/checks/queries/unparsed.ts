@@ -1,17 +1,22 @@
+/**
+ * Queries about text that could not be parsed, so that rules do not report problems that only follow from a syntax
+ * error.
+ */
+
 import type { Declaration } from '../../language/declaration';
 import { mayContain } from '../../language/schema/schema';
 import type { Block } from '../../language/tree';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { suggestBlock } from '../../model/bind/suggestions';
-import { anyKey, nothing } from '../facts/fact';
+import { anyKey, noFacts } from '../facts/fact';
 import type { BrokenText, Checked } from '../facts/types';
-import { isBroken } from './syntax';
+import { hasSyntaxErrors } from './syntax';
 
 const words = /[a-z0-9_-]+/g;
 
 /** Returns the text of a declaration with syntax errors, by each of its words and by `anyKey`. */
 export function brokenTextIn({ declaration }: BoundDeclaration): readonly (readonly [string, BrokenText])[] {
-  if (!isBroken(declaration)) return nothing;
+  if (!hasSyntaxErrors(declaration)) return noFacts;
   const broken = { declaration, text: declaration.text.toLowerCase() };
   return [anyKey, ...new Set(broken.text.match(words))].map((key) => [key, broken]);
 }
@@ -57,7 +62,7 @@ function mentions(text: string, key: string): boolean {
 
 /** Returns the unknown keywords of top-level blocks in a declaration, in lower case. */
 export function unknownKeywordsIn({ declaration, findings }: BoundDeclaration): readonly string[] {
-  if (findings.length === 0) return nothing;
+  if (findings.length === 0) return noFacts;
   return declaration.blocks
     .map(({ keyword }) => keyword.text.toLowerCase())
     .filter((keyword) => !mayContain(undefined, keyword));

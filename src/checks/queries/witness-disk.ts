@@ -6,31 +6,31 @@ import { reaches } from '../../model/owners';
 import { hostVolumeOf } from '../../model/paths';
 import { formatList } from '../../util/text';
 import type { Checked } from '../facts/types';
-import { diskHomeOf, isPartial } from './disks';
+import { diskHomeOf, isPartlyConnected } from './disks';
 
 /** Minimum size of a disk witness in bytes. */
-export const leastWitness = 512 * sizeUnits.MB;
+export const minWitnessBytes = 512 * sizeUnits.MB;
 
 /** Checks whether a disk is too small for a witness. Disks without a declared size are accepted. */
-export function isTooSmall({ values }: Disk): boolean {
-  return values.size !== undefined && values.size < leastWitness;
+export function isTooSmallForWitness({ values }: Disk): boolean {
+  return values.size !== undefined && values.size < minWitnessBytes;
 }
 
 /** Returns the reasons why a disk cannot be the witness, as ends of a sentence that begins with the disk. */
-export function obstaclesOf(design: Checked, disk: Disk): readonly string[] {
+export function witnessObstaclesOf(design: Checked, disk: Disk): readonly string[] {
   const { cluster, facts } = design;
   const { values } = disk;
   const storage = cluster.storages.get(values.storage?.key);
   const home = diskHomeOf(cluster, disk);
   const machines = [...new Set(facts.filesOnDisk(disk.key).map(({ resource }) => resource.name))];
   const cutOff =
-    storage && isPartial(cluster, storage) ? cluster.nodes.all.filter((node) => !reaches(node, storage)) : [];
+    storage && isPartlyConnected(cluster, storage) ? cluster.nodes.all.filter((node) => !reaches(node, storage)) : [];
   const names = formatList(cutOff.map(({ name }) => name));
   return [
     values.clustered ? undefined : 'is not in the cluster',
     values.shared_volume ? 'is a Cluster Shared Volume' : undefined,
-    isTooSmall(disk)
-      ? `has ${writeSize(values.size ?? 0)}, but a witness needs at least ${writeSize(leastWitness)}`
+    isTooSmallForWitness(disk)
+      ? `has ${writeSize(values.size ?? 0)}, but a witness needs at least ${writeSize(minWitnessBytes)}`
       : undefined,
     home.kind === 'group' ? `is a resource of group ${home.group.name} and moves with it` : undefined,
     machines.length > 0 ? `contains files of ${formatList(machines)}` : undefined,
@@ -57,6 +57,6 @@ export function freeWitnessDisks(design: Checked): readonly Disk[] {
   const sizeOf = ({ values }: Disk): number => values.size ?? Infinity;
   return design.cluster.disks.all
     .filter(({ key }) => design.facts.diskUses(key).length === 0)
-    .filter((disk) => obstaclesOf(design, disk).length === 0)
+    .filter((disk) => witnessObstaclesOf(design, disk).length === 0)
     .sort((one, other) => (sizeOf(one) === sizeOf(other) ? 0 : sizeOf(one) - sizeOf(other)));
 }

@@ -9,13 +9,20 @@ import {
 import { cutSets as search, type CutSets } from '../../analysis/availability/cut-sets';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { availabilityText, cutSetsText } from '../../presentation/availability';
-import { answer, json, type AvailabilityCall, type CommandOutcome, type CutSetsCall, type OnProgress } from '../call';
+import {
+  printedOutcome,
+  formatJson,
+  type AvailabilityCall,
+  type CommandOutcome,
+  type CutSetsCall,
+  type OnProgress,
+} from '../call';
 import { readSource, readToRun } from '../io/read';
-import { namedJson, notRun, runWithProgress, subjectOfText, untestedJson } from './common';
+import { namedJson, notRunOutcome, runWithProgress, subjectOfText, untestedJson } from './common';
 
 const minute_ms = 60_000;
 
-/** Rounds a figure, so that the output is the same on every computer. */
+/** Rounds a number, so that the output is the same on every computer. */
 function rounded(value: number, places: number): number {
   return Number(value.toFixed(places));
 }
@@ -56,16 +63,16 @@ function report({ subjects, unrated, untested }: Availability): unknown {
 }
 
 /** `hacluster availability`: estimates the downtime in a year. The exit status is always 0. */
-export function availability(call: AvailabilityCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+export function availabilityCommand(call: AvailabilityCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
-  if (errors.length > 0) return notRun(call.format, documents[0]?.file ?? call.file, errors);
+  if (errors.length > 0) return notRunOutcome(call.format, documents[0]?.file ?? call.file, errors);
   const found = runWithProgress(
     expectAvailability(new FailureSimulator(cluster), call.kinds),
     'combinations simulated',
     onProgress,
   );
-  return answer(call.format === 'json' ? json(report(found)) : availabilityText(cluster, found), true);
+  return printedOutcome(call.format === 'json' ? formatJson(report(found)) : availabilityText(cluster, found), true);
 }
 
 /** Creates the JSON output. Every combination up to the order is checked, so the list is complete. */
@@ -82,10 +89,10 @@ function describeCutSets({ of, order, sets, untested }: CutSets): unknown {
 }
 
 /** `hacluster cutsets`: lists the smallest combinations of faults that make an element unavailable. The exit status is always 0. */
-export function cutSets(call: CutSetsCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+export function cutSetsCommand(call: CutSetsCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
-  if (errors.length > 0) return notRun(call.format, documents[0]?.file ?? call.file, errors);
+  if (errors.length > 0) return notRunOutcome(call.format, documents[0]?.file ?? call.file, errors);
   const { order, kinds } = call;
   const of = subjectOfText(cluster, call.of, call.file);
   const found = runWithProgress(
@@ -93,8 +100,8 @@ export function cutSets(call: CutSetsCall, stdin: Uint8Array, onProgress: OnProg
     'combinations checked',
     onProgress,
   );
-  return answer(
-    call.format === 'json' ? json(describeCutSets(found)) : cutSetsText(cluster, found, kinds.includes('site')),
+  return printedOutcome(
+    call.format === 'json' ? formatJson(describeCutSets(found)) : cutSetsText(cluster, found, kinds.includes('site')),
     true,
   );
 }

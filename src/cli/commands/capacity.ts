@@ -1,7 +1,7 @@
 /** `hacluster capacity`: says which nodes and how much storage are needed, and how many more virtual machines fit. */
 import { answerMore, answerSizing, type MoreAnswers, type SizingAnswers } from '../../analysis/capacity/answers';
-import { isForQuorum, limitingOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import type { Limit } from '../../analysis/capacity/limit';
+import { isLimitedByQuorum, limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import type { CapacityLimit } from '../../analysis/capacity/limit';
 import { countsByNode, type Capacity } from '../../analysis/capacity/more-machines';
 import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
 import { exemptServices } from '../../analysis/failures/services';
@@ -11,11 +11,18 @@ import { bytesPerMb } from '../../model/memory';
 import { processorRatio } from '../../model/processors';
 import { capacityText, type CapacityTopic } from '../../presentation/capacity/text';
 import { formatAction } from '../../presentation/verdict';
-import { answer, json, Unusable, type CapacityCall, type CommandOutcome, type OnProgress } from '../call';
+import {
+  printedOutcome,
+  formatJson,
+  UsageError,
+  type CapacityCall,
+  type CommandOutcome,
+  type OnProgress,
+} from '../call';
 import { readSource, readToRun } from '../io/read';
-import { hostNamed, notRun, runWithProgress } from './common';
+import { hostNamed, notRunOutcome, runWithProgress } from './common';
 
-function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: Limit): object {
+function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: CapacityLimit): object {
   return {
     kind: why,
     after: after.map(({ kind, name }) => `${kind} ${name}`),
@@ -82,8 +89,8 @@ function report(
     unprotected: exemptServices(cluster).map(({ kind, name, unprotected }) => ({ kind, name, why: unprotected })),
     stopped: started ? { count: started.count, fit: started.limit === undefined } : null,
     hosts_needed: hosts.count ?? null,
-    hosts_for_quorum: isForQuorum(hosts),
-    limited_by: limitingOf(hosts) ?? null,
+    hosts_for_quorum: isLimitedByQuorum(hosts),
+    limited_by: limitingFactorOf(hosts) ?? null,
     growth: hosts.growth,
     host_memory: hosts.node.memory / bytesPerMb,
     host_processors: hosts.node.processors ?? null,
@@ -100,7 +107,10 @@ function firstTopic({ replace, vmMemory, vmProcessors }: CapacityCall): Capacity
   return (vmMemory ?? vmProcessors) === undefined ? 'hosts' : 'more';
 }
 
-/** Checks whether the options are only about other nodes or growth. How many more fit on today's nodes is then not asked. */
+/**
+ * Checks whether the options are only about other nodes or growth. The search for how many more virtual machines fit is
+ * then skipped.
+ */
 function isOnlySizing(call: CapacityCall): boolean {
   return firstTopic(call) === 'hosts' && (call.hostMemory ?? call.hostProcessors ?? call.growth) !== undefined;
 }
@@ -109,10 +119,10 @@ function isOnlySizing(call: CapacityCall): boolean {
 export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const reader = createDesignReader();
   const { design, errors } = readToRun(readSource(call.file, stdin), reader);
-  if (errors.length > 0) return notRun(call.format, design.documents[0]?.file ?? call.file, errors);
+  if (errors.length > 0) return notRunOutcome(call.format, design.documents[0]?.file ?? call.file, errors);
   const { cluster } = design;
   if (cluster.nodes.all.length === 0)
-    throw new Unusable(`${call.file} has no nodes, so nothing can run there. Add a node block.`);
+    throw new UsageError(`${call.file} has no nodes, so nothing can run there. Add a node block.`);
   const questions = {
     ...call,
     memory: call.hostMemory,
@@ -122,6 +132,9 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
   const answers = runWithProgress(answerSizing(design, questions), 'failures simulated', onProgress);
   const more = (): MoreAnswers =>
     runWithProgress(answerMore(design, questions, reader), 'failures simulated with more virtual machines', onProgress);
-  if (call.format === 'json') return answer(json(report(cluster, answers, more())), true);
-  return answer(capacityText(cluster, answers, isOnlySizing(call) ? undefined : more(), firstTopic(call)), true);
+  if (call.format === 'json') return printedOutcome(formatJson(report(cluster, answers, more())), true);
+  return printedOutcome(
+    capacityText(cluster, answers, isOnlySizing(call) ? undefined : more(), firstTopic(call)),
+    true,
+  );
 }

@@ -6,7 +6,7 @@ import texts from '../../checks/rule-pages.json';
 import { checkReport, diagnosticsOf, type CheckReport, type FileDiagnostics } from '../../interchange/diagnostics';
 import { toSarif, type SarifRule } from '../../interchange/sarif';
 import { runToEnd } from '../../util/slices';
-import { answer, json, type CheckCall, type CommandOutcome } from '../call';
+import { printedOutcome, formatJson, type CheckCall, type CommandOutcome } from '../call';
 import { checkSource, importHint, readSource, type LoadedDesign } from '../io/read';
 import { version } from '../version';
 import { countsLine, diagnosticLines } from './diagnostics';
@@ -17,22 +17,22 @@ function textOf({ files, counts }: CheckReport): string {
 
 function print(report: CheckReport, format: CheckCall['format']): string {
   if (format === 'text') return textOf(report);
-  return json(format === 'json' ? report : toSarif(report, version, sarifRules()));
+  return formatJson(format === 'json' ? report : toSarif(report, version, sarifRules()));
 }
 
 /** Returns the findings of each file, including those that need simulations. */
 function withSimulationFindings({ design, findings, files }: LoadedDesign): readonly FileDiagnostics[] {
-  const late = runToEnd(simulationFindings(design, findings));
-  return late.length === 0 ? files : diagnosticsOf(design.documents, [...findings, ...late]);
+  const simulated = runToEnd(simulationFindings(design, findings));
+  return simulated.length === 0 ? files : diagnosticsOf(design.documents, [...findings, ...simulated]);
 }
 
-export function check({ files, format, maxWarnings }: CheckCall, stdin: Uint8Array): CommandOutcome {
+export function checkCommand({ files, format, maxWarnings }: CheckCall, stdin: Uint8Array): CommandOutcome {
   const sources = files.map((file) => readSource(file, stdin));
   const report = checkReport(sources.flatMap((source) => withSimulationFindings(checkSource(source))));
   const tooMany = maxWarnings !== undefined && report.counts.warning > maxWarnings;
   const hints = sources.flatMap(({ name }) => importHint(name) ?? []);
   const stderr = hints.map((hint) => `hacluster: ${hint}\n`).join('');
-  return { ...answer(print(report, format), report.counts.error === 0 && !tooMany), stderr };
+  return { ...printedOutcome(print(report, format), report.counts.error === 0 && !tooMany), stderr };
 }
 
 /** Describes each rule with the text of its page in docs/rules. */

@@ -17,28 +17,28 @@ import { findSubject, machineSubject } from '../../run/subjects';
 import type { Subject } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
 import { formatList, nearest } from '../../util/text';
-import { answer, json, Unusable, type CommandOutcome, type OnProgress } from '../call';
+import { printedOutcome, formatJson, UsageError, type CommandOutcome, type OnProgress } from '../call';
 import { diagnosticLines } from './diagnostics';
 
-/** Reads an action after `--at` or `--after`; its default time is 0s. Throws `Unusable`. */
+/** Reads an action after `--at` or `--after`; its default time is 0s. Throws `UsageError`. */
 function readAction(text: string, option: string): TimedAction {
   const { statement, problems } = parseAction(text);
   const [problem] = problems;
-  if (problem) throw new Unusable(`${option} "${text}" is not a valid action: ${problem.message}`);
+  if (problem) throw new UsageError(`${option} "${text}" is not a valid action: ${problem.message}`);
   const { action, time } = statement;
-  if (!action) throw new Unusable(`${option} "${text}" contains no action. Write it as "0s fail node NAME".`);
+  if (!action) throw new UsageError(`${option} "${text}" contains no action. Write it as "0s fail node NAME".`);
   const time_ms = (time && durationOf(time)) ?? 0;
   return { time_ms, phrase: action, text: text.slice(action.span.start, action.span.end), place: undefined };
 }
 
-/** Creates a run from actions on the command line. Throws `Unusable` if one is not valid. */
+/** Creates a run from actions on the command line. Throws `UsageError` if one is not valid. */
 export function inputOfActions(texts: readonly string[], option: string): RunInput {
   const actions = texts.map((text) => readAction(text, option)).sort((a, b) => a.time_ms - b.time_ms);
   const scenario = actions.map(({ text }) => text).join(', ');
   return { scenario, seed: 1, actions, expectations: [], until_ms: undefined };
 }
 
-/** Finds a scenario by name, ignoring case. Throws `Unusable`. */
+/** Finds a scenario by name, ignoring case. Throws `UsageError`. */
 export function inputOfName(cluster: Cluster, name: string, file: string): RunInput {
   const scenario = cluster.scenarios.get(name.toLowerCase());
   if (scenario) return inputOfScenario(scenario);
@@ -50,34 +50,34 @@ export function inputOfName(cluster: Cluster, name: string, file: string): RunIn
       : meant === undefined
         ? `Available: ${formatList(names.map((one) => `'${one}'`))}.`
         : `Did you mean '${meant}'?`;
-  throw new Unusable(`${file} has no scenario '${name}'. ${hint}`);
+  throw new UsageError(`${file} has no scenario '${name}'. ${hint}`);
 }
 
-/** Throws `Unusable` if an action names an element that the design does not have, or is not supported. */
+/** Throws `UsageError` if an action names an element that the design does not have, or is not supported. */
 export function refuseProblems(cluster: Cluster, input: RunInput, file: string): void {
   const [problem] = problemsOfInput(cluster, input);
-  if (problem) throw new Unusable(`${file} cannot be simulated: ${problem.message}`);
+  if (problem) throw new UsageError(`${file} cannot be simulated: ${problem.message}`);
 }
 
 /** Wraps text from the command line like a word of a design. */
-function typed(text: string): Word {
+function typedWord(text: string): Word {
   return { text, span: { start: 0, end: 0 }, quoted: true };
 }
 
 /**
  * Finds the element that `--of` names, with or without its kind. The resource of a virtual machine stands for the virtual machine, and the network
- * name of a file server, which usually has the name of its group, for the group. Throws `Unusable`.
+ * name of a file server, which usually has the name of its group, for the group. Throws `UsageError`.
  */
 export function subjectOfText(cluster: Cluster, text: string, file: string): Subject {
   const [kind = '', ...rest] = text.trim().split(/\s+/);
   const name = rest.join(' ').replace(/^"(.*)"$/, '$1');
   const isRole = cluster.resources.get(text.trim().toLowerCase())?.kind === 'network_name';
   const subject =
-    (isRole ? findSubject(cluster, { kind: typed('group'), name: typed(text.trim()) }) : undefined) ??
-    findSubject(cluster, { kind: undefined, name: typed(text) }) ??
-    (isSubjectKind(kind) ? findSubject(cluster, { kind: typed(kind), name: typed(name) }) : undefined);
+    (isRole ? findSubject(cluster, { kind: typedWord('group'), name: typedWord(text.trim()) }) : undefined) ??
+    findSubject(cluster, { kind: undefined, name: typedWord(text) }) ??
+    (isSubjectKind(kind) ? findSubject(cluster, { kind: typedWord(kind), name: typedWord(name) }) : undefined);
   if (!subject)
-    throw new Unusable(
+    throw new UsageError(
       `${file} has no element '${text}'. Specify a virtual machine, workload, group, resource, disk or node.`,
     );
   return machineSubject(cluster, subject) ?? subject;
@@ -91,22 +91,22 @@ export function hostNamed({ nodes }: Cluster, name: string): ClusterNode {
     name,
     nodes.all.map((node) => node.name),
   );
-  throw new Unusable(`there is no node "${name}" in the design.${like ? ` Did you mean "${like}"?` : ''}`);
+  throw new UsageError(`there is no node "${name}" in the design.${like ? ` Did you mean "${like}"?` : ''}`);
 }
 
 /** Returns the answer of a command that cannot use a design because of errors in it. `what` says what was not done. */
-export function notRun(
+export function notRunOutcome(
   format: 'text' | 'json',
   file: string,
   errors: readonly Diagnostic[],
   what = 'Not simulated',
 ): CommandOutcome {
-  if (format === 'json') return answer(json({ version: 1, errors }), false);
+  if (format === 'json') return printedOutcome(formatJson({ version: 1, errors }), false);
   const lines = [...diagnosticLines({ file, diagnostics: errors }), `${what}: fix these errors first.`, ''];
-  return answer(lines.join('\n'), false);
+  return printedOutcome(lines.join('\n'), false);
 }
 
-/** How many progress messages a task sends at most. */
+/** Maximum number of progress messages of a task. */
 const messages = 200;
 
 /** Completes a long task and reports its progress, for example `12 of 80 moves tested`. */

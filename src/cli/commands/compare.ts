@@ -23,18 +23,25 @@ import type { Diagnostic } from '../../interchange/diagnostics';
 import { importBlocks } from '../../interchange/import';
 import { describeConsequence, type SideNames } from '../../presentation/compare';
 import { countOf, someOf } from '../../util/text';
-import { answer, json, Unusable, type CommandOutcome, type CompareCall, type OnProgress } from '../call';
+import {
+  printedOutcome,
+  formatJson,
+  UsageError,
+  type CommandOutcome,
+  type CompareCall,
+  type OnProgress,
+} from '../call';
 import {
   designFilesIn,
-  importing,
-  isInput,
+  readAndImport,
+  isImportInput,
   readInputs,
   readSource,
   readToRun,
   refuseInputAsOutput,
   standardInput,
 } from '../io/read';
-import { notRun, runWithProgress } from './common';
+import { notRunOutcome, runWithProgress } from './common';
 
 /** A design with such an error can be compared: the value is missing on one side. */
 const missingAttribute = 'language/missing-attribute';
@@ -63,14 +70,14 @@ function byFault(
 }
 
 /** `hacluster compare`: the settings that differ, the node failures that end differently because of them, and a script that fixes the settings. */
-export function compare(call: CompareCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   if (call.files.every((name) => name === standardInput))
-    throw new Unusable('standard input can be only one of the two designs. Name a file for the other one.');
+    throw new UsageError('standard input can be only one of the two designs. Name a file for the other one.');
   const sides: ComparedSide[] = [];
   for (const name of call.files) {
-    if (name !== standardInput && isInput(name)) {
+    if (name !== standardInput && isImportInput(name)) {
       const options = { cluster: call.cluster, hosts: undefined };
-      sides.push(importedSide(importing(importBlocks, readInputs([name], stdin), options)));
+      sides.push(importedSide(readAndImport(importBlocks, readInputs([name], stdin), options)));
       refuseInputAsOutput(call.output, designFilesIn(name));
       continue;
     }
@@ -82,17 +89,22 @@ export function compare(call: CompareCall, stdin: Uint8Array, onProgress: OnProg
     );
     const isReadable = ({ code }: Diagnostic): boolean => cluster.settings !== undefined && code === missingAttribute;
     if (!errors.every(isReadable))
-      return notRun(call.format === 'json' ? 'json' : 'text', documents[0]?.file ?? name, errors, 'Not compared');
+      return notRunOutcome(
+        call.format === 'json' ? 'json' : 'text',
+        documents[0]?.file ?? name,
+        errors,
+        'Not compared',
+      );
     sides.push(designSide(cluster));
   }
   const [a, b, ...others] = sides;
-  if (!a || !b || others.length > 0) throw new Unusable('compare needs two designs: name two files or folders.');
+  if (!a || !b || others.length > 0) throw new UsageError('compare needs two designs: name two files or folders.');
   const comparison = compareSettings(a, b);
   const isSame = comparison.differences.every(({ verdict }) => verdict === 'unknown');
   const write = (content: string): CommandOutcome =>
     call.output === undefined
-      ? answer(content, isSame)
-      : { ...answer('', isSame), writes: [{ file: call.output, bytes: new TextEncoder().encode(content) }] };
+      ? printedOutcome(content, isSame)
+      : { ...printedOutcome('', isSame), writes: [{ file: call.output, bytes: new TextEncoder().encode(content) }] };
   if (call.format === 'powershell') return { ...write(fixScript(a, b, comparison, call.files)), isFileText: true };
   const clusters = [a.simulated(b.cluster), b.simulated(a.cluster)];
   const incomplete = [...new Set(clusters.flatMap(withoutMemory))];
@@ -111,7 +123,7 @@ export function compare(call: CompareCall, stdin: Uint8Array, onProgress: OnProg
     interruptions: byFault(consequences, interruptions),
     without_memory: incomplete,
   };
-  return write(json(report));
+  return write(formatJson(report));
 }
 
 /** Maximum number of lines in a section, and of names in a line. */
@@ -144,19 +156,19 @@ function namesText(all: readonly string[]): string {
 
 /** Returns one line for all elements that differ in the same way. */
 function linesOf(differences: readonly SettingDifference[]): readonly string[] {
-  const lines = new Map<string, { readonly names: string[]; readonly say: (names: string) => string }>();
+  const lines = new Map<string, { readonly names: string[]; readonly describe: (names: string) => string }>();
   for (const one of differences) {
     const kind = (one.part ?? one.subject).kind.replaceAll('_', ' ');
-    const say =
+    const describe =
       one.setting === undefined
         ? (names: string): string => `${kind} ${names}`
         : (names: string): string => `${one.setting ?? ''} of ${names}: ${changeText(one)}`;
-    const key = say('');
-    const line = lines.get(key) ?? { names: [], say };
+    const key = describe('');
+    const line = lines.get(key) ?? { names: [], describe };
     line.names.push(elementText(one));
     lines.set(key, line);
   }
-  const texts = [...lines.values()].map(({ names, say }) => `  ${say(namesText(names))}`);
+  const texts = [...lines.values()].map(({ names, describe }) => `  ${describe(namesText(names))}`);
   const rest = texts.length - maxShown.lines;
   return rest > 0
     ? [...texts.slice(0, maxShown.lines), `  … and ${countOf(rest, 'line')} more. --format json lists all.`]

@@ -2,11 +2,11 @@
 
 import type { Diagnostic, FileDiagnostics, Location, SeverityCounts } from '../../interchange/diagnostics';
 import { countOf } from '../../util/text';
-import { visibleInLine } from '../output';
+import { escapeControlsInLine } from '../output';
 
 /** Returns `file:line:column`, counted from 1. */
 function placeOf({ file, range }: Location): string {
-  return `${visibleInLine(file)}:${range.start.line + 1}:${range.start.character + 1}`;
+  return `${escapeControlsInLine(file)}:${range.start.line + 1}:${range.start.character + 1}`;
 }
 
 function linesOf(listed: string, diagnostic: Diagnostic): readonly string[] {

@@ -6,10 +6,10 @@ import { buildScript } from '../../interchange/export/powershell/script';
 import { simulateForReport, writeReport } from '../../presentation/report/report';
 import type { ReportFormat } from '../../protocol/result';
 import { inlineLayout } from '../../diagram/layout/engine';
-import { answer, json, type CommandOutcome, type ExportCall, type OnProgress } from '../call';
+import { printedOutcome, formatJson, type CommandOutcome, type ExportCall, type OnProgress } from '../call';
 import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput, type LoadedDesign } from '../io/read';
 import { version } from '../version';
-import { notRun, runWithProgress } from './common';
+import { notRunOutcome, runWithProgress } from './common';
 
 /** Returns the errors that prevent an export. A missing value does not: it is left out. */
 function errorsBeforeExport(checked: LoadedDesign): readonly Diagnostic[] {
@@ -25,7 +25,7 @@ interface Exported {
 }
 
 async function contentOf(checked: LoadedDesign, { to, growth }: ExportCall, onProgress: OnProgress): Promise<Exported> {
-  if (to === 'json') return { content: json(designToJson(checked.design.cluster)) };
+  if (to === 'json') return { content: formatJson(designToJson(checked.design.cluster)) };
   if (to !== 'powershell')
     return { content: await reportText(checked, to, new Date().toISOString().slice(0, 10), onProgress, growth) };
   const { text, missing } = buildScript(checked.design);
@@ -48,11 +48,11 @@ export async function exportCommand(
   const isReport = to === 'markdown' || to === 'html';
   const errors = isReport ? errorsBeforeRun(checked) : errorsBeforeExport(checked);
   if (errors.length > 0)
-    return notRun(to === 'json' ? 'json' : 'text', documents[0]?.file ?? file, errors, 'Not exported');
+    return notRunOutcome(to === 'json' ? 'json' : 'text', documents[0]?.file ?? file, errors, 'Not exported');
   const { content, stderr = '' } = await contentOf(checked, call, onProgress);
   if (output === undefined)
-    return { ...answer(content, true), ...(to === 'powershell' && { isFileText: true }), stderr };
-  return { ...answer('', true), stderr, writes: [{ file: output, bytes: new TextEncoder().encode(content) }] };
+    return { ...printedOutcome(content, true), ...(to === 'powershell' && { isFileText: true }), stderr };
+  return { ...printedOutcome('', true), stderr, writes: [{ file: output, bytes: new TextEncoder().encode(content) }] };
 }
 
 /** Writes the report of a design; `today` is a date such as `2026-12-20`. */

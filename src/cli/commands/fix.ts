@@ -4,7 +4,7 @@ import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import { fixAll, type AppliedFix } from '../../checks/fix';
 import { rules } from '../../checks/rules';
 import { formatList, nearest } from '../../util/text';
-import { answer, json, Unusable, type CommandOutcome, type FixCall } from '../call';
+import { printedOutcome, formatJson, UsageError, type CommandOutcome, type FixCall } from '../call';
 import {
   binaryErrors,
   encodeSources,
@@ -13,7 +13,7 @@ import {
   refuseStandardInput,
   type SourceFile,
 } from '../io/read';
-import { notRun } from './common';
+import { notRunOutcome } from './common';
 
 /** Areas of findings that the parser reports; all others come from `rules`. */
 const readingAreas = /^(?:language|version)\//;
@@ -24,7 +24,7 @@ function refuseUnknownRule(code: string | undefined): void {
     code,
     rules.map((rule) => rule.code),
   );
-  throw new Unusable(
+  throw new UsageError(
     `unknown rule '${code}'. ${meant === undefined ? "'hacluster check' shows the code of each finding in brackets." : `Did you mean '${meant}'?`}`,
   );
 }
@@ -48,12 +48,12 @@ function textOf(files: readonly FixedSource[], applied: readonly AppliedFix[]): 
 }
 
 /** `hacluster fix`: applies preferred fixes until there are none left, in the file and its includes. Only `--write` changes files. */
-export function fix({ file, rule, write, format }: FixCall, stdin: Uint8Array): CommandOutcome {
+export function fixCommand({ file, rule, write, format }: FixCall, stdin: Uint8Array): CommandOutcome {
   refuseUnknownRule(rule);
   if (write) refuseStandardInput([file], 'fix --write');
   const source = readSource(file, stdin);
   const errors = binaryErrors([source]);
-  if (errors) return notRun(format, file, errors, 'Not fixed');
+  if (errors) return notRunOutcome(format, file, errors, 'Not fixed');
   const gathered = gatherSources(source);
   const { documents, applied } = fixAll(gathered.documents, rule);
   const fixed = gathered.sources.map((source, index): FixedSource => {
@@ -61,7 +61,7 @@ export function fix({ file, rule, write, format }: FixCall, stdin: Uint8Array): 
     return { source, text, changed: text !== source.text };
   });
   const writes = write ? encodeSources(fixed.filter(({ changed }) => changed)) : [];
-  if (format === 'text') return { ...answer(textOf(fixed, applied), true), writes };
+  if (format === 'text') return { ...printedOutcome(textOf(fixed, applied), true), writes };
   const files = fixed.map(({ source, text, changed }) => ({ file: source.name, changed, text }));
-  return { ...answer(json({ version: 1, applied, files }), true), writes };
+  return { ...printedOutcome(formatJson({ version: 1, applied, files }), true), writes };
 }

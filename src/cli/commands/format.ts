@@ -3,10 +3,10 @@
 import { createDocument } from '../../language/document';
 import { format as formatDocument } from '../../language/format/format';
 import { countOf } from '../../util/text';
-import { answer, json, type CommandOutcome, type FormatCall } from '../call';
+import { printedOutcome, formatJson, type CommandOutcome, type FormatCall } from '../call';
 import { binaryErrors, encodeSources, readSource, refuseStandardInput, type SourceFile } from '../io/read';
-import { visibleInLine } from '../output';
-import { notRun } from './common';
+import { escapeControlsInLine } from '../output';
+import { notRunOutcome } from './common';
 
 interface Formatted {
   readonly source: SourceFile;
@@ -28,34 +28,34 @@ const messages = {
 function listOf(all: readonly Formatted[], mode: 'check' | 'write'): string {
   const changed = all.filter((one) => one.changed);
   const { one, sum } = messages[mode];
-  const lines = changed.map(({ source }) => `${visibleInLine(source.name)}: ${one}`);
+  const lines = changed.map(({ source }) => `${escapeControlsInLine(source.name)}: ${one}`);
   return [...lines, `${countOf(changed.length, 'file')} ${sum}, ${all.length - changed.length} unchanged.`, ''].join(
     '\n',
   );
 }
 
-function print(all: readonly Formatted[], { format, mode }: FormatCall): string {
-  if (format === 'json') {
+function print(all: readonly Formatted[], { format: formatCommand, mode }: FormatCall): string {
+  if (formatCommand === 'json') {
     const files = all.map(({ source, text, changed }) => ({
       file: source.name,
       changed,
       ...(mode === 'print' ? { text } : {}),
     }));
-    return json({ version: 1, files });
+    return formatJson({ version: 1, files });
   }
   return mode === 'print' ? all.map(({ text }) => text).join('') : listOf(all, mode);
 }
 
 /** `hacluster format`: prints designs in the standard layout, lists those that differ from it, or writes them. */
-export function format(call: FormatCall, stdin: Uint8Array): CommandOutcome {
+export function formatCommand(call: FormatCall, stdin: Uint8Array): CommandOutcome {
   const { files, mode } = call;
   if (mode === 'write') refuseStandardInput(files, 'format --write');
   const sources = files.map((file) => readSource(file, stdin));
   const errors = binaryErrors(sources);
-  if (errors) return notRun(call.format, files[0] ?? '', errors, 'Not formatted');
+  if (errors) return notRunOutcome(call.format, files[0] ?? '', errors, 'Not formatted');
   const all = sources.map(formatSource);
   const writes = mode === 'write' ? encodeSources(all.filter(({ changed }) => changed)) : [];
-  const isFine = mode !== 'check' || all.every(({ changed }) => !changed);
-  const told = { ...answer(print(all, call), isFine), writes };
-  return mode === 'print' && call.format === 'text' ? { ...told, isFileText: true } : told;
+  const isSuccess = mode !== 'check' || all.every(({ changed }) => !changed);
+  const outcome = { ...printedOutcome(print(all, call), isSuccess), writes };
+  return mode === 'print' && call.format === 'text' ? { ...outcome, isFileText: true } : outcome;
 }

@@ -15,7 +15,7 @@ import type { Design } from '../../model/design';
 import { sceneOf, sourceAtStart, sourceInRun } from '../../presentation/diagram-source';
 import type { RunInput } from '../../run/input';
 import { simulate } from '../../simulation/simulate';
-import { answer, json, Unusable, type CommandOutcome, type GraphCall } from '../call';
+import { printedOutcome, formatJson, UsageError, type CommandOutcome, type GraphCall } from '../call';
 import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput } from '../io/read';
 import { inputOfActions, refuseProblems } from './common';
 import { diagnosticLines } from './diagnostics';
@@ -76,7 +76,7 @@ async function draw(design: Design, call: GraphCall, source: DiagramSource): Pro
   const scene = sceneOf(source, viewOf(call));
   switch (format) {
     case 'json':
-      return { content: json(sceneToJson(scene, call.view, rangesOf(design))) };
+      return { content: formatJson(sceneToJson(scene, call.view, rangesOf(design))) };
     case 'mermaid': {
       const content = toMermaid(scene);
       const warning = mermaidWarning(content);
@@ -88,16 +88,16 @@ async function draw(design: Design, call: GraphCall, source: DiagramSource): Pro
 }
 
 function refused(call: GraphCall, name: string, errors: readonly Diagnostic[]): CommandOutcome {
-  if (call.format === 'json') return answer(json({ version: 1, view: call.view, errors }), false);
-  return answer([...diagnosticLines({ file: name, diagnostics: errors }), ''].join('\n'), false);
+  if (call.format === 'json') return printedOutcome(formatJson({ version: 1, view: call.view, errors }), false);
+  return printedOutcome([...diagnosticLines({ file: name, diagnostics: errors }), ''].join('\n'), false);
 }
 
 /**
  * `hacluster graph`: a diagram of the design as data or as an image. A design with errors is drawn as far as possible, but `--after` needs one that can
  * be simulated.
  */
-export async function graph(call: GraphCall, stdin: Uint8Array): Promise<CommandOutcome> {
-  if (call.format === 'png' && call.output === undefined) throw new Unusable(needsFile);
+export async function graphCommand(call: GraphCall, stdin: Uint8Array): Promise<CommandOutcome> {
+  if (call.format === 'png' && call.output === undefined) throw new UsageError(needsFile);
   const source = readSource(call.file, stdin);
   const checked = checkSource(source);
   const { design, findings } = checked;
@@ -112,7 +112,7 @@ export async function graph(call: GraphCall, stdin: Uint8Array): Promise<Command
   const shown = input ? sourceInRun(cluster, findings, simulate(cluster, input)) : sourceAtStart(cluster, findings);
   const { content, notes = [] } = await draw(design, call, shown);
   const stderr = notes.map((note) => `hacluster: ${note}\n`).join('');
-  if (call.output === undefined) return { ...answer(String(content), true), stderr };
+  if (call.output === undefined) return { ...printedOutcome(String(content), true), stderr };
   const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
-  return { ...answer('', true), stderr, writes: [{ file: call.output, bytes }] };
+  return { ...printedOutcome('', true), stderr, writes: [{ file: call.output, bytes }] };
 }

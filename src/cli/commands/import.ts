@@ -2,8 +2,8 @@
 import { describeTotals, importFiles, type ImportedDesign, type Remark } from '../../interchange/import';
 import { writeSize } from '../../language/schema/units';
 import { countOf } from '../../util/text';
-import { answer, json, type CommandOutcome, type ImportCall } from '../call';
-import { designFilesIn, importing, readInputs, refuseInputAsOutput, standardInput } from '../io/read';
+import { printedOutcome, formatJson, type CommandOutcome, type ImportCall } from '../call';
+import { designFilesIn, readAndImport, readInputs, refuseInputAsOutput, standardInput } from '../io/read';
 import { keepReplaced } from '../io/write';
 
 const headings: readonly (readonly [Remark['kind'], string])[] = [
@@ -57,16 +57,16 @@ export function importCommand(call: ImportCall, stdin: Uint8Array): CommandOutco
     call.files.filter((name) => name !== standardInput).flatMap((name) => designFilesIn(name)),
   );
   const importWith = (hosts: ImportCall['hosts']): ImportedDesign =>
-    importing(importFiles, files, { cluster: call.cluster, hosts, exclude: call.exclude ?? [] });
+    readAndImport(importFiles, files, { cluster: call.cluster, hosts, exclude: call.exclude ?? [] });
   const imported = importWith(call.hosts);
-  const stdout = call.format === 'json' ? json({ version: 1, ...imported }) : imported.text;
+  const stdout = call.format === 'json' ? formatJson({ version: 1, ...imported }) : imported.text;
   const stderr = call.format === 'json' ? '' : reportText(imported) + totalsText(imported);
   if (call.output === undefined)
-    return { ...answer(stdout, true), stderr, ...(call.format === 'text' && { isFileText: true }) };
+    return { ...printedOutcome(stdout, true), stderr, ...(call.format === 'text' && { isFileText: true }) };
   const { copies = [], note = '' } = keepReplaced(call.output, imported.text, () => importWith(undefined).text) ?? {};
   const isText = call.format === 'text';
   return {
-    ...answer(isText ? '' : stdout, true),
+    ...printedOutcome(isText ? '' : stdout, true),
     stderr: stderr + note + (isText ? nextStep(call.output, imported, call.hosts) : ''),
     writes: [...copies, { file: call.output, bytes: new TextEncoder().encode(imported.text) }],
   };

@@ -10,9 +10,9 @@ import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/u
 import { maintenanceChecklist, maintenanceScenario } from '../../interchange/export/maintenance';
 import { describeObstacles } from '../../presentation/maintenance/sentences';
 import { maintenanceText } from '../../presentation/maintenance/text';
-import { answer, json, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
+import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { hostNamed, notRun, runWithProgress } from './common';
+import { hostNamed, notRunOutcome, runWithProgress } from './common';
 
 function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
   return { vm: machine, to, mode, ms };
@@ -69,15 +69,15 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
   const format = call.format === 'json' ? 'json' : 'text';
-  if (errors.length > 0) return notRun(format, documents[0]?.file ?? call.file, errors);
+  if (errors.length > 0) return notRunOutcome(format, documents[0]?.file ?? call.file, errors);
   for (const name of call.order ?? []) hostNamed(cluster, name);
   const work = planMaintenance(cluster, { order: call.order, update_ms: call.updateTime });
   const plan = runWithProgress(work, 'steps planned and checked', onProgress);
   const texts = {
-    json: () => json(report(plan)),
+    json: () => formatJson(report(plan)),
     text: () => maintenanceText(cluster, plan),
     scenario: () => maintenanceScenario(cluster, plan),
     powershell: () => maintenanceChecklist(cluster, plan, describeObstacles(plan)),
   };
-  return answer(texts[call.format](), plan.isPossible);
+  return printedOutcome(texts[call.format](), plan.isPossible);
 }

@@ -8,7 +8,7 @@ import type { RunInput } from '../../run/input';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { assumptionsIn } from '../../simulation/rules';
 import { simulate as run } from '../../simulation/simulate';
-import { answer, json, Unusable, type CommandOutcome, type SimulateCall } from '../call';
+import { printedOutcome, formatJson, UsageError, type CommandOutcome, type SimulateCall } from '../call';
 import { readSource, readToRun } from '../io/read';
 import { inputOfActions, inputOfName, refuseProblems } from './common';
 import { diagnosticLines } from './diagnostics';
@@ -24,30 +24,32 @@ function inputOf({ scenario, at, file }: SimulateCall, cluster: Cluster): RunInp
 }
 
 function refused(call: SimulateCall, name: string, input: RunInput, errors: readonly Diagnostic[]): CommandOutcome {
-  if (call.format === 'json') return answer(json({ version: 1, scenario: input.scenario, events: [], errors }), false);
+  if (call.format === 'json')
+    return printedOutcome(formatJson({ version: 1, scenario: input.scenario, events: [], errors }), false);
   const lines = [...diagnosticLines({ file: name, diagnostics: errors }), 'Not simulated: fix these errors first.', ''];
-  return answer(lines.join('\n'), false);
+  return printedOutcome(lines.join('\n'), false);
 }
 
-export function simulate(call: SimulateCall, stdin: Uint8Array): CommandOutcome {
+export function simulateCommand(call: SimulateCall, stdin: Uint8Array): CommandOutcome {
   const { scenario, at, format, until, seed, file } = call;
   if (scenario === undefined && at.length === 0)
-    throw new Unusable(`simulate needs a scenario or an action. ${usage}.`);
-  if (scenario !== undefined && at.length > 0) throw new Unusable(`--scenario and --at cannot be combined. ${usage}.`);
+    throw new UsageError(`simulate needs a scenario or an action. ${usage}.`);
+  if (scenario !== undefined && at.length > 0)
+    throw new UsageError(`--scenario and --at cannot be combined. ${usage}.`);
   const { design, errors } = readToRun(readSource(file, stdin));
   const { cluster, documents } = design;
   const input = inputOf(call, cluster);
   if (errors.length > 0) return refused(call, documents[0]?.file ?? file, input, errors);
   refuseProblems(cluster, input, file);
   const result = run(cluster, { ...input, seed: seed ?? input.seed, until_ms: until });
-  const isFine = result.verdicts.every(({ passed }) => passed);
-  if (format === 'json') return answer(json(runToJson(cluster, result, locatorOf(documents))), isFine);
-  return answer(runText(result), isFine);
+  const isSuccess = result.verdicts.every(({ passed }) => passed);
+  if (format === 'json') return printedOutcome(formatJson(runToJson(cluster, result, locatorOf(documents))), isSuccess);
+  return printedOutcome(runText(result), isSuccess);
 }
 
 function eventLines(events: readonly TraceEvent[]): readonly string[] {
   const times = events.map(({ time_ms }) => formatDuration(time_ms));
-  const timeWidth = times.reduce((most, time) => Math.max(most, time.length), 0);
+  const timeWidth = times.reduce((max, time) => Math.max(max, time.length), 0);
   const idWidth = String(events.at(-1)?.id ?? 0).length;
   return events.map(({ id, cause, text }, index) => {
     const because = cause === null ? '' : `  (because of ${cause})`;

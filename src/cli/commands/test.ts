@@ -12,7 +12,7 @@ import {
 } from '../../interchange/junit';
 import { scenarioResult, type ExpectationResult, type ScenarioResult } from '../../interchange/run-json';
 import { countOf } from '../../util/text';
-import { answer, json, refusal, type CommandOutcome, type TestCall } from '../call';
+import { printedOutcome, formatJson, usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
 import { readSource, readToRun, type SourceFile } from '../io/read';
 import { diagnosticLines } from './diagnostics';
 
@@ -25,20 +25,20 @@ function resultOf(source: SourceFile, times: Map<ScenarioResult, number>): FileR
   const scenarios: ScenarioResult[] = [];
   const refused: RefusedScenarioResult[] = [];
   for (const scenario of cluster.scenarios.all) {
-    const begun = performance.now();
-    const trial = tryScenario(cluster, scenario);
-    if ('run' in trial) {
-      const result = scenarioResult(trial.run, locate);
-      times.set(result, performance.now() - begun);
+    const start = performance.now();
+    const scenarioRun = tryScenario(cluster, scenario);
+    if ('run' in scenarioRun) {
+      const result = scenarioResult(scenarioRun.run, locate);
+      times.set(result, performance.now() - start);
       scenarios.push(result);
-    } else refused.push({ name: scenario.name, message: trial.refused, ...locate(trial.place) });
+    } else refused.push({ name: scenario.name, message: scenarioRun.refused, ...locate(scenarioRun.place) });
   }
   return { file: source.name, scenarios, ...(refused.length > 0 && { refused }) };
 }
 
 const printers: Readonly<Record<TestCall['format'], (report: TestReport, times: TestTimes) => string>> = {
   text: testText,
-  json,
+  json: formatJson,
   junit: toJunit,
 };
 
@@ -49,14 +49,14 @@ function reportRefused(refused: readonly RefusedScenarioResult[]): string {
 }
 
 /** If a scenario cannot be run, the others still are, and the exit status is that of an invalid call. */
-export function test({ files, format }: TestCall, stdin: Uint8Array): CommandOutcome {
+export function testCommand({ files, format }: TestCall, stdin: Uint8Array): CommandOutcome {
   const sources = files.map((file) => readSource(file, stdin));
   const times = new Map<ScenarioResult, number>();
   const report = testReport(sources.map((source) => resultOf(source, times)));
-  const isFine = report.failed === 0 && report.files.every(({ errors }) => errors === undefined);
-  const told = answer(printers[format](report, times), isFine);
+  const isSuccess = report.failed === 0 && report.files.every(({ errors }) => errors === undefined);
+  const outcome = printedOutcome(printers[format](report, times), isSuccess);
   const refused = report.files.flatMap((file) => file.refused ?? []);
-  return refused.length === 0 ? told : { ...refusal(reportRefused(refused)), stdout: told.stdout };
+  return refused.length === 0 ? outcome : { ...usageErrorOutcome(reportRefused(refused)), stdout: outcome.stdout };
 }
 
 function expectationLine({ file, range, text, detail, lapsed }: ExpectationResult): string {
@@ -67,8 +67,8 @@ function expectationLine({ file, range, text, detail, lapsed }: ExpectationResul
 }
 
 function scenarioLines({ name, passed, expectations }: ScenarioResult): readonly string[] {
-  const told = expectations.filter((expectation) => !expectation.passed || expectation.lapsed);
-  return [`${passed ? 'passed' : 'FAILED'}: ${name}`, ...told.map(expectationLine)];
+  const outcome = expectations.filter((expectation) => !expectation.passed || expectation.lapsed);
+  return [`${passed ? 'passed' : 'FAILED'}: ${name}`, ...outcome.map(expectationLine)];
 }
 
 function refusedLines({ name, file, range, message }: RefusedScenarioResult): readonly string[] {

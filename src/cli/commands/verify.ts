@@ -7,9 +7,9 @@ import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { verify as verifyDesign, type Verification } from '../../analysis/tolerance/verify';
 import { verificationText } from '../../presentation/tolerance/text';
 import { describeMissingSites, formatAction } from '../../presentation/verdict';
-import { answer, json, type CommandOutcome, type OnProgress, type VerifyCall } from '../call';
+import { printedOutcome, formatJson, type CommandOutcome, type OnProgress, type VerifyCall } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { namedJson, notRun, runWithProgress, untestedJson } from './common';
+import { namedJson, notRunOutcome, runWithProgress, untestedJson } from './common';
 
 function verificationJson(
   simulator: FailureSimulator,
@@ -49,21 +49,21 @@ function verificationJson(
   };
 }
 
-export function verify(call: VerifyCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
-  if (errors.length > 0) return notRun(call.format, documents[0]?.file ?? call.file, errors);
+  if (errors.length > 0) return notRunOutcome(call.format, documents[0]?.file ?? call.file, errors);
   const { kinds, ordered } = call;
   const simulator = new FailureSimulator(cluster);
   const work = verifyDesign(simulator, { failures: call.failures ?? cluster.tolerates, kinds, ordered });
   const found = runWithProgress(work, ordered ? 'sequences checked' : 'combinations checked', onProgress);
   const moves = call.moves ? runWithProgress(tryMoves(cluster), 'moves tested', onProgress) : undefined;
   const lacksNodes = cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0;
-  const isFine =
+  const isSuccess =
     !lacksNodes && found.counterexamples.length === 0 && (moves ?? []).every(({ why }) => why === undefined);
   const text =
     call.format === 'json'
-      ? json(verificationJson(simulator, found, moves))
+      ? formatJson(verificationJson(simulator, found, moves))
       : verificationText(simulator, found, moves, call.file);
-  return answer(text, isFine);
+  return printedOutcome(text, isSuccess);
 }

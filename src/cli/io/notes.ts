@@ -1,7 +1,7 @@
 /** Collects notes for standard error, such as a file's old encoding, from any depth of a command. */
 
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { statuses, type CommandOutcome } from '../call';
+import { exitStatuses, type CommandOutcome } from '../call';
 
 /** The notes of the running command. */
 const storage = new AsyncLocalStorage<Set<string>>();
@@ -17,7 +17,7 @@ export async function withNotes(run: () => Promise<CommandOutcome>): Promise<Com
   const outcome = await storage.run(notes, run);
   if (notes.size === 0) return outcome;
   const stderr =
-    outcome.status === statuses.unusable
+    outcome.status === exitStatuses.usageError
       ? `${[outcome.stderr.trimEnd(), ...notes].join(' ')}\n`
       : `${[...notes].map((note) => `hacluster: ${note}\n`).join('')}${outcome.stderr}`;
   return { ...outcome, stderr };

@@ -1,50 +1,60 @@
+/** Reads the files that a command is given: designs with their includes, and the files to import. */
+
 import { closeSync, constants, existsSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { checkDesign, checkMeaning } from '../../checks/check';
+import { checkDesign, blockingFindings } from '../../checks/check';
 import { blocksSimulation } from '../../checks/codes';
 import { diagnosticsOf, type Diagnostic, type FileDiagnostics } from '../../interchange/diagnostics';
 import { ImportError, type ImportOptions, type InputFile } from '../../interchange/import';
-import { codeOf, decode, encode, notAFile, reasonOf, tooLarge, type DecodedText } from '../../io/text-files';
+import {
+  systemErrorCode,
+  decodeText,
+  encodeText,
+  notAFile,
+  describeSystemError,
+  tooLarge,
+  type DecodedText,
+} from '../../io/text-files';
 import type { Finding } from '../../language/declaration';
 import { createDocument, type Document } from '../../language/document';
 import { isBinary, legacyEncoding } from '../../language/file-problems';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
 import { gather, type Gathered } from '../../model/includes';
 import { fileLimits, importLimits } from '../../util/limits';
-import { Unusable, type NewContent } from '../call';
+import { UsageError, type NewContent } from '../call';
 import { addNote } from './notes';
 
 /** Bytes read at a time. */
 const chunkBytes = 64 * 1024;
 
 /** How long to wait for a program that writes to a pipe: a shell starts it at the same time as this one. */
-const patience = { step_ms: 10, mostSteps: 100 } as const;
+const pipeWait = { step_ms: 10, maxSteps: 100 } as const;
 
 /**
  * Reads a file. Devices are refused, and pipes too unless `mayBePipe`: a shell creates one for `<( … )`. The result can be larger than the limit if the
- * file grows. Throws `Unusable` and system errors.
+ * file grows. Throws `UsageError` and system errors.
  */
-export function readBytes(file: string, mayBePipe: boolean, most: number = fileLimits.bytes): Uint8Array {
+export function readBytes(file: string, mayBePipe: boolean, maxBytes: number = fileLimits.bytes): Uint8Array {
   const status = statSync(file);
   const isPipe = status.isFIFO() && mayBePipe;
-  if (!status.isFile() && !status.isDirectory() && !isPipe) throw new Unusable(`cannot read ${file}: ${notAFile}`);
-  if (status.size > most) throw new Unusable(`cannot read ${file}: ${tooLarge}`);
+  if (!status.isFile() && !status.isDirectory() && !isPipe) throw new UsageError(`cannot read ${file}: ${notAFile}`);
+  if (status.size > maxBytes) throw new UsageError(`cannot read ${file}: ${tooLarge}`);
   // A pipe that is opened in the ordinary way blocks until a program writes to it, perhaps forever.
   const handle = openSync(file, isPipe ? constants.O_RDONLY | constants.O_NONBLOCK : constants.O_RDONLY);
   try {
-    return readToEnd(handle, most, isPipe ? (steps) => waitForWriter(file, steps) : undefined);
+    return readToEnd(handle, maxBytes, isPipe ? (steps) => waitForWriter(file, steps) : undefined);
   } finally {
     closeSync(handle);
   }
 }
 
 /** Calls `wait` while a pipe has nothing to read, with the number of attempts since the start without any data. */
-function readToEnd(handle: number, most: number, wait: ((idle: number) => void) | undefined): Uint8Array {
+function readToEnd(handle: number, maxBytes: number, wait: ((idle: number) => void) | undefined): Uint8Array {
   const chunks: Uint8Array[] = [];
   let length = 0;
   let idle = 0;
   let isWritten = wait === undefined;
-  while (length <= most) {
+  while (length <= maxBytes) {
     const chunk = new Uint8Array(chunkBytes);
     const read = readChunk(handle, chunk);
     if (read === 0 && isWritten) break;
@@ -63,14 +73,14 @@ function readChunk(handle: number, chunk: Uint8Array): number | undefined {
   try {
     return readSync(handle, chunk, 0, chunk.length, null);
   } catch (error) {
-    if (codeOf(error) === 'EAGAIN') return undefined;
+    if (systemErrorCode(error) === 'EAGAIN') return undefined;
     throw error;
   }
 }
 
 function waitForWriter(file: string, idle: number): void {
-  if (idle > patience.mostSteps) throw new Unusable(`cannot read ${file}: it is a pipe, and no program writes to it.`);
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, patience.step_ms);
+  if (idle > pipeWait.maxSteps) throw new UsageError(`cannot read ${file}: it is a pipe, and no program writes to it.`);
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pipeWait.step_ms);
 }
 
 /** A design file as read. */
@@ -88,7 +98,7 @@ const standardInputName = '<stdin>';
 /** Names of files that can be imported, as opposed to designs. */
 export const importable = /\.(?:json|xml|clixml|csv|tsv|xlsx|xlsm|zip)$/i;
 
-/** How to create a design from a file that is an export of another program; undefined for others. */
+/** Returns a hint on how to import a file that another program has exported; undefined for other files. */
 export function importHint(name: string): string | undefined {
   if (!importable.test(name)) return undefined;
   return `${name} is not a design. To create one from it: hacluster import "${name}" -o cluster.hacluster`;
@@ -98,14 +108,14 @@ function readFile(file: string, mayBePipe: boolean): SourceFile {
   try {
     return decoded(file, readBytes(file, mayBePipe));
   } catch (error) {
-    if (error instanceof Unusable) throw error;
-    throw new Unusable(`cannot read ${file}: ${reasonOf(error)}.`);
+    if (error instanceof UsageError) throw error;
+    throw new UsageError(`cannot read ${file}: ${describeSystemError(error)}.`);
   }
 }
 
 function decoded(name: string, bytes: Uint8Array): SourceFile {
-  const text = decode(bytes);
-  if ('refused' in text) throw new Unusable(`cannot read ${name}: ${text.refused}`);
+  const text = decodeText(bytes);
+  if ('refused' in text) throw new UsageError(`cannot read ${name}: ${text.refused}`);
   const hint = importHint(name);
   if (hint !== undefined) addNote(hint);
   else if (isBinary(text.text)) addNote(`${name} is not a text file. Specify a .hacluster file.`);
@@ -119,17 +129,17 @@ export function isLegacy({ encoding }: DecodedText): boolean {
   return encoding.name === legacyEncoding;
 }
 
-/** Reads a file; for `-`, decodes `stdin`. Throws `Unusable`. */
+/** Reads a file; for `-`, decodes `stdin`. Throws `UsageError`. */
 export function readSource(file: string, stdin: Uint8Array): SourceFile {
   return file === standardInput ? decoded(standardInputName, stdin) : readFile(file, true);
 }
 
-/** Reads a file that another one includes. Throws `Unusable`. */
+/** Reads a file that another one includes. Throws `UsageError`. */
 export function readPart(file: string): SourceFile {
   return readFile(file, false);
 }
 
-/** Returns the files that match a name, because Windows shells do not expand `*` and `?`. Throws `Unusable` if there are none. */
+/** Returns the files that match a name, because Windows shells do not expand `*` and `?`. Throws `UsageError` if there are none. */
 export function matchingFiles(name: string): readonly string[] {
   const pattern = path.basename(name);
   if (!/[*?]/.test(pattern) || existsSync(name)) return [name];
@@ -137,7 +147,7 @@ export function matchingFiles(name: string): readonly string[] {
   const escaped = pattern.replace(/[.+^${}()|[\]\\]/g, String.raw`\$&`);
   const expression = new RegExp(`^${escaped.replaceAll('*', '.*').replaceAll('?', '.')}$`, 'iu');
   const found = namesIn(folder).filter((one) => !one.startsWith('.') && expression.test(one));
-  if (found.length === 0) throw new Unusable(`no file matches ${name}. Check the path.`);
+  if (found.length === 0) throw new UsageError(`no file matches ${name}. Check the path.`);
   return found.sort().map((one) => folder + one);
 }
 
@@ -145,7 +155,7 @@ function namesIn(folder: string): readonly string[] {
   try {
     return readdirSync(folder === '' ? '.' : folder);
   } catch (error) {
-    throw new Unusable(`cannot read ${folder}: ${reasonOf(error)}.`);
+    throw new UsageError(`cannot read ${folder}: ${describeSystemError(error)}.`);
   }
 }
 
@@ -162,25 +172,25 @@ export interface ChangedSource {
   readonly text: string;
 }
 
-/** Encodes changed designs, each in the encoding of its file. Throws `Unusable` if characters would be lost. */
+/** Encodes changed designs, each in the encoding of its file. Throws `UsageError` if characters would be lost. */
 export function encodeSources(changed: readonly ChangedSource[]): readonly NewContent[] {
   return changed.map(({ source, text }) => ({ file: source.name, bytes: encoded(source, text) }));
 }
 
 function encoded({ name, isDamaged, encoding }: SourceFile, text: string): Uint8Array {
   if (isDamaged) {
-    throw new Unusable(
+    throw new UsageError(
       `cannot write ${name}: it contains bytes that are not valid ${encoding.name} and would be lost. Save it as UTF-8 first.`,
     );
   }
-  const bytes = encode(text, encoding);
+  const bytes = encodeText(text, encoding);
   if (bytes) return bytes;
-  throw new Unusable(
+  throw new UsageError(
     `cannot write ${name}: the new text contains characters that do not exist in ${encoding.name}. Save it as UTF-8 first.`,
   );
 }
 
-/** Refuses to write the answer over a file that it comes from, by whatever name. */
+/** Refuses to write the output over one of the input files, even under another name. */
 export function refuseInputAsOutput(output: string | undefined, inputs: readonly string[]): void {
   const idOf = (file: string): string | undefined => {
     const status = statSync(file, { bigint: true, throwIfNoEntry: false });
@@ -188,23 +198,23 @@ export function refuseInputAsOutput(output: string | undefined, inputs: readonly
   };
   const target = output === undefined ? undefined : idOf(output);
   if (target !== undefined && inputs.some((input) => idOf(input) === target)) {
-    throw new Unusable(`cannot write ${output}: this command reads it. Specify another file with -o.`);
+    throw new UsageError(`cannot write ${output}: this command reads it. Specify another file with -o.`);
   }
 }
 
 /** Refuses `-` for a command that writes its files. */
 export function refuseStandardInput(files: readonly string[], what: string): void {
   if (files.includes(standardInput)) {
-    throw new Unusable(`${what} needs a file, because standard input cannot be written to.`);
+    throw new UsageError(`${what} needs a file, because standard input cannot be written to.`);
   }
 }
 
 const megabyte = 1024 ** 2;
 
-/** Levels of subfolders that an import looks into. */
+/** Maximum depth of the subfolders that an import searches. */
 const maxFolderDepth = 8;
 
-/** The files that a path stands for: itself, or those in a folder and its subfolders. */
+/** Returns the file at a path or, for a folder, the files in it and its subfolders. */
 export function designFilesIn(name: string, depth = 0): readonly string[] {
   if (!statSync(name).isDirectory()) return [name];
   if (depth > maxFolderDepth) return [];
@@ -218,50 +228,50 @@ export function designFilesIn(name: string, depth = 0): readonly string[] {
     .flatMap((inner) => designFilesIn(inner, depth + 1));
 }
 
-/** Reads the files that an import is made from. Throws `Unusable`. */
+/** Reads the files that an import is made from. Throws `UsageError`. */
 export function readInputs(names: readonly string[], stdin: Uint8Array): readonly InputFile[] {
   let total = 0;
   const read = (name: string): InputFile => {
-    const isInput = name === standardInput;
+    const isImportInput = name === standardInput;
     const tooLarge = `cannot import ${name}: it is larger than ${importLimits.fileBytes / megabyte} MB. Export fewer virtual machines at a time.`;
-    if (!isInput && statSync(name).size > importLimits.fileBytes) throw new Unusable(tooLarge);
-    const bytes = isInput ? stdin : readBytes(name, true, importLimits.fileBytes);
+    if (!isImportInput && statSync(name).size > importLimits.fileBytes) throw new UsageError(tooLarge);
+    const bytes = isImportInput ? stdin : readBytes(name, true, importLimits.fileBytes);
     total += bytes.length;
-    if (bytes.length > importLimits.fileBytes) throw new Unusable(tooLarge);
+    if (bytes.length > importLimits.fileBytes) throw new UsageError(tooLarge);
     if (total > importLimits.totalBytes)
-      throw new Unusable(
+      throw new UsageError(
         `cannot import: the files have more than ${importLimits.totalBytes / megabyte} MB. Name only those of one cluster.`,
       );
-    return { name: isInput ? 'standard input' : path.basename(name), bytes };
+    return { name: isImportInput ? 'standard input' : path.basename(name), bytes };
   };
   return names.flatMap((name) => {
     try {
       const files = name === standardInput ? [name] : designFilesIn(name);
       if (files.length > importLimits.filesInFolder)
-        throw new Unusable(`cannot import ${name}: it has more than ${importLimits.filesInFolder} files.`);
+        throw new UsageError(`cannot import ${name}: it has more than ${importLimits.filesInFolder} files.`);
       if (files.length === 0)
-        throw new Unusable(`cannot import ${name}: the folder has no .json, .xml, .csv, .xlsx or .zip file.`);
+        throw new UsageError(`cannot import ${name}: the folder has no .json, .xml, .csv, .xlsx or .zip file.`);
       return files.map(read);
     } catch (error) {
-      if (error instanceof Unusable) throw error;
-      throw new Unusable(`cannot read ${name}: ${reasonOf(error)}.`);
+      if (error instanceof UsageError) throw error;
+      throw new UsageError(`cannot read ${name}: ${describeSystemError(error)}.`);
     }
   });
 }
 
-/** Whether a name on the command line stands for files to import and not for a design. */
-export function isInput(name: string): boolean {
+/** Whether a name on the command line refers to files to import and not to a design. */
+export function isImportInput(name: string): boolean {
   return importable.test(name) || statSync(name, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
 function textOf(bytes: Uint8Array): string {
-  const decoded = decode(bytes, importLimits.totalBytes);
+  const decoded = decodeText(bytes, importLimits.totalBytes);
   if ('refused' in decoded) throw new ImportError(decoded.refused);
   return decoded.text;
 }
 
-/** Reads the files and converts them. Throws `Unusable` if that is impossible. */
-export function importing<T>(
+/** Reads the files and converts them. Throws `UsageError` if that is impossible. */
+export function readAndImport<T>(
   convert: (files: readonly InputFile[], options: ImportOptions) => T,
   files: readonly InputFile[],
   options: Omit<ImportOptions, 'decode'>,
@@ -269,12 +279,12 @@ export function importing<T>(
   try {
     return convert(files, { decode: textOf, ...options });
   } catch (error) {
-    if (error instanceof ImportError) throw new Unusable(error.message);
+    if (error instanceof ImportError) throw new UsageError(error.message);
     throw error;
   }
 }
 
-/** A design read from a file, with everything found in it. */
+/** A design read from a file, with its findings. */
 export interface LoadedDesign {
   readonly design: Design;
   readonly findings: readonly Finding[];
@@ -287,7 +297,10 @@ export interface GatheredSources extends Gathered {
   readonly sources: readonly SourceFile[];
 }
 
-/** Reads what a file includes. A part that cannot be read is a finding; paths count from the file that includes. */
+/**
+ * Reads the files that a file includes. A file that cannot be read becomes a finding. Paths are relative to the
+ * including file.
+ */
 export function gatherSources(source: SourceFile): GatheredSources {
   const read = new Map<string, { readonly source: SourceFile; readonly document: Document }>();
   const keep = (one: SourceFile): Document => {
@@ -302,7 +315,7 @@ export function gatherSources(source: SourceFile): GatheredSources {
     try {
       return { document: keep(readPart(name)) };
     } catch (error) {
-      if (error instanceof Unusable) return { missing: error.message };
+      if (error instanceof UsageError) return { missing: error.message };
       throw error;
     }
   });
@@ -333,27 +346,30 @@ export function checkSource(source: SourceFile): LoadedDesign {
   return { ...found, files: diagnosticsOf(found.design.documents, found.findings) };
 }
 
-/** Reads the design in a file to simulate it, with the files it includes. `errors` prevent that; other findings are not looked for. */
+/**
+ * Reads the design in a file to simulate it, with the files it includes. `errors` prevent a simulation; the other
+ * checks are skipped.
+ */
 export function readToRun(
   source: SourceFile,
   reader?: DesignReader,
 ): { readonly design: Design; readonly errors: readonly Diagnostic[] } {
-  const found = readAndCheck(source, checkMeaning, reader);
+  const found = readAndCheck(source, blockingFindings, reader);
   return { design: found.design, errors: errorsBeforeRun(found) };
 }
 
-/** Returns what is wrong with the first of these files that is not text; undefined if all of them are. */
+/** Returns the errors of the first binary file among these; undefined if all are text. */
 export function binaryErrors(sources: readonly SourceFile[]): readonly Diagnostic[] | undefined {
   const binary = sources.find(({ text }) => isBinary(text));
   return binary && readToRun(binary).errors;
 }
 
-/** Whether a document says nothing at all. One that only lacks a cluster may be part of a design. */
+/** Whether a document is empty. One that only lacks a cluster may be part of a design. */
 function isEmpty({ declarations }: Document): boolean {
   return declarations.every(({ blocks, problems }) => blocks.length === 0 && problems.length === 0);
 }
 
-/** language/missing-attribute, at line 0. */
+/** Creates the finding language/missing-attribute at line 0, for a design without a `cluster` block. */
 function missingCluster(document: Document, what: string): Finding {
   const { declaration } = document.spotAt({ line: 0, character: 0 });
   return {
@@ -366,10 +382,7 @@ function missingCluster(document: Document, what: string): Finding {
   };
 }
 
-/**
- * What keeps a design from being simulated: `language` errors, which leave it unclear what is meant, and a `cluster` that
- * is not there.
- */
+/** Returns the errors that prevent a simulation: `language` errors, and a missing `cluster` block. */
 export function errorsBeforeRun({ design, findings }: FoundDesign): readonly Diagnostic[] {
   const { cluster, documents } = design;
   const [first] = documents;

@@ -1,4 +1,4 @@
-/** Writes files so that an error or a crash never damages what the user had. */
+/** Writes files so that an error or a crash never damages their old content. */
 
 import { createHash, randomUUID } from 'node:crypto';
 import {
@@ -26,8 +26,8 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { codeOf, reasonOf } from '../../io/text-files';
-import { refusal, Unusable, type CommandOutcome, type NewContent } from '../call';
+import { systemErrorCode, describeSystemError } from '../../io/text-files';
+import { usageErrorOutcome, UsageError, type CommandOutcome, type NewContent } from '../call';
 
 /** New content that is on the disk but has not replaced the old yet. The steps that are likely to fail are done. */
 interface Prepared {
@@ -57,7 +57,7 @@ export function writeFiles(outcome: CommandOutcome, warn: (text: string) => void
     }
   } catch (error) {
     for (const { discard } of prepared) discard();
-    return refusal(`cannot write ${current}: ${reasonOf(error)}.`);
+    return usageErrorOutcome(`cannot write ${current}: ${describeSystemError(error)}.`);
   }
   return outcome;
 }
@@ -120,8 +120,8 @@ function prepare({ file, bytes, like = file }: NewContent, warn: (text: string) 
 }
 
 /**
- * The descriptor that names such as `/dev/stdout` stand for. If a shell has redirected it to a file, the output belongs where the shell
- * writes next, and the file must not be replaced.
+ * Returns the file descriptor for names such as `/dev/stdout`. If a shell has redirected it to a file, the output must
+ * be written at the current position, and the file must not be replaced.
  */
 function openDescriptor(file: string): number | undefined {
   const name = path.resolve(file);
@@ -136,7 +136,7 @@ function targetOf(file: string): string {
   try {
     return realpathSync(file);
   } catch (error) {
-    if (codeOf(error) !== 'ENOENT') throw error;
+    if (systemErrorCode(error) !== 'ENOENT') throw error;
     const folder = realpathSync(path.dirname(file));
     const name = path.join(folder, path.basename(file));
     const link = linkOf(name);
@@ -250,7 +250,7 @@ function writeAll(handle: number, bytes: Uint8Array, position: number): void {
 
 /** Whether an error means missing permission, so that another method of writing may work. */
 function isRefusal(error: unknown): boolean {
-  return ['EACCES', 'EPERM', 'EROFS', 'EBUSY'].includes(codeOf(error) ?? '');
+  return ['EACCES', 'EPERM', 'EROFS', 'EBUSY'].includes(systemErrorCode(error) ?? '');
 }
 
 /** The design that an import replaces. */
@@ -267,12 +267,15 @@ function isUnchangedImport(old: string, text: string, importAgain: () => string)
   try {
     return importAgain() === old;
   } catch (error) {
-    if (error instanceof Unusable) return false;
+    if (error instanceof UsageError) return false;
     throw error;
   }
 }
 
-/** Returns a new name for a copy: beside the file, or in the temporary folder if its own folder does not allow new files. */
+/**
+ * Returns an unused name for a copy: beside the file, or in the temporary folder if its own folder does not allow new
+ * files.
+ */
 function freeName(file: string): string {
   try {
     accessSync(path.dirname(file), constants.W_OK);
@@ -288,11 +291,14 @@ function readOld(file: string): Buffer {
   try {
     return readFileSync(file);
   } catch (error) {
-    throw new Unusable(`cannot replace ${file}, because it cannot be read: ${reasonOf(error)}.`);
+    throw new UsageError(`cannot replace ${file}, because it cannot be read: ${describeSystemError(error)}.`);
   }
 }
 
-/** Keeps a copy of the design that `text` replaces, unless the same files give it again. `importAgain`: imports them without new hosts. */
+/**
+ * Keeps a copy of the design that `text` replaces, unless importing the same files would restore it. `importAgain`:
+ * imports them without new hosts.
+ */
 export function keepReplaced(file: string, text: string, importAgain: () => string): ReplacedFile | undefined {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return undefined;
   const bytes = readOld(file);

@@ -17,7 +17,7 @@ import {
 import { findGroup, membersOf } from '../../model/guest-clusters';
 import { storagesOf } from '../../model/replicas';
 import { networkOfAddress } from '../../model/networks';
-import { neededOf } from '../../model/quorum';
+import { majorityOf } from '../../model/quorum';
 import type { Dependency } from '../../model/values';
 import { networksBySwitch, ofClients } from '../../model/virtual-switches';
 import { frameOrCardId, isOneCard } from '../anchors';
@@ -131,7 +131,7 @@ function enoughOf(element: UnitElement, members: number): number | undefined {
   if (element.kind === 'nlb_cluster') return Math.min(members, element.values.minimum);
   if (element.kind !== 'guest_cluster') return undefined;
   const witness = element.quorum?.values.witness ? 1 : 0;
-  return Math.min(members, neededOf(members + witness) - witness);
+  return Math.min(members, majorityOf(members + witness) - witness);
 }
 
 function hasOr(dependency: Dependency | undefined): boolean {

@@ -2,7 +2,7 @@
 
 import type { ClusterNode, Disk, Network, Server, Storage, Switch } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
-import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
+import { countVotes, majorityOf, quorumSetup } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { formatCount } from '../../util/text';
 import { ids, serviceId, type Service } from '../ids';
@@ -51,7 +51,10 @@ export function deviceCard(device: Switch | Server, { cluster, stateView }: View
   const { kind, name } = device;
   const state = stateView.deviceState(device);
   const isWitness = quorumSetup(cluster).witness?.toLowerCase().startsWith(`\\\\${device.key}\\`) === true;
-  const uses = line(isDomainController(cluster, device) ? 'domain controller' : undefined, isWitness ? 'witness' : undefined);
+  const uses = line(
+    isDomainController(cluster, device) ? 'domain controller' : undefined,
+    isWitness ? 'witness' : undefined,
+  );
   const detail = kind === 'server' && uses !== '' ? uses : undefined;
   return { ...elementCard(ids[kind](name), kind, name, state), detail, ...stateDetail(state) };
 }
@@ -68,7 +71,10 @@ const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
 export function storageCard({ name, values }: Storage, input: ViewInput): Card {
   const state = input.observed('storage', name) ?? 'online';
   const site = input.cluster.sites.get(values.site?.key);
-  return { ...elementCard(ids.storage(name), 'storage', name, state), detail: line(storageKinds[values.kind], site?.name) };
+  return {
+    ...elementCard(ids.storage(name), 'storage', name, state),
+    detail: line(storageKinds[values.kind], site?.name),
+  };
 }
 
 /** A disk with its current owner. */
@@ -114,7 +120,8 @@ const mapDisks = steadyCache<OwnedDisk>();
 export function disksOf(input: ViewInput): readonly OwnedDisk[] {
   const { disks, diskResources } = input.cluster;
   const isSteady = ({ disk: { key, replica }, owner = '' }: OwnedDisk, changing: ReadonlySet<string>): boolean =>
- !replica &&     ![key, owner.toLowerCase(), diskResources.get(key)?.key, diskResources.get(key)?.group].some((one) =>
+    !replica &&
+    ![key, owner.toLowerCase(), diskResources.get(key)?.key, diskResources.get(key)?.group].some((one) =>
       changing.has(one ?? ''),
     );
   return mapDisks(input, disks.all, (disk) => ownedDisk(disk, input), isSteady);
@@ -152,7 +159,7 @@ export function votesOf({ cluster, source: { state } }: ViewInput): VoteCount {
     true,
   );
   const total = [...nodes.values()].reduce((sum, votes) => sum + votes, witness);
-  return { present: total, total, needed: neededOf(total), hasQuorum: total > 0 };
+  return { present: total, total, needed: majorityOf(total), hasQuorum: total > 0 };
 }
 
 /** The detail names the members, or says how many of them run. */

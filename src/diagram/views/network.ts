@@ -4,7 +4,7 @@
  */
 
 import { hasAdapters, isConnectedToOutside, storagePaths } from '../../model/cabling';
-import { miscabled } from '../../model/single-paths';
+import { miscabledPathsOf } from '../../model/single-paths';
 import type { Cluster } from '../../model/cluster';
 import type { Server, Storage, Switch } from '../../model/elements';
 import { formatCount } from '../../util/text';
@@ -234,7 +234,7 @@ export function networkView(input: ViewInput): View {
   }
   const cabling: Cabling = {
     storageSwitches: storageSwitches(cluster),
-    proposed: new Map(source.run ? [] : miscabled(cluster).map(({ adapter, proposed }) => [adapter, proposed])),
+    proposed: new Map(source.run ? [] : miscabledPathsOf(cluster).map(({ adapter, proposed }) => [adapter, proposed])),
   };
   const hosts = nodesWithRoles(input, rolesOf(input));
   const [first] = mergeCabledAlike(hosts.slice(0, 1), 1, input);

@@ -2,7 +2,7 @@
 
 import { writeLines } from '../../language/format/format';
 import type { FormattedLine } from '../../language/format/layout';
-import { step, widest } from '../../language/format/spacing';
+import { indentWidth, maxLineWidth } from '../../language/format/spacing';
 import { attributeSchema, blockSchema, type BlockName } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import { writeDuration, writeSize, writeSpeed } from '../../language/schema/units';
@@ -143,7 +143,7 @@ function linesOf(draft: Draft, version: Version, indent = 0): readonly Formatted
   const { keyword, label, notes = [], blocks = [] } = draft;
   const head = label === undefined ? keyword : `${keyword} ${quoted(label)}`;
   const attributes = attributesOf(draft, version);
-  const inner = blocks.flatMap((block) => linesOf(block, version, indent + step));
+  const inner = blocks.flatMap((block) => linesOf(block, version, indent + indentWidth));
   if (notes.length + attributes.length + inner.length === 0 && bare.has(keyword)) return [lineOf(head, indent)];
   if (!isTall(draft) && inner.length === blocks.length) {
     const cells = [
@@ -152,12 +152,12 @@ function linesOf(draft: Draft, version: Version, indent = 0): readonly Formatted
     ];
     const text = [head, '{', ...(cells.length > 0 ? [cells.map((cell) => cell.text).join('  ')] : []), '}'].join(' ');
     const row = { family: label === undefined ? '' : keyword, head, cells };
-    if (indent + text.length <= widest || cells.length === 0) return [lineOf(text, indent, { row })];
+    if (indent + text.length <= maxLineWidth || cells.length === 0) return [lineOf(text, indent, { row })];
   }
   return [
     lineOf(`${head} {`, indent),
-    ...notes.map((note) => lineOf(`# ${plainText(note)}`.trimEnd(), indent + step)),
-    ...attributes.map(([name, value]) => lineOf(`${name} = ${value}`, indent + step, { equalsAt: name.length })),
+    ...notes.map((note) => lineOf(`# ${plainText(note)}`.trimEnd(), indent + indentWidth)),
+    ...attributes.map(([name, value]) => lineOf(`${name} = ${value}`, indent + indentWidth, { equalsAt: name.length })),
     ...inner,
     lineOf('}', indent),
   ];

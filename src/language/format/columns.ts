@@ -1,7 +1,7 @@
 /** Aligns the formatted lines of a file in columns. */
 
 import type { FormattedLine, FormatRow } from './layout';
-import { widest } from './spacing';
+import { maxLineWidth } from './spacing';
 
 /** Finds runs of adjacent lines. `starts`: whether a line can begin a run; `joins`: whether it continues the run of the previous line. */
 function runsOf(
@@ -40,7 +40,7 @@ function changeRuns(
 }
 
 function widestOf(widths: readonly number[]): number {
-  return widths.reduce((most, width) => Math.max(most, width), 0);
+  return widths.reduce((max, width) => Math.max(max, width), 0);
 }
 
 function alignEquals(run: readonly FormattedLine[]): readonly FormattedLine[] {
@@ -92,7 +92,7 @@ function alignRows(run: readonly FormattedLine[]): readonly FormattedLine[] {
     const inside = cells.length === 0 ? '' : `${cells.join('  ')} `;
     return { ...line, text: `${(rows[index]?.head ?? '').padEnd(column)} { ${inside}}` };
   });
-  return aligned.every((line) => line.indent + line.text.length <= widest) ? aligned : run;
+  return aligned.every((line) => line.indent + line.text.length <= maxLineWidth) ? aligned : run;
 }
 
 const betweenTextAndComment = 2;
@@ -100,7 +100,7 @@ const betweenTextAndComment = 2;
 function alignComments(run: readonly FormattedLine[]): readonly FormattedLine[] {
   const widths = run.map((line) => line.indent + line.text.length);
   const column = widestOf(widths);
-  const fits = run.every((line) => column + betweenTextAndComment + (line.comment?.length ?? 0) <= widest);
+  const fits = run.every((line) => column + betweenTextAndComment + (line.comment?.length ?? 0) <= maxLineWidth);
   return run.map((line) => {
     const width = fits ? column - line.indent : line.text.length;
     return { ...line, text: `${line.text.padEnd(width + betweenTextAndComment)}${line.comment ?? ''}` };
@@ -112,7 +112,7 @@ function alignComments(run: readonly FormattedLine[]): readonly FormattedLine[] 
  * blocks of the same kind as a table, and comments at the ends of consecutive lines. Rows of a table must have the same
  * attributes in the same order and not become too wide. The result does not depend on the previous spacing.
  */
-export function lineUp(lines: readonly FormattedLine[]): readonly FormattedLine[] {
+export function alignColumns(lines: readonly FormattedLine[]): readonly FormattedLine[] {
   const isSingle = ({ text }: FormattedLine): boolean => !/[\r\n]/.test(text);
   const sameIndent = (before: FormattedLine, line: FormattedLine): boolean =>
     before.indent === line.indent && isSingle(before) && isSingle(line);

@@ -4,8 +4,8 @@ import type { Declaration, Edit } from '../declaration';
 import { createDocument, type Document } from '../document';
 import type { Range } from '../span';
 import type { Block } from '../tree';
-import { lineUp } from './columns';
-import { layOut, type FormattedLine, type Layout } from './layout';
+import { alignColumns } from './columns';
+import { layOut, type FormattedLine, type DeclarationLayout } from './layout';
 import { piecesOf } from './pieces';
 
 const byteOrderMark = '\uFEFF';
@@ -27,14 +27,14 @@ function write(lines: readonly FormattedLine[], lineBreak: string): string {
 
 /** Writes the lines of a generated design, with columns aligned. */
 export function writeLines(lines: readonly FormattedLine[]): string {
-  return write(lineUp(lines), '\n');
+  return write(alignColumns(lines), '\n');
 }
 
 /**
  * Returns the layout of a declaration. undefined if it must not be changed, because it has syntax errors or formatting
  * would change its meaning.
  */
-function layoutOf(declaration: Declaration): Layout | undefined {
+function layoutOf(declaration: Declaration): DeclarationLayout | undefined {
   if (declaration.problems.length > 0) return undefined;
   const layout = layOut(declaration);
   const plain = layout.lines.map((line) => ({ ...line, text: line.text + (line.comment ? `  ${line.comment}` : '') }));
@@ -46,7 +46,7 @@ export function formatDeclarations(document: Document): readonly string[] {
   const lineBreak = lineBreakOf(document);
   const layouts = document.declarations.map(layoutOf);
   const texts: string[] = [];
-  let run: Layout[] = [];
+  let run: DeclarationLayout[] = [];
   const endRun = (isLast: boolean): void => {
     texts.push(...writeRun(run, lineBreak, isLast));
     run = [];
@@ -68,12 +68,12 @@ export function formatDeclarations(document: Document): readonly string[] {
  * Returns the texts of consecutive declarations, with columns aligned across them. A blank line at the end of the file
  * is removed.
  */
-function writeRun(run: readonly Layout[], lineBreak: string, isLast: boolean): readonly string[] {
+function writeRun(run: readonly DeclarationLayout[], lineBreak: string, isLast: boolean): readonly string[] {
   const lines = run.flatMap((layout, index) => {
     const blank = run[index - 1]?.blankAfter === true;
     return layout.lines.map((line, at) => (at === 0 && blank ? { ...line, blankBefore: true } : line));
   });
-  const linedUp = lineUp(lines);
+  const linedUp = alignColumns(lines);
   let from = 0;
   return run.map((layout, index) => {
     const to = from + layout.lines.length;
@@ -85,7 +85,7 @@ function writeRun(run: readonly Layout[], lineBreak: string, isLast: boolean): r
 }
 
 /**
- * Formats a document: two spaces of indentation, one item for each line, at most one blank line in a row, and aligned columns (see `lineUp`).
+ * Formats a document: two spaces of indentation, one item for each line, at most one blank line in a row, and aligned columns (see `alignColumns`).
  * A block stays on one line if it was, fits and has no statements; a value stays on several lines if it was. `;` is removed, and units get
  * their usual case. Comments stay on their line. Declarations with syntax errors are not changed. Line breaks are those of the first line.
  * Formatting a second time changes nothing.

@@ -7,7 +7,7 @@ import {
   indexPieces,
   inlineText,
   spacesBetween,
-  step,
+  indentWidth,
   tokenRolesOf,
   type PieceIndex,
   type Roles,
@@ -15,13 +15,13 @@ import {
 } from './spacing';
 
 /** A formatted declaration: its lines, and whether a blank line follows. */
-export interface Layout {
+export interface DeclarationLayout {
   readonly lines: readonly FormattedLine[];
   readonly blankAfter: boolean;
 }
 
 /** The position of the layout in the tree. */
-interface Place {
+interface LayoutPosition {
   /** Nesting depth of the surrounding items. */
   readonly depth: number;
   /** Depth of the current item, and the end of its part before `{`. */
@@ -47,11 +47,11 @@ type Draft = { -readonly [K in keyof FormattedLine]: FormattedLine[K] } & {
 const coversNextLine = 'hacluster-disable-next-line';
 
 /** Lays out a declaration without syntax errors. */
-export function layOut(declaration: Declaration): Layout {
+export function layOut(declaration: Declaration): DeclarationLayout {
   const index = indexPieces(piecesOf(declaration.text));
   const roles = tokenRolesOf(declaration.blocks, index);
   const lines: Draft[] = [];
-  let place: Place = { depth: 0, itemDepth: 0, itemEnd: 0, open: 0 };
+  let place: LayoutPosition = { depth: 0, itemDepth: 0, itemEnd: 0, open: 0 };
   let blankAfter = false;
   for (const [at, piece] of index.pieces.entries()) {
     const previous = index.pieces[at - 1];
@@ -81,7 +81,7 @@ function endsLine(
   next: Piece,
   piece: Piece,
   role: TokenRole | undefined,
-  place: Place,
+  place: LayoutPosition,
   lines: readonly Draft[],
 ): boolean {
   return next.kind === 'end' || gapBefore(next, piece, role, place, lines).kind === 'line';
@@ -133,12 +133,12 @@ function gapBefore(
   piece: Piece,
   previous: Piece | undefined,
   role: TokenRole | undefined,
-  place: Place,
+  place: LayoutPosition,
   lines: readonly Draft[],
 ): Gap {
   const blank = piece.breaks > 1 && previous !== undefined && previous.kind !== '{';
   const newLineAt = (depth: number, mayBeBlank: boolean): Gap => {
-    return { kind: 'line', indent: depth * step, blank: mayBeBlank && blank, continues: false };
+    return { kind: 'line', indent: depth * indentWidth, blank: mayBeBlank && blank, continues: false };
   };
   if (!previous) return newLineAt(place.depth, false);
   const space: Gap = { kind: 'space', width: spacesBetween(previous, piece, role) };
@@ -153,7 +153,7 @@ function gapBefore(
   if (isComment(piece) && !insideItem) return newLineAt(place.depth, true);
   const closes = piece.kind === ']' || piece.kind === ')';
   const deeper = closes ? place.open - 1 : Math.max(1, place.open);
-  return { kind: 'line', indent: (place.itemDepth + deeper) * step, blank: false, continues: true };
+  return { kind: 'line', indent: (place.itemDepth + deeper) * indentWidth, blank: false, continues: true };
 }
 
 /**
@@ -167,7 +167,7 @@ function staysOnLine(previous: Piece, depth: number, lines: readonly Draft[]): b
   return coversMore && above !== undefined && !above.hasToken && above.text.includes(coversNextLine);
 }
 
-function placeAfter(piece: Piece, role: TokenRole | undefined, place: Place): Place {
+function placeAfter(piece: Piece, role: TokenRole | undefined, place: LayoutPosition): LayoutPosition {
   if (role?.kind === 'item') {
     const { item, depth } = role;
     const itemEnd = item.kind === 'block' ? (item.body?.start ?? item.span.end) : item.span.end;

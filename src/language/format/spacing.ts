@@ -30,10 +30,10 @@ export function inlineText(pieces: readonly Piece[], roles: Roles): string {
 }
 
 /** Number of spaces of one level of indentation. */
-export const step = 2;
+export const indentWidth = 2;
 
 /** Maximum width of a line, if the layout has a choice. */
-export const widest = 120;
+export const maxLineWidth = 120;
 
 /** The function of a piece in the layout. Words inside a value have no role. */
 export type TokenRole =
@@ -82,7 +82,8 @@ function staysOnOneLine(block: Block, body: NonNullable<Block['body']>, depth: n
   const hasBreak = inside.some((piece) => piece.breaks > 0 || /[\r\n]/.test(piece.text));
   if (hasBreak || holdsStatements(block)) return false;
   return (
-    depth * step + inlineText(index.between(block.span.start, block.span.end), inlineRoles(block)).length <= widest
+    depth * indentWidth + inlineText(index.between(block.span.start, block.span.end), inlineRoles(block)).length <=
+    maxLineWidth
   );
 }
 

@@ -3,7 +3,7 @@
 import { actionForms } from '../schema/actions';
 import type { Token } from '../tokens';
 import type { ActionPhrase, Argument, Word } from '../tree';
-import { isWord, wordOf } from './cursor';
+import { isWord, wordOfToken } from './cursor';
 import { fail, found, type ParsedLine } from './line';
 
 interface Attempt {
@@ -14,7 +14,7 @@ interface Attempt {
 }
 
 /** Parses an action. Tries all forms; the error message comes from the one with the most matching tokens. */
-export function parseAction(line: ParsedLine): ActionPhrase | undefined {
+export function parseActionPhrase(line: ParsedLine): ActionPhrase | undefined {
   const attempts = actionForms.map((form) => attempt(line, form.id, form.pattern.split(' ')));
   const complete = attempts.filter((one) => one.phrase).sort((a, b) => b.reached - a.reached)[0];
   if (complete?.phrase) {
@@ -90,7 +90,7 @@ function takeArgument(line: ParsedLine, at: number, slot: string): { argument: A
   const token = line.tokens[at];
   if (!token) return undefined;
   if (slot !== 'NODES') {
-    return isWord(token) ? { argument: { slot, words: [wordOf(token)] }, next: at + 1 } : undefined;
+    return isWord(token) ? { argument: { slot, words: [wordOfToken(token)] }, next: at + 1 } : undefined;
   }
   if (token.kind !== '[') return undefined;
   const words: Word[] = [];
@@ -98,7 +98,7 @@ function takeArgument(line: ParsedLine, at: number, slot: string): { argument: A
   for (; line.tokens[next]?.kind !== ']'; next += 1) {
     const item = line.tokens[next];
     if (!item) return undefined;
-    if (isWord(item)) words.push(wordOf(item));
+    if (isWord(item)) words.push(wordOfToken(item));
     else if (item.kind !== ',') return undefined;
   }
   return words.length > 0 ? { argument: { slot, words }, next: next + 1 } : undefined;

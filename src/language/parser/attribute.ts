@@ -4,7 +4,7 @@ import { attributeSchema, blockSchema } from '../schema/schema';
 import { cover } from '../span';
 import { writeName, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
-import { isSign, onSameLine, spanOf, wordOf, type Cursor } from './cursor';
+import { isSign, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { parseForeignList } from './foreign-list';
 import { parseValue } from './values';
 
@@ -15,7 +15,7 @@ import { parseValue } from './values';
 export function parseAttribute(cursor: Cursor, parent: string | undefined, key: Token | undefined): Attribute {
   const first = cursor.next();
   const name: Word = { span: spanOf(first), text: first.text, quoted: false };
-  const keyWord: Word | undefined = key ? wordOf(cursor.next()) : undefined;
+  const keyWord: Word | undefined = key ? wordOfToken(cursor.next()) : undefined;
   const firstSign = cursor.next();
   let sign = firstSign;
   while (isSign(cursor.peek()) && onSameLine(cursor.peek())) sign = cursor.next();
@@ -60,7 +60,7 @@ function startsNextAttribute(cursor: Cursor): boolean {
 
 /** Parses `name value` without `=`. */
 export function parseWithoutEquals(cursor: Cursor, token: Token): Attribute {
-  const name = wordOf(cursor.next());
+  const name = wordOfToken(cursor.next());
   cursor.report(`Expected '=' after '${name.text}'.`, spanOf(token), {
     title: "Insert the missing '='",
     span: { start: token.end, end: token.end },

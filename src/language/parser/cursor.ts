@@ -66,7 +66,7 @@ export function spanOf(token: Token): Span {
 }
 
 /** Converts a name or string token to a word of the syntax tree. */
-export function wordOf(token: Token): Word {
+export function wordOfToken(token: Token): Word {
   return { span: spanOf(token), text: token.text, quoted: token.kind === 'string' };
 }
 
@@ -86,7 +86,7 @@ export function onSameLine(token: Token): boolean {
 }
 
 /** Describes a token for error messages. */
-export function describe(token: Token): string {
+export function describeToken(token: Token): string {
   if (token.kind === 'end') return 'the end of the declaration';
   if (token.kind === 'string') return `"${token.text}"`;
   return `'${token.text}'`;

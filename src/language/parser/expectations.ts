@@ -2,7 +2,7 @@
 
 import { expectedStates, subjectKinds } from '../schema/actions';
 import type { ExpectStatement, ExpectTerm, ExpectTime, SubjectPhrase } from '../tree';
-import { isWord, wordOf, type Cursor } from './cursor';
+import { isWord, wordOfToken, type Cursor } from './cursor';
 import { fail, finishLine, found, peek, takeDuration, takeLine, takeName, takeWord, type ParsedLine } from './line';
 
 /** Parses `expect …`, with the cursor at `expect`. */
@@ -33,7 +33,7 @@ function parseTerm(line: ParsedLine): ExpectTerm | undefined {
   }
   if (peek(line)?.text === 'cluster' && (next?.text === 'running' || next?.text === 'stopped')) {
     line.at += 2;
-    return { kind: 'cluster', state: wordOf(next) };
+    return { kind: 'cluster', state: wordOfToken(next) };
   }
   const subject = parseSubject(line);
   return subject && parseState(line, subject);
@@ -51,7 +51,7 @@ function parseState(line: ParsedLine, subject: SubjectPhrase): ExpectTerm | unde
   }
   line.at += 1;
   const on = takeWord(line, 'on') ? takeName(line, 'the name of a node') : undefined;
-  return line.failed ? undefined : { kind: 'state', subject, state: wordOf(token), on };
+  return line.failed ? undefined : { kind: 'state', subject, state: wordOfToken(token), on };
 }
 
 function parseSubject(line: ParsedLine): SubjectPhrase | undefined {
@@ -62,7 +62,7 @@ function parseSubject(line: ParsedLine): SubjectPhrase | undefined {
   const named = token && isWord(token) && (token.kind === 'string' || !isStateWord(token.text));
   if (!isKind || !named) return { kind: undefined, name: first };
   line.at += 1;
-  return { kind: first, name: wordOf(token) };
+  return { kind: first, name: wordOfToken(token) };
 }
 
 function isStateWord(text: string): boolean {

@@ -7,7 +7,7 @@ import { cover, type Span } from '../span';
 import type { Token } from '../tokens';
 import type { Block, Item, Word } from '../tree';
 import { parseAttribute, parseWithoutEquals } from './attribute';
-import { describe, indentationAt, isSign, isWord, onSameLine, spanOf, wordOf, type Cursor } from './cursor';
+import { describeToken, indentationAt, isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { parseExpect } from './expectations';
 import { belongsIn, foreignHeader, type ForeignHeader } from './header';
 import { isStatementWord, parseAt, skipStrayStatement } from './statements';
@@ -67,7 +67,7 @@ function endsByIndentation(cursor: Cursor, token: Token, around: Surroundings): 
 }
 
 function strayMessage(token: Token): string {
-  return `Unexpected ${describe(token)}. Expected an attribute (name = value) or a block.`;
+  return `Unexpected ${describeToken(token)}. Expected an attribute (name = value) or a block.`;
 }
 
 /**
@@ -93,7 +93,7 @@ function skipStray(cursor: Cursor, token: Token): void {
   if (token.kind === 'bad') return;
   const message = token.kind === '}' ? "Unexpected '}': no block is open here." : strayMessage(token);
   cursor.report(message, spanOf(token), {
-    title: `Remove ${describe(token)}`,
+    title: `Remove ${describeToken(token)}`,
     span: spanOf(token),
     newText: '',
   });
@@ -182,8 +182,8 @@ function blockOf({ keyword, label, span }: Header, body: Block['body'], items: r
 function parseBlock(cursor: Cursor, around: Surroundings, labelToken: Token | undefined): Block {
   const beginsLine = cursor.peek().startsLine;
   const indentation = indentationAt(cursor.text, cursor.peek().start);
-  const keyword = wordOf(cursor.next());
-  const label = labelToken ? wordOf(cursor.next()) : undefined;
+  const keyword = wordOfToken(cursor.next());
+  const label = labelToken ? wordOfToken(cursor.next()) : undefined;
   const header = { keyword, label, span: label ? cover(keyword.span, label.span) : keyword.span, indentation };
   const open = cursor.peek();
   if (open.kind === '{') {
@@ -300,7 +300,7 @@ function parseBody(cursor: Cursor, around: Surroundings, header: Header, start: 
     return blockOf(header, { start, end: close.end }, items);
   }
   const end = Math.max(cursor.lastEnd(), start + 1);
-  const before = close.kind === 'end' ? '' : ` before ${describe(close)}`;
+  const before = close.kind === 'end' ? '' : ` before ${describeToken(close)}`;
   cursor.report(`The block '${cursor.text.slice(span.start, span.end)}' is not closed. Expected '}'${before}.`, span, {
     title: "Insert the missing '}'",
     span: { start: end, end },

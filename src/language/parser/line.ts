@@ -1,10 +1,10 @@
 /** Reads the words of one scenario statement. */
 
-import { durationUnits, meantUnit, millisecondsOf } from '../schema/units';
+import { durationUnits, unitForSpelling, millisecondsOf } from '../schema/units';
 import type { Token } from '../tokens';
 import type { NumberValue, Word } from '../tree';
-import { describe, isWord, spanOf, wordOf, type Cursor } from './cursor';
-import { numberOf } from './values';
+import { describeToken, isWord, spanOf, wordOfToken, type Cursor } from './cursor';
+import { numberOfToken } from './values';
 
 /** The tokens of a statement. It ends at the end of the line, at `;` or at `}`. */
 export interface ParsedLine {
@@ -49,7 +49,7 @@ export function fail(line: ParsedLine, message: string): undefined {
 /** Describes the current token for a message. */
 export function found(line: ParsedLine): string {
   const token = peek(line);
-  return token ? describe(token) : 'the end of the line';
+  return token ? describeToken(token) : 'the end of the line';
 }
 
 /** Skips a keyword if it comes next. Returns whether it did. */
@@ -65,7 +65,7 @@ export function takeName(line: ParsedLine, what: string): Word | undefined {
   const token = peek(line);
   if (!token || !isWord(token)) return fail(line, `Expected ${what}, found ${found(line)}.`);
   line.at += 1;
-  return wordOf(token);
+  return wordOfToken(token);
 }
 
 /** Reads a time after the word `after`. */
@@ -75,7 +75,7 @@ export function takeDuration(line: ParsedLine, after: string): NumberValue | und
     return fail(line, `Expected a duration such as 30s after '${after}', found ${found(line)}.`);
   }
   line.at += 1;
-  const number = numberOf(token);
+  const number = numberOfToken(token);
   return isTime(number) ? number : rejectTime(line, number);
 }
 
@@ -87,7 +87,7 @@ function isTime({ value, unit }: NumberValue): boolean {
 
 function rejectTime(line: ParsedLine, { value, unit, text, span }: NumberValue): undefined {
   const why = whyNoTime(value, unit);
-  const meant = unit === undefined && value === 0 ? 's' : meantUnit(unit ?? '');
+  const meant = unit === undefined && value === 0 ? 's' : unitForSpelling(unit ?? '');
   const time = `${value}${meant ?? ''}`;
   const isMeant = value >= 0 && millisecondsOf(meant ?? '') !== undefined && millisecondsOf(unit ?? '') === undefined;
   const fix = isMeant ? { title: `Change to ${time}`, span, newText: time } : undefined;

@@ -1,7 +1,7 @@
 /** Parses the `at` statements of a scenario. */
 
 import type { AtStatement } from '../tree';
-import { parseAction } from './actions';
+import { parseActionPhrase } from './actions';
 import { spanOf, type Cursor } from './cursor';
 import { finishLine, peek, takeDuration, takeLine, takeWord } from './line';
 
@@ -10,7 +10,7 @@ export function parseAt(cursor: Cursor): AtStatement {
   const start = cursor.next().start;
   const line = takeLine(cursor);
   const time = takeDuration(line, 'at');
-  const action = line.failed ? undefined : parseAction(line);
+  const action = line.failed ? undefined : parseActionPhrase(line);
   if (action) finishLine(line);
   return { kind: 'at', span: { start, end: cursor.lastEnd() }, time, action };
 }
@@ -43,7 +43,7 @@ export function parseActionLine(cursor: Cursor): AtStatement {
   const line = takeLine(cursor, true);
   takeWord(line, 'at');
   const time = peek(line)?.kind === 'number' ? takeDuration(line, 'at') : undefined;
-  const action = parseAction(line);
+  const action = parseActionPhrase(line);
   if (action) finishLine(line);
   return { kind: 'at', span: { start, end: line.end }, time, action };
 }

@@ -5,7 +5,7 @@ import { knownUnit } from '../schema/units';
 import { cover } from '../span';
 import { match, type Token } from '../tokens';
 import type { NumberValue, Value } from '../tree';
-import { describe, isWord, onSameLine, spanOf, type Cursor } from './cursor';
+import { describeToken, isWord, onSameLine, spanOf, type Cursor } from './cursor';
 
 /** Maximum nesting of parentheses. */
 const maxDepth = 1000;
@@ -13,7 +13,7 @@ const maxDepth = 1000;
 const leadingDigits = /-?[0-9.]+/y;
 
 /** Splits a number token into number and unit. */
-export function numberOf(token: Token): NumberValue {
+export function numberOfToken(token: Token): NumberValue {
   const digits = match(leadingDigits, token.text, 0) || '0';
   const unit = token.text.slice(digits.length);
   return {
@@ -128,7 +128,7 @@ function takeDecimals(cursor: Cursor, token: Token): Token {
 
 /** Parses a number. A unit after a space (`32 GB`) is accepted and reported. */
 function parseNumber(cursor: Cursor, token: Token): NumberValue {
-  const number = numberOf(token);
+  const number = numberOfToken(token);
   const unit = cursor.peek();
   if (number.unit !== undefined || unit.kind !== 'name' || !onSameLine(unit) || cursor.peek(1).kind === '=')
     return number;
@@ -216,7 +216,7 @@ function parseSeparator(cursor: Cursor): void {
   if (token.kind === ',') cursor.next();
   else if (startsValue(token) && !(token.startsLine && startsItem(cursor))) {
     const at = cursor.lastEnd();
-    cursor.report(`Expected ',' before ${describe(token)}.`, spanOf(token), {
+    cursor.report(`Expected ',' before ${describeToken(token)}.`, spanOf(token), {
       title: "Insert the missing ','",
       span: { start: at, end: at },
       newText: ',',

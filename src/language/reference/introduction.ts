@@ -26,7 +26,7 @@ scenario "HostA loses power" {
 }
 `;
 
-/** Further designs, by what they show. */
+/** More example designs, by their topic. */
 export const moreDesigns: Readonly<Record<string, string>> = {
   'A SQL Server instance in a cluster without virtual machines:': String.raw`cluster Databases { version = "2022"  quorum { witness = "\\FILES\Witness" } }
 network LAN { role = cluster_and_client }

@@ -170,19 +170,19 @@ const forms = [
 
 export const actionForms: readonly ActionForm[] = forms;
 
-/** The id of an action. The compiler demands a row for each in tables with this key. */
+/** The id of an action. A table with this key must have a row for each action. */
 export type ActionId = (typeof forms)[number]['id'];
 
 /** Returns all wordings of a pattern, with and without its optional parts, as keywords and upper-case names. */
 export function wordingsOf(pattern: string): readonly (readonly string[])[] {
   return pattern.split(' ').reduce<readonly (readonly string[])[]>(
     (wordings, part) => {
-      const ways = part
+      const choices = part
         .replace('?', '')
         .split('|')
-        .map((way) => way.split(':'));
+        .map((choice) => choice.split(':'));
       return wordings.flatMap((words) => [
-        ...ways.map((way) => [...words, ...way]),
+        ...choices.map((choice) => [...words, ...choice]),
         ...(part.startsWith('?') ? [words] : []),
       ]);
     },

@@ -1,4 +1,4 @@
-/** The attribute with which an import marks what it had to make up. */
+/** The attribute `assumed`, with which an import marks the values that its input did not contain. */
 import type { AttributeSchema } from './types';
 
 export const assumed = {

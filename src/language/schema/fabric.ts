@@ -4,7 +4,7 @@ import { sources } from '../sources';
 import { assumed } from './assumed';
 import type { BlockSchema } from './types';
 
-/** The attributes of everything that the availability calculation lets fail. */
+/** The attributes of all elements that can fail in the availability calculation. */
 export const reliability = {
   mtbf: {
     type: 'duration',

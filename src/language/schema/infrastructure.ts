@@ -1,4 +1,4 @@
-/** The blocks for what a cluster relies on: switches, adapters, servers outside the cluster, and replicas. */
+/** The blocks for the infrastructure of a cluster: switches, adapters, servers outside the cluster, and replicas. */
 import { sources } from '../sources';
 import { reliability } from './fabric';
 import type { BlockSchema } from './types';

@@ -34,7 +34,7 @@ export function megabitsOf(unit: string): number | undefined {
 const durationWords = { d: 'day', h: 'hour', m: 'minute', s: 'second', ms: 'millisecond' } as const;
 
 /** Returns the unit for another spelling: `G` or `GiB`, `min` or `seconds`. undefined for other words. */
-export function meantUnit(word: string): string | undefined {
+export function unitForSpelling(word: string): string | undefined {
   const size = /^([kmgt])(?:i?b)?$/i.exec(word)?.[1];
   if (size !== undefined) return `${size.toUpperCase()}B`;
   const one = word.toLowerCase().replace(/(?<=..)s$/, '');
@@ -44,7 +44,7 @@ export function meantUnit(word: string): string | undefined {
 /** Returns a valid unit unchanged, or corrects its spelling; undefined for other words. */
 export function knownUnit(word: string): string | undefined {
   const isUnit = [bytesOf, millisecondsOf, megabitsOf].some((factor) => factor(word) !== undefined);
-  return isUnit ? word : meantUnit(word);
+  return isUnit ? word : unitForSpelling(word);
 }
 
 function write(units: Readonly<Record<string, number>>, value: number, smallest: string): string {

@@ -35,7 +35,7 @@ import { bindElement, blocksIn, type Binding } from './element';
 import { bindGroup, bindVirtualMachine } from './group';
 import { bindDiskReplica, bindNode, checkDefaultAdapters } from './infrastructure';
 import type { Defaults } from './read-values';
-import { createReporter, alone, type Use } from './report';
+import { createReporter, singleNamespaces, type ReferenceUse } from './report';
 import { checkStructure } from './structure';
 import { wordsIn, type WrittenWords } from './written-words';
 
@@ -59,7 +59,7 @@ export interface DeclaredElements {
 }
 
 /** The element that one top-level block declares. */
-export type Declared = {
+export type TopLevelElement = {
   readonly [K in keyof DeclaredElements]: { readonly kind: K; readonly element: DeclaredElements[K] };
 }[keyof DeclaredElements];
 
@@ -68,11 +68,11 @@ export interface BoundDeclaration {
   readonly declaration: Declaration;
   /** The values for attributes that its blocks leave out. */
   readonly defaults: Defaults;
-  readonly declared: readonly Declared[];
+  readonly declared: readonly TopLevelElement[];
   /** The same elements, by collection of the cluster. */
-  readonly parts: Parts;
+  readonly parts: DeclarationParts;
   readonly words: WrittenWords;
-  readonly uses: readonly Use[];
+  readonly uses: readonly ReferenceUse[];
   readonly findings: readonly Finding[];
 }
 
@@ -82,9 +82,9 @@ export interface BoundDeclaration {
  */
 export function bindDeclaration(declaration: Declaration, defaults: Defaults): BoundDeclaration {
   const reporter = createReporter(declaration);
-  const uses: Use[] = [];
+  const uses: ReferenceUse[] = [];
   const binding = { defaults, reporter, uses };
-  const declared: Declared[] = [];
+  const declared: TopLevelElement[] = [];
   for (const block of declaration.blocks) {
     checkStructure(block, undefined, reporter);
     const one = bindBlock(block, binding);
@@ -123,7 +123,7 @@ function syntaxFindings(declaration: Declaration): Finding[] {
   }));
 }
 
-function bindBlock(block: Block, binding: Binding): Declared | undefined {
+function bindBlock(block: Block, binding: Binding): TopLevelElement | undefined {
   const kind = block.keyword.text;
   if (kind === 'defaults') {
     for (const inner of blocksIn(block)) checkDefaults(inner, binding);
@@ -182,7 +182,7 @@ function checkDefaults(block: Block, binding: Binding): void {
   if (kind === 'node') checkDefaultAdapters(block, binding);
 }
 
-function bindCluster(block: Block, binding: Binding): Declared {
+function bindCluster(block: Block, binding: Binding): TopLevelElement {
   const { kind, name, key, values, declaration } = bindElement('cluster', block, binding);
   const [quorumBlock] = blocksIn(block, 'quorum');
   const [rulesBlock] = blocksIn(block, 'rules');
@@ -207,19 +207,21 @@ function bindVolume(block: Block, disk: string, binding: Binding): Volume {
 function bindGuestCluster(block: Block, binding: Binding): GuestCluster {
   const { kind, name, key, values, declaration } = bindElement('guest_cluster', block, binding);
   const [quorumBlock] = blocksIn(block, 'quorum');
-  const uses: Use[] = [];
+  const uses: ReferenceUse[] = [];
   const groups = blocksIn(block, 'group')
     .filter((one) => one.label)
     .map((one) => bindGroup(one, key, { ...binding, uses }));
   // References to nodes in a guest cluster refer to its members.
   for (const use of uses)
-    binding.uses.push(use.namespaces === alone.node ? { ...use, namespaces: alone.virtual_machine } : use);
+    binding.uses.push(
+      use.namespaces === singleNamespaces.node ? { ...use, namespaces: singleNamespaces.virtual_machine } : use,
+    );
   const quorum = quorumBlock && bindElement('quorum', quorumBlock, binding);
   return { kind, name, key, values, block, declaration, quorum, groups };
 }
 
 /** The elements of a declaration, by collection of the cluster. */
-export interface Parts {
+export interface DeclarationParts {
   readonly cluster: readonly DeclaredElements['cluster'][];
   readonly networks: readonly DeclaredElements['network'][];
   readonly unnumberedNodes: readonly DeclaredElements['node'][];
@@ -237,14 +239,14 @@ export interface Parts {
   readonly diskResources: readonly DiskResource[];
   readonly virtualMachines: readonly VirtualMachine[];
   /** The virtual machines outside groups, which are in `virtualMachines` too. */
-  readonly looseMachines: readonly VirtualMachine[];
+  readonly standaloneMachines: readonly VirtualMachine[];
   readonly workloads: readonly (Workload & { readonly machine: string })[];
   readonly guestClusters: readonly DeclaredElements['guest_cluster'][];
   readonly nlbClusters: readonly DeclaredElements['nlb_cluster'][];
   readonly scenarios: readonly DeclaredElements['scenario'][];
 }
 
-function workloadOf(workload: Workload, machine: string): Parts['workloads'][number] {
+function workloadOf(workload: Workload, machine: string): DeclarationParts['workloads'][number] {
   const { kind, name, key, values, block, declaration } = workload;
   return { kind, name, key, values, block, declaration, machine };
 }
@@ -252,7 +254,7 @@ function workloadOf(workload: Workload, machine: string): Parts['workloads'][num
 const none: readonly never[] = [];
 
 /** Groups the elements of top-level blocks. Most declarations have only one element. */
-export function partsIn(declared: readonly Declared[]): Parts {
+export function partsIn(declared: readonly TopLevelElement[]): DeclarationParts {
   const byKind: ElementsByKind = {};
   for (const one of declared) add(byKind, one.kind, one.element);
   const { group: groups = none, guest_cluster: guestClusters = none, disk: disks = none } = byKind;
@@ -262,8 +264,8 @@ export function partsIn(declared: readonly Declared[]): Parts {
   );
   const resources = ofEach(allGroups, (group) => group.resources);
   const grouped = ofEach(groups, (group) => fitted(group.resources.filter(isVirtualMachine)));
-  const looseMachines = byKind.virtual_machine ?? none;
-  const virtualMachines = together(grouped, looseMachines);
+  const standaloneMachines = byKind.virtual_machine ?? none;
+  const virtualMachines = together(grouped, standaloneMachines);
   return {
     cluster: byKind.cluster ?? none,
     networks: byKind.network ?? none,
@@ -281,7 +283,7 @@ export function partsIn(declared: readonly Declared[]): Parts {
     resources,
     diskResources: fitted(resources.filter(isDiskResource)),
     virtualMachines,
-    looseMachines,
+    standaloneMachines,
     workloads: ofEach(virtualMachines, ({ key, workloads }) => workloads.map((one) => workloadOf(one, key))),
     guestClusters,
     nlbClusters: byKind.nlb_cluster ?? none,

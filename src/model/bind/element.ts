@@ -27,7 +27,7 @@ export function bindElement<B extends BlockName>(kind: B, block: Block, binding:
     kind,
     name,
     key: name.toLowerCase(),
-    // `readValues` uses the schema from which the type is derived.
+    // The cast is safe, because `readValues` uses the schema from which the type is derived.
     values: readValues(block, binding) as ValuesOf<B>,
     block,
     declaration: binding.reporter.declaration,

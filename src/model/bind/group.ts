@@ -17,7 +17,7 @@ import type {
 import type { Ref } from '../values';
 import { bindElement, type Binding } from './element';
 import { bindAvailabilityGroup } from './infrastructure';
-import { alone } from './report';
+import { singleNamespaces } from './report';
 import { shortFormOf } from './short-form';
 
 function isResourceKind(keyword: string): keyword is ResourceKind {
@@ -43,7 +43,7 @@ function bindResource(block: Block, group: string, isHost: boolean, binding: Bin
   if (kind === 'availability_group') return bindAvailabilityGroup(block, group, binding);
   if (kind === 'physical_disk' || kind === 'storage_class') return bindDiskResource(kind, block, group, binding);
   const { name, key, values, declaration } = bindElement(kind, block, binding);
-  // The type is safe, because `kind` and `values` belong together. TypeScript cannot derive this.
+  // The cast is safe, because `kind` and `values` belong together. TypeScript cannot derive this.
   return { kind, name, key, values, block, declaration, group } as Resource;
 }
 
@@ -56,7 +56,7 @@ function bindDiskResource(
   if (!block.label) return undefined;
   const { name, key, values, declaration } = bindElement(kind, block, binding);
   const disk = diskRef(block.label, kind, binding);
-  // The type is safe, because `kind` and `values` belong together. TypeScript cannot derive this.
+  // The cast is safe, because `kind` and `values` belong together. TypeScript cannot derive this.
   return { kind, name, key, values, block, declaration, group, disk } as DiskResource;
 }
 
@@ -64,7 +64,7 @@ function bindDiskResource(
 function diskRef(label: Word, attribute: string, binding: Binding): Ref {
   const { declaration } = binding.reporter;
   const ref = { name: label.text, key: label.text.toLowerCase(), place: { declaration, span: label.span } };
-  binding.uses.push({ namespaces: alone.disk, ref, attribute });
+  binding.uses.push({ namespaces: singleNamespaces.disk, ref, attribute });
   return ref;
 }
 

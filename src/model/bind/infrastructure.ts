@@ -2,7 +2,7 @@
 import type { Block, Word } from '../../language/tree';
 import type { Adapter, AvailabilityGroup, DeclaredNode, Replica } from '../elements';
 import { bindElement, blocksIn, type Binding } from './element';
-import { silentReporter, alone } from './report';
+import { silentReporter, singleNamespaces } from './report';
 
 /** Converts a node. Its adapters are those in `defaults`, in their order, followed by its other ones. */
 export function bindNode(block: Block, binding: Binding): DeclaredNode {
@@ -54,7 +54,7 @@ export function bindAvailabilityGroup(block: Block, group: string, binding: Bind
 function bindReplica(block: LabeledBlock, namespace: 'storage' | 'node', binding: Binding): Replica {
   const { kind, name, key, values, declaration } = bindElement('replica', block, binding);
   const target = { name, key, place: { declaration, span: block.label.span } };
-  binding.uses.push({ namespaces: alone[namespace], ref: target, attribute: kind });
+  binding.uses.push({ namespaces: singleNamespaces[namespace], ref: target, attribute: kind });
   const isSynchronous = values.mode === 'synchronous';
   const isAutomatic = values.failover_mode === undefined ? isSynchronous : values.failover_mode === 'automatic';
   return { kind, name, key, values, block, declaration, target, isSynchronous, isAutomatic };

@@ -4,7 +4,7 @@ import {
   bytesOf,
   durationUnits,
   sizeUnits,
-  meantUnit,
+  unitForSpelling,
   megabitsOf,
   millisecondsOf,
   writeDuration,
@@ -62,7 +62,7 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
       );
       return wrong(`${name} must be ${form.what}. Add a unit: ${form.units.join(', ')}.`, fixes);
     }
-    const meant = meantUnit(value.unit);
+    const meant = unitForSpelling(value.unit);
     const isMeant = meant !== undefined && isWithin(schema, resultOf(schema, value.value, meant) ?? NaN);
     return wrong(
       `${name} must be ${form.what}${form.units.length > 0 ? `. Units are ${form.units.join(', ')}` : ', without a unit'}.`,

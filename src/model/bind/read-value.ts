@@ -7,12 +7,12 @@ import { fitted } from '../../util/arrays';
 import { formatList, nearest } from '../../util/text';
 import type { Dependency, PathValue, Ref, WitnessValue } from '../values';
 import { readNumber } from './read-number';
-import { alone, type Reporter, type Use } from './report';
+import { singleNamespaces, type Reporter, type ReferenceUse } from './report';
 
 export interface ReadContext {
   readonly name: string;
   readonly reporter: Reporter;
-  readonly uses: Use[];
+  readonly uses: ReferenceUse[];
 }
 
 type Result =
@@ -116,7 +116,7 @@ function readPath(value: Value, context: ReadContext): PathValue | undefined {
 function readReference(to: RefKind, value: Value, context: ReadContext, orTo?: RefKind): Ref | undefined {
   if (!isWordValue(value)) return wrongType(context, value, `the name of a ${to.replaceAll('_', ' ')}`);
   const ref = refOf(value, context);
-  context.uses.push({ namespaces: orTo ? [to, orTo] : alone[to], ref, attribute: context.name });
+  context.uses.push({ namespaces: orTo ? [to, orTo] : singleNamespaces[to], ref, attribute: context.name });
   return ref;
 }
 
@@ -150,7 +150,7 @@ function readList<T>(
 function readDependency(value: Value, context: ReadContext): Dependency | undefined {
   if (isWordValue(value)) {
     const ref = refOf(value, context);
-    context.uses.push({ namespaces: alone.resource, ref, attribute: context.name });
+    context.uses.push({ namespaces: singleNamespaces.resource, ref, attribute: context.name });
     return { kind: 'resource', ref };
   }
   if (value.kind === 'and' || value.kind === 'or') {

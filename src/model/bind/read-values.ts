@@ -6,7 +6,7 @@ import { atVersion, type Version } from '../../language/schema/version';
 import type { Attribute, Block } from '../../language/tree';
 import { capitalised, withArticle } from '../../util/text';
 import { readValue } from './read-value';
-import { alone, silentReporter, type Reporter, type Use } from './report';
+import { singleNamespaces, silentReporter, type Reporter, type ReferenceUse } from './report';
 import { suggestAttribute, suggestInnerBlock } from './suggestions';
 
 /** The values for missing attributes: the Windows version, and the `defaults` of the file by keyword. */
@@ -15,11 +15,11 @@ export interface Defaults {
   readonly blocks: ReadonlyMap<string, { readonly block: Block; readonly declaration: Declaration }>;
 }
 
-/** What is needed to read a block. Findings and references are added to it. */
+/** The context in which a block is read. Findings and references are added to it. */
 export interface Reading {
   readonly defaults: Defaults;
   readonly reporter: Reporter;
-  readonly uses: Use[];
+  readonly uses: ReferenceUse[];
   /** Whether required attributes can be missing, because the block is in `defaults`. */
   readonly partial?: true;
 }
@@ -31,7 +31,7 @@ export function readValues(
 ): Readonly<Record<string, unknown>> {
   const schema = blockSchema(block.keyword.text);
   if (!schema) return {};
-  const blank = blankOf(block.keyword.text, schema, defaults.version);
+  const blank = templateOf(block.keyword.text, schema, defaults.version);
   const values = blank.copy(blank.values);
   const common = defaults.blocks.get(block.keyword.text);
   const target: Target = { values, read: common && [] };
@@ -50,7 +50,13 @@ interface Target {
 }
 
 /** Reads attributes into `target`. Values that were read before are kept. */
-function readAttributes(block: Block, schema: BlockSchema, reporter: Reporter, target: Target, uses: Use[]): void {
+function readAttributes(
+  block: Block,
+  schema: BlockSchema,
+  reporter: Reporter,
+  target: Target,
+  uses: ReferenceUse[],
+): void {
   const seen: Attribute[] = [];
   for (const item of block.items) {
     if (item.kind !== 'attribute') continue;
@@ -81,7 +87,7 @@ function readOne(
   schema: AttributeSchema,
   reporter: Reporter,
   { values, read }: Target,
-  uses: Use[],
+  uses: ReferenceUse[],
 ): void {
   const name = item.name.text;
   if (!item.value) return;
@@ -102,7 +108,7 @@ function readOne(
   }
   const place = { declaration: reporter.declaration, span: item.key.span };
   const key = item.key.text.toLowerCase();
-  uses.push({ namespaces: alone[schema.keyed], ref: { name: item.key.text, key, place }, attribute: name });
+  uses.push({ namespaces: singleNamespaces[schema.keyed], ref: { name: item.key.text, key, place }, attribute: name });
   const single = item.value.kind === 'string' ? [item.value.text] : undefined;
   const entries = single ?? readValue(schema, item.value, { name, reporter, uses }) ?? [];
   const old = values[name];
@@ -134,7 +140,7 @@ function reportTwice(item: Attribute, first: Attribute, block: Block, reporter: 
 }
 
 /** Checks quickly whether all required attributes are set, which is true for nearly all blocks. */
-function isComplete(block: Block, values: Readonly<Record<string, unknown>>, { required }: Blank): boolean {
+function isComplete(block: Block, values: Readonly<Record<string, unknown>>, { required }: BlockTemplate): boolean {
   if (needsParent(block, values) && values['parent'] === undefined) return false;
   return required.every((name) => values[name] !== undefined);
 }
@@ -190,7 +196,7 @@ function reportAbsent(block: Block, name: string, attribute: AttributeSchema, re
 }
 
 /** Data about the attributes of a kind of block, shared by all its blocks. */
-export interface Blank {
+export interface BlockTemplate {
   /**
    * An object with all attributes in the order of the schema, set to their default in the release or to undefined. The values of each block
    * start as a copy of it. JavaScript engines read objects several times faster if all have the same properties in the same order.
@@ -201,7 +207,7 @@ export interface Blank {
   readonly required: readonly string[];
 }
 
-type Copy = (values: Blank['values']) => Record<string, unknown>;
+type Copy = (values: BlockTemplate['values']) => Record<string, unknown>;
 
 /** A JavaScript engine copies objects quickly only where it meets few kinds of them. The most frequent blocks therefore have their own function. */
 const copies: Readonly<Partial<Record<string, Copy>>> = {
@@ -214,10 +220,10 @@ const copies: Readonly<Partial<Record<string, Copy>>> = {
   vhd: (values) => ({ ...values }),
 };
 
-const known = new Map<BlockSchema, Map<Version, Blank>>();
+const known = new Map<BlockSchema, Map<Version, BlockTemplate>>();
 
 /** Returns the data for a kind of block in a release. Cached. */
-export function blankOf(keyword: string, schema: BlockSchema, version: Version): Blank {
+export function templateOf(keyword: string, schema: BlockSchema, version: Version): BlockTemplate {
   const found = known.get(schema)?.get(version);
   if (found) return found;
   const blank = makeBlank(keyword, schema, version);
@@ -225,7 +231,7 @@ export function blankOf(keyword: string, schema: BlockSchema, version: Version):
   return blank;
 }
 
-function makeBlank(keyword: string, schema: BlockSchema, version: Version): Blank {
+function makeBlank(keyword: string, schema: BlockSchema, version: Version): BlockTemplate {
   const attributes = Object.entries(schema.attributes);
   return {
     values: Object.fromEntries(attributes.map(([name, attribute]) => [name, defaultOf(attribute, version)])),

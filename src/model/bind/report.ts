@@ -37,7 +37,7 @@ export function silentReporter(declaration: Declaration): Reporter {
 }
 
 /** A reference in an attribute. */
-export interface Use {
+export interface ReferenceUse {
   /** The namespaces in which the name is looked up. */
   readonly namespaces: readonly RefKind[];
   readonly ref: Ref;
@@ -46,7 +46,7 @@ export interface Use {
 }
 
 /** Most references belong to a single namespace. These lists are shared between them. */
-export const alone: { readonly [K in RefKind]: readonly [K] } = {
+export const singleNamespaces: { readonly [K in RefKind]: readonly [K] } = {
   node: ['node'],
   network: ['network'],
   storage: ['storage'],

@@ -47,6 +47,6 @@ function defaultsOf<B extends 'virtual_machine_configuration' | 'physical_disk'>
 ): ValuesOf<B> {
   const blank: Block = { ...block, keyword: { ...block.keyword, text: kind }, items: [] };
   const silent = silentReporter(reporter.declaration);
-  // `readValues` uses the schema from which the type is derived.
+  // The cast is safe, because `readValues` uses the schema from which the type is derived.
   return readValues(blank, { defaults, reporter: silent, uses: [], partial: true }) as ValuesOf<B>;
 }

@@ -4,16 +4,16 @@ import { changedBetween, spliced } from '../../util/arrays';
 import { partsIn, type BoundDeclaration } from '../bind/declaration';
 import { writtenWords } from '../bind/written-words';
 import { completeGroup } from './group';
-import { disksNeeded, shortMachinesOf, type Written } from './needs';
-import { createNotes, statementsIn, touchedBetween } from './notes';
-import { planGroup, type Claims, type GroupPlan } from './plan';
+import { disksNeeded, shortMachinesOf, type WrittenDesign } from './needs';
+import { createFactRecorder, declaredFactsIn, changedFactKeys } from './notes';
+import { planGroup, type ResourceClaims, type GroupPlan } from './plan';
 
 /** The declarations of a design, including the resources implied by virtual machines in the short form. */
 export interface CompletedGroup {
   readonly bound: readonly BoundDeclaration[];
   readonly from: readonly BoundDeclaration[];
   readonly claimedDisks: ReadonlyMap<string, string>;
-  readonly ground: string;
+  readonly contextKey: string;
 }
 
 /** Checks whether a declaration contains a virtual machine in the short form. */
@@ -22,8 +22,8 @@ export function isShort({ parts }: BoundDeclaration): boolean {
 }
 
 /** The implied resources of a declaration, and the keys of all facts in other declarations that influenced them. */
-interface Known {
-  readonly asked: readonly string[];
+interface CachedImplied {
+  readonly readKeys: readonly string[];
   readonly needs: Needs;
   readonly plan: string;
   readonly bound: BoundDeclaration;
@@ -32,27 +32,28 @@ interface Known {
 /** The disks that the groups of a declaration need, with the key of the group. */
 type Needs = readonly (readonly [disk: string, group: string])[];
 
-const known = new WeakMap<BoundDeclaration, Known>();
+const known = new WeakMap<BoundDeclaration, CachedImplied>();
 
 /**
  * Adds the implied resources to each declaration. After an edit, only declarations are processed that have changed or
  * depend on a changed fact. If the result is the same, the object is reused.
  */
-export function complete(
+export function addImpliedResources(
   from: readonly BoundDeclaration[],
-  written: Written,
+  written: WrittenDesign,
   before: CompletedGroup | undefined,
 ): CompletedGroup {
-  const ground = JSON.stringify([
+  const contextKey = JSON.stringify([
     written.paths.deepest,
     written.quorum?.values.model,
     written.quorum?.values.witness?.text,
   ]);
-  const changed = before?.ground === ground ? changedBetween(before.from, from) : undefined;
-  const touched = changed && touchedBetween(changed.old.flatMap(statementsIn), changed.fresh.flatMap(statementsIn));
+  const changed = before?.contextKey === contextKey ? changedBetween(before.from, from) : undefined;
+  const touched =
+    changed && changedFactKeys(changed.old.flatMap(declaredFactsIn), changed.fresh.flatMap(declaredFactsIn));
   const isStale = (one: BoundDeclaration): boolean => {
     const last = known.get(one);
-    return isShort(one) && (!last || !touched || last.asked.some((key) => touched.has(key)));
+    return isShort(one) && (!last || !touched || last.readKeys.some((key) => touched.has(key)));
   };
   const staleIn = (): readonly BoundDeclaration[] =>
     (changed && touched?.size === 0 ? changed.fresh : from).filter(isStale);
@@ -67,18 +68,18 @@ export function complete(
       if (before.claimedDisks.get(key) !== claimedDisks.get(key)) touched?.add(`claim ${key}`);
     }
   }
-  const notes = createNotes(written, { disks: claimedDisks, isConfiguration: configurationsNamedIn(from) });
+  const recorder = createFactRecorder(written, { disks: claimedDisks, isConfiguration: configurationsNamedIn(from) });
   const stale = new Set(staleIn());
   const completed = (one: BoundDeclaration): BoundDeclaration => {
     if (!isShort(one)) return one;
     const last = known.get(one);
     if (last && !stale.has(one)) return last.bound;
-    const { result, asked } = notes.during((design, claims) =>
+    const { result, readKeys } = recorder.track((design, claims) =>
       one.parts.groups.map((group) => planGroup(design, claims, group, shortMachinesOf(group))),
     );
     const plan = JSON.stringify(result.map(describePlan));
     const bound = last?.plan === plan ? last.bound : withPlans(one, result);
-    known.set(one, { asked, needs: needsOf(one), plan, bound });
+    known.set(one, { readKeys, needs: needsOf(one), plan, bound });
     return bound;
   };
   const isLocal =
@@ -89,10 +90,10 @@ export function complete(
   const bound = isLocal
     ? spliced(before.bound, changed.start, changed.old.length, changed.fresh.map(completed))
     : from.map(completed);
-  return { bound, from, claimedDisks, ground };
+  return { bound, from, claimedDisks, contextKey };
 }
 
-function needsIn({ parts }: BoundDeclaration, written: Written): Needs {
+function needsIn({ parts }: BoundDeclaration, written: WrittenDesign): Needs {
   return parts.groups.flatMap((group) =>
     shortMachinesOf(group).flatMap((machine) =>
       disksNeeded(written, machine).map(({ key }) => [key, group.key] as const),
@@ -101,7 +102,7 @@ function needsIn({ parts }: BoundDeclaration, written: Written): Needs {
 }
 
 /** Assigns each disk without a resource to the first group that needs it. */
-function claimedDisksIn(needs: Needs, { diskResources }: Written): ReadonlyMap<string, string> {
+function claimedDisksIn(needs: Needs, { diskResources }: WrittenDesign): ReadonlyMap<string, string> {
   const claimed = new Map<string, string>();
   for (const [disk, group] of needs) if (!claimed.has(disk) && !diskResources.get(disk)) claimed.set(disk, group);
   return claimed;
@@ -111,7 +112,7 @@ function claimedDisksIn(needs: Needs, { diskResources }: Written): ReadonlyMap<s
  * Returns a function that checks whether a virtual machine uses a configuration. The design is searched on the first
  * call, because few groups need this.
  */
-function configurationsNamedIn(all: readonly BoundDeclaration[]): Claims['isConfiguration'] {
+function configurationsNamedIn(all: readonly BoundDeclaration[]): ResourceClaims['isConfiguration'] {
   let named: ReadonlySet<string | undefined> | undefined;
   return (key) => {
     named ??= new Set(all.flatMap(({ parts }) => parts.virtualMachines.map(({ values }) => values.configuration?.key)));

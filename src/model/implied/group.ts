@@ -22,8 +22,8 @@ export function inOrder<T>(
   disks: readonly T[],
   partsOf: (resource: Resource) => readonly T[],
 ): readonly T[] {
-  const behind = written.findLastIndex(isDiskResource) + 1;
-  return [...written.slice(0, behind).flatMap(partsOf), ...disks, ...written.slice(behind).flatMap(partsOf)];
+  const insertAt = written.findLastIndex(isDiskResource) + 1;
+  return [...written.slice(0, insertAt).flatMap(partsOf), ...disks, ...written.slice(insertAt).flatMap(partsOf)];
 }
 
 /** Returns a group with its implied resources. Each configuration comes before its virtual machine. */

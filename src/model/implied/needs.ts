@@ -7,7 +7,7 @@ import { resolveInGroup } from '../paths';
 import { witnessDisk } from '../quorum';
 
 /** The declared parts of a design that determine what the short form of a virtual machine implies. */
-export interface Written extends Pick<Cluster, 'version' | 'profile' | 'paths' | 'quorum'> {
+export interface WrittenDesign extends Pick<Cluster, 'version' | 'profile' | 'paths' | 'quorum'> {
   readonly storages: Pick<Cluster['storages'], 'get'>;
   readonly disks: Pick<Cluster['disks'], 'get'>;
   readonly resources: Pick<Cluster['resources'], 'get'>;
@@ -25,7 +25,7 @@ export type ShortMachine = VirtualMachine & { readonly shortForm: NonNullable<Vi
  * Returns the disks that the group of a virtual machine needs: those with its files or parent disks, and its
  * pass-through disks. Only disks that a group can own, in order.
  */
-export function disksNeeded(written: Written, machine: VirtualMachine): readonly Disk[] {
+export function disksNeeded(written: WrittenDesign, machine: VirtualMachine): readonly Disk[] {
   const disks = new Set<Disk>();
   for (const { path } of filesOf(machine)) {
     const found = resolveInGroup(written, path, machine.group);
@@ -43,7 +43,7 @@ export function disksNeeded(written: Written, machine: VirtualMachine): readonly
  * Volumes and the disk witness. Third-party disk resources are left out too, because only the user knows whether they
  * support the release.
  */
-function canBeOwned({ storages, quorum }: Written, { key, values }: Disk): boolean {
+function canBeOwned({ storages, quorum }: WrittenDesign, { key, values }: Disk): boolean {
   const kind = storages.get(values.storage?.key)?.values.kind;
   if (!values.clustered || values.shared_volume || kind === 'smb' || kind === 'third_party') return false;
   return quorum === undefined || witnessDisk(quorum)?.key !== key;

@@ -2,17 +2,17 @@
 
 import type { BoundDeclaration } from '../bind/declaration';
 import { pathKeysOf } from '../volume-index';
-import type { Written } from './needs';
-import type { Claims } from './plan';
+import type { WrittenDesign } from './needs';
+import type { ResourceClaims } from './plan';
 
 /** A fact in a declaration that other declarations can depend on. */
-type Statement = readonly [key: string, value: string];
+type DeclaredFact = readonly [key: string, value: string];
 
 /** Returns the facts in a declaration on which the short form of a virtual machine elsewhere can depend. */
-export function statementsIn({ parts }: BoundDeclaration): readonly Statement[] {
+export function declaredFactsIn({ parts }: BoundDeclaration): readonly DeclaredFact[] {
   return [
-    ...parts.storages.map(({ key, values }): Statement => [`storage ${key}`, values.kind]),
-    ...parts.disks.flatMap(({ key, name, values, volumes }): readonly Statement[] => {
+    ...parts.storages.map(({ key, values }): DeclaredFact => [`storage ${key}`, values.kind]),
+    ...parts.disks.flatMap(({ key, name, values, volumes }): readonly DeclaredFact[] => {
       const value = [name, values.clustered, values.shared_volume, values.storage?.key].join('\n');
       const paths = volumes
         .map(pathKeysOf)
@@ -20,18 +20,18 @@ export function statementsIn({ parts }: BoundDeclaration): readonly Statement[] 
           ...(path === undefined ? [] : [`path ${path}`]),
           ...guids.map((guid) => `guid ${guid}`),
         ]);
-      return [[`disk ${key}`, value], ...paths.map((path): Statement => [path, key])];
+      return [[`disk ${key}`, value], ...paths.map((path): DeclaredFact => [path, key])];
     }),
-    ...parts.resources.map(({ key, kind, group }): Statement => [`resource ${key}`, `${kind} ${group}`]),
-    ...parts.diskResources.map(({ disk, group }): Statement => [`owner ${disk.key}`, group]),
-    ...parts.virtualMachines.map(({ values }): Statement => [`named ${values.configuration?.key ?? ''}`, '']),
+    ...parts.resources.map(({ key, kind, group }): DeclaredFact => [`resource ${key}`, `${kind} ${group}`]),
+    ...parts.diskResources.map(({ disk, group }): DeclaredFact => [`owner ${disk.key}`, group]),
+    ...parts.virtualMachines.map(({ values }): DeclaredFact => [`named ${values.configuration?.key ?? ''}`, '']),
   ];
 }
 
 /** Returns the keys of facts that were changed, added or removed. */
-export function touchedBetween(old: readonly Statement[], fresh: readonly Statement[]): Set<string> {
-  const said = (all: readonly Statement[]): ReadonlySet<string> => new Set(all.map((one) => one.join('\n')));
-  const [before, now] = [said(old), said(fresh)];
+export function changedFactKeys(old: readonly DeclaredFact[], fresh: readonly DeclaredFact[]): Set<string> {
+  const serialized = (all: readonly DeclaredFact[]): ReadonlySet<string> => new Set(all.map((one) => one.join('\n')));
+  const [before, now] = [serialized(old), serialized(fresh)];
   return new Set([
     ...old.filter((one) => !now.has(one.join('\n'))).map(([key]) => key),
     ...fresh.filter((one) => !before.has(one.join('\n'))).map(([key]) => key),
@@ -39,8 +39,11 @@ export function touchedBetween(old: readonly Statement[], fresh: readonly Statem
 }
 
 /** Runs a function on a design and records the keys of the facts it uses. */
-export interface ImpliedNotes {
-  during<T>(work: (written: Written, claims: Claims) => T): { readonly result: T; readonly asked: readonly string[] };
+export interface FactRecorder {
+  track<T>(work: (written: WrittenDesign, claims: ResourceClaims) => T): {
+    readonly result: T;
+    readonly readKeys: readonly string[];
+  };
 }
 
 interface LookUp<T> {
@@ -48,22 +51,22 @@ interface LookUp<T> {
 }
 
 /** Creates the recorder for one version of a design. */
-export function createNotes(written: Written, claims: Claims): ImpliedNotes {
-  let asked = new Set<string>();
+export function createFactRecorder(written: WrittenDesign, claims: ResourceClaims): FactRecorder {
+  let readKeys = new Set<string>();
   const noted = <T>(table: string, from: LookUp<T>): LookUp<T> => ({
     get: (key) => {
-      asked.add(`${table} ${key ?? ''}`);
+      readKeys.add(`${table} ${key ?? ''}`);
       return from.get(key);
     },
   });
   const byKey = <T>(table: string, from: { get(key: string): T | undefined }): { get(key: string): T | undefined } => ({
     get: (key) => {
-      asked.add(`${table} ${key}`);
+      readKeys.add(`${table} ${key}`);
       return from.get(key);
     },
   });
   const { paths } = written;
-  const design: Written = {
+  const design: WrittenDesign = {
     ...written,
     storages: noted('storage', written.storages),
     disks: noted('disk', written.disks),
@@ -76,18 +79,18 @@ export function createNotes(written: Written, claims: Claims): ImpliedNotes {
       byGuid: byKey('guid', paths.byGuid),
     },
   };
-  const own: Claims = {
+  const own: ResourceClaims = {
     disks: byKey('claim', claims.disks),
     isConfiguration: (key) => {
-      asked.add(`named ${key}`);
+      readKeys.add(`named ${key}`);
       return claims.isConfiguration(key);
     },
   };
   return {
-    during: (work) => {
-      asked = new Set();
+    track: (work) => {
+      readKeys = new Set();
       const result = work(design, own);
-      return { result, asked: [...asked] };
+      return { result, readKeys: [...readKeys] };
     },
   };
 }

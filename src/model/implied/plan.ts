@@ -12,10 +12,10 @@ import {
 } from '../elements';
 import { resolveInGroup } from '../paths';
 import type { Dependency } from '../values';
-import { disksNeeded, type ShortMachine, type Written } from './needs';
+import { disksNeeded, type ShortMachine, type WrittenDesign } from './needs';
 
 /** Information about the whole design that is needed to plan implied resources. */
-export interface Claims {
+export interface ResourceClaims {
   /**
    * By key of a disk without a resource: key of the group that implies one. This is the first group with a virtual
    * machine that needs the disk.
@@ -55,8 +55,8 @@ export interface GroupPlan<M = ShortMachine> {
 
 /** Plans the resources that the High Availability wizard would create for virtual machines in a group. */
 export function planGroup<M extends VirtualMachine>(
-  written: Written,
-  claims: Claims,
+  written: WrittenDesign,
+  claims: ResourceClaims,
   group: Group,
   machines: readonly M[],
 ): GroupPlan<M> {
@@ -90,7 +90,7 @@ export function planGroup<M extends VirtualMachine>(
  * machine is preferred.
  */
 function freeConfigurations(
-  claims: Claims,
+  claims: ResourceClaims,
   group: Group,
   machines: readonly VirtualMachine[],
 ): ReadonlyMap<VirtualMachine, VirtualMachineConfiguration> {
@@ -121,7 +121,7 @@ function keysIn(expression: Dependency | undefined): readonly string[] {
 }
 
 function impliedConfiguration(
-  written: Written,
+  written: WrittenDesign,
   machine: VirtualMachine,
   needed: readonly Disk[],
   providerOf: (disk: Disk) => string | undefined,
@@ -135,7 +135,7 @@ function impliedConfiguration(
 }
 
 /** Returns the name of a disk's resource. It is the name of the disk, unless another resource has it. */
-function diskResourceName(written: Written, { key, name }: Disk): string {
+function diskResourceName(written: WrittenDesign, { key, name }: Disk): string {
   return written.resources.get(key) ? freeName(written, `${name} Disk`) : name;
 }
 
@@ -149,14 +149,14 @@ export function configurationFile(folder: string, machine: VirtualMachine, versi
 
 /** Returns a name for the configuration resource of a virtual machine. */
 export function configurationName(
-  known: Pick<Written, 'resources' | 'disks'>,
+  known: Pick<WrittenDesign, 'resources' | 'disks'>,
   { name }: Pick<VirtualMachine, 'name'>,
 ): string {
   return freeName(known, `${name} Configuration`);
 }
 
 /** Returns the name, with a number if necessary, so that no resource or disk has the same one. */
-function freeName({ resources, disks }: Pick<Written, 'resources' | 'disks'>, name: string): string {
+function freeName({ resources, disks }: Pick<WrittenDesign, 'resources' | 'disks'>, name: string): string {
   let free = name;
   const isTaken = (key: string): boolean => resources.get(key) !== undefined || disks.get(key) !== undefined;
   for (let number = 2; isTaken(free.toLowerCase()); number += 1) free = `${name} ${String(number)}`;

@@ -1,4 +1,4 @@
-/** The answers of the page *Plan Capacity*. */
+/** Converts the results of the capacity analysis to the views of the page *Plan Capacity*. */
 import type { MemoryUse } from '../../analysis/capacity/extra-machines';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
@@ -22,13 +22,13 @@ import {
   describeWhyNotMore,
   formatMachineSize,
   paragraph,
-  whyNotFewer,
+  describeWhyNotFewer,
 } from './sentences';
 import { sizingVerdict } from './summary';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
 
-/** What the page shows at most. */
+/** Maximum numbers of memory bars and of virtual machine sizes on the page. */
 const maxShown = { bars: 12, sizes: 12 } as const;
 
 function whyNotMore(found: Capacity, request: CapacityRequest): PlanReason {
@@ -81,7 +81,7 @@ function barOf({ node, usedMb, extraMb, freeMb }: MemoryUse, today: readonly Mem
   };
 }
 
-/** The numbers behind the question how many more fit. */
+/** The data for the answer to "how many more virtual machines fit?". */
 export interface MoreAnswer {
   readonly request: CapacityRequest;
   readonly found: Capacity;
@@ -92,8 +92,8 @@ export interface MoreAnswer {
   readonly canStepThrough: boolean;
 }
 
-/** How many more virtual machines fit, and how full the nodes are after the loss that limits it. */
-export function moreView(cluster: Cluster, answer: MoreAnswer): CapacityMore {
+/** Returns the view of how many more virtual machines fit, and how full the nodes are after the limiting loss. */
+export function moreMachinesView(cluster: Cluster, answer: MoreAnswer): CapacityMore {
   const { request, found, started, today, afterLoss, canStepThrough } = answer;
   const { more, limit } = found;
   const fullest = afterLoss
@@ -150,8 +150,8 @@ function replacedVerdict({ request, now, replaced: { node, found } }: ReplacedAn
   return { state: gained > 0 ? 'online' : 'failed', title, detail: `${change} than today.` };
 }
 
-/** What a larger node gains, beside one more node. */
-export function replacedView(cluster: Cluster, answer: ReplacedAnswer): CapacityReplaced {
+/** Returns the view that compares the gain of a larger node with that of one more node. */
+export function replacedNodeView(cluster: Cluster, answer: ReplacedAnswer): CapacityReplaced {
   const { request, now, replaced, added } = answer;
   const rows = [
     ['As it is', now],
@@ -177,8 +177,10 @@ function hostsRow({ count, failures, node, usableMb, totals }: HostsNeeded): Cap
   return { memory, hosts: count, free: { text: formatMemory(Math.max(0, left * usableMb - totals.memoryMb)), why } };
 }
 
-/** Which nodes and storage the design needs: with the chosen memory, and with each of `sizes`. */
-export function hostsView(
+/**
+ * Returns the view of the nodes and storage that the design needs: with the chosen memory, and with each of `sizes`.
+ */
+export function hostsNeededView(
   cluster: Cluster,
   sizing: Sizing,
   smallestMb: number | undefined,
@@ -188,7 +190,7 @@ export function hostsView(
   return {
     part: 'hosts',
     verdict: sizingVerdict(cluster, sizing),
-    why: whyNotFewer(sizing) ?? null,
+    why: describeWhyNotFewer(sizing) ?? null,
     failures: needed.failures,
     newMemory: needed.node.memory / bytesPerGb,
     newProcessors: needed.node.processors ?? 0,

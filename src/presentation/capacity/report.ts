@@ -10,7 +10,7 @@ import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '
 import { sectionTitles, type ReportFigure, type ReportSection } from '../report/document';
 import { describeUncountedMemory, formatServiceCount, formatServiceNames } from '../verdict';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
-import { paragraph, whyNotFewer } from './sentences';
+import { paragraph, describeWhyNotFewer } from './sentences';
 import { describeLimiting, describeNeed, sizingVerdict } from './summary';
 
 /** The memory today, or after the failure of a node. */
@@ -43,8 +43,8 @@ function tightestOf(losses: readonly NodeLoss[]): NodeLoss | undefined {
   return losses.toSorted((one, other) => freeMb(one) - freeMb(other))[0];
 }
 
-function areAlike(losses: readonly NodeLoss[], figureOf: (loss: NodeLoss) => number): boolean {
-  return losses.length > 1 && new Set(losses.map(figureOf)).size === 1;
+function areAlike(losses: readonly NodeLoss[], valueOf: (loss: NodeLoss) => number): boolean {
+  return losses.length > 1 && new Set(losses.map(valueOf)).size === 1;
 }
 
 /** Returns the sentence about what is needed, for the top of the report; nothing if the design has no services. */
@@ -57,7 +57,7 @@ export function sizingSentences(cluster: Cluster, sizing: Sizing | undefined): r
 export function sizingSections(cluster: Cluster, sizing: Sizing | undefined): readonly ReportSection[] {
   if (!sizing || servicesOf(cluster).length === 0) return [];
   const { needed } = sizing;
-  const why = whyNotFewer(sizing);
+  const why = describeWhyNotFewer(sizing);
   const { title, detail } = sizingVerdict(cluster, sizing);
   const resources = {
     head: [resourcesTitle(needed), 'Needed', 'Available', 'Basis'],
@@ -133,7 +133,7 @@ export function capacitySection(cluster: Cluster, failures: ReportedFailures): R
   };
 }
 
-/** Returns the figure for the memory in use today. */
+/** Returns the key figure for the memory in use today. */
 export function memoryFigure(cluster: Cluster, failures: ReportedFailures): ReportFigure {
   const nodes = cluster.nodes.all;
   const usable = sum(nodes.map(nodeMb));
@@ -146,7 +146,10 @@ export function memoryFigure(cluster: Cluster, failures: ReportedFailures): Repo
   };
 }
 
-/** Returns the figure for the least free memory after the loss of one node or, if services stay down then, for these. */
+/**
+ * Returns the key figure for the least free memory after the loss of one node or, if services stay down then, for those
+ * services.
+ */
 export function reserveFigure({ nodes: losses }: ReportedFailures): ReportFigure {
   const [worst] = losses.toSorted((one, other) => other.lost.length - one.lost.length);
   const [first] = worst?.lost ?? [];

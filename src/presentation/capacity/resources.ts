@@ -1,7 +1,7 @@
 /** The three resources that capacity counts, each with its demand and its supply, and the steps from the drives of a pool to its usable space. */
-import { limitingOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
-import { leastProcessors } from '../../analysis/capacity/sizing';
+import { requiredProcessors } from '../../analysis/capacity/sizing';
 import { sizeUnits } from '../../language/schema/units';
 import { machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
 import { formatSpace, usualMirrorShare, type PoolSpace, type VolumeSpace } from '../../model/pool-space';
@@ -41,12 +41,15 @@ function processorsRow(needed: HostsNeeded): Row {
   const supply = processorSupply(built, failures);
   const row = { name: 'Processors', needed: `${formatNumber(totals.processors)} virtual` };
   if (!supply) {
-    const least = Math.max(1, leastProcessors(built, totals, Math.max(1, built.nodes.all.length - failures)));
+    const minProcessors = Math.max(
+      1,
+      requiredProcessors(built, totals, Math.max(1, built.nodes.all.length - failures)),
+    );
     return {
       ...row,
       available: null,
       share: null,
-      why: `The nodes declare no processors. Each needs at least ${least}, at ${processorRatio(built)} virtual ones for each.`,
+      why: `The nodes declare no processors. Each needs at least ${minProcessors}, at ${processorRatio(built)} virtual ones for each.`,
     };
   }
   return {
@@ -99,7 +102,7 @@ function storageRow({ totals, built }: HostsNeeded): Row {
 
 /** Returns memory, processors and storage of the cluster that is needed or, if no number is enough, of as many nodes as the design has. */
 export function resourceRows(needed: HostsNeeded): readonly ResourceRow[] {
-  const limiting = limitingOf(needed);
+  const limiting = limitingFactorOf(needed);
   return [
     { ...memoryRow(needed), isLimit: limiting === 'memory' },
     { ...processorsRow(needed), isLimit: limiting === 'processors' },

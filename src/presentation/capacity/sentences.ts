@@ -1,9 +1,14 @@
 /** The sentences about capacity that the command line, the page and the review of an import share. */
 import type { NodeSize } from '../../analysis/capacity/equal-nodes';
 import type { MachineSize } from '../../analysis/capacity/extra-machines';
-import type { HostsNeeded, Shortage } from '../../analysis/capacity/hosts-needed';
-import type { Limit } from '../../analysis/capacity/limit';
-import { countsByNode, maxMachines, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
+import type { HostsNeeded, NodeShortage } from '../../analysis/capacity/hosts-needed';
+import type { CapacityLimit } from '../../analysis/capacity/limit';
+import {
+  countsByNode,
+  maxClusterMachines,
+  type Capacity,
+  type CapacityRequest,
+} from '../../analysis/capacity/more-machines';
 import type { ProcessorSupply, ResourceShortage } from '../../analysis/capacity/resources';
 import type { Sizing } from '../../analysis/capacity/sizing';
 import type { AllStarted } from '../../analysis/capacity/stopped-machines';
@@ -15,10 +20,10 @@ import { formatSpace } from '../../model/pool-space';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { afterSettling, describeUnprotected, serviceNouns } from '../verdict';
 
-/** What a virtual machine is called: in full on the command line, `VM` on pages. */
+/** The term for a virtual machine: in full on the command line, `VM` on pages. */
 export type MachineWord = 'virtual machine' | 'VM';
 
-/** Joins the sentences that exist. */
+/** Joins sentences, and skips those that are `false` or undefined. */
 export function paragraph(...sentences: readonly (string | false | undefined)[]): string {
   return sentences.filter(Boolean).join(' ');
 }
@@ -41,13 +46,13 @@ export function describeSurvival(cluster: Cluster, failures: number): string {
 }
 
 /** Says that a design does not survive; `describeLimit` says why. */
-export function describeFailure({ after }: Limit): string {
+export function describeFailure({ after }: CapacityLimit): string {
   if (after.length === 0) return 'Not everything in the design can run';
   return `The design does not survive every loss of ${after.length === 1 ? 'one node' : `${after.length} nodes`}`;
 }
 
 /** Says which service stays down after which loss, and why. */
-export function describeLimit(limit: Limit): string {
+export function describeLimit(limit: CapacityLimit): string {
   const { after, actions, service, others, why, needsMb, largestFreeMb, nodes } = limit;
   const isLater = (actions[0]?.time_ms ?? 0) > 0;
   const lost = formatList(after.map(({ name }) => name));
@@ -77,7 +82,7 @@ export function describeWhyNotMore(
 ): string {
   if (processors)
     return `Processors are the limit. ${describeProcessorShortage(processors.supply, `${formatNumber(processors.used + vmProcessors)} would be`, failures)}`;
-  if (!limit) return `A cluster can have ${formatNumber(maxMachines)} virtual machines.`;
+  if (!limit) return `A cluster can have ${formatNumber(maxClusterMachines)} virtual machines.`;
   const isOpen = more > 0 && more < bound && limit.why === 'memory';
   return paragraph(
     describeLimit(limit),
@@ -140,7 +145,7 @@ export function describeResourceShortage(shortage: ResourceShortage, failures: n
 }
 
 /** Says why a number of nodes is not enough. */
-function describeShortage(shortage: Shortage, { failures, usableMb }: HostsNeeded): string {
+function describeShortage(shortage: NodeShortage, { failures, usableMb }: HostsNeeded): string {
   const remaining = formatRemaining(shortage.count - failures, failures);
   switch (shortage.kind) {
     case 'memory':
@@ -172,19 +177,24 @@ export function withoutGrowth({ growth }: Pick<HostsNeeded, 'growth'>, text: str
   return growth > 0 ? `Without growth, ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text;
 }
 
-/** Says why not one node fewer is enough, without repeating what is said about the design as it is; undefined if nothing is left to say. */
-export function whyNotFewer({
+/**
+ * Says why one node fewer is not enough, without repeating the sentence about the design as it is; undefined if nothing
+ * is left to say.
+ */
+export function describeWhyNotFewer({
   needed,
   limit,
   shortages,
 }: Sizing): { readonly question: string; readonly text: string } | undefined {
   const { shortage, count, failures } = needed;
   if (!shortage) return undefined;
-  const said = [
+  const sentences = [
     ...(limit ? [describeLimit(limit)] : []),
     ...shortages.map((one) => describeResourceShortage(one, failures)),
   ];
-  const text = said.reduce((rest, sentence) => rest.replace(sentence, ''), describeShortage(shortage, needed)).trim();
+  const text = sentences
+    .reduce((rest, sentence) => rest.replace(sentence, ''), describeShortage(shortage, needed))
+    .trim();
   return text === ''
     ? undefined
     : { question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}?`, text };

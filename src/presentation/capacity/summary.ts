@@ -1,6 +1,6 @@
 /** The sentence that answers "what do I need?", and the verdict around it. Command line, page, report, side bar and import all use these. */
 import { nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
-import { isForQuorum, limitingOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { isLimitedByQuorum, limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { sizeCluster, type Sizing } from '../../analysis/capacity/sizing';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Progress } from '../../analysis/progress';
@@ -38,7 +38,7 @@ const limits = {
 
 /** Names the resource that decides the number of nodes; undefined if none does. */
 export function describeLimiting(needed: HostsNeeded): string | undefined {
-  return isForQuorum(needed) ? 'Quorum is the limit.' : limits[limitingOf(needed) ?? 'design'];
+  return isLimitedByQuorum(needed) ? 'Quorum is the limit.' : limits[limitingFactorOf(needed) ?? 'design'];
 }
 
 function hasOnly({ nodes }: Cluster, { memory, processors }: NodeSize): boolean {
@@ -54,13 +54,13 @@ function describeOwnNodes(cluster: Cluster, sizing: Sizing): string {
   const { count = Infinity, node, growth } = sizing.needed;
   const nodes = cluster.nodes.all;
   const own = nodeSizeOf(cluster);
-  const isAsked = own.memory === node.memory && own.processors === node.processors;
+  const isOwnSize = own.memory === node.memory && own.processors === node.processors;
   const size = hasOnly(cluster, node) ? '' : ` of ${hasOnly(cluster, own) ? formatNodeSize(own) : 'different sizes'}`;
   const away = nodes
     .filter(({ values }) => values.state !== 'up')
     .map(({ name, values }) => `${name} is ${values.state}`);
   const have = `You have ${formatCount(nodes.length, 'node')}${size}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
-  if (isAsked && growth === 0 && isEnoughToday(sizing) && count > nodes.length)
+  if (isOwnSize && growth === 0 && isEnoughToday(sizing) && count > nodes.length)
     return `${have}: enough, but only as the roles are placed now, and not if the cluster places them itself.`;
   const isByOwners = sizing.limit?.why === 'memory' && cluster.groups.all.some(({ values }) => values.owner);
   if (isByOwners && count <= nodes.length && size === '' && away.length === 0)

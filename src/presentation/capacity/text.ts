@@ -18,12 +18,12 @@ import {
   formatMachineSize,
   formatSurvives,
   paragraph,
-  whyNotFewer,
+  describeWhyNotFewer,
   withoutGrowth,
 } from './sentences';
 import { sizingVerdict } from './summary';
 
-/** The answer that comes first. */
+/** The topic that is printed first. */
 export type CapacityTopic = 'hosts' | 'more' | 'replaced';
 
 function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest): string {
@@ -39,11 +39,11 @@ function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest): 
   return `${answer}\nWhy not ${formatNumber(tooManyOf(found))}? ${describeWhyNotMore(found, request)}`;
 }
 
-/** Formats rows of a name, a figure and an explanation in aligned columns. */
+/** Formats rows of a name, a value and an explanation in aligned columns. */
 function table(title: string, rows: readonly (readonly [string, string, string])[]): string {
-  const [names, figures] = [0, 1].map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
+  const [names, valueWidth] = [0, 1].map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
   const lines = rows.map(
-    ([name, figure, why]) => `  ${name.padEnd(names ?? 0)}  ${figure.padStart(figures ?? 0)}  ${why}`,
+    ([name, value, why]) => `  ${name.padEnd(names ?? 0)}  ${value.padStart(valueWidth ?? 0)}  ${why}`,
   );
   return [`${title}:`, ...lines].join('\n');
 }
@@ -67,7 +67,7 @@ function tables(needed: HostsNeeded): readonly string[] {
 function hostsText(cluster: Cluster, { sizing, started, smallestMb }: SizingAnswers): readonly string[] {
   const { needed } = sizing;
   const { title, detail } = sizingVerdict(cluster, sizing);
-  const why = whyNotFewer(sizing);
+  const why = describeWhyNotFewer(sizing);
   const hasServices = servicesOf(cluster).length > 0;
   const lines = [
     `${title}.`,

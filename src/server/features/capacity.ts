@@ -1,5 +1,10 @@
 /** Runs the analyses behind the three questions of the page *Plan Capacity*. */
-import { createExtender, memoryUseAfter, extraMachines, type Owners } from '../../analysis/capacity/extra-machines';
+import {
+  createExtender,
+  memoryUseAfter,
+  extraMachines,
+  type ExtraOwners,
+} from '../../analysis/capacity/extra-machines';
 import {
   hostsNeeded,
   smallestHostMb,
@@ -7,7 +12,7 @@ import {
   type SizingRequest,
 } from '../../analysis/capacity/hosts-needed';
 import {
-  capacity,
+  findCapacity,
   capacityRequest,
   withNodeMemory,
   type Capacity,
@@ -17,14 +22,14 @@ import { sizeCluster, sizingRequest, type Sizing } from '../../analysis/capacity
 import { startAll, type AllStarted } from '../../analysis/capacity/stopped-machines';
 import { addOwnerNode } from '../../analysis/remedies/capacity';
 import { setAttribute } from '../../checks/edits/text';
-import { edited } from '../../checks/fix';
+import { editedDocument } from '../../checks/fix';
 import type { Document } from '../../language/document';
 import { writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design } from '../../model/design';
 import type { ClusterNode } from '../../model/elements';
 import { bytesPerMb, mbPerGb, nodeMb, serverMemoryGb } from '../../model/memory';
-import { hostsView, moreView, replacedView } from '../../presentation/capacity/plan';
+import { hostsNeededView, moreMachinesView, replacedNodeView } from '../../presentation/capacity/plan';
 import { formatAction } from '../../presentation/verdict';
 import type {
   CapacityHosts,
@@ -45,7 +50,7 @@ function sizesAround(chosen: number): readonly number[] {
 }
 
 /** Returns the owners of the extra virtual machines that fit. */
-function ownersOf({ more, placement }: Capacity): Owners {
+function ownersOf({ more, placement }: Capacity): ExtraOwners {
   return Array.from({ length: more }, (_, index) => placement[index]);
 }
 
@@ -85,7 +90,7 @@ export class CapacityPlanner {
     documents: () => readonly Document[],
   ): PlanWork<Capacity> {
     const request = this.request(values);
-    return this.#capacities([request, variant], () => capacity(documents(), request, this.#reader));
+    return this.#capacities([request, variant], () => findCapacity(documents(), request, this.#reader));
   }
 
   *more(values: CapacityValues): PlanWork<CapacityMore> {
@@ -97,7 +102,7 @@ export class CapacityPlanner {
     const started = found.survives ? yield* this.#starts(failures, () => startAll(design, failures)) : undefined;
     const after = found.limit?.after ?? [];
     const extended = found.more === 0 ? cluster : createExtender(design, request, this.#reader)(ownersOf(found));
-    return moreView(cluster, {
+    return moreMachinesView(cluster, {
       request,
       found,
       started,
@@ -114,12 +119,12 @@ export class CapacityPlanner {
     if (!replacement) return undefined;
     const { node, memory } = replacement;
     const extra = addOwnerNode(this.design, []);
-    const extended = documents.map((document) => edited(document, extra.edits));
+    const extended = documents.map((document) => editedDocument(document, extra.edits));
     const size = this.#reader.read(extended).cluster.nodes.get(extra.name.toLowerCase())?.values.memory ?? 0;
     const now = yield* this.capacity(values);
     const replaced = yield* this.#capacityOf(values, [node.key, memory], () => withNodeMemory(documents, node, memory));
     const added = yield* this.#capacityOf(values, [extra.name], () => extended);
-    return replacedView(cluster, {
+    return replacedNodeView(cluster, {
       request: this.request(values),
       now,
       replaced: { node, memory, found: replaced },
@@ -140,7 +145,7 @@ export class CapacityPlanner {
       const isChosen = request.node.memory === chosen.node.memory;
       sizes.push(isChosen ? sizing.needed : yield* this.#hosts(request, () => hostsNeeded(cluster, request)));
     }
-    return hostsView(cluster, sizing, smallestMb, sizes);
+    return hostsNeededView(cluster, sizing, smallestMb, sizes);
   }
 }
 

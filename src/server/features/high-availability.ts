@@ -1,7 +1,11 @@
 /** Answers *Make Highly Available…*, and offers it as a code action. */
 
 import { CodeActionKind, type CodeAction } from 'vscode-languageserver';
-import { planHighAvailability, reportOf, summarizePlan } from '../../checks/high-availability/plan';
+import {
+  planHighAvailability,
+  highAvailabilityReport,
+  summarizeHighAvailability,
+} from '../../checks/high-availability/plan';
 import { checkedOf } from '../../checks/run-rules';
 import type { Position, Range } from '../../language/span';
 import type { VirtualMachine } from '../../model/elements';
@@ -27,7 +31,7 @@ export interface HighAvailability {
 
 const command = 'hacluster.makeHighlyAvailable';
 
-function looseMachines({ design }: Analysis): readonly VirtualMachine[] {
+function standaloneMachines({ design }: Analysis): readonly VirtualMachine[] {
   return design.cluster.virtualMachines.all.filter(({ group }) => group === '');
 }
 
@@ -41,7 +45,7 @@ function isAt({ document }: OpenDesign, { declaration, block }: VirtualMachine, 
 
 /** Returns the action that starts the wizard, if the virtual machine at the range is outside any group. */
 export function wizardActions(open: OpenDesign, analysis: Analysis, range: Range): CodeAction[] {
-  const machine = looseMachines(analysis).find((one) => isAt(open, one, range.start));
+  const machine = standaloneMachines(analysis).find((one) => isAt(open, one, range.start));
   if (!machine) return [];
   const title = `Make ${machine.name} highly available…`;
   return [
@@ -62,8 +66,8 @@ function planOf(workspace: Workspace, { design }: Analysis, machine: VirtualMach
       const at = rangeIn(design.documents, place);
       return at ? [{ severity, message, ...at }] : [];
     }),
-    summary: summarizePlan(plan),
-    report: reportOf(plan),
+    summary: summarizeHighAvailability(plan),
+    report: highAvailabilityReport(plan),
     files: plannedFiles(edits, (uri) => workspace.get(uri)?.version ?? null),
   };
 }
@@ -81,14 +85,14 @@ export function createHighAvailability(workspace: Workspace): HighAvailability {
       const found = await analysisOf(uri);
       if (!found) return [];
       const [open, analysis] = found;
-      const machines = looseMachines(analysis);
+      const machines = standaloneMachines(analysis);
       const first = position && machines.find((machine) => isAt(open, machine, position));
       const inOrder = first ? [first, ...machines.filter((machine) => machine !== first)] : machines;
       return inOrder.map(({ name, values }) => ({ name, host: values.host?.name ?? null }));
     },
     plan: async ({ uri, machine: name }) => {
       const found = await analysisOf(uri);
-      const machine = found && looseMachines(found[1]).find(({ key }) => key === name.toLowerCase());
+      const machine = found && standaloneMachines(found[1]).find(({ key }) => key === name.toLowerCase());
       return machine ? planOf(workspace, found[1], machine) : null;
     },
   };

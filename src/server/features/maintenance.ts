@@ -1,7 +1,7 @@
 /** Runs the plan behind the page *Plan Maintenance*. */
 import { planMaintenance, type Maintenance } from '../../analysis/maintenance/plan';
 import { setAttribute } from '../../checks/edits/text';
-import { edited } from '../../checks/fix';
+import { editedDocument } from '../../checks/fix';
 import { maintenanceChecklist, maintenanceScenario } from '../../interchange/export/maintenance';
 import { writeSpeed } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
@@ -26,7 +26,7 @@ function withSpeed(design: Design, speed: number | undefined): Design {
   if (speed === undefined) return design;
   const value = writeSpeed(speed * megabitsPerGigabit);
   const edits = design.cluster.networks.all.map((network) => setAttribute(network, 'speed', value));
-  return readDesign(design.documents.map((document) => edited(document, edits)));
+  return readDesign(design.documents.map((document) => editedDocument(document, edits)));
 }
 
 function* planFor(design: Design, order: MaintenanceValues['order'], minutes: number): PlanWork<PlannedDesign> {

@@ -4,7 +4,7 @@ import { shapesOfFindings } from '../../diagram/anchors';
 import { deviceId, ids } from '../../diagram/ids';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
-import { miscabled } from '../../model/single-paths';
+import { miscabledPathsOf } from '../../model/single-paths';
 import type { Design } from '../../model/design';
 import type { SingleFaultsAnswers } from '../../presentation/overview';
 import {
@@ -33,7 +33,9 @@ async function summarizeFindings(workspace: Workspace, { uri }: DesignParams): P
   if (all.length === 0) return { listed: [], count: 0 };
   const { cluster } = design;
   const [inOverview, inNetwork] = [shapesOfFindings(cluster, 'overview'), shapesOfFindings(cluster, 'network')];
-  const switchOf = new Map(miscabled(cluster).map((one) => [deviceId(cluster, one.adapter), ids.switch(one.current.name)]));
+  const switchOf = new Map(
+    miscabledPathsOf(cluster).map((one) => [deviceId(cluster, one.adapter), ids.switch(one.current.name)]),
+  );
   const listed = all.slice(0, maxFindings).flatMap((finding): readonly FindingRow[] => {
     const { severity, code, message, place, fixes } = finding;
     const range = design.documents.map((document) => document.rangeOf(place)).find((found) => found);
@@ -42,7 +44,12 @@ async function summarizeFindings(workspace: Workspace, { uri }: DesignParams): P
     const fix = (plain.find(({ preferred }) => preferred) ?? plain[0])?.title ?? null;
     const part = inNetwork(finding) ?? '';
     const isAboutCabling = /^(?:switch|adapter):/.test(part);
-    const fails = code === 'design/single-point-of-failure' ? inOverview(finding) : code.endsWith('/single-path') ? switchOf.get(part) : undefined;
+    const fails =
+      code === 'design/single-point-of-failure'
+        ? inOverview(finding)
+        : code.endsWith('/single-path')
+          ? switchOf.get(part)
+          : undefined;
     return [{ severity, code, message, fix, uri: place.declaration.file, range, fails: fails ?? null, isAboutCabling }];
   });
   return { listed, count: all.length };

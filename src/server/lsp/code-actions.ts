@@ -14,9 +14,9 @@ import {
 } from 'vscode-languageserver';
 import { checkDesign } from '../../checks/check';
 import { blocksSimulation } from '../../checks/codes';
-import { useDefaults, writeOut } from '../../checks/edits/short-form';
+import { useShortForm, expandShortForm } from '../../checks/edits/short-form';
 import { fixAll } from '../../checks/fix';
-import { isBroken } from '../../checks/queries/syntax';
+import { hasSyntaxErrors } from '../../checks/queries/syntax';
 import type { Edit, Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { touches } from '../../language/span';
@@ -302,7 +302,7 @@ export function formActions(
   const { cluster, documents } = design;
   const { declaration, offset } = document.spotAt(range.start);
   const group = cluster.groups.all.find((one) => one.declaration === declaration && touches(one.block.span, offset));
-  if (!group || isBroken(declaration)) return [];
+  if (!group || hasSyntaxErrors(declaration)) return [];
   const all = machinesOf(group);
   const here = all.filter(({ block }) => touches(block.span, offset));
   const machines = here.length > 0 ? here.slice(0, 1) : all;
@@ -313,10 +313,10 @@ export function formActions(
   };
   const isShort = ({ shortForm }: (typeof machines)[number]): boolean => shortForm !== undefined;
   return [
-    ...action('Write out configuration and dependencies', writeOut(cluster, group, machines.filter(isShort))),
+    ...action('Write out configuration and dependencies', expandShortForm(cluster, group, machines.filter(isShort))),
     ...action(
       "Use the wizard's defaults",
-      useDefaults(
+      useShortForm(
         cluster,
         documents,
         group,

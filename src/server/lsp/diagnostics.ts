@@ -13,7 +13,7 @@ import {
   type DocumentDiagnosticReport,
   type FullDocumentDiagnosticReport,
 } from 'vscode-languageserver';
-import { pageFile } from '../../checks/codes';
+import { rulePageFile } from '../../checks/codes';
 import type { Finding, Related, Severity } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import { designChangedNotification } from '../../protocol/diagram';
@@ -84,7 +84,7 @@ export function diagnosticOf(
     range,
     severity: severities[severity],
     code,
-    ...(support.pages !== undefined && { codeDescription: { href: `${support.pages}/${pageFile(code)}` } }),
+    ...(support.pages !== undefined && { codeDescription: { href: `${support.pages}/${rulePageFile(code)}` } }),
     source,
     message,
     ...(related.length > 0 && { relatedInformation: related }),

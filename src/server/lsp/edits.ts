@@ -2,7 +2,7 @@
 
 import { diffLines } from 'diff';
 import type { Range, TextDocumentEdit, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
-import { edited } from '../../checks/fix';
+import { editedDocument } from '../../checks/fix';
 import type { Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { PlannedFile } from '../../protocol/files';
@@ -13,7 +13,7 @@ export function changedFiles(
   edits: readonly Edit[],
 ): readonly { readonly uri: string; readonly text: string }[] {
   return documents
-    .map((document) => ({ document, changed: edited(document, edits) }))
+    .map((document) => ({ document, changed: editedDocument(document, edits) }))
     .filter(({ document, changed }) => changed !== document)
     .map(({ document, changed }) => ({ uri: document.file, text: changed.text() }));
 }

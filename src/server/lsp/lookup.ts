@@ -4,7 +4,7 @@
 
 import type { Location } from 'vscode-languageserver';
 import {
-  meaningOf,
+  resolveReference,
   nameIndexOf,
   referencesOf,
   type DeclaredName,
@@ -140,7 +140,7 @@ function namespacesOfBlock(keyword: string): readonly Namespace[] {
 export function nameAt({ design }: NamedSubject, { declaration, offset, blocks }: Where): NameAt | undefined {
   const names = nameIndexOf(design);
   const reference = referencesIn(design, declaration).find(({ ref }) => touches(ref.place.span, offset));
-  const meaning = reference && meaningOf(names, reference);
+  const meaning = reference && resolveReference(names, reference);
   if (reference && meaning) return { span: reference.ref.place.span, declared: meaning };
   const block = blocks.at(-1);
   const label = block?.label;
@@ -186,7 +186,7 @@ export function named(design: Design, declared: DeclaredName): Named {
   const names = nameIndexOf(design);
   const bearer = bearerOf(names, declared);
   const means = (reference: Reference): boolean => {
-    const found = meaningOf(names, reference);
+    const found = resolveReference(names, reference);
     return found !== undefined && isSame(bearerOf(names, found), bearer);
   };
   const all = bearer.kind === 'adapter' ? [...adapterLabels(design), ...referencesOf(design)] : referencesOf(design);

@@ -3,7 +3,7 @@
 import type { Location, Range } from 'vscode-languageserver';
 import { writeTerm } from '../../checks/edits/dependency';
 import {
-  meaningOf,
+  resolveReference,
   nameIndexOf,
   nameOf,
   referencesOf,
@@ -92,7 +92,9 @@ function confusion(design: Design, element: Named, name: string): string | undef
   const lost = element.references.find((reference) => rankOfOther(reference) < rankOfElement(reference));
   const taken = referencesOf(design).find(
     (reference) =>
-      reference.ref.key === key && meaningOf(names, reference) && rankOfElement(reference) < rankOfOther(reference),
+      reference.ref.key === key &&
+      resolveReference(names, reference) &&
+      rankOfElement(reference) < rankOfOther(reference),
   );
   const changed = lost ?? taken;
   const at = changed && locate(design, changed.ref.place);

@@ -1,7 +1,7 @@
 import { open, readdir, stat, type FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { decode, notAFile, reasonOf } from '../../io/text-files';
+import { decodeText, notAFile, describeSystemError } from '../../io/text-files';
 import { legacyEncoding } from '../../language/file-problems';
 import { describeTooLarge, sizeLimitOf } from '../../util/limits';
 import { designExtension, searchLimits, type FileReader, type FileText } from './files';
@@ -37,7 +37,7 @@ async function readFile(uri: string): Promise<FileText> {
   if (status.size > limit.bytes) return { missing: describeTooLarge(limit) };
   const file = await open(name);
   try {
-    const decoded = decode(await bytesOf(file, limit.bytes), limit.bytes);
+    const decoded = decodeText(await bytesOf(file, limit.bytes), limit.bytes);
     if ('refused' in decoded) return { missing: decoded.refused };
     const { text, encoding } = decoded;
     return encoding.name === legacyEncoding ? { text, isLegacy: true } : { text };
@@ -68,7 +68,7 @@ export function nodeFiles(others: FileReader): FileReader {
       try {
         return await readFile(uri);
       } catch (error) {
-        return { missing: `${reasonOf(error)}.` };
+        return { missing: `${describeSystemError(error)}.` };
       }
     },
     find: async (folders) => {

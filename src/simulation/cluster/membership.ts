@@ -1,6 +1,6 @@
 /** The cluster membership: missed heartbeats, partitions, and nodes that join. */
 import { formatDuration } from '../../model/duration';
-import { detectionTime, earlier, heartbeatBetween, type Heartbeat } from '../../model/heartbeats';
+import { detectionTime, fasterHeartbeat, heartbeatBetween, type Heartbeat } from '../../model/heartbeats';
 import { quorumSetup } from '../../model/quorum';
 import type { DetailValue } from '../../run/trace';
 import { formatList } from '../../util/text';
@@ -285,9 +285,11 @@ function firstMissed(
 ): Heartbeat | undefined {
   let first: Heartbeat | undefined;
   for (const dead of justFailedMembers(engine)) {
-    for (const other of members) first = earlier(first, heartbeatBetween(engine.cluster, dead.node, other.node));
+    for (const other of members)
+      first = fasterHeartbeat(first, heartbeatBetween(engine.cluster, dead.node, other.node));
   }
-  for (const [left, right] of parted) first = earlier(first, heartbeatBetween(engine.cluster, left.node, right.node));
+  for (const [left, right] of parted)
+    first = fasterHeartbeat(first, heartbeatBetween(engine.cluster, left.node, right.node));
   return first;
 }
 

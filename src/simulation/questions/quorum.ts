@@ -1,5 +1,5 @@
 /** Questions about quorum: how nodes divide into sides, which votes a side has, and whether that is a majority. */
-import { countVotes, neededOf, quorumSetup, serverOfShare, type QuorumSetup, type Votes } from '../../model/quorum';
+import { countVotes, majorityOf, quorumSetup, serverOfShare, type QuorumSetup, type Votes } from '../../model/quorum';
 import type { Setting } from '../../run/recorder';
 import { at } from '../../run/state';
 import { subjectOf, type StateValue } from '../../run/trace';
@@ -177,7 +177,7 @@ export function tallyOf(engine: Engine, nodes: readonly NodeRun[], withWitness =
   const witnessVotes = witness === undefined ? 0 : votesIn(engine.recorder.state.get('witness', witness, 'votes'));
   const votes = nodeVotes(engine, engine.nodeList) + witnessVotes;
   const present = nodeVotes(engine, nodes) + (withWitness ? witnessVotes : 0);
-  return { votes, present, needed: neededOf(votes) };
+  return { votes, present, needed: majorityOf(votes) };
 }
 
 /** Returns the nodes whose votes are present: the members, including failed ones that are not removed yet. */
@@ -212,7 +212,7 @@ export function countAmong(
   const votes = [...counted.nodes.values()].reduce((sum, one) => sum + one, counted.witness);
   const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
   const present = held + (hasWitness ? counted.witness : 0);
-  return { counted, nodeVotes: held, tally: { votes, present, needed: neededOf(votes) } };
+  return { counted, nodeVotes: held, tally: { votes, present, needed: majorityOf(votes) } };
 }
 
 export function hasMajority({ tally }: VoteCount): boolean {

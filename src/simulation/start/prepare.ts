@@ -6,7 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import type { GuestCluster, VirtualMachine } from '../../model/elements';
 import { guestModel } from '../../model/guest-clusters';
 import { nodesWithPath } from '../../model/owners';
-import { countVotes, neededOf, quorumSetup } from '../../model/quorum';
+import { countVotes, majorityOf, quorumSetup } from '../../model/quorum';
 import { guestViewOf } from '../../run/recorder';
 import { emptyState, Present, type MutableClusterState, type Properties, type Source } from '../../run/state';
 import { subjectOf } from '../../run/trace';
@@ -75,7 +75,7 @@ function countAtStart(engine: Engine, members: readonly NodeRun[]): StartVotes {
   const total = [...counted.nodes.values()].reduce((sum, votes) => sum + votes, counted.witness);
   const held = keys.reduce((sum, key) => sum + (counted.nodes.get(key) ?? 0), 0);
   const present = held + (hasWitness ? counted.witness : 0);
-  return { counted, tally: { votes: total, present, needed: neededOf(total) }, hasWitness };
+  return { counted, tally: { votes: total, present, needed: majorityOf(total) }, hasWitness };
 }
 
 /**

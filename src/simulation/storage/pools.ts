@@ -1,7 +1,7 @@
 /** Pools of Storage Spaces Direct: their quorum, volumes and repairs. */
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
-import { neededInPool, survives, type Pool } from '../../model/pools';
+import { neededInPool, volumeSurvives, type Pool } from '../../model/pools';
 import { subjectOf, type Subject } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { isUp, membersUp } from '../questions/nodes';
@@ -104,7 +104,7 @@ function copyKey(server: ClusterNode, { disk }: Volume): string {
 function hasAllData(engine: Engine, pool: Pool, volume: Volume): boolean {
   const isMissing = (server: ClusterNode): boolean =>
     !isServerAvailable(engine, pool, server) || engine.outdatedCopies.has(copyKey(server, volume));
-  return survives(volume.resiliency, pool, isMissing);
+  return volumeSurvives(volume.resiliency, pool, isMissing);
 }
 
 function lossText(engine: Engine, pool: Pool, volumes: readonly Volume[]): string {

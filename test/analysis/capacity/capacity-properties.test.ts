@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { answerMore, answerSizing } from '../../../src/analysis/capacity/answers';
 import type { NodeSize } from '../../../src/analysis/capacity/equal-nodes';
-import { extraMachines, type Owners } from '../../../src/analysis/capacity/extra-machines';
+import { extraMachines, type ExtraOwners } from '../../../src/analysis/capacity/extra-machines';
 import { faultsOf } from '../../../src/analysis/failures/faults';
 import { findService } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { verify } from '../../../src/analysis/tolerance/verify';
 import { attributeIn, removeStatement, setAttribute } from '../../../src/checks/edits/text';
-import { edited } from '../../../src/checks/fix';
+import { editedDocument } from '../../../src/checks/fix';
 import { sizeUnits, writeSize } from '../../../src/language/schema/units';
 import type { Cluster } from '../../../src/model/cluster';
 import { readDesign } from '../../../src/model/design';
@@ -75,7 +75,7 @@ function withEqualNodes(text: string, count: number, { memory, reserve, processo
     { length: Math.max(0, count - nodes.length) },
     (_, index) => `node Added${index} { ${attributes.map((pair) => pair.join(' = ')).join('  ')} }`,
   );
-  return [edited(document, edits).text(), ...added].join('\n');
+  return [editedDocument(document, edits).text(), ...added].join('\n');
 }
 
 describe('capacity', () => {
@@ -91,8 +91,9 @@ describe('capacity', () => {
         const { now, request } = more;
         const { sizing, smallestMb } = answers;
         const hosts = sizing.needed;
-        const extended = (owners: Owners): string => `${text}\n${extraMachines(cluster, owners, request).join('')}`;
-        const unplaced = (length: number): Owners => Array.from({ length }, () => undefined);
+        const extended = (owners: ExtraOwners): string =>
+          `${text}\n${extraMachines(cluster, owners, request).join('')}`;
+        const unplaced = (length: number): ExtraOwners => Array.from({ length }, () => undefined);
 
         expect(now.survives).toBe(passesVerify(cluster, failures));
         if (now.limit)

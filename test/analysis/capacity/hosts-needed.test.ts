@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import {
   hostsNeeded,
-  isForQuorum,
-  limitingOf,
+  isLimitedByQuorum,
+  limitingFactorOf,
   smallestHostMb,
   type HostsNeeded,
-  type Limiting,
+  type LimitingFactor,
 } from '../../../src/analysis/capacity/hosts-needed';
 import { proposeNodes, sizingRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
 import { sizeUnits } from '../../../src/language/schema/units';
@@ -78,10 +78,10 @@ describe('hostsNeeded', () => {
       count,
       why,
     ]);
-    expect(isForQuorum(needed)).toBe(why === 'failure: quorum');
+    expect(isLimitedByQuorum(needed)).toBe(why === 'failure: quorum');
   });
 
-  it.each<readonly [string, string, SizingChoices, count: number | undefined, Limiting | undefined]>([
+  it.each<readonly [string, string, SizingChoices, count: number | undefined, LimitingFactor | undefined]>([
     ['processors that are not declared', busy, {}, 2, undefined],
     [
       'the default ratio of 8',
@@ -115,7 +115,7 @@ describe('hostsNeeded', () => {
     ['a volume that no pool holds', sizedPool('100TB'), {}, undefined, 'storage'],
   ])('counts %s', (_, text, choices, count, limiting) => {
     const needed = neededFor(clusterOf(text), choices);
-    expect([needed.count, limitingOf(needed)]).toEqual([count, limiting]);
+    expect([needed.count, limitingFactorOf(needed)]).toEqual([count, limiting]);
   });
 
   it('finds the smallest memory with the placement of the cluster, not with the best one', () => {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createExtender } from '../../../src/analysis/capacity/extra-machines';
 import {
-  capacity,
+  findCapacity,
   usualMemory,
   withNodeMemory,
   type Capacity,
@@ -42,7 +42,7 @@ function designOf(hosts: number, memory: readonly number[], more = ''): readonly
 }
 
 function found(documents: readonly Document[], request: Partial<CapacityRequest>): Capacity {
-  return runToEnd(capacity(documents, { failures: 1, vmMemory: 4 * gb, ...request }));
+  return runToEnd(findCapacity(documents, { failures: 1, vmMemory: 4 * gb, ...request }));
 }
 
 const local = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { totalsOf } from '../../../src/analysis/capacity/totals';
+import { demandTotalsOf } from '../../../src/analysis/capacity/totals';
 import { sizeUnits } from '../../../src/language/schema/units';
 import { clusterOf } from '../../support/design';
 
@@ -47,7 +47,7 @@ describe('the disk space of a design', () => {
       1,
     ],
   ])('%s', (_, machines, provisionedGb, inUseGb, uncounted) => {
-    expect(totalsOf(clusterOf(head + machines))).toMatchObject({
+    expect(demandTotalsOf(clusterOf(head + machines))).toMatchObject({
       provisioned: provisionedGb * sizeUnits.GB,
       inUse: inUseGb && inUseGb * sizeUnits.GB,
       uncounted,

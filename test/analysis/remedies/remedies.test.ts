@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { findRemedies, type TestedRemedy } from '../../../src/analysis/remedies/remedies';
 import { checkDesign } from '../../../src/checks/check';
-import { edited } from '../../../src/checks/fix';
+import { editedDocument } from '../../../src/checks/fix';
 import { readDesign } from '../../../src/model/design';
 import { inputOfScenario } from '../../../src/run/input';
 import { simulate } from '../../../src/simulation/simulate';
@@ -16,7 +16,7 @@ function remediesOf(text: string): { readonly found: readonly TestedRemedy[]; re
   if (!scenario) throw new Error('The design of the test has no scenario.');
   const run = simulate(cluster, inputOfScenario(scenario));
   const found = runToEnd(findRemedies({ documents, cluster, findings: checkDesign(design) }, run));
-  const texts = found.map(({ remedy }) => documents.map((one) => edited(one, remedy.edits).text()).join('\n'));
+  const texts = found.map(({ remedy }) => documents.map((one) => editedDocument(one, remedy.edits).text()).join('\n'));
   return { found, texts };
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { shorterOutages } from '../../../src/analysis/remedies/remedies';
-import { edited } from '../../../src/checks/fix';
+import { editedDocument } from '../../../src/checks/fix';
 import { runToEnd } from '../../../src/util/slices';
 import { inputOfScenario } from '../../../src/run/input';
 import { remedyRow } from '../../../src/presentation/result/result';
@@ -24,7 +24,7 @@ function triedIn(text: string): Tried {
   const tried = runToEnd(shorterOutages({ documents, cluster }, run));
   return {
     rows: tried.map(remedyRow).map(({ title, line, outcome }) => [title, line, outcome]),
-    texts: tried.map(({ remedy }) => documents.map((one) => edited(one, remedy.edits).text()).join('\n')),
+    texts: tried.map(({ remedy }) => documents.map((one) => editedDocument(one, remedy.edits).text()).join('\n')),
   };
 }
 

@@ -3,8 +3,8 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { listSingleFaults, singlePointsAmong } from '../../../src/analysis/tolerance/single-faults';
 import { faultKinds } from '../../../src/analysis/failures/fault-kinds';
-import { edited } from '../../../src/checks/fix';
-import { namesOfSome } from '../../../src/checks/phrases';
+import { editedDocument } from '../../../src/checks/fix';
+import { formatSomeNames } from '../../../src/checks/phrases';
 import { readDesign, type Design } from '../../../src/model/design';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
@@ -157,7 +157,7 @@ describe('a report lists neither what has copies nor what is down before any fai
       runToEnd(listSingleFaults(new FailureSimulator(cluster), faultKinds)).results,
     );
     expect(
-      points.map(({ fault, lost }) => `${fault.name}: ${namesOfSome(lost.map(({ service }) => service))}`),
+      points.map(({ fault, lost }) => `${fault.name}: ${formatSomeNames(lost.map(({ service }) => service))}`),
     ).toEqual(expected);
   });
 });
@@ -170,7 +170,7 @@ it.each([
   const edits = runToEnd(simulationFindings(design, []))
     .filter((finding) => finding.code === code && finding.place.declaration.text.includes(header))
     .flatMap(({ fixes }) => fixes[0]?.edits ?? []);
-  const accepted = readDesign(design.documents.map((document) => edited(document, edits)));
+  const accepted = readDesign(design.documents.map((document) => editedDocument(document, edits)));
   const before = pointsOf(design);
   expect(before.map(({ on }) => on)).toContain(header);
   expect(pointsOf(accepted)).toEqual(before.filter(({ on }) => on !== header));

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../../src/checks/check';
-import { useDefaults, writeOut } from '../../../src/checks/edits/short-form';
+import { useShortForm, expandShortForm } from '../../../src/checks/edits/short-form';
 import { applyEdits } from '../../../src/checks/fix';
 import { createDocument } from '../../../src/language/document';
 import { readDesign, type Design } from '../../../src/model/design';
@@ -23,7 +23,7 @@ disk Csv { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volu
 `;
 
 describe('virtual machines in short form', () => {
-  it('twelve of three lines each, on a disk of their own, give no finding worse than a hint about the design', () => {
+  it('twelve of three lines, each with its own disk, cause nothing worse than a hint', () => {
     const groups = Array.from({ length: 12 }, (_, index) => {
       const [name, letter] = [`VM${String(index + 1)}`, String.fromCharCode(72 + index)];
       return `disk ${name} { storage = SAN  size = 100GB  volume "${letter}:" }
@@ -43,7 +43,7 @@ group ${name} {
     ['a local disk', 'vhd "C:\\VMs\\«a.vhdx"', ['storage/path-not-clustered']],
     ['a volume that is not there', 'vhd "X:\\a.vhdx"', ['storage/unknown-volume']],
     ['a share of nobody', 'vhd "F:\\a.vhdx"', []],
-  ])('one fault is one finding, at what is written: %s', (_, inner, codes) => {
+  ])('one mistake causes one finding, placed at the written text: %s', (_, inner, codes) => {
     const text = `${ground}group G { virtual_machine V { memory = 1GB  ${inner.replace('«', '')} } }\n`;
     const errors = findingsOf(text).findings.filter(({ severity }) => severity === 'error');
     expect(errors.map(({ code }) => code)).toEqual(codes);
@@ -110,21 +110,21 @@ function outcome(design: Design): unknown {
 }
 
 describe('both forms of a virtual machine', () => {
-  it('property: written out and back, a group has the same resources, findings and runs', () => {
+  it('property: after expanding and shortening again, a group has the same resources, findings and runs', () => {
     fc.assert(
       fc.property(group, (text) => {
         const short = read(text);
         const own = short.cluster.groups.get('g');
         const [document] = short.documents;
         if (!own || !document) throw new Error('no group');
-        const edits = writeOut(short.cluster, own, machinesOf(own));
+        const edits = expandShortForm(short.cluster, own, machinesOf(own));
         if (!edits) return;
         const long = read(applyEdits(document, edits));
         expect(long.cluster.resources.all.every(({ isImplied }) => isImplied !== true)).toBe(true);
         expect(outcome(long)).toEqual(outcome(short));
         const written = long.cluster.groups.get('g');
         const [next] = long.documents;
-        const back = written && useDefaults(long.cluster, long.documents, written, machinesOf(written));
+        const back = written && useShortForm(long.cluster, long.documents, written, machinesOf(written));
         expect(back).toBeDefined();
         const again = read(applyEdits(next ?? document, back ?? []));
         expect(outcome(again)).toEqual(outcome(short));

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import {
   planHighAvailability,
-  reportOf,
-  summarizePlan,
-  type HighAvailabilityPlan,
+  highAvailabilityReport,
+  summarizeHighAvailability,
+  type HighAvailabilityChange,
 } from '../../../src/checks/high-availability/plan';
 import { checkedOf } from '../../../src/checks/run-rules';
 import { createDocument } from '../../../src/language/document';
@@ -15,7 +15,7 @@ const base = fabric + disks;
 const shared = `${fabric.replace('2008', '2022')}disk CSV { storage = SAN1  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }
 `;
 
-function planOf(text: string, name: string): HighAvailabilityPlan {
+function planOf(text: string, name: string): HighAvailabilityChange {
   const design = checkedOf(readDesign([createDocument('test.hacluster', text)]));
   const machine = design.cluster.virtualMachines.get(name.toLowerCase());
   if (!machine) throw new Error(`no virtual machine ${name}`);
@@ -312,7 +312,7 @@ virtual_machine P { memory = 1GB  vhd "F:\\p.vhd" { kind = differencing  parent 
     ).toContain(message);
     const own = findingsOf(text).findings.find((one) => one.code === code && one.message.startsWith('A '));
     expect(own?.fixes).toEqual([]);
-    expect(reportOf(plan)).toContain('Nothing was changed');
+    expect(highAvailabilityReport(plan)).toContain('Nothing was changed');
   });
 
   it.each([
@@ -354,7 +354,7 @@ virtual_machine B { memory = 1GB  state = off  host = HV-01  vhd "F:\\b.vhd" }\n
     const text = `${base}virtual_machine "A *b*" { memory = 1GB  state = off  host = HV-01  vhd "F:\\a.vhd" }
 virtual_machine B { memory = 1GB  state = off  vhd "F:\\b.vhd" }\n`;
     const plan = planOf(text, 'A *b*');
-    expect(summarizePlan(plan)).toEqual([
+    expect(summarizeHighAvailability(plan)).toEqual([
       'New group Virtual Machine(1), owned by HV-01',
       'Disk LUN1, from Available Storage, as a resource of the group',
       'Configuration resource A *b* Configuration, with the file F:\\A *b*.xml, which depends on LUN1',
@@ -363,7 +363,7 @@ virtual_machine B { memory = 1GB  state = off  vhd "F:\\b.vhd" }\n`;
       'Virtual machine B, which depends on B Configuration and LUN1',
       'B, because it shares disk LUN1',
     ]);
-    const report = reportOf(plan);
+    const report = highAvailabilityReport(plan);
     expect(report).toContain('# Make A \\*b\\* highly available\n');
     expect(report).toContain('- New group Virtual Machine(1), owned by HV-01\n');
     expect(report).not.toMatch(/[^\\]\*b/);

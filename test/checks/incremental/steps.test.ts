@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../../src/checks/check';
 import { createChecker } from '../../../src/checks/incremental/checker';
-import { createCells } from '../../../src/checks/incremental/dependencies';
-import { createFactBook, type Statement } from '../../../src/checks/incremental/fact-store';
+import { createReadTracker } from '../../../src/checks/incremental/dependencies';
+import { createFactIndex, type DeclarationFacts } from '../../../src/checks/incremental/fact-store';
 import { checksFor } from '../../../src/checks/rule-index';
 import { checkedOf } from '../../../src/checks/run-rules';
 import { createDocument } from '../../../src/language/document';
@@ -37,7 +37,7 @@ describe('paths after an edit of a volume', () => {
   const volumes = ['H:', 'G:\\Data', 'G:\\Data\\Deep', 'G:\\Data\\Deep\\a.vhdx'];
   const edits = volumes.flatMap((before) => volumes.map((after) => [before, after] as const));
 
-  it('lead to another volume after it is mounted in their folder', () => {
+  it('resolve to another volume after it is mounted in their folder', () => {
     expect(found(design('G:\\Data\\Deep'))).not.toEqual(found(design('H:')));
   });
 
@@ -51,13 +51,13 @@ describe('facts about a declaration that is replaced', () => {
     const { bound, ...rest } = checkedOf(readDesign([createDocument('a', design('H:'))]));
     const group = bound.find(({ parts }) => parts.groups.length > 0);
     if (!group) throw new Error('The design has a group.');
-    const book = createFactBook({ of: (one) => bound.indexOf(one), update: () => undefined }, createCells());
+    const book = createFactIndex({ of: (one) => bound.indexOf(one), update: () => undefined }, createReadTracker());
     const steps = checksFor(group).facts;
-    const write = (before: readonly Statement[]): readonly Statement[] =>
-      steps.map((facts, step) => book.write(facts, group, before[step] ?? [], { ...rest, bound }));
+    const write = (before: readonly DeclarationFacts[]): readonly DeclarationFacts[] =>
+      steps.map((facts, step) => book.update(facts, group, before[step] ?? [], { ...rest, bound }));
     const told = (step: number): readonly string[] => {
       const cells: string[] = [];
-      book.tellTouched(step, (table, key) => cells.push(`${table} ${key}`));
+      book.reportChanges(step, (table, key) => cells.push(`${table} ${key}`));
       return cells;
     };
     const said = write([]);

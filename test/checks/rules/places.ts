@@ -43,7 +43,7 @@ export const good = `    configuration = "VM1 Configuration"
 
 /** Tests that findings are at the cause of the problem, and that each problem is reported once. */
 export function testPlaces(rows: readonly Row[]): void {
-  describe('findings are at the cause, and one problem is one finding', () => {
+  describe('each problem has one finding, placed at its cause', () => {
     it.each(rows.map((row) => [`${row.code}: ${row.what}`, row] as const))(
       '%s',
       (_, { code, text: marked, says, besides }) => {

@@ -19,7 +19,7 @@ describe('hacluster availability', () => {
       /^Elements without mtbf are assumed never to fail: node HostB[^\n]*\n\nVM1: 99\.99\d\d %/,
     ],
     ['nothing runs', 'cluster "C" { version = "2022" }', /^The design runs no virtual machine or role\.\n$/],
-  ])('prints only what it knows: %s', async (_, text, expected) => {
+  ])('prints only the values that it can calculate: %s', async (_, text, expected) => {
     const { stdout, status } = await run(['availability', put(folder, 'a.hacluster', text)]);
     expect(stdout).toMatch(expected);
     expect(status).toBe(0);

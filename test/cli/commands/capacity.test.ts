@@ -32,7 +32,7 @@ const sized = designWith(
   .replace('resiliency = dual_parity', 'size = 4TB  resiliency = three_way_mirror');
 
 describe('hacluster capacity', () => {
-  it('gives processors, storage and what limits as data', async () => {
+  it('reports processors, storage and the limiting resource in JSON', async () => {
     const { stdout } = await run([
       'capacity',
       put(folder, 'sized.hacluster', sized),
@@ -62,7 +62,7 @@ describe('hacluster capacity', () => {
     });
   });
 
-  it('takes growth into the report', async () => {
+  it('includes growth in the report', async () => {
     const { stdout } = await run([
       'export',
       put(folder, 'sized.hacluster', sized),
@@ -76,7 +76,7 @@ describe('hacluster capacity', () => {
     );
   });
 
-  it('answers as data', async () => {
+  it('prints JSON', async () => {
     const { stdout, status } = await run(['capacity', sound, '--replace', 'hosta=6GB', '--format', 'json']);
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({

@@ -11,7 +11,7 @@ const changed = put(folder, 'new.hacluster', soundDesign.replace('virtual_machin
 const snapshot = put(folder, 'cluster.json', JSON.stringify(collected()));
 
 describe('hacluster compare', () => {
-  it('begins with what fails because of the difference', async () => {
+  it('starts with the failures that the difference causes', async () => {
     const { status, stdout } = await run(['compare', design, changed]);
     expect(status).toBe(1);
     expect(stdout).toBe(`In new.hacluster, the failure of HostB stops VM2; in old.hacluster, it does not.
@@ -23,7 +23,7 @@ Settings: 25 the same, 1 different.
 `);
   });
 
-  it('prints data', async () => {
+  it('prints JSON', async () => {
     const { stdout } = await run(['compare', design, changed, '--format', 'json']);
     expect(JSON.parse(stdout)).toEqual({
       version: 1,
@@ -46,7 +46,7 @@ Settings: 25 the same, 1 different.
     });
   });
 
-  it('writes a script that makes the cluster as designed', async () => {
+  it('writes a script that changes the cluster to match the design', async () => {
     const script = path.join(folder, 'fixes.ps1');
     const [stated = '', real = ''] = [changed, design].map((file, index) =>
       put(folder, `${index}.hacluster`, readFileSync(file, 'utf8').replace('2008', '2022')),
@@ -72,7 +72,7 @@ Settings: 25 the same, 1 different.
     );
   });
 
-  it('says what does not run even without a failure', async () => {
+  it('names the services that are down even without a failure', async () => {
     const large = put(
       folder,
       'large.hacluster',

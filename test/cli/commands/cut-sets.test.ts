@@ -36,7 +36,7 @@ describe('hacluster cutsets', () => {
     expect(JSON.parse(outcome.stdout)).toMatchObject({ version: 1, ...expected });
   });
 
-  it('finds the same for a virtual machine and its group', async () => {
+  it('finds the same sets for a virtual machine and its group', async () => {
     const setsOf = async (name: string): Promise<unknown> => {
       const args = ['cutsets', 'examples/three-node-lab.hacluster', '--of', name, '--order', '1', '--format', 'json'];
       return (JSON.parse((await run(args)).stdout) as { readonly cut_sets: unknown }).cut_sets;
@@ -45,7 +45,7 @@ describe('hacluster cutsets', () => {
     expect([await setsOf('SQL-01'), await setsOf('group SQL-01')]).toEqual([expected, expected]);
   });
 
-  it('takes the network name of a file server for the whole role', async () => {
+  it('accepts the network name of a file server for the whole role', async () => {
     const role = 'group FS { physical_disk Shares  ip_address FS-IP  network_name FS { depends_on = FS-IP } }';
     const file = put(folder, 'files.hacluster', `${soundDesign}\ndisk Shares { storage = SAN }\n${role}\n`);
     const { stdout } = await run(['cutsets', file, '--of', 'FS', '--kinds', 'disk', '--format', 'json']);
@@ -59,7 +59,7 @@ describe('hacluster cutsets', () => {
     );
   });
 
-  it('says what no single failure takes completely', async () => {
+  it('says when no single failure takes all data of a storage', async () => {
     const args = ['--of', 'DESKTOPS-01', '--order', '1', '--kinds', 'storage'];
     const { stdout } = await run(['cutsets', 'examples/hyper-converged.hacluster', ...args]);
     expect(stdout).toMatch(/The data of storage \S+ is on several nodes: no single failure takes all of it\./);

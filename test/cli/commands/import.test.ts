@@ -51,7 +51,7 @@ describe('hacluster import', () => {
     expect(body(await run(['import', '-'], JSON.stringify(collected())))).toBe(expected);
   });
 
-  it('has the design and the report as JSON', async () => {
+  it('prints the design and the report as JSON', async () => {
     const { stdout, stderr } = await run(['import', input, '--format', 'json']);
     const { version, text, report } = JSON.parse(stdout) as { version: number; text: string; report: unknown };
     expect(stderr).toBe('');
@@ -60,7 +60,7 @@ describe('hacluster import', () => {
     expect(report).toContainEqual(expect.objectContaining({ kind: 'assumed', subject: 'memory_reserve' }));
   });
 
-  it('names commands that answer how many hosts are enough, for the hosts in question', async () => {
+  it('suggests commands that calculate how many of the chosen hosts are needed', async () => {
     const output = path.join(folder, 'next one.hacluster');
     const next = async (...hosts: readonly string[]): Promise<string | undefined> =>
       /\nNext:\n[^]*\n {2}hacluster (capacity .*)\n {4}says (?:.*)\n$/.exec(
@@ -110,7 +110,7 @@ describe('hacluster import', () => {
     },
   );
 
-  it('leads from an inventory without hosts to an answer', async () => {
+  it('suggests next steps that size an inventory without hosts', async () => {
     const servers = put(folder, 'servers.csv', '*Server name,*Cores,*Memory (In MB),*OS name\nAPP,4,8192,Linux\n');
     const output = path.join(folder, 'servers.hacluster');
     expect((await run(['check', servers])).stderr).toContain(`hacluster import "${servers}" -o cluster.hacluster`);

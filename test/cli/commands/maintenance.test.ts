@@ -10,7 +10,7 @@ group "VM" { owner = "A 1"  virtual_machine "VM" { memory = 4GB } }
 const file = put(folder, 'c.hacluster', design);
 
 describe('hacluster maintenance', () => {
-  it('answers as data', async () => {
+  it('prints JSON', async () => {
     const { stdout, status } = await run(['maintenance', file, '--update-time', '10m', '--format', 'json']);
     expect(JSON.parse(stdout)).toMatchObject({
       version: 1,
@@ -24,7 +24,7 @@ describe('hacluster maintenance', () => {
     expect(status).toBe(0);
   });
 
-  it('writes a scenario that is a test of the design', async () => {
+  it('writes a scenario that runs as a test of the design', async () => {
     const low = 'group "Low" { owner = B  priority = low  virtual_machine "Low" { memory = 4GB } }\n';
     const both = put(folder, 'both.hacluster', design + low);
     const { stdout } = await run(['maintenance', both, '--format', 'scenario']);
@@ -76,7 +76,7 @@ describe('hacluster maintenance', () => {
     expect(stdout).toMatch(/^One node at a time: .* and 59 min 10 s for storage repairs\.$/m);
   });
 
-  it('stops others before a drain that needs their memory', async () => {
+  it('stops other virtual machines before a drain that needs their memory', async () => {
     const full = design.replace('{ owner = "A 1"', '{ owner = "A 1"  priority = high').replace('4GB', '20GB');
     const other = 'group "VM 2" { owner = B  virtual_machine "VM 2" { memory = 20GB } }\n';
     const preempting = put(folder, 'preempt.hacluster', full + other);
@@ -128,7 +128,7 @@ describe('hacluster maintenance', () => {
     ['2016', 'Get-StorageFaultDomain Enable Disable'],
     ['2019', 'Get-StorageScaleUnit Enable Disable'],
     ['2022', ''],
-  ])('has storage maintenance mode between drain and resume where the release needs it: %s', async (version, words) => {
+  ])('adds storage maintenance mode between drain and resume if the release needs it: %s', async (version, words) => {
     const text = `${design.replace('2022', version)}storage P { kind = storage_spaces_direct }\n`;
     const { stdout } = await run(['maintenance', put(folder, 'pool.hacluster', text), '--format', 'powershell']);
     const between = stdout.slice(stdout.indexOf('Suspend-ClusterNode'), stdout.indexOf('Resume-ClusterNode'));
@@ -160,7 +160,7 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
     expect([text.status, script.status]).toEqual([1, 1]);
   });
 
-  it('refuses a host that is not there', async () => {
+  it('refuses an unknown host', async () => {
     const { stderr, status } = await run(['maintenance', file, '--order', 'B,A2']);
     expect(stderr).toContain('there is no node "A2" in the design');
     expect(status).toBe(2);

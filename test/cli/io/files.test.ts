@@ -243,7 +243,7 @@ describe.skipIf(process.platform === 'win32')('pipes and devices', () => {
     });
   });
 
-  it.each([pipe, '/dev/zero'])('an include of %s is refused where it stands', async (name) => {
+  it.each([pipe, '/dev/zero'])('an include of %s is reported at the include', async (name) => {
     const design = put(folder, 'with-pipe.hacluster', `${soundDesign}include "${name}"\n`);
     const { status, stdout } = await run(['check', design]);
     expect(stdout).toMatch(/:\d+:9: error: "[^\n]*it is not a regular file/);

@@ -57,7 +57,7 @@ describe('include', () => {
     ['test', []],
     ['test', ['--reporter', 'junit']],
     ['verify', []],
-  ])('%s %j: an error that keeps it from running is told with the file it is in', async (command, args) => {
+  ])('%s %j: an error that prevents the run is reported with its file', async (command, args) => {
     const { status, stdout } = await run([command, faulty, ...args]);
     expect(status).toBe(1);
     expect(stdout).toMatch(/wrong\.hacluster:2:23: .*sanx/);

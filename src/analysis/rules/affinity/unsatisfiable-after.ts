@@ -1,11 +1,13 @@
+/** The part of the rule `affinity/unsatisfiable` that needs simulations of node failures. */
+
 import { analysisFinding } from '../../../checks/codes';
 import { classesOf, classKeysOf } from '../../../checks/edits/anti-affinity';
-import { placeableGroups, placeOf } from '../../../checks/rules/affinity/unsatisfiable';
+import { placeableGroups, classNamePlace } from '../../../checks/rules/affinity/unsatisfiable';
 import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { shouldRun } from '../../../model/owners';
-import { ifTheyFail, type Tolerance } from '../tolerance';
+import { formatFailureCondition, type Tolerance } from '../tolerance';
 
 /**
  * Finds groups that stay offline after node failures, although the cluster has enough nodes for their anti-affinity class: the remaining
@@ -13,20 +15,26 @@ import { ifTheyFail, type Tolerance } from '../tolerance';
  */
 export function unsatisfiableAfter(cluster: Cluster, { conflicts }: Tolerance): readonly Finding[] {
   if (conflicts.length === 0) return [];
-  const isCounted = createCounted(cluster);
+  const isCounted = createOversizedClassTest(cluster);
   const reported = new Set<Group>();
   return conflicts.flatMap(({ counterexample, keptApart }) => {
     const groups = keptApart.filter((group) => !reported.has(group) && !classKeysOf(group).some(isCounted));
     return groups.map((group) => {
       reported.add(group);
-      const message = `${ifTheyFail(counterexample)}, ${group.name} stays offline: every remaining node that could own it already runs a group of its enforced anti-affinity class.`;
-      return analysisFinding('affinity/unsatisfiable', { message, place: placeOf(group, classesOf(group)[0] ?? '') });
+      const message = `${formatFailureCondition(counterexample)}, ${group.name} stays offline: every remaining node that could own it already runs a group of its enforced anti-affinity class.`;
+      return analysisFinding('affinity/unsatisfiable', {
+        message,
+        place: classNamePlace(group, classesOf(group)[0] ?? ''),
+      });
     });
   });
 }
 
-/** Whether a class has more groups than nodes, which is found without any run. */
-function createCounted(cluster: Cluster): (name: string) => boolean {
+/**
+ * Returns a function that checks whether a class has more groups than nodes. The ordinary rule reports that without a
+ * simulation.
+ */
+function createOversizedClassTest(cluster: Cluster): (name: string) => boolean {
   const members = new Map<string, string[]>();
   for (const group of cluster.groups.all.filter((one) => shouldRun(one))) {
     for (const name of classKeysOf(group)) members.set(name, [...(members.get(name) ?? []), group.key]);

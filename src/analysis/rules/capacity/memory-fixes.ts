@@ -1,12 +1,12 @@
 /**
- * For a design that lacks memory after node failures: the virtual machine that is too large, and the changes that keep the cluster
- * available. Each change is simulated before it is offered.
+ * Finds the virtual machine that is too large in a design that lacks memory after node failures, and the fixes that
+ * keep the cluster available. Each fix is simulated before it is offered.
  */
 import { checkDesign } from '../../../checks/check';
 import { setAttribute, attributeIn, type BlockAt } from '../../../checks/edits/text';
-import { edited } from '../../../checks/fix';
+import { editedDocument } from '../../../checks/fix';
 import { writtenValueOf } from '../../../checks/queries/syntax';
-import { shownLater } from '../../../checks/suppressions';
+import { shownSimulationFindings } from '../../../checks/suppressions';
 import type { Edit, Finding, Fix } from '../../../language/declaration';
 import { sizeUnits, writeSize } from '../../../language/schema/units';
 import { createDesignReader, type Design } from '../../../model/design';
@@ -42,7 +42,7 @@ class ChangeTester {
   constructor(readonly design: Design) {}
 
   #read(edits: readonly Edit[]): Design {
-    return this.#reader.read(this.design.documents.map((document) => edited(document, edits)));
+    return this.#reader.read(this.design.documents.map((document) => editedDocument(document, edits)));
   }
 
   /** Checks whether every virtual machine finds memory, also after the failures that the cluster should tolerate. */
@@ -70,13 +70,13 @@ function largestOf(machines: readonly VirtualMachine[]): VirtualMachine | undefi
   return machines.toSorted((one, other) => machineMb(other) - machineMb(one))[0];
 }
 
-/** Reduces a virtual machine to the most whole GB with which the design survives. */
+/** Reduces a virtual machine to the largest size in whole GB with which the design survives. */
 function* smallerMachine(tester: ChangeTester, machine: VirtualMachine): Work<readonly Fix[]> {
   const { memory = 0, minimum_memory: minimum = 0 } = machine.values;
-  const [least, most] = [Math.max(1, Math.ceil(minimum / sizeUnits.GB)), Math.ceil(memory / sizeUnits.GB) - 1];
+  const [minGb, maxGb] = [Math.max(1, Math.ceil(minimum / sizeUnits.GB)), Math.ceil(memory / sizeUnits.GB) - 1];
   const edits = (gb: number): readonly Edit[] => [setAttribute(machine, 'memory', `${gb}GB`)];
-  if (least > most || !(yield* tester.hasMemory(edits(least)))) return [];
-  const { value } = yield* findBoundary({ known: least, last: most }, function* (gb) {
+  if (minGb > maxGb || !(yield* tester.hasMemory(edits(minGb)))) return [];
+  const { value } = yield* findBoundary({ known: minGb, last: maxGb }, function* (gb) {
     return (yield* tester.hasMemory(edits(gb))) ? undefined : gb;
   });
   return yield* tester.verified(`Reduce ${machine.name} to ${value} GB`, edits(value));
@@ -88,7 +88,7 @@ function blockWith({ bound }: Design, node: ClusterNode, attribute: string): Blo
   return !attributeIn(node.block, attribute) && defaults && attributeIn(defaults.block, attribute) ? defaults : node;
 }
 
-/** Returns the edits that give some nodes another memory. A reserve that follows the recommendation grows with it. */
+/** Returns the edits that set the memory of some nodes. A reserve that follows the recommendation grows with it. */
 function withMemory(design: Design, nodes: readonly ClusterNode[], memory: number): readonly Edit[] {
   const set = (some: readonly ClusterNode[], attribute: string, bytes: number): readonly Edit[] =>
     [...new Set(some.map((node) => blockWith(design, node, attribute)))].map((at) =>
@@ -131,12 +131,13 @@ function isSingledOut(machine: VirtualMachine, all: readonly VirtualMachine[]): 
 }
 
 /**
- * Completes a finding about missing memory, which is at the `tolerates` of the cluster. It moves to the memory of the virtual machine that
- * is too large, if there is one, and gets the fixes that keep the cluster available before its own. `lost`: those that stay down.
+ * Completes a finding about missing memory, which is placed at `tolerates`. If one virtual machine is too large, the
+ * finding moves to its memory. Fixes that keep the cluster available are put first. `lost`: the virtual machines that
+ * stay down.
  */
 export function* withMemoryFixes(design: Design, finding: Finding, lost: readonly VirtualMachine[]): Work<Finding> {
   // A comment at `tolerates` hides the finding, wherever it would move.
-  if (shownLater(design, [finding]).length === 0) return finding;
+  if (shownSimulationFindings(design, [finding]).length === 0) return finding;
   const running = runningMachines(design.cluster);
   const largestLost = largestOf(lost);
   const tester = running.length <= maxMachines ? new ChangeTester(design) : undefined;

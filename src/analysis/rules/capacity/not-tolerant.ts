@@ -1,8 +1,8 @@
 /** Finds node failures that the cluster should tolerate, but after which the other nodes have too little memory for all groups. */
 import { analysisFinding } from '../../../checks/codes';
 import { setAttribute } from '../../../checks/edits/text';
-import { namesOfSome } from '../../../checks/phrases';
-import { isBroken, labelOf } from '../../../checks/queries/syntax';
+import { formatSomeNames } from '../../../checks/phrases';
+import { hasSyntaxErrors, labelOf } from '../../../checks/queries/syntax';
 import type { Finding, Fix, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
@@ -13,7 +13,13 @@ import type { FailureSimulator } from '../../failures/simulator';
 import type { Progress } from '../../progress';
 import { checkNodeFailures } from '../../tolerance/node-failures';
 import { counterexampleAtRest, type Counterexample } from '../../tolerance/verify';
-import { claimPlace, ifTheyFail, otherSets, type Shortfall, type Tolerance } from '../tolerance';
+import {
+  toleratesPlace,
+  formatFailureCondition,
+  describeOtherCombinations,
+  type Shortfall,
+  type Tolerance,
+} from '../tolerance';
 import { withMemoryFixes } from './memory-fixes';
 
 type Work = Generator<Progress, readonly Finding[], undefined>;
@@ -22,18 +28,18 @@ export function* notTolerant(design: Design, simulator: FailureSimulator, tolera
   const { cluster } = design;
   const { shortfalls, isOvercommitted } = tolerance;
   const [first] = shortfalls;
-  const place = claimPlace(cluster);
+  const place = toleratesPlace(cluster);
   if (!place) return [];
   if (!first) return isOvercommitted ? yield* overcommittedByOne(design, simulator, place) : [];
   const machines = first.left.flatMap((group) => startingMachines(group));
   const finding = analysisFinding('capacity/not-tolerant', {
-    message: `${describeNoNode(first.counterexample, machines)}: ${describeShortfall(first)}.${otherSets(shortfalls.length - 1, 'leave virtual machines offline')}`,
+    message: `${describeNoNode(first.counterexample, machines)}: ${describeShortfall(first)}.${describeOtherCombinations(shortfalls.length - 1, 'leave virtual machines offline')}`,
     place,
     related: machines.map((machine) => ({
       place: labelOf(machine),
-      message: `${machine.name} needs ${formatMemory(machineMb(machine))} and finds no node with enough memory ${ifTheyFail(first.counterexample, 'if')}.`,
+      message: `${machine.name} needs ${formatMemory(machineMb(machine))} and finds no node with enough memory ${formatFailureCondition(first.counterexample, 'if')}.`,
     })),
-    fixes: claimLess(
+    fixes: lowerTolerates(
       cluster,
       shortfalls.map(({ counterexample }) => counterexample),
     ),
@@ -51,13 +57,17 @@ function* overcommittedByOne(design: Design, simulator: FailureSimulator, place:
   const machines =
     first?.lost.flatMap(({ service, why }) => (why === 'memory' && service.group ? (service.machine ?? []) : [])) ?? [];
   if (!first || machines.length === 0) return [];
-  const found = { message: `${describeNoNode(first, machines)}.`, place, fixes: claimLess(design.cluster, [first]) };
+  const found = {
+    message: `${describeNoNode(first, machines)}.`,
+    place,
+    fixes: lowerTolerates(design.cluster, [first]),
+  };
   const finding = yield* withMemoryFixes(design, analysisFinding('capacity/not-tolerant', found), machines);
   return finding.place === place ? [] : [finding];
 }
 
 function describeNoNode(counterexample: Counterexample, machines: readonly VirtualMachine[]): string {
-  return `${ifTheyFail(counterexample)}, ${namesOfSome(machines)} ${machines.length === 1 ? 'finds' : 'find'} no node with enough memory`;
+  return `${formatFailureCondition(counterexample)}, ${formatSomeNames(machines)} ${machines.length === 1 ? 'finds' : 'find'} no node with enough memory`;
 }
 
 function describeShortfall({
@@ -81,10 +91,10 @@ function describeShortfall({
 }
 
 /** Lowers `tolerates` to what the nodes have memory for. This gives up availability, so it is the last fix. */
-function claimLess({ settings }: Cluster, counterexamples: readonly Counterexample[]): readonly Fix[] {
-  if (!settings || isBroken(settings.declaration)) return [];
-  const held = Math.min(...counterexamples.map(({ faults }) => faults.length)) - 1;
-  if (held < 0) return [];
-  const edits = [setAttribute(settings, 'tolerates', String(held))];
-  return [{ title: `Set tolerates to ${held}`, preferred: false, edits }];
+function lowerTolerates({ settings }: Cluster, counterexamples: readonly Counterexample[]): readonly Fix[] {
+  if (!settings || hasSyntaxErrors(settings.declaration)) return [];
+  const survived = Math.min(...counterexamples.map(({ faults }) => faults.length)) - 1;
+  if (survived < 0) return [];
+  const edits = [setAttribute(settings, 'tolerates', String(survived))];
+  return [{ title: `Set tolerates to ${survived}`, preferred: false, edits }];
 }

@@ -1,12 +1,12 @@
 /** Finds node failures after which all groups would fit, but the placement policy of the release leaves some without a node. */
 import { analysisFinding } from '../../../checks/codes';
-import { namesOfSome } from '../../../checks/phrases';
+import { formatSomeNames } from '../../../checks/phrases';
 import { releaseName } from '../../../checks/queries/releases';
 import { labelOf } from '../../../checks/queries/syntax';
 import type { Finding } from '../../../language/declaration';
 import type { Design } from '../../../model/design';
 import type { Progress } from '../../progress';
-import { claimPlace, ifTheyFail, otherSets, type Tolerance } from '../tolerance';
+import { toleratesPlace, formatFailureCondition, describeOtherCombinations, type Tolerance } from '../tolerance';
 import { withMemoryFixes } from './memory-fixes';
 
 export function* ruleMissesPlacement(
@@ -15,15 +15,15 @@ export function* ruleMissesPlacement(
 ): Generator<Progress, readonly Finding[], undefined> {
   const { cluster } = design;
   const [first] = misses;
-  const place = claimPlace(cluster);
+  const place = toleratesPlace(cluster);
   if (!first || !place) return [];
   const machines = first.lost.flatMap(({ service }) => service.machine ?? []);
   const found = {
-    message: `${ifTheyFail(first)}, ${namesOfSome(machines)} ${machines.length === 1 ? 'does' : 'do'} not start, although the ${first.faults.length > 0 ? 'other ' : ''}nodes have enough memory: ${releaseName(cluster.version)} places one group after the other and leaves too little memory for the last ones.${otherSets(misses.length - 1, 'end the same way')}`,
+    message: `${formatFailureCondition(first)}, ${formatSomeNames(machines)} ${machines.length === 1 ? 'does' : 'do'} not start, although the ${first.faults.length > 0 ? 'other ' : ''}nodes have enough memory: ${releaseName(cluster.version)} places one group after the other and leaves too little memory for the last ones.${describeOtherCombinations(misses.length - 1, 'end the same way')}`,
     place,
     related: machines.map((machine) => ({
       place: labelOf(machine),
-      message: `${machine.name} cannot start ${ifTheyFail(first, 'if')}. Set preferred owners for other groups, so that they leave enough memory for it.`,
+      message: `${machine.name} cannot start ${formatFailureCondition(first, 'if')}. Set preferred owners for other groups, so that they leave enough memory for it.`,
     })),
   };
   const finding = analysisFinding('capacity/rule-misses-placement', found);

@@ -1,6 +1,6 @@
 /** Node failures that the cluster does not survive and that no other finding explains, and combinations that were not checked. */
 import { analysisFinding } from '../../../checks/codes';
-import { namesOfSome } from '../../../checks/phrases';
+import { formatSomeNames } from '../../../checks/phrases';
 import { quorumsIn } from '../../../checks/queries/quorum';
 import { adviceOf } from '../../../checks/rules/quorum/advice';
 import type { Finding } from '../../../language/declaration';
@@ -9,7 +9,13 @@ import type { Design } from '../../../model/design';
 import { reasons, type Why } from '../../failures/reasons';
 import type { Loss } from '../../failures/simulator';
 import type { Counterexample } from '../../tolerance/verify';
-import { claimPlace, ifTheyFail, isTolerant, otherSets, type Tolerance } from '../tolerance';
+import {
+  toleratesPlace,
+  formatFailureCondition,
+  isTolerant,
+  describeOtherCombinations,
+  type Tolerance,
+} from '../tolerance';
 
 /** The areas of rules whose warnings can explain a reason, if they name the service. */
 const areasOf: Partial<Record<Why, readonly string[]>> = {
@@ -35,7 +41,7 @@ export function advisesWitness({ bound, cluster }: Design): boolean {
 
 function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Counterexample[]): readonly Finding[] {
   const [first, ...others] = all;
-  const place = claimPlace(cluster);
+  const place = toleratesPlace(cluster);
   const why = first?.lost[0]?.why;
   if (!first || !why || !place) return [];
   const services = first.lost.filter((loss) => loss.why === why).map(({ service }) => service);
@@ -43,7 +49,7 @@ function findingOf(cluster: Cluster, code: 'quorum' | 'design', all: readonly Co
     code === 'quorum'
       ? 'Give more nodes a vote, or add a node or a witness.'
       : 'Run Verify Failure Tolerance to see what happens.';
-  const message = `${ifTheyFail(first)}, ${namesOfSome(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${reasons[why]}.${otherSets(others.length, 'not be survived either')} ${advice}`;
+  const message = `${formatFailureCondition(first)}, ${formatSomeNames(services)} ${services.length === 1 ? 'stays' : 'stay'} down: ${reasons[why]}.${describeOtherCombinations(others.length, 'not be survived either')} ${advice}`;
   return [analysisFinding(`${code}/not-tolerant`, { message, place })];
 }
 
@@ -84,7 +90,7 @@ export function unexplainedFailures(
 
 /** Says that combinations of node failures were skipped, unless one that was checked already refutes the claim. */
 export function notVerified(cluster: Cluster, tolerance: Tolerance): readonly Finding[] {
-  const place = claimPlace(cluster);
+  const place = toleratesPlace(cluster);
   if (tolerance.isComplete || !isTolerant(tolerance) || !place) return [];
   const message = `Not every combination of ${cluster.tolerates} node failures was checked, because the design is too large for that here. Run Verify Failure Tolerance or hacluster verify.`;
   return [analysisFinding('design/not-verified', { message, place })];

@@ -1,7 +1,7 @@
 /** Storages, switches, servers, sites and racks whose failure alone keeps a service down. Nodes, networks and witnesses have rules of their own. */
 import { analysisFinding } from '../../../checks/codes';
-import { indentationOf, insertion, lineBreakOf, startOfLine } from '../../../checks/edits/text';
-import { namesOfSome } from '../../../checks/phrases';
+import { indentationOf, insertion, lineBreakOf, lineStartAt } from '../../../checks/edits/text';
+import { formatSomeNames } from '../../../checks/phrases';
 import { headerOf } from '../../../checks/queries/syntax';
 import type { Finding, Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
@@ -22,7 +22,7 @@ function waitsForFailover(lost: SingleFault['lost']): boolean {
 
 /** Returns `Site East is a single point of failure: if it fails, A and B stay offline until it is repaired`. */
 function describePoint({ fault, lost }: SingleFault): string {
-  const names = namesOfSome(lost.map(({ service }) => service));
+  const names = formatSomeNames(lost.map(({ service }) => service));
   return `${capitalised(fault.kind)} ${fault.name} is a single point of failure: if it fails, ${names} ${lost.length === 1 ? 'stays' : 'stay'} offline until it is repaired${waitsForFailover(lost) ? ' or an administrator forces a failover' : ''}`;
 }
 
@@ -32,7 +32,7 @@ const code = 'design/single-point-of-failure';
 function singlePointFinding(message: string, place: Place): Finding {
   const { declaration, span } = place;
   const comment = `${indentationOf(declaration.text, span.start)}# hacluster-disable-next-line ${code}`;
-  const edit = insertion(declaration, startOfLine(declaration.text, span.start), comment + lineBreakOf(declaration));
+  const edit = insertion(declaration, lineStartAt(declaration.text, span.start), comment + lineBreakOf(declaration));
   const accept = { title: 'Accept this single point of failure', preferred: false, edits: [edit] };
   return analysisFinding(code, { message, place, fixes: [accept] });
 }

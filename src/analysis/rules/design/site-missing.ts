@@ -1,7 +1,10 @@
-/** Storages and file share witnesses that name no site in a cluster with several: every verdict about sites rests on an assumption then. */
+/**
+ * Finds storages and file share witnesses without a site in a cluster with several sites. Every verdict about sites
+ * then rests on an assumption.
+ */
 import { analysisFinding } from '../../../checks/codes';
 import { setAttribute } from '../../../checks/edits/text';
-import { headerOf, isBroken, writtenValueOf } from '../../../checks/queries/syntax';
+import { headerOf, hasSyntaxErrors, writtenValueOf } from '../../../checks/queries/syntax';
 import type { Finding, Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
@@ -10,7 +13,7 @@ import { missingSites } from '../../failures/untested';
 
 /** Only the user knows where an element is, so none of the fixes is preferred. */
 function siteFixes({ sites }: Cluster, element: Storage | ClusterSettings, attribute: string): readonly Fix[] {
-  if (isBroken(element.declaration)) return [];
+  if (hasSyntaxErrors(element.declaration)) return [];
   return sites.all.map(({ name }) => ({
     title: `Set ${attribute} to ${name}`,
     preferred: false,

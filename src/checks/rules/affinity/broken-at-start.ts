@@ -7,9 +7,9 @@ import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import { classesOf, classKeysOf } from '../../edits/anti-affinity';
 import type { Checked } from '../../facts/types';
-import { wishes, type AffinityKind } from '../../queries/affinity';
+import { affinityPhrases, type AffinityKind } from '../../queries/affinity';
 import { groupsIn } from '../../queries/elements';
-import { groupMb, nodesWithFreeMemory, startOn } from '../../queries/load';
+import { groupMbAtStart, nodesWithFreeMemory, startOn } from '../../queries/load';
 import { headerOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -22,7 +22,7 @@ export const brokenAtStart: DeclarationRule = {
   check: (declaration, design) =>
     ofEach(groupsIn(declaration), (group) => {
       const wanted = [...classesFor(design, group), ...rulesFor(design, group)];
-      return wanted.flatMap((wish) => broken(design, group, wish)).slice(0, 1);
+      return wanted.flatMap((constraint) => violations(design, group, constraint)).slice(0, 1);
     }),
 };
 
@@ -55,7 +55,7 @@ function startOf({ cluster }: Checked, group: Group): ClusterNode | undefined {
 }
 
 /** Reports a group that violates a constraint together with an earlier group, if another node would satisfy it. */
-function broken(design: Checked, group: Group, { name, kind, groups }: Constraint): readonly Found[] {
+function violations(design: Checked, group: Group, { name, kind, groups }: Constraint): readonly Found[] {
   const { cluster } = design;
   const isApart = kind.startsWith('different');
   const isAboutNodes = kind === 'same_node' || kind === 'different_node';
@@ -77,12 +77,12 @@ function broken(design: Checked, group: Group, { name, kind, groups }: Constrain
     rest.every(({ node }) => !isBrokenOn(one.node, node)),
   );
   if (!better) return [];
-  const edit = better.freeMb >= groupMb(group) ? startOn(group, better.node) : undefined;
+  const edit = better.freeMb >= groupMbAtStart(group) ? startOn(group, better.node) : undefined;
   const nodes = formatList([...new Set([other.node.name, own.node.name])]);
   const advice = edit ? `start ${group.name} on ${better.node.name}` : 'change the owner of one of them';
   return [
     {
-      message: `${other.group.name} and ${group.name} start on ${nodes}, but ${name} wants them ${wishes[kind]}. The cluster does not move running groups for this: ${advice}.`,
+      message: `${other.group.name} and ${group.name} start on ${nodes}, but ${name} wants them ${affinityPhrases[kind]}. The cluster does not move running groups for this: ${advice}.`,
       place: group.values.owner?.place ?? headerOf(group),
       fixes: edit ? [{ title: `Start ${group.name} on ${better.node.name}`, preferred: false, edits: [edit] }] : [],
     },

@@ -5,11 +5,11 @@ import type { Group, VirtualMachine } from '../../../model/elements';
 import { possibleOwners } from '../../../model/owners';
 import { putInOneClass } from '../../edits/anti-affinity';
 import type { Checked } from '../../facts/types';
-import { namesOfSome } from '../../phrases';
+import { formatSomeNames } from '../../phrases';
 import { areKeptApart } from '../../queries/affinity';
 import { elementsIn } from '../../queries/elements';
 import { nodeOf } from '../../queries/load';
-import { isBroken, labelOf } from '../../queries/syntax';
+import { hasSyntaxErrors, labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines that seem to back each other up, but all start on one node without an anti-affinity class. */
@@ -46,11 +46,11 @@ function together(design: Checked, node: string, family: string): readonly Found
   );
   const [first] = machines;
   if (!first || !machines.every((machine) => isLike(first, machine))) return [];
-  if (machines.some(({ key }) => facts.guestClusterOf(key).length + facts.farmOf(key).length > 0)) return [];
+  if (machines.some(({ key }) => facts.guestClusterOf(key).length + facts.nlbClusterOf(key).length > 0)) return [];
   if (!mayBeApart(design, groups)) return [];
   return [
     {
-      message: `${namesOfSome(machines)} seem to back each other up, but all start on ${node}: if it fails, all are down. Put their groups into one anti-affinity class.`,
+      message: `${formatSomeNames(machines)} seem to back each other up, but all start on ${node}: if it fails, all are down. Put their groups into one anti-affinity class.`,
       place: labelOf(first),
       related: machines.slice(1).map((machine) => ({ place: labelOf(machine), message: `${machine.name} is here.` })),
       fixes: keepApart(groups, family),
@@ -73,5 +73,5 @@ function mayBeApart(design: Checked, groups: readonly Group[]): boolean {
 }
 
 function keepApart(groups: readonly Group[], family: string): readonly Fix[] {
-  return groups.some(({ declaration }) => isBroken(declaration)) ? [] : [putInOneClass(groups, family, false)];
+  return groups.some(({ declaration }) => hasSyntaxErrors(declaration)) ? [] : [putInOneClass(groups, family, false)];
 }

@@ -3,7 +3,7 @@
 import type { AffinityRule } from '../../../model/elements';
 import { countOf, formatList } from '../../../util/text';
 import type { Checked } from '../../facts/types';
-import { wishes, type AffinityKind } from '../../queries/affinity';
+import { affinityPhrases, type AffinityKind } from '../../queries/affinity';
 import { elementsIn } from '../../queries/elements';
 import { headerOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -70,7 +70,7 @@ function contradiction(
     if (both.size < 2) return [];
     return [
       {
-        message: `${rule.name} wants ${formatList([...both.values()])} ${wishes[kind]}, but ${other.name} wants them ${wishes[other.values.kind]}. Remove one of the rules.`,
+        message: `${rule.name} wants ${formatList([...both.values()])} ${affinityPhrases[kind]}, but ${other.name} wants them ${affinityPhrases[other.values.kind]}. Remove one of the rules.`,
         place: writtenValueOf(rule, 'kind'),
         related: [{ place: headerOf(other), message: `${other.name} is here.` }],
       },

@@ -33,16 +33,16 @@ function oneTooMany(design: Checked, group: Group, name: string): readonly Found
   const members = design.facts.runningInClass(name.toLowerCase());
   const position = members.indexOf(group.key);
   if (members.length < 2 || position > cluster.nodes.all.length) return [];
-  const { isNever, room } = placeableGroups(cluster, members);
-  if (position !== room) return [];
+  const { isNever, room: placeableCount } = placeableGroups(cluster, members);
+  if (position !== placeableCount) return [];
   const who = `${String(members.length)} groups are in the enforced anti-affinity class ${name}`;
-  const rest = countOf(members.length - room, 'group');
-  const place = placeOf(group, name);
+  const rest = countOf(members.length - placeableCount, 'group');
+  const place = classNamePlace(group, name);
   if (isNever) {
-    const message = `${who}, but only ${countOf(room, 'node')} can own them: ${rest}, including ${group.name}, cannot run.`;
+    const message = `${who}, but only ${countOf(placeableCount, 'node')} can own them: ${rest}, including ${group.name}, cannot run.`;
     return [{ message, place }];
   }
-  const message = `${who}: after ${countOf(cluster.tolerates, 'node failure')} only ${String(room)} of them can run, and ${rest} stays offline.`;
+  const message = `${who}: after ${countOf(cluster.tolerates, 'node failure')} only ${String(placeableCount)} of them can run, and ${rest} stays offline.`;
   return [{ severity: 'warning', message, place }];
 }
 
@@ -61,7 +61,7 @@ export function placeableGroups(
 }
 
 /** Returns the place of the class name in the group, or the header of the group if it inherits the list from `defaults`. */
-export function placeOf(group: Group, name: string): Place {
+export function classNamePlace(group: Group, name: string): Place {
   const value = attributeIn(group.block, 'anti_affinity_class_names')?.value;
   const items = value?.kind === 'list' ? value.items : [];
   const item = items.find((one) => one.kind === 'string' && one.text === name);

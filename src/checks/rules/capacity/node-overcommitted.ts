@@ -1,11 +1,13 @@
+/** The rule `capacity/node-overcommitted`, explained in docs/rules/capacity/node-overcommitted.md. */
+
 import type { Edit, Fix } from '../../../language/declaration';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { machineMb, machineOverheadMb, memoryAttribute, nodeMb, formatMemory } from '../../../model/memory';
 import { formatList } from '../../../util/text';
 import { machinesOn } from '../../facts/placement';
-import { namesOfSome } from '../../phrases';
+import { formatSomeNames } from '../../phrases';
 import { elementsIn } from '../../queries/elements';
-import { groupMb, isInService, loadMb, nodeOf, nodesWithFreeMemory, startOn } from '../../queries/load';
+import { groupMbAtStart, isUpAtStart, loadMb, nodeOf, nodesWithFreeMemory, startOn } from '../../queries/load';
 import { isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
 import type { Checked } from '../../facts/types';
 import type { DeclarationRule, Found } from '../../rule';
@@ -18,7 +20,7 @@ export const nodeOvercommitted: DeclarationRule = {
   check: (declaration, design) =>
     elementsIn(declaration, 'node').flatMap((declared) => {
       const node = nodeOf(design.cluster, declared);
-      const isKnown = node && isInService(node) && !isUnreadable(node, 'memory_reserve');
+      const isKnown = node && isUpAtStart(node) && !isUnreadable(node, 'memory_reserve');
       return isKnown && loadMb(design, node) > nodeMb(node) ? tooMuchOn(design, node) : [];
     }),
 };
@@ -35,7 +37,7 @@ function tooMuchOn(design: Checked, node: ClusterNode): readonly Found[] {
     : 'cannot start there';
   return [
     {
-      message: `The virtual machines that start on ${node.name} need ${formatMemory(neededMb)}, including ${String(machineOverheadMb)} MB of overhead for each, but ${node.name} has only ${formatMemory(nodeMb(node))} for them: ${namesOfSome(left)} ${outcome}.`,
+      message: `The virtual machines that start on ${node.name} need ${formatMemory(neededMb)}, including ${String(machineOverheadMb)} MB of overhead for each, but ${node.name} has only ${formatMemory(nodeMb(node))} for them: ${formatSomeNames(left)} ${outcome}.`,
       place: tooLarge ? writtenValueOf(tooLarge, memoryAttribute(tooLarge)) : writtenValueOf(node, 'memory'),
       related: left.map((machine) => ({
         place: labelOf(machine),
@@ -59,8 +61,8 @@ function staysHere({ cluster }: Checked, machine: VirtualMachine): boolean {
 }
 
 /** Returns the virtual machines that do not fit if all start one after the other. */
-function leftOut(machines: readonly VirtualMachine[], roomMb: number): readonly VirtualMachine[] {
-  let free = roomMb;
+function leftOut(machines: readonly VirtualMachine[], availableMb: number): readonly VirtualMachine[] {
+  let free = availableMb;
   return machines.filter((machine) => {
     const needed = machineMb(machine);
     if (needed > free) return true;
@@ -79,7 +81,7 @@ function spread(design: Checked, from: ClusterNode, left: readonly VirtualMachin
     const best = group && nodesWithFreeMemory(design, group, from, taken)[0];
     const edit = group && best && fits(group, best.freeMb) ? startOn(group, best.node) : undefined;
     if (!group || !best || !edit) return [];
-    taken.set(best.node, (taken.get(best.node) ?? 0) + groupMb(group));
+    taken.set(best.node, (taken.get(best.node) ?? 0) + groupMbAtStart(group));
     edits.push(edit);
     moves.push(`${group.name} on ${best.node.name}`);
   }
@@ -87,5 +89,5 @@ function spread(design: Checked, from: ClusterNode, left: readonly VirtualMachin
 }
 
 function fits(group: Group, freeMb: number): boolean {
-  return groupMb(group) <= freeMb;
+  return groupMbAtStart(group) <= freeMb;
 }

@@ -7,7 +7,7 @@ import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { elementsIn } from '../../queries/elements';
-import { isInService, nodeOf } from '../../queries/load';
+import { isUpAtStart, nodeOf } from '../../queries/load';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -36,13 +36,13 @@ function afterFailures(declaration: BoundDeclaration, design: Checked): readonly
   const { cluster } = design;
   const settings = elementsIn(declaration, 'cluster').find((one) => one === cluster.settings);
   if (!settings || cluster.tolerates === 0) return [];
-  const nodes = cluster.nodes.all.filter((node) => isInService(node));
+  const nodes = cluster.nodes.all.filter((node) => isUpAtStart(node));
   const sizes = nodes.map(logicalOf).filter((size) => size !== undefined);
   if (sizes.length < nodes.length || sizes.length <= cluster.tolerates) return [];
   if (nodes.some((node) => exceedsRatio(design, node))) return [];
   const lost = sizes.toSorted((one, other) => other - one).slice(0, cluster.tolerates);
   const logical = sumOf(sizes) - sumOf(lost);
-  const virtual = sumOf(nodes.map((node) => virtualOn(design, node))) + sumOf(design.facts.roaming(anyKey));
+  const virtual = sumOf(nodes.map((node) => virtualOn(design, node))) + sumOf(design.facts.unownedProcessors(anyKey));
   if (virtual <= logical * processorRatio(cluster)) return [];
   return [
     {

@@ -1,11 +1,13 @@
+/** The rule `capacity/uneven-load`, explained in docs/rules/capacity/uneven-load.md. */
+
 import type { Fix } from '../../../language/declaration';
 import type { ClusterNode, Group } from '../../../model/elements';
 import { nodeMb } from '../../../model/memory';
 import { nodesThatCanTake } from '../../../model/owners';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
-import { figures } from '../../phrases';
-import { groupMb, hostsAnything, isInService, loadMb, startOn } from '../../queries/load';
+import { thresholds } from '../../phrases';
+import { groupMbAtStart, hostsAnything, isUpAtStart, loadMb, startOn } from '../../queries/load';
 import { headerOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 
@@ -14,13 +16,13 @@ export const unevenLoad: DesignRule = {
   code: 'capacity/uneven-load',
   severity: 'info',
   checkAll: (design) => {
-    if (design.facts.roaming(anyKey).length > 0) return [];
+    if (design.facts.unownedProcessors(anyKey).length > 0) return [];
     const hosts = design.cluster.nodes.all
-      .filter((node) => isInService(node) && hostsAnything(design, node))
+      .filter((node) => isUpAtStart(node) && hostsAnything(design, node))
       .map((node): Host => ({ node, usedMb: loadMb(design, node), hasMb: nodeMb(node) }));
     return hosts.flatMap((host) => {
       const share = shareOf(host);
-      return share > figures.busyShare && share <= 1 ? relieved(design, hosts, host) : [];
+      return share > thresholds.busyShare && share <= 1 ? relieved(design, hosts, host) : [];
     });
   },
 };
@@ -49,7 +51,7 @@ interface Relief {
 }
 
 function relieved(design: Checked, hosts: readonly Host[], from: Host): readonly Found[] {
-  const relief = reliefOf(design, hosts, from);
+  const relief = bestMove(design, hosts, from);
   if (!relief) return [];
   const { group, by } = relief;
   const [name, other] = [from.node.name, by.node.name];
@@ -62,27 +64,30 @@ function relieved(design: Checked, hosts: readonly Host[], from: Host): readonly
   ];
 }
 
-/** Returns the group that balances a node and a far less loaded one best: the fuller of the two has the smallest load afterwards. */
-function reliefOf(design: Checked, hosts: readonly Host[], from: Host): Relief | undefined {
+/**
+ * Returns the group whose move to a far less loaded node balances the two best, so that the fuller one has the smallest
+ * load afterwards.
+ */
+function bestMove(design: Checked, hosts: readonly Host[], from: Host): Relief | undefined {
   const share = shareOf(from);
   const quiet = hosts
-    .filter((host) => shareOf(host) < share * figures.unevenPart)
+    .filter((host) => shareOf(host) < share * thresholds.unevenPart)
     .sort((one, other) => other.hasMb - other.usedMb - (one.hasMb - one.usedMb));
   if (quiet.length === 0) return undefined;
   const shareWithout = (mb: number): number => (from.usedMb - mb) / from.hasMb;
   let best: Relief | undefined;
-  let least = share;
+  let lowestShare = share;
   for (const group of design.facts.groupsOn(from.node.key)) {
-    const mb = groupMb(group);
+    const mb = groupMbAtStart(group);
     if (mb === 0) continue;
     const fullest = (host: Host): number => Math.max(shareWithout(mb), (host.usedMb + mb) / host.hasMb);
-    const better = quiet.filter((host) => fullest(host) < least);
+    const better = quiet.filter((host) => fullest(host) < lowestShare);
     if (better.length === 0) continue;
     const able = new Set(nodesThatCanTake(design.cluster, group));
     for (const by of better) {
-      if (!able.has(by.node) || fullest(by) >= least) continue;
+      if (!able.has(by.node) || fullest(by) >= lowestShare) continue;
       best = { group, by };
-      least = fullest(by);
+      lowestShare = fullest(by);
     }
   }
   return best;

@@ -2,7 +2,7 @@
 
 import type { Edit } from '../../../language/declaration';
 import { resourcesIn } from '../../queries/elements';
-import { placeOf } from '../../edits/dependency';
+import { dependencyPlace } from '../../edits/dependency';
 import { insertion } from '../../edits/text';
 import { ofEach } from '../../../util/arrays';
 import type { Dependency } from '../../../model/values';
@@ -24,13 +24,13 @@ function mixedIn(resource: Resource, expression: Dependency | undefined): readon
   const loose = expression.operands.filter((operand) => operand.kind === 'and' && !operand.parenthesized);
   if (expression.kind === 'and' || loose.length === 0) return inner;
   const edits = loose.flatMap((operand): readonly Edit[] => {
-    const { declaration, span } = placeOf(operand);
+    const { declaration, span } = dependencyPlace(operand);
     return [insertion(declaration, span.start, '('), insertion(declaration, span.end, ')')];
   });
   return [
     {
       message: `The dependency of ${resource.name} combines 'and' and 'or' without parentheses. It is read as ${formatExpression(expression)}. Add parentheses to make this clear.`,
-      place: placeOf(expression),
+      place: dependencyPlace(expression),
       fixes: [{ title: 'Add parentheses', preferred: true, edits }],
     },
     ...inner,

@@ -12,7 +12,7 @@ import type { Checked } from '../../facts/types';
 import { termsOf, waitsFor } from '../../queries/dependencies';
 import { groupsOnDisk } from '../../queries/disks';
 import { resourcesIn } from '../../queries/elements';
-import { filesOf } from '../../queries/files';
+import { filesOfResource } from '../../queries/files';
 import { nameIndexOf } from '../../queries/names';
 import { labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -23,11 +23,11 @@ export const crossGroupDependency: DeclarationRule = {
   severity: 'error',
   about: ['group'],
   oncePerPlace: true,
-  check: (bound, design) => ofEach(resourcesIn(bound), (resource) => strayTerms(bound, design, resource)),
+  check: (bound, design) => ofEach(resourcesIn(bound), (resource) => crossGroupTerms(bound, design, resource)),
 };
 
 /** Reports each provider once, at the first reference to it. */
-function strayTerms(bound: BoundDeclaration, design: Checked, resource: Resource): readonly Found[] {
+function crossGroupTerms(bound: BoundDeclaration, design: Checked, resource: Resource): readonly Found[] {
   const { cluster } = design;
   let seen: Set<string> | undefined;
   return ofEach(termsOf(resource.values.depends_on), (ref) => {
@@ -91,6 +91,6 @@ function needsDisk(design: Checked, resource: Resource, disk: Disk): boolean {
   if (!design.cluster.groups.get(resource.group) || !isVirtualMachine(resource)) return false;
   return (
     resource.passthroughDisks.some((passthrough) => passthrough.disk.key === disk.key) ||
-    filesOf(design, resource).some(({ resolution }) => resolution.kind === 'volume' && resolution.disk === disk)
+    filesOfResource(design, resource).some(({ resolution }) => resolution.kind === 'volume' && resolution.disk === disk)
   );
 }

@@ -14,7 +14,7 @@ import type { DesignRule, Found } from '../../rule';
 export const dependencyCycle: DesignRule = {
   code: 'dependency/cycle',
   severity: 'error',
-  checkAll: (design) => cyclesIn(design).flatMap((ring) => describe(design.cluster, ring)),
+  checkAll: (design) => cyclesIn(design).flatMap((cycle) => describe(design.cluster, cycle)),
 };
 
 /** A resource in a cycle, and its reference to the next one. */
@@ -40,7 +40,7 @@ function linksOf(cluster: Cluster, resource: Resource): readonly Link[] {
 function cyclesIn({ cluster, facts }: Checked): readonly (readonly Link[])[] {
   const links = new Map<string, readonly Link[]>();
   const dependents = new Map<string, string[]>();
-  const ringed = new Set(facts.rings(anyKey).map(({ key }) => key));
+  const ringed = new Set(facts.cyclicResources(anyKey).map(({ key }) => key));
   for (const key of ringed) {
     const resource = cluster.resources.get(key);
     if (!resource) continue;
@@ -68,9 +68,9 @@ function cyclesIn({ cluster, facts }: Checked): readonly (readonly Link[])[] {
 
   const rings: (readonly Link[])[] = [];
   for (let [start] = open.keys(); start !== undefined; [start] = open.keys()) {
-    const ring = walk(start, (key) => links.get(key)?.find(({ ref }) => open.has(ref.key)));
-    rings.push(ring);
-    takeAway(ring.map(({ resource }) => resource.key));
+    const cycle = walk(start, (key) => links.get(key)?.find(({ ref }) => open.has(ref.key)));
+    rings.push(cycle);
+    takeAway(cycle.map(({ resource }) => resource.key));
   }
   return rings;
 }
@@ -109,19 +109,19 @@ const ranks: Readonly<Record<ResourceKind, number>> = {
  * Returns the reference that is most likely wrong: the first one to a kind that comes online later, or else the one
  * that closes the cycle.
  */
-function wrongLink(cluster: Cluster, ring: readonly Link[]): Link | undefined {
+function wrongLink(cluster: Cluster, cycle: readonly Link[]): Link | undefined {
   const backwards = ({ resource, ref }: Link): boolean => {
     const provider = cluster.resources.get(ref.key);
     return provider !== undefined && ranks[provider.kind] > ranks[resource.kind];
   };
-  return ring.find(backwards) ?? ring.at(-1);
+  return cycle.find(backwards) ?? cycle.at(-1);
 }
 
-function describe(cluster: Cluster, ring: readonly Link[]): readonly Found[] {
-  const wrong = wrongLink(cluster, ring);
+function describe(cluster: Cluster, cycle: readonly Link[]): readonly Found[] {
+  const wrong = wrongLink(cluster, cycle);
   if (!wrong) return [];
-  const at = ring.indexOf(wrong);
-  const ordered = [...ring.slice(at), ...ring.slice(0, at)];
+  const at = cycle.indexOf(wrong);
+  const ordered = [...cycle.slice(at), ...cycle.slice(0, at)];
   const { resource, ref } = wrong;
   const waits = ordered.length > 1 ? 'each waits for the other' : 'it waits for itself';
   const chain = ordered

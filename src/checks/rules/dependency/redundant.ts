@@ -9,9 +9,9 @@ import type { Dependency, Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
 import { removeTerm } from '../../edits/dependency';
 import type { Checked } from '../../facts/types';
-import { impliedBy, neededBy, waitsFor } from '../../queries/dependencies';
+import { indirectProviders, neededBy, waitsFor } from '../../queries/dependencies';
 import { allGroupsIn } from '../../queries/elements';
-import { filesOf } from '../../queries/files';
+import { filesOfResource } from '../../queries/files';
 import type { DeclarationRule, Found } from '../../rule';
 
 type Term = Extract<Dependency, { kind: 'resource' }>;
@@ -44,7 +44,7 @@ function redundantIn(design: Checked, resource: Resource, expression: Dependency
   const isNeeded = (ref: Ref, at: number): boolean =>
     isDemanded(design, resource, ref) && terms.findIndex(({ key }) => key === ref.key) === at;
   if (terms.length === operands.length && terms.length <= fewTerms && terms.every(isNeeded)) return [];
-  const implied = isAnd ? impliedBy(cluster, terms) : new Map<string, Ref>();
+  const implied = isAnd ? indirectProviders(cluster, terms) : new Map<string, Ref>();
   const named = new Set(isAnd ? ofEach(operands, (one) => (isTerm(one) ? [] : neededBy(one))) : []);
   return operands.flatMap((operand) => {
     if (!isTerm(operand)) return redundantIn(design, resource, operand);
@@ -90,7 +90,7 @@ function isDemanded(design: Checked, resource: Resource, ref: Ref): boolean {
     if (resource.values.configuration?.key === ref.key) return true;
     if (resource.passthroughDisks.some(({ disk }) => disk.key === ref.key)) return true;
   }
-  return filesOf(design, resource).some(
+  return filesOfResource(design, resource).some(
     ({ resolution }) => resolution.kind === 'volume' && resolution.disk.key === ref.key,
   );
 }

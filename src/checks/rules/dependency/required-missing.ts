@@ -9,7 +9,7 @@ import { requireAll } from '../../edits/dependency';
 import type { Checked } from '../../facts/types';
 import { isAlwaysOneOf, termsOf, waitsFor } from '../../queries/dependencies';
 import { allGroupsIn } from '../../queries/elements';
-import { headerOf, isBroken, isUnreadable } from '../../queries/syntax';
+import { headerOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds resources that do not depend on a provider which their type requires. */
@@ -30,7 +30,7 @@ function unprovided(design: Checked, resources: readonly Resource[], resource: R
   const expression = resource.values.depends_on;
   // An undeclared name is reported separately. It may be a misspelling of the provider that seems to be missing.
   if (termsOf(expression).some(({ key }) => !cluster.resources.get(key))) return [];
-  if (isBroken(resource.declaration) || isUnreadable(resource, 'depends_on')) return [];
+  if (hasSyntaxErrors(resource.declaration) || isUnreadable(resource, 'depends_on')) return [];
   const missing = needs.filter(
     (need) =>
       !isAlwaysOneOf(expression, ({ key }) => {

@@ -11,9 +11,9 @@ import { addDiskResources } from '../../edits/resources';
 import type { Checked } from '../../facts/types';
 import { termsOf, waitsFor } from '../../queries/dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from '../../queries/disks';
-import { looseMachinesIn, resourcesIn } from '../../queries/elements';
+import { standaloneMachinesIn, resourcesIn } from '../../queries/elements';
 import { nameIndexOf } from '../../queries/names';
-import { isBroken } from '../../queries/syntax';
+import { hasSyntaxErrors } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -25,9 +25,9 @@ export const unknownDependency: DeclarationRule = {
   oncePerPlace: true,
   check: (bound, design) => {
     const { cluster } = design;
-    if (isBroken(bound.declaration)) return [];
+    if (hasSyntaxErrors(bound.declaration)) return [];
     const reported = new Set<string>();
-    const loose = looseMachinesIn(bound);
+    const loose = standaloneMachinesIn(bound);
     return ofEach(loose.length === 0 ? resourcesIn(bound) : [...resourcesIn(bound), ...loose], (resource) =>
       termsOf(resource.values.depends_on)
         .filter(
@@ -57,7 +57,7 @@ function isDanglingConfiguration(resource: Resource, ref: Ref): boolean {
 
 /** Another rule reports pass-through disks that are not resources of the group. */
 function isPassedThrough({ cluster, facts }: Checked, { group }: Resource, { key }: Ref): boolean {
-  return cluster.disks.get(key) !== undefined && facts.passedTo(key).some((machine) => machine.group === group);
+  return cluster.disks.get(key) !== undefined && facts.passthroughUsers(key).some((machine) => machine.group === group);
 }
 
 /** Reports a disk without a resource once for each group. */

@@ -4,7 +4,7 @@ import { ofEach } from '../../../util/arrays';
 import type { Group } from '../../../model/elements';
 import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { isBroken, isUnreadable, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable, writtenValueOf } from '../../queries/syntax';
 
 const start = 'failback_window_start';
 const end = 'failback_window_end';
@@ -18,7 +18,7 @@ export const failbackWindow: DeclarationRule = {
     ofEach(allGroupsIn(bound), (group) => {
       const { values, declaration } = group;
       if (values[start] === undefined && values[end] === undefined) return [];
-      if (isBroken(declaration) || isUnreadable(group, start) || isUnreadable(group, end)) return [];
+      if (hasSyntaxErrors(declaration) || isUnreadable(group, start) || isUnreadable(group, end)) return [];
       return windowless(group);
     }),
 };

@@ -2,7 +2,7 @@
 
 import { allGroupsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
-import { isBroken, isUnreadable, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable, writtenValueOf } from '../../queries/syntax';
 
 /** Finds groups with failback but without preferred owners. They have no node to fail back to. */
 export const failbackWithoutEffect: DeclarationRule = {
@@ -12,7 +12,7 @@ export const failbackWithoutEffect: DeclarationRule = {
   check: (bound) =>
     allGroupsIn(bound)
       .filter(({ values }) => values.auto_failback && (values.preferred_owners ?? []).length === 0)
-      .filter((group) => !isBroken(group.declaration) && !isUnreadable(group, 'preferred_owners'))
+      .filter((group) => !hasSyntaxErrors(group.declaration) && !isUnreadable(group, 'preferred_owners'))
       .map((group) => ({
         message: `Failback is on for group ${group.name}, but the group has no preferred owners, so it stays where it is after a failover. Add preferred_owners.`,
         place: writtenValueOf(group, 'auto_failback'),

@@ -11,7 +11,7 @@ import {
   ownerCandidatesOf,
   possibleCandidates,
   relatedLists,
-  resourcesOf,
+  formatListResources,
 } from '../../queries/owners';
 import { headerOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -22,7 +22,7 @@ export const noPossibleOwner: DeclarationRule = {
   severity: 'error',
   about: ['possible_owners=', 'availability_group', 'ip_address'],
   check: (bound, { cluster }) =>
-    ofEach(allGroupsIn(bound), (group) => [...homeless(cluster, group), ...unconnected(cluster, group)]),
+    ofEach(allGroupsIn(bound), (group) => [...withoutOwner(cluster, group), ...unconnected(cluster, group)]),
 };
 
 /** Finds groups with IP addresses in networks that no possible owner is connected to. */
@@ -39,7 +39,7 @@ function unconnected(cluster: Cluster, group: Group): readonly Found[] {
   ];
 }
 
-function homeless(cluster: Cluster, group: Group): readonly Found[] {
+function withoutOwner(cluster: Cluster, group: Group): readonly Found[] {
   const lists = ownerListsOf(group);
   if (lists.length === 0 || possibleCandidates(cluster, group)?.length !== 0) return [];
   const candidates = ownerCandidatesOf(cluster, group) ?? [];
@@ -58,5 +58,5 @@ function homeless(cluster: Cluster, group: Group): readonly Found[] {
 
 function describeList(list: OwnerList): string {
   const names = [...new Set(list.owners.map(({ name }) => name))];
-  return `${resourcesOf(list)} can ${names.length === 0 ? 'have no owner' : `only run on ${formatList(names, 'or')}`}`;
+  return `${formatListResources(list)} can ${names.length === 0 ? 'have no owner' : `only run on ${formatList(names, 'or')}`}`;
 }

@@ -12,7 +12,7 @@ import {
   isDeclaredOwner,
   possibleCandidates,
   relatedLists,
-  resourcesOf,
+  formatListResources,
   type OwnerCandidate,
 } from '../../queries/owners';
 import type { DeclarationRule, Found } from '../../rule';
@@ -26,7 +26,7 @@ export const ownerNotPossible: DeclarationRule = {
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) => [
       ...impossible(cluster, group, group.values.owner ? [group.values.owner] : [], (owner, possible) => {
-        return `The owner of group ${group.name} is ${owner.name}, but ${owner.name} is not a possible owner of ${whatOf(cluster, group, owner)}: the group can only come online on ${formatList(namesOf(possible), 'or')}.`;
+        return `The owner of group ${group.name} is ${owner.name}, but ${owner.name} is not a possible owner of ${whyNotPossible(cluster, group, owner)}: the group can only come online on ${formatList(namesOf(possible), 'or')}.`;
       }),
       ...unconnected(cluster, group),
     ]),
@@ -56,7 +56,7 @@ export const preferredNotPossible: DeclarationRule = {
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) =>
       impossible(cluster, group, group.values.preferred_owners ?? [], (owner) => {
-        return `${owner.name} is a preferred owner of group ${group.name}, but not a possible owner of ${whatOf(cluster, group, owner)}: the group never fails over or fails back to it.`;
+        return `${owner.name} is a preferred owner of group ${group.name}, but not a possible owner of ${whyNotPossible(cluster, group, owner)}: the group never fails over or fails back to it.`;
       }),
     ),
 };
@@ -66,7 +66,7 @@ function impossible(
   cluster: Cluster,
   group: Group,
   owners: readonly Ref[],
-  say: (owner: Ref, possible: readonly OwnerCandidate[]) => string,
+  describe: (owner: Ref, possible: readonly OwnerCandidate[]) => string,
 ): readonly Found[] {
   const isRestricted = group.guestCluster !== undefined || ownerListsOf(group).length > 0;
   const possible = isRestricted && owners.length > 0 ? possibleCandidates(cluster, group) : undefined;
@@ -75,7 +75,7 @@ function impossible(
     .filter((owner) => isDeclaredOwner(cluster, group, owner))
     .filter((owner) => !possible.some(({ key }) => key === owner.key))
     .map((owner) => ({
-      message: say(owner, possible),
+      message: describe(owner, possible),
       place: owner.place,
       related: relatedLists(excluding(group, owner)),
     }));
@@ -87,8 +87,8 @@ function excluding(group: Group, owner: Ref): readonly OwnerList[] {
 }
 
 /** Returns why the node cannot be the owner: the resources it cannot own, or that it is not a member of the guest cluster. */
-function whatOf(cluster: Cluster, group: Group, owner: Ref): string {
-  const names = excluding(group, owner).map(resourcesOf);
+function whyNotPossible(cluster: Cluster, group: Group, owner: Ref): string {
+  const names = excluding(group, owner).map(formatListResources);
   if (names.length > 0) return formatList(names);
   return `it, because it is not a member of ${cluster.guestClusters.get(group.guestCluster)?.name ?? 'the guest cluster'}`;
 }

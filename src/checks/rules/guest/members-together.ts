@@ -7,10 +7,16 @@ import { membersOf } from '../../../model/guest-clusters';
 import { possibleOwners } from '../../../model/owners';
 import { putInOneClass } from '../../edits/anti-affinity';
 import type { Checked } from '../../facts/types';
-import { namesOfSome } from '../../phrases';
+import { formatSomeNames } from '../../phrases';
 import { areKeptApart } from '../../queries/affinity';
-import { guestRoleOf, membersPlace, startOf, teamsIn, type GuestTeam } from '../../queries/guests';
-import { isBroken, labelOf } from '../../queries/syntax';
+import {
+  guestRoleOf,
+  membersPlace,
+  initialHostOf,
+  guestAndNlbClustersIn,
+  type GuestOrNlbCluster,
+} from '../../queries/guests';
+import { hasSyntaxErrors, labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds members of a guest cluster or NLB cluster that one node failure takes down together. */
@@ -19,7 +25,7 @@ export const membersTogether: DeclarationRule = {
   severity: 'warning',
   about: ['guest_cluster', 'nlb_cluster'],
   check: (declaration, design) =>
-    teamsIn(declaration).flatMap((team) => {
+    guestAndNlbClustersIn(declaration).flatMap((team) => {
       const { cluster } = design;
       const members = membersOf(cluster, team).map((machine) => memberOf(cluster, machine));
       return [...inOneGroup(team, members), ...onOneNode(design, team, members)];
@@ -37,7 +43,7 @@ interface Member {
 
 function memberOf(cluster: Cluster, machine: VirtualMachine): Member {
   const group = cluster.groups.get(machine.group);
-  const start = startOf(cluster, machine);
+  const start = initialHostOf(cluster, machine);
   if (group) return { machine, group, start, nodes: possibleOwners(cluster, group) };
   return { machine, group, start, nodes: start ? [start] : [] };
 }
@@ -46,7 +52,7 @@ function memberOf(cluster: Cluster, machine: VirtualMachine): Member {
  * Reports members in the same group, which are always on one node. Groups that share a disk are reported by another
  * rule.
  */
-function inOneGroup(team: GuestTeam, members: readonly Member[]): readonly Found[] {
+function inOneGroup(team: GuestOrNlbCluster, members: readonly Member[]): readonly Found[] {
   const groups = new Set(members.map(({ group }) => group));
   return [...groups].flatMap((group): readonly Found[] => {
     const machines = members.filter((one) => one.group === group).map(({ machine }) => machine);
@@ -54,7 +60,7 @@ function inOneGroup(team: GuestTeam, members: readonly Member[]): readonly Found
     return [
       {
         severity: 'error',
-        message: `${namesOfSome(machines)}, ${guestRoleOf(team)}s of ${team.name}, are in group ${group.name} and therefore always on the same node: if it fails, ${team.name} loses them at once. Put them into separate groups.`,
+        message: `${formatSomeNames(machines)}, ${guestRoleOf(team)}s of ${team.name}, are in group ${group.name} and therefore always on the same node: if it fails, ${team.name} loses them at once. Put them into separate groups.`,
         place: membersPlace(team),
         related: machines.map((machine) => ({ place: labelOf(machine), message: `${machine.name} is here.` })),
       },
@@ -66,7 +72,7 @@ function inOneGroup(team: GuestTeam, members: readonly Member[]): readonly Found
  * Reports members in different groups that start on the same node, or can move to the same node because nothing
  * separates them.
  */
-function onOneNode(design: Checked, team: GuestTeam, members: readonly Member[]): readonly Found[] {
+function onOneNode(design: Checked, team: GuestOrNlbCluster, members: readonly Member[]): readonly Found[] {
   const free = new Set<Member>();
   const together = new Set<Member>();
   for (const [index, one] of members.entries()) {
@@ -80,7 +86,7 @@ function onOneNode(design: Checked, team: GuestTeam, members: readonly Member[])
   const start = [...together][0]?.start;
   const met = [...(start ? together : free)].filter((one) => !start || one.start === start);
   const machines = met.map(({ machine }) => machine);
-  const who = `${namesOfSome(machines)}, ${guestRoleOf(team)}s of ${team.name},`;
+  const who = `${formatSomeNames(machines)}, ${guestRoleOf(team)}s of ${team.name},`;
   const message = start
     ? `${who} start on ${start.name}, and nothing keeps them apart: if ${start.name} fails, ${team.name} loses them at once. Put their groups into one anti-affinity class.`
     : `${who} can end up on the same node after a move or failover, because their groups have no common anti-affinity class: if that node fails, ${team.name} loses them at once.`;
@@ -104,9 +110,9 @@ function mayMeet(design: Checked, one: Member, other: Member): boolean {
  * Returns the fix that puts the members into one anti-affinity class. Not preferred if anti-affinity is enforced,
  * because another group of the class could then have no node.
  */
-function keepApart(cluster: Cluster, team: GuestTeam, members: readonly Member[]): readonly Fix[] {
+function keepApart(cluster: Cluster, team: GuestOrNlbCluster, members: readonly Member[]): readonly Fix[] {
   const groups = [...new Set(members.map(({ group }) => group))].filter((group) => group !== undefined);
-  if (!members.every(({ group }) => group && !isBroken(group.declaration))) return [];
+  if (!members.every(({ group }) => group && !hasSyntaxErrors(group.declaration))) return [];
   const isEnforced = cluster.settings?.values.cluster_enforced_anti_affinity === true;
   return [putInOneClass(groups, team.name, !isEnforced)];
 }

@@ -5,7 +5,7 @@ import type { VirtualMachine } from '../../../model/elements';
 import { ofEach } from '../../../util/arrays';
 import type { Checked } from '../../facts/types';
 import { machinesIn } from '../../queries/elements';
-import { systemOf, type GuestSystem } from '../../queries/guests';
+import { guestSystemOf, type GuestSystem } from '../../queries/guests';
 import { releaseName } from '../../queries/releases';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -32,10 +32,10 @@ export const osUnsupported: DeclarationRule = {
 
 function tooOld({ cluster, facts }: Checked, machine: VirtualMachine): readonly Found[] {
   const { guest_os: text } = machine.values;
-  const system = text === undefined ? undefined : systemOf(text);
+  const system = text === undefined ? undefined : guestSystemOf(text);
   if (text === undefined || !system) return [];
   const clusters = isServerFrom(system, firstClustered) ? [] : facts.guestClusterOf(machine.key);
-  const farms = isServerFrom(system, firstBalanced) ? [] : facts.farmOf(machine.key);
+  const farms = isServerFrom(system, firstBalanced) ? [] : facts.nlbClusterOf(machine.key);
   const reasons = [
     ...clusters.map(
       (name) =>

@@ -50,11 +50,11 @@ export const storageKind: DeclarationRule = {
 function storagesOf(cluster: Cluster, guest: GuestCluster): readonly Found[] {
   return [...usesOf(cluster, guest)].flatMap(([key, place]) => {
     const storage = cluster.storages.get(key);
-    const way = storage && sharingMethods[storage.values.kind];
-    if (!way || isAtLeast(cluster.version, way.since)) return [];
+    const method = storage && sharingMethods[storage.values.kind];
+    if (!method || isAtLeast(cluster.version, method.since)) return [];
     return [
       {
-        message: `The nodes of ${guest.name} cannot share ${storage.name}: ${releaseName(cluster.version)} does not support shared ${way.name} storage in virtual machines, so its disks do not come online there. From ${releaseName(way.since)} on you can use them ${way.by}; ${always}.`,
+        message: `The nodes of ${guest.name} cannot share ${storage.name}: ${releaseName(cluster.version)} does not support shared ${method.name} storage in virtual machines, so its disks do not come online there. From ${releaseName(method.since)} on you can use them ${method.by}; ${always}.`,
         place,
       },
     ];
@@ -87,7 +87,7 @@ function filesOf(cluster: Cluster, guest: GuestCluster): readonly Found[] {
       const known = first.get(key) ?? { user: machine.name, vhd };
       first.set(key, known);
       const format = diskFormatOf(key);
-      const since = format && shareable[format.ending];
+      const since = format && shareable[format.extension];
       if (known.user === machine.name || !format || !isAtLeast(cluster.version, format.since)) return [];
       if (since !== undefined && isAtLeast(cluster.version, since)) return [];
       const remedy =

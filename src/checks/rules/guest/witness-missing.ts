@@ -2,9 +2,9 @@
 
 import type { Cluster } from '../../../model/cluster';
 import type { GuestCluster } from '../../../model/elements';
-import { teamsIn } from '../../queries/guests';
-import { modelPlace, splitOf, type GuestSplit } from '../../queries/quorum';
-import { isBroken, isUnreadable } from '../../queries/syntax';
+import { guestAndNlbClustersIn } from '../../queries/guests';
+import { modelPlace, guestSplitOf, type GuestSplit } from '../../queries/quorum';
+import { hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 import { useShare } from '../quorum/witness-fixes';
 
@@ -14,15 +14,17 @@ export const guestWitnessMissing: DeclarationRule = {
   severity: 'warning',
   about: ['guest_cluster'],
   check: (declaration, { cluster }) =>
-    isBroken(declaration.declaration)
+    hasSyntaxErrors(declaration.declaration)
       ? []
-      : teamsIn(declaration).flatMap((team) => (team.kind === 'guest_cluster' ? withoutWitness(cluster, team) : [])),
+      : guestAndNlbClustersIn(declaration).flatMap((team) =>
+          team.kind === 'guest_cluster' ? withoutWitness(cluster, team) : [],
+        ),
 };
 
 function withoutWitness(cluster: Cluster, guest: GuestCluster): readonly Found[] {
   const { quorum } = guest;
   if (quorum && (isUnreadable(quorum, 'model') || isUnreadable(quorum, 'witness'))) return [];
-  const split = splitOf(cluster, guest);
+  const split = guestSplitOf(cluster, guest);
   if (!split) return [];
   const { scope } = split;
   return [

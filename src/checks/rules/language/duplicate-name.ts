@@ -28,7 +28,7 @@ const namespaces: readonly { readonly namespace: Namespace; readonly kind: strin
   { namespace: 'scenario', kind: 'scenarios' },
 ];
 
-/** The namespaces of the blocks that a large design has by the thousand. */
+/** The namespaces of disks and groups are selected in advance, because a large design has thousands of these blocks. */
 const ofDisk = namespaces.filter(({ namespace }) => namespace === 'disk');
 const ofGroup = namespaces.filter(({ namespace }) =>
   ['group', 'resource', 'virtual_machine', 'workload'].includes(namespace),

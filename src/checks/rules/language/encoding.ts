@@ -10,7 +10,7 @@ export const encoding: DeclarationRule = {
   inParts: true,
   check: ({ declaration }, { facts }) => {
     const start = declaration.text.indexOf(lostBytes);
-    if (start < 0 || facts.damaged(declaration.file)[0] !== declaration) return [];
+    if (start < 0 || facts.undecodable(declaration.file)[0] !== declaration) return [];
     return [
       {
         message: `The file is not encoded as UTF-8: some letters are lost and appear as ${lostBytes}. Reopen it with its encoding, such as Windows-1252, then save it as UTF-8.`,

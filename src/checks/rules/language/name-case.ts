@@ -2,7 +2,7 @@
 
 import { isBareName, writeName, writeString } from '../../../language/tokens';
 import { ofEach } from '../../../util/arrays';
-import { meaningOf, nameIndexOf, referencesIn, spellingOf } from '../../queries/names';
+import { resolveReference, nameIndexOf, referencesIn, spellingOf } from '../../queries/names';
 import type { DeclarationRule } from '../../rule';
 
 /** Finds references whose case differs from the declaration. They work but can confuse readers. */
@@ -13,7 +13,7 @@ export const nameCase: DeclarationRule = {
     ofEach(referencesIn(bound, design), (reference) => {
       const { ref } = reference;
       if (spellingOf(design, reference) === ref.name) return [];
-      const meant = meaningOf(nameIndexOf(design), reference);
+      const meant = resolveReference(nameIndexOf(design), reference);
       if (!meant || meant.name === ref.name) return [];
       const { declaration, span } = ref.place;
       const quoted = declaration.text[span.start] === '"' || !isBareName(meant.name);

@@ -16,7 +16,7 @@ import type { Checked } from '../../facts/types';
 import { termsOf } from '../../queries/dependencies';
 import { machinesIn } from '../../queries/elements';
 import { danglingIn, spellingsOf, type Namespace, type Reference } from '../../queries/names';
-import { attributeAt, isBroken } from '../../queries/syntax';
+import { attributeAt, hasSyntaxErrors } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -130,7 +130,7 @@ function isDiskLabel(attribute: string | undefined): boolean {
 /** Checks whether the element may be declared in text that could not be read. For resources this includes their own declaration. */
 function isLost(design: Checked, { ref, namespaces }: Reference): boolean {
   const { declaration } = ref.place;
-  if (namespaces.includes('resource') && isBroken(declaration)) return true;
+  if (namespaces.includes('resource') && hasSyntaxErrors(declaration)) return true;
   return mayBeUnread(design, ref.key, declaration);
 }
 
@@ -154,7 +154,7 @@ function suggestion(design: Checked, reference: Reference): Suggestion {
   if (all.length === 0) return none;
   const before = orderOf(facts.dangling(danglingKey(reference))).get(ref.place.span) ?? 0;
   if (before * all.length > maxComparisons) return none;
-  const used = new Set([...(attribute === undefined ? [] : facts.taken(attribute)), ...namesBeside(reference)]);
+  const used = new Set([...(attribute === undefined ? [] : facts.takenValues(attribute)), ...namesBeside(reference)]);
   const candidates = all
     .filter((one) => !used.has(one.key) && (attribute !== 'configuration' || one.kind === configurationKind))
     .filter((one) => !isDiskLabel(attribute) || isForGroups(design, one.key));

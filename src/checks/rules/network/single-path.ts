@@ -24,7 +24,7 @@ export const singlePath: DesignRule = {
 
 const partitioned = 'the cluster is partitioned, and nodes without quorum stop all their groups';
 
-/** For a network with adapters, these and their switches decide. */
+/** Reports single networks without adapters. Networks with adapters are checked by their adapters and switches. */
 function singleNetworks(cluster: Cluster): readonly Found[] {
   const cut = new Map<Network, Set<ClusterNode>>();
   for (const { nodes, carriers } of networkLinksOf(cluster)) {

@@ -1,7 +1,7 @@
 /** The rule `node/feature-missing`, explained in docs/rules/node/feature-missing.md. */
 
 import { elementsIn } from '../../queries/elements';
-import { install, lacks } from '../../queries/nodes';
+import { addInstalled, lacksInstalled } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
 import { headerOf } from '../../queries/syntax';
 
@@ -14,7 +14,7 @@ export const featureMissing: DeclarationRule = {
   about: ['node'],
   check: (declaration) =>
     elementsIn(declaration, 'node')
-      .filter((node) => lacks(node, 'features', feature))
+      .filter((node) => lacksInstalled(node, 'features', feature))
       .map((node) => ({
         message: `Node ${node.name} does not have the Failover Clustering feature: it cannot join the cluster, and nothing can fail over to it.`,
         place: headerOf(node),
@@ -22,7 +22,7 @@ export const featureMissing: DeclarationRule = {
           {
             title: `Add ${feature} to the features of ${node.name}`,
             preferred: true,
-            edits: [install(node, 'features', [feature])],
+            edits: [addInstalled(node, 'features', [feature])],
           },
         ],
       })),

@@ -2,7 +2,7 @@
 
 import { elementsIn } from '../../queries/elements';
 import { anyKey } from '../../facts/fact';
-import { install, lacks } from '../../queries/nodes';
+import { addInstalled, lacksInstalled } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
 import { headerOf } from '../../queries/syntax';
 
@@ -15,7 +15,7 @@ export const hyperVRoleMissing: DeclarationRule = {
   about: ['node'],
   check: (bound, { facts }) =>
     elementsIn(bound, 'node')
-      .filter((node) => lacks(node, 'features', role))
+      .filter((node) => lacksInstalled(node, 'features', role))
       .flatMap((node) => {
         const machine = facts.mayHost(anyKey)[0] ?? facts.mayHost(node.key)[0];
         if (machine === undefined) return [];
@@ -26,7 +26,7 @@ export const hyperVRoleMissing: DeclarationRule = {
             {
               title: `Add ${role} to the features of ${node.name}`,
               preferred: true,
-              edits: [install(node, 'features', [role])],
+              edits: [addInstalled(node, 'features', [role])],
             },
           ],
         };

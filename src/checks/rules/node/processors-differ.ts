@@ -12,11 +12,11 @@ const makers: Readonly<Record<'intel' | 'amd', string>> = { intel: 'Intel', amd:
 export const processorsDiffer: DesignRule = {
   code: 'node/processors-differ',
   severity: 'warning',
-  checkAll: ({ cluster }) => odd(cluster.nodes.all),
+  checkAll: ({ cluster }) => minorityFindings(cluster.nodes.all),
 };
 
 /** Reports one finding, at the first node with the less common manufacturer. */
-function odd(nodes: readonly ClusterNode[]): readonly Found[] {
+function minorityFindings(nodes: readonly ClusterNode[]): readonly Found[] {
   const intel = nodes.filter(({ values }) => values.processor_vendor === 'intel');
   const amd = nodes.filter(({ values }) => values.processor_vendor === 'amd');
   const isFirstIntel = nodes.find(({ values }) => values.processor_vendor !== undefined) === intel[0];

@@ -1,7 +1,7 @@
 /** The rule `node/update-missing`, explained in docs/rules/node/update-missing.md. */
 
 import { elementsIn } from '../../queries/elements';
-import { install, lacks } from '../../queries/nodes';
+import { addInstalled, lacksInstalled } from '../../queries/nodes';
 import type { DeclarationRule } from '../../rule';
 import { headerOf } from '../../queries/syntax';
 import { releaseUpdate } from './release-update';
@@ -13,7 +13,9 @@ export const updateMissing: DeclarationRule = {
   about: ['node'],
   check: (bound, { cluster }) =>
     elementsIn(bound, 'node')
-      .filter((node) => cluster.version === releaseUpdate.version && lacks(node, 'updates', releaseUpdate.name))
+      .filter(
+        (node) => cluster.version === releaseUpdate.version && lacksInstalled(node, 'updates', releaseUpdate.name),
+      )
       .map((node) => ({
         message: `Node ${node.name} does not have ${releaseUpdate.name}, the update with the released version of Hyper-V: virtual machines of other nodes may not start on it.`,
         place: headerOf(node),
@@ -21,7 +23,7 @@ export const updateMissing: DeclarationRule = {
           {
             title: `Add ${releaseUpdate.name} to the updates of ${node.name}`,
             preferred: true,
-            edits: [install(node, 'updates', [releaseUpdate.name])],
+            edits: [addInstalled(node, 'updates', [releaseUpdate.name])],
           },
         ],
       })),

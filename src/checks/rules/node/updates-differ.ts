@@ -3,7 +3,7 @@
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
 import { countOf, shortListOf } from '../../../util/text';
-import { install, isSameInstalled, lacks } from '../../queries/nodes';
+import { addInstalled, isSameInstalled, lacksInstalled } from '../../queries/nodes';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 import { releaseUpdate } from './release-update';
@@ -16,9 +16,9 @@ export const updatesDiffer: DesignRule = {
   code: 'node/updates-differ',
   severity: 'warning',
   checkAll: ({ cluster }) => {
-    const telling = cluster.nodes.all.filter(({ values }) => values.updates !== undefined);
-    const all = updatesOf(cluster, telling);
-    return telling.flatMap((node) => behind(node, all));
+    const withUpdates = cluster.nodes.all.filter(({ values }) => values.updates !== undefined);
+    const all = updatesOf(cluster, withUpdates);
+    return withUpdates.flatMap((node) => missingUpdates(node, all));
   },
 };
 
@@ -46,8 +46,8 @@ function updatesOf({ version }: Cluster, nodes: readonly ClusterNode[]): readonl
 /** Maximum number of updates to name in a message. */
 const maxShown = 3;
 
-function behind(node: ClusterNode, all: readonly Update[]): readonly Found[] {
-  const missing = all.filter(({ name }) => lacks(node, 'updates', name));
+function missingUpdates(node: ClusterNode, all: readonly Update[]): readonly Found[] {
+  const missing = all.filter(({ name }) => lacksInstalled(node, 'updates', name));
   const [first] = missing;
   if (!first) return [];
   const names = missing.map(({ name }) => name);
@@ -60,7 +60,7 @@ function behind(node: ClusterNode, all: readonly Update[]): readonly Found[] {
         {
           title: `Add ${missing.length === 1 ? first.name : countOf(missing.length, 'update')} to ${node.name}`,
           preferred: false,
-          edits: [install(node, 'updates', names)],
+          edits: [addInstalled(node, 'updates', names)],
         },
       ],
     },

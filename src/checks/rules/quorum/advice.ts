@@ -1,3 +1,5 @@
+/** The recommended quorum configuration for a number of nodes and sites, shared by the rules about quorum. */
+
 import type { QuorumModel } from '../../../model/profile';
 import { witnessKinds } from '../../../model/quorum';
 import { countOf } from '../../../util/text';

@@ -3,7 +3,7 @@
 import type { Fix } from '../../../language/declaration';
 import { setQuorum } from '../../edits/quorum';
 import type { Checked } from '../../facts/types';
-import { modelPlace, quorumsIn, splitOf, type QuorumScope } from '../../queries/quorum';
+import { modelPlace, quorumsIn, guestSplitOf, type QuorumScope } from '../../queries/quorum';
 import { mayMissSome } from '../../queries/unparsed';
 import type { DeclarationRule } from '../../rule';
 import { adviceOf, type Advice } from './advice';
@@ -27,7 +27,7 @@ export const modelUnsuitable: DeclarationRule = {
 
 /** Reported by guest/witness-missing. */
 function isGuestWithoutWitness({ cluster }: Checked, { element }: QuorumScope): boolean {
-  return element.kind === 'guest_cluster' && splitOf(cluster, element) !== undefined;
+  return element.kind === 'guest_cluster' && guestSplitOf(cluster, element) !== undefined;
 }
 
 /**

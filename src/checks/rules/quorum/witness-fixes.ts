@@ -6,7 +6,7 @@ import { modelForWitness } from '../../../model/quorum';
 import { setQuorum } from '../../edits/quorum';
 import type { Checked } from '../../facts/types';
 import type { QuorumScope } from '../../queries/quorum';
-import { freeWitnessDisks, obstaclesOf } from '../../queries/witness-disk';
+import { freeWitnessDisks, witnessObstaclesOf } from '../../queries/witness-disk';
 import { modelFor } from './advice';
 
 /**
@@ -46,7 +46,7 @@ export function useWritten(design: Checked, scope: QuorumScope, preferred: boole
   if (!witness) return [];
   const model = modelForWitness(design.cluster, witness);
   const disk = isHost ? design.cluster.disks.get(witness.key) : undefined;
-  if (!profile.quorumModels.includes(model) || (disk && obstaclesOf(design, disk).length > 0)) return [];
+  if (!profile.quorumModels.includes(model) || (disk && witnessObstaclesOf(design, disk).length > 0)) return [];
   const { declaration, span } = witness.place;
   const written = declaration.text.slice(span.start, span.end);
   return [{ title: `Change the model to ${model}`, preferred, edits: setQuorum(scope, model, written) }];

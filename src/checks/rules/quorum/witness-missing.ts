@@ -3,7 +3,7 @@
 import { witnessKinds } from '../../../model/quorum';
 import { quorumsIn } from '../../queries/quorum';
 import type { DeclarationRule } from '../../rule';
-import { headerOf, isBroken, isUnreadable } from '../../queries/syntax';
+import { headerOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import { useFreeDisk, useShare } from './witness-fixes';
 
 const kinds = { disk: 'a disk', share: 'a file share', account: 'a cloud account' } as const;
@@ -18,7 +18,7 @@ export const witnessMissing: DeclarationRule = {
       const { quorum, model, element } = scope;
       const kind = witnessKinds[model];
       if (!quorum || kind === undefined || quorum.values.witness) return [];
-      if (isBroken(bound.declaration) || isUnreadable(quorum, 'witness')) return [];
+      if (hasSyntaxErrors(bound.declaration) || isUnreadable(quorum, 'witness')) return [];
       const effect =
         model === 'disk_only'
           ? 'the cluster cannot start without it'

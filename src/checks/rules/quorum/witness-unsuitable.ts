@@ -10,7 +10,7 @@ import { setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { quorumsIn, type QuorumScope } from '../../queries/quorum';
 import { labelOf } from '../../queries/syntax';
-import { isTooSmall, leastWitness, obstaclesOf } from '../../queries/witness-disk';
+import { isTooSmallForWitness, minWitnessBytes, witnessObstaclesOf } from '../../queries/witness-disk';
 import type { DeclarationRule } from '../../rule';
 import { useFreeDisk, useShare, useWritten } from './witness-fixes';
 
@@ -55,17 +55,17 @@ function faultOf(design: Checked, scope: QuorumScope): Fault | undefined {
 const nouns = { disk: 'a disk', share: 'a file share', account: 'the name of an account' } as const;
 
 function diskFault(design: Checked, scope: QuorumScope, disk: Disk): Fault | undefined {
-  const obstacles = obstaclesOf(design, disk);
+  const obstacles = witnessObstaclesOf(design, disk);
   if (obstacles.length === 0) return undefined;
   const enlarge: Fix = {
-    title: `Enlarge disk ${disk.name} to ${writeSize(leastWitness)}`,
+    title: `Enlarge disk ${disk.name} to ${writeSize(minWitnessBytes)}`,
     preferred: false,
-    edits: [setAttribute(disk, 'size', writeSize(leastWitness))],
+    edits: [setAttribute(disk, 'size', writeSize(minWitnessBytes))],
   };
   return {
     message: `Disk ${disk.name} cannot be the witness of ${scope.element.name}: it ${formatList(obstacles)}. Without a witness the cluster survives fewer failures.`,
     related: [{ place: labelOf(disk), message: `Disk ${disk.name} is declared here.` }],
-    fixes: [...(isTooSmall(disk) ? [enlarge] : []), ...useFreeDisk(design, scope, false), useShare(scope)],
+    fixes: [...(isTooSmallForWitness(disk) ? [enlarge] : []), ...useFreeDisk(design, scope, false), useShare(scope)],
   };
 }
 

@@ -9,7 +9,7 @@ import type { AvailabilityGroup, Disk, Group, Replica } from '../../../model/ele
 import { setAttribute } from '../../edits/text';
 import { attributeIn, removeStatement } from '../../edits/text';
 import { allGroupsIn, disksIn } from '../../queries/elements';
-import { headerOf, isBroken, labelOf, writtenValueOf } from '../../queries/syntax';
+import { headerOf, hasSyntaxErrors, labelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds replicas, and settings of availability groups, that Windows or SQL Server does not support. */
@@ -87,7 +87,8 @@ function inGroup(group: Group): readonly Found[] {
 function withoutReplicas(availabilityGroup: AvailabilityGroup): readonly Found[] {
   const { name, replicas, block, declaration } = availabilityGroup;
   // An inner block is a replica with a mistake, which is reported there.
-  if (replicas.length > 0 || isBroken(declaration) || block.items.some(({ kind }) => kind === 'block')) return [];
+  if (replicas.length > 0 || hasSyntaxErrors(declaration) || block.items.some(({ kind }) => kind === 'block'))
+    return [];
   const message = `Availability group ${name} has no replicas. Add a line such as "replica NODE" for each node with a copy, the primary included.`;
   return [{ message, place: headerOf(availabilityGroup) }];
 }

@@ -2,7 +2,7 @@
 
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
-import { headerOf, isBroken } from '../../queries/syntax';
+import { headerOf, hasSyntaxErrors } from '../../queries/syntax';
 
 /** Finds scenarios without expectations. They always pass. */
 export const noExpectation: DeclarationRule = {
@@ -12,7 +12,7 @@ export const noExpectation: DeclarationRule = {
   inParts: true,
   check: (bound) =>
     elementsIn(bound, 'scenario')
-      .filter(({ declaration }) => !isBroken(declaration))
+      .filter(({ declaration }) => !hasSyntaxErrors(declaration))
       .filter(({ statements }) => statements.every(({ kind }) => kind !== 'expect'))
       .map((scenario) => ({
         message: `Scenario ${scenario.name} has no expected result, so it always passes. Add an 'expect' line.`,

@@ -7,7 +7,7 @@ import type { Scenario } from '../../../model/elements';
 import { startingNode } from '../../../model/owners';
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { isBroken } from '../../queries/syntax';
+import { hasSyntaxErrors } from '../../queries/syntax';
 import { reversibleActions } from './reversible-actions';
 
 /** Finds actions that have no effect, because the element is already in the resulting state. */
@@ -17,7 +17,7 @@ export const unreachable: DeclarationRule = {
   about: ['scenario'],
   check: (bound, { cluster }) =>
     elementsIn(bound, 'scenario')
-      .filter(({ declaration }) => !isBroken(declaration))
+      .filter(({ declaration }) => !hasSyntaxErrors(declaration))
       .flatMap((scenario) => inScenario(cluster, scenario)),
 };
 

@@ -5,7 +5,7 @@ import { ofEach } from '../../../util/arrays';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { machinesIn } from '../../queries/elements';
-import { chainOf } from '../../queries/files';
+import { vhdChainOf } from '../../queries/files';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds differencing disks that are their own ancestors. Each cycle is reported once, at its first disk. */
@@ -20,9 +20,9 @@ export const differencingCycle: DeclarationRule = {
 function ring(design: Checked, machine: VirtualMachine, vhd: Vhd): readonly Found[] {
   const { parent } = vhd.values;
   if (!parent) return [];
-  const ringed = design.facts.ringedVhds(anyKey);
+  const ringed = design.facts.cyclicVhds(anyKey);
   if (!ringed.includes(vhd)) return [];
-  const chain = chainOf(vhd, design);
+  const chain = vhdChainOf(vhd, design);
   const files = new Set(chain.map(({ path }) => path.text.toLowerCase()));
   const first = ringed.find(({ path }) => files.has(path.text.toLowerCase()));
   if (first !== vhd) return [];

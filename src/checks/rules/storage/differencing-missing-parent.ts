@@ -6,7 +6,7 @@ import { namesFile } from '../../queries/files';
 import { attributeIn } from '../../edits/text';
 import { machinesIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
-import { headerOf, isBroken, isUnreadable } from '../../queries/syntax';
+import { headerOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 
 /**
  * Finds differencing disks whose chain has no valid end: a parent is missing, or its path is empty or a folder. Disks
@@ -18,7 +18,7 @@ export const differencingMissingParent: DeclarationRule = {
   about: ['parent=', 'kind='],
   oncePerPlace: true,
   check: (bound) =>
-    isBroken(bound.declaration)
+    hasSyntaxErrors(bound.declaration)
       ? []
       : ofEach(machinesIn(bound), (machine) => ofEach(machine.vhds, (vhd) => withoutParent(machine, vhd))),
 };

@@ -6,10 +6,10 @@ import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type Group, type Vhd, type VirtualMachine } from '../../../model/elements';
 import { resolveInGroup, resolvePath } from '../../../model/paths';
 import { ofEach } from '../../../util/arrays';
-import { failsToStart } from '../../phrases';
+import { describeFailedStart } from '../../phrases';
 import { diskHomeOf, withoutRoot } from '../../queries/disks';
 import { ofResources } from '../../queries/elements';
-import { chainOf, localText, namesFile } from '../../queries/files';
+import { vhdChainOf, describeLocalDrive, namesFile } from '../../queries/files';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds differencing disks with an ancestor that does not move with the virtual machine. */
@@ -22,20 +22,26 @@ export const differencingParent: DeclarationRule = {
     ofResources(declaration, isVirtualMachine, (machine, group) =>
       ofEach(machine.vhds, (vhd) =>
         vhd.values.parent
-          ? ofEach(chainOf(vhd, design), (link) => leftBehind(design.cluster, group, machine, vhd, link))
+          ? ofEach(vhdChainOf(vhd, design), (link) => unmovableParent(design.cluster, group, machine, vhd, link))
           : [],
       ),
     ),
 };
 
 /** Reports the parent of `link`, which is the disk of the virtual machine or one of its ancestors. */
-function leftBehind(cluster: Cluster, group: Group, machine: VirtualMachine, vhd: Vhd, link: Vhd): readonly Found[] {
+function unmovableParent(
+  cluster: Cluster,
+  group: Group,
+  machine: VirtualMachine,
+  vhd: Vhd,
+  link: Vhd,
+): readonly Found[] {
   const { parent } = link.values;
   const where = parent && placeOfParent(cluster, group, parent.text);
   if (!parent || !namesFile(parent.text) || where === undefined) return [];
   return [
     {
-      message: `${parent.text}, the parent of ${link.path.text}, ${where}: ${failsToStart(cluster, group, machine.name)}, because the parent does not move with it.`,
+      message: `${parent.text}, the parent of ${link.path.text}, ${where}: ${describeFailedStart(cluster, group, machine.name)}, because the parent does not move with it.`,
       place: parent.place,
       related: [{ place: vhd.path.place, message: `${machine.name} uses ${vhd.path.text}.` }],
       fixes: moveParent(cluster, group, vhd, link),
@@ -47,7 +53,7 @@ function leftBehind(cluster: Cluster, group: Group, machine: VirtualMachine, vhd
 function placeOfParent(cluster: Cluster, group: Group, path: string): string | undefined {
   const resolution = resolveInGroup(cluster, path, group.key);
   if (resolution.kind === 'local') {
-    return `is on ${localText(cluster, resolution)}`;
+    return `is on ${describeLocalDrive(cluster, resolution)}`;
   }
   if (resolution.kind !== 'volume') return undefined;
   const { disk } = resolution;

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
 import { nodesOfDisk } from '../../queries/disks';
 import { ofVolumePaths } from '../../queries/elements';
-import { namesOfSome } from '../../phrases';
+import { formatSomeNames } from '../../phrases';
 import type { DeclarationRule, Found } from '../../rule';
 import { labelOf, writtenValueOf } from '../../queries/syntax';
 
@@ -25,7 +25,7 @@ function conflict(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[
   const earlier = all.slice(0, all.indexOf(volume));
   for (const other of earlier) {
     const nodes = nodesOfBoth(cluster, disk, other);
-    if (nodes.length > 0) return [between(cluster, disk, volume, other, namesOfSome(nodes))];
+    if (nodes.length > 0) return [between(cluster, disk, volume, other, formatSomeNames(nodes))];
   }
   return withLocalDrive(cluster, disk, volume, key);
 }
@@ -58,7 +58,7 @@ function withLocalDrive(cluster: Cluster, disk: Disk, volume: Volume, key: strin
   if (nodes.length === 0) return [];
   return [
     {
-      message: `${namesOfSome(nodes)} already ${nodes.length > 1 ? 'have' : 'has'} a drive ${volume.name}, so volume ${volume.name} of disk ${disk.name} is not available there, and its files cannot be found.`,
+      message: `${formatSomeNames(nodes)} already ${nodes.length > 1 ? 'have' : 'has'} a drive ${volume.name}, so volume ${volume.name} of disk ${disk.name} is not available there, and its files cannot be found.`,
       place: labelOf(volume),
       related: nodes.map((node) => ({
         place: writtenValueOf(node, 'local_volumes'),

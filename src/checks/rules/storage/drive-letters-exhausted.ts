@@ -4,7 +4,7 @@ import type { ClusterNode, Volume } from '../../../model/elements';
 import { countOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
-import { lettersFree, nodesOfDisk } from '../../queries/disks';
+import { freeLetterCount, nodesOfDisk } from '../../queries/disks';
 import { headerOf, labelOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 
@@ -14,10 +14,10 @@ export const driveLettersExhausted: DesignRule = {
   severity: 'warning',
   checkAll: (design) => {
     const nodes = design.cluster.nodes.all;
-    const fewest = Math.min(...nodes.map(lettersFree));
-    const volumes = design.facts.lettered(anyKey).length > fewest ? lettered(design) : [];
+    const fewest = Math.min(...nodes.map(freeLetterCount));
+    const volumes = design.facts.letteredVolumes(anyKey).length > fewest ? lettered(design) : [];
     const [worst] = nodes
-      .map((node) => ({ node, own: volumesOf(volumes, node), free: lettersFree(node) }))
+      .map((node) => ({ node, own: volumesOf(volumes, node), free: freeLetterCount(node) }))
       .filter(({ own, free }) => own.length > free)
       .sort((one, other) => other.own.length - other.free - (one.own.length - one.free));
     return worst ? exhausted(worst.node, worst.own, worst.free) : [];
@@ -31,7 +31,7 @@ interface Lettered {
 }
 
 function lettered({ cluster, facts }: Checked): readonly Lettered[] {
-  return facts.lettered(anyKey).flatMap((volume) => {
+  return facts.letteredVolumes(anyKey).flatMap((volume) => {
     const disk = cluster.disks.get(volume.disk);
     return disk ? [{ volume, nodes: new Set(nodesOfDisk(cluster, disk)) }] : [];
   });

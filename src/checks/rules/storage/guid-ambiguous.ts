@@ -25,27 +25,29 @@ export const guidAmbiguous: DeclarationRule = {
 
 function ambiguous(disk: Disk, volume: Volume, nameOf: (key: string) => string | undefined): readonly Found[] {
   if (!disk.values.clustered || volume.values.guid_on.size === 0) return [];
-  const managed = volume.values.guid && bare(volume.values.guid);
-  const further = [...volume.values.guid_on].flatMap(([key, guids]) => {
+  const managed = volume.values.guid && normalizedGuid(volume.values.guid);
+  const additional = [...volume.values.guid_on].flatMap(([key, guids]) => {
     const name = nameOf(key);
-    const others = guids.filter((guid) => bare(guid) !== managed);
+    const others = guids.filter((guid) => normalizedGuid(guid) !== managed);
     return name !== undefined && others.length > 0 ? [{ key, name, others }] : [];
   });
-  const [first] = further;
+  const [first] = additional;
   if (!first) return [];
-  const names = formatList(further.map(({ name }) => name));
-  const guids = [...new Map(further.flatMap(({ others }) => others.map((guid) => [bare(guid), guid]))).values()];
+  const names = formatList(additional.map(({ name }) => name));
+  const guids = [
+    ...new Map(additional.flatMap(({ others }) => others.map((guid) => [normalizedGuid(guid), guid]))).values(),
+  ];
   const kept = volume.values.guid === undefined ? 'has no GUID for it' : `uses ${volume.values.guid}`;
   return [
     {
-      message: `${names} also ${further.length > 1 ? 'know' : 'knows'} ${nameOfVolume(volume)} of disk ${disk.name} as ${formatList(guids)}, but the cluster ${kept}: a path copied from there may contain a GUID that is not valid on other nodes.`,
+      message: `${names} also ${additional.length > 1 ? 'know' : 'knows'} ${nameOfVolume(volume)} of disk ${disk.name} as ${formatList(guids)}, but the cluster ${kept}: a path copied from there may contain a GUID that is not valid on other nodes.`,
       place: placeOf(volume, first.key),
     },
   ];
 }
 
 /** Removes the braces from a GUID and converts it to lower case. */
-function bare(guid: string): string {
+function normalizedGuid(guid: string): string {
   return guid.toLowerCase().replaceAll(/[{}]/g, '');
 }
 

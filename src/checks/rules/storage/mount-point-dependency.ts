@@ -7,7 +7,7 @@ import { requireAll } from '../../edits/dependency';
 import { waitsFor } from '../../queries/dependencies';
 import { diskHomeOf, mountHostOf } from '../../queries/disks';
 import { ofResources } from '../../queries/elements';
-import { headerOf, isBroken, isUnreadable } from '../../queries/syntax';
+import { headerOf, hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /**
@@ -19,7 +19,7 @@ export const mountPointDependency: DeclarationRule = {
   severity: 'info',
   about: ['physical_disk', 'storage_class'],
   check: (declaration, { cluster }) =>
-    isBroken(declaration.declaration)
+    hasSyntaxErrors(declaration.declaration)
       ? []
       : ofResources(declaration, isDiskResource, (resource, group) => independent(cluster, group, resource)),
 };

@@ -5,7 +5,7 @@ import type { Disk, Group, Volume } from '../../../model/elements';
 import { mergeFix } from '../../edits/merge-fix';
 import { addDiskResources } from '../../edits/resources';
 import type { Checked } from '../../facts/types';
-import { diskHomeOf, groupOfDisk, groupsOnDisk, isBuiltIn, mountHostOf } from '../../queries/disks';
+import { diskHomeOf, groupMovingDisk, groupsOnDisk, isBuiltIn, mountHostOf } from '../../queries/disks';
 import { ofVolumePaths } from '../../queries/elements';
 import { labelOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
@@ -25,8 +25,8 @@ function parted(design: Checked, disk: Disk, volume: Volume): readonly Found[] {
   const found = mountHostOf(cluster, volume);
   if (found?.kind !== 'disk' || !isForGroups(design, disk) || !isForGroups(design, found.disk)) return [];
   const host = found.disk;
-  const group = groupOfDisk(design, disk);
-  const hostGroup = groupOfDisk(design, host);
+  const group = groupMovingDisk(design, disk);
+  const hostGroup = groupMovingDisk(design, host);
   if (group === hostGroup || shareDiskForFiles(design, [disk, host], [group, hostGroup])) return [];
   const where = (one: Group | undefined): string => (one ? `in group ${one.name}` : 'in Available Storage');
   return [
@@ -72,7 +72,7 @@ function bringTogether(design: Checked, mounted: Placed, host: Placed): readonly
     .map(({ disk }) => disk);
   if (mounted.group && host.group) return mergeFix(design, [host.group, mounted.group], loose);
   const group = host.group ?? mounted.group;
-  const [disk] = loose.filter((one) => groupOfDisk(design, one) === undefined);
+  const [disk] = loose.filter((one) => groupMovingDisk(design, one) === undefined);
   if (!group || !disk) return [];
   const edits = [addDiskResources(cluster, group, [disk])];
   return [{ title: `Add disk ${disk.name} to group ${group.name}`, preferred: isBuiltIn(cluster, disk), edits }];

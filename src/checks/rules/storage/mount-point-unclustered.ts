@@ -4,9 +4,9 @@ import type { Cluster } from '../../../model/cluster';
 import type { Disk, Volume } from '../../../model/elements';
 import { addToCluster } from '../../edits/resources';
 import { ofVolumePaths } from '../../queries/elements';
-import { isMountFault, mountHostOf } from '../../queries/disks';
+import { isMountHalfClustered, mountHostOf } from '../../queries/disks';
 import type { DeclarationRule, Found } from '../../rule';
-import { localText } from '../../queries/files';
+import { describeLocalDrive } from '../../queries/files';
 import { labelOf } from '../../queries/syntax';
 
 /**
@@ -23,12 +23,12 @@ export const mountPointUnclustered: DeclarationRule = {
 
 function half(cluster: Cluster, disk: Disk, volume: Volume): readonly Found[] {
   const host = mountHostOf(cluster, volume);
-  if (!host || host.kind === 'unknown' || !isMountFault(cluster, volume)) return [];
+  if (!host || host.kind === 'unknown' || !isMountHalfClustered(cluster, volume)) return [];
   const onDisk = host.kind === 'disk' ? host.disk : undefined;
   const stays = disk.values.clustered
     ? host.kind === 'disk'
       ? `disk ${host.disk.name}, which is not clustered`
-      : localText(cluster, host)
+      : describeLocalDrive(cluster, host)
     : `disk ${onDisk?.name ?? ''}, which is clustered`;
   const consequence = disk.values.clustered
     ? `if disk ${disk.name} moves to another node, the folder stays behind, and its files cannot be found`

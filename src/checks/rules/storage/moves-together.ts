@@ -5,10 +5,10 @@ import { isVirtualMachine, type Group, type VirtualMachine } from '../../../mode
 import { ofEach } from '../../../util/arrays';
 import { splitGroup } from '../../edits/groups';
 import type { Checked } from '../../facts/types';
-import { namesOfSome } from '../../phrases';
+import { formatSomeNames } from '../../phrases';
 import { ownResources } from '../../queries/configurations';
 import { groupsIn } from '../../queries/elements';
-import { headerOf, isBroken, labelOf } from '../../queries/syntax';
+import { headerOf, hasSyntaxErrors, labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds groups with several virtual machines. They only move and fail over together, which users may not expect. */
@@ -24,13 +24,13 @@ function together(design: Checked, group: Group): readonly Found[] {
   if (machines.length < 2) return [];
   return [
     {
-      message: `${namesOfSome(machines)} share group ${group.name}: if one of them is moved or fails over, all of them move.`,
+      message: `${formatSomeNames(machines)} share group ${group.name}: if one of them is moved or fails over, all of them move.`,
       place: headerOf(group),
       related: machines.map((machine) => ({
         place: labelOf(machine),
         message: `${machine.name} moves with the group.`,
       })),
-      fixes: isBroken(group.declaration)
+      fixes: hasSyntaxErrors(group.declaration)
         ? []
         : machines.slice(1).flatMap((machine) => separate(design, group, machine)),
     },

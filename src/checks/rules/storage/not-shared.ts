@@ -9,7 +9,7 @@ import { storagesOf, usableReplicaOf } from '../../../model/replicas';
 import { formatList, shortListOf } from '../../../util/text';
 import { addToList, attributeIn, attributeText, insertStatements } from '../../edits/text';
 import type { DisksOfGroup } from '../../facts/types';
-import { isPartial } from '../../queries/disks';
+import { isPartlyConnected } from '../../queries/disks';
 import { elementsIn } from '../../queries/elements';
 import { labelOf, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -24,7 +24,7 @@ export const notShared: DeclarationRule = {
   about: ['storage'],
   check: (declaration, { cluster, facts }) =>
     elementsIn(declaration, 'storage')
-      .filter((storage) => isPartial(cluster, storage) && cluster.storages.get(storage.key) === storage)
+      .filter((storage) => isPartlyConnected(cluster, storage) && cluster.storages.get(storage.key) === storage)
       .flatMap((storage) => unreached(cluster, storage, facts.zoned(storage.key))),
 };
 

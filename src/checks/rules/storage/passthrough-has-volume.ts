@@ -19,7 +19,7 @@ function doublyUsed({ cluster, facts }: Checked, machine: VirtualMachine): reado
     const disk = cluster.disks.get(passthrough.disk.key);
     const paths = facts.storedOnDisk(passthrough.disk.key).map((one) => ('values' in one ? one.path : one));
     const [first] = paths;
-    if (!disk || !first || facts.passedTo(disk.key)[0] !== machine) return [];
+    if (!disk || !first || facts.passthroughUsers(disk.key)[0] !== machine) return [];
     return {
       message: `Disk ${disk.name} is a pass-through disk of ${machine.name}, but also contains ${first.text}: while ${machine.name} uses the disk, its host cannot open a volume on it, and the file cannot be found.`,
       place: labelOf(passthrough),

@@ -11,11 +11,11 @@ import {
 import { requireAll } from '../../edits/dependency';
 import { addDiskResources, addToCluster, clusterDisk } from '../../edits/resources';
 import type { Checked } from '../../facts/types';
-import { failsToStart } from '../../phrases';
+import { describeFailedStart } from '../../phrases';
 import { requires } from '../../queries/dependencies';
-import { diskHomeOf, groupsOnDisk, isBuiltIn, type Home } from '../../queries/disks';
+import { diskHomeOf, groupsOnDisk, isBuiltIn, type DiskHome } from '../../queries/disks';
 import { groupsIn } from '../../queries/elements';
-import { isBroken, isUnreadable, labelOf } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable, labelOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -25,18 +25,18 @@ export const passthroughNotClustered: DeclarationRule = {
   severity: 'error',
   about: ['passthrough_disk'],
   check: (bound, design) =>
-    isBroken(bound.declaration)
+    hasSyntaxErrors(bound.declaration)
       ? []
       : groupsIn(bound).flatMap((group) =>
           group.resources
             .filter(isVirtualMachine)
             .flatMap((machine) =>
-              machine.passthroughDisks.flatMap((passthrough) => leftBehind(design, group, machine, passthrough)),
+              machine.passthroughDisks.flatMap((passthrough) => unmovableDisk(design, group, machine, passthrough)),
             ),
         ),
 };
 
-function leftBehind(
+function unmovableDisk(
   design: Checked,
   group: Group,
   machine: VirtualMachine,
@@ -48,10 +48,10 @@ function leftBehind(
   const home = diskHomeOf(cluster, disk);
   const where = placeOf(home, group);
   if (where === undefined || mayBeUnread(design, disk.key, passthrough.declaration)) return [];
-  const fixes = takeAlong(design, group, machine, disk, home);
+  const fixes = addToGroup(design, group, machine, disk, home);
   return [
     {
-      message: `Pass-through disk ${disk.name} ${where}: ${failsToStart(cluster, group, machine.name)}.${fixes.length > 0 ? ` Add the disk to group ${group.name}.` : ''}`,
+      message: `Pass-through disk ${disk.name} ${where}: ${describeFailedStart(cluster, group, machine.name)}.${fixes.length > 0 ? ` Add the disk to group ${group.name}.` : ''}`,
       place: labelOf(passthrough),
       related: [{ place: labelOf(disk), message: `Disk ${disk.name} is declared here.` }],
       fixes,
@@ -64,14 +64,14 @@ function leftBehind(
  * the disk in its group.
  */
 function isReportedElsewhere({ cluster, facts }: Checked, disk: Disk, machine: VirtualMachine): boolean {
-  const users = facts.passedTo(disk.key);
+  const users = facts.passthroughUsers(disk.key);
   const home = diskHomeOf(cluster, disk);
   const isOwned = home.kind === 'group' && users.some((user) => user.group === home.group.key);
   return isOwned || users.find((user) => user.group !== '') !== machine;
 }
 
 /** Returns why a disk does not move with the group; undefined if it does. */
-function placeOf(home: Home, group: Group): string | undefined {
+function placeOf(home: DiskHome, group: Group): string | undefined {
   switch (home.kind) {
     case 'group':
       return home.group === group ? undefined : `is in group ${home.group.name}, not in ${group.name}`;
@@ -92,7 +92,13 @@ function placeOf(home: Home, group: Group): string | undefined {
  * Returns the fix that adds the disk to the group and a dependency to the virtual machine. Disks of other groups are
  * not moved.
  */
-function takeAlong(design: Checked, group: Group, machine: VirtualMachine, disk: Disk, home: Home): readonly Fix[] {
+function addToGroup(
+  design: Checked,
+  group: Group,
+  machine: VirtualMachine,
+  disk: Disk,
+  home: DiskHome,
+): readonly Fix[] {
   const { cluster } = design;
   const isNew = home.kind === 'unclustered';
   const isFree = home.kind === 'available' && groupsOnDisk(design, disk).every((one) => one === group);

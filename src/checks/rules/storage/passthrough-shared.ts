@@ -2,7 +2,7 @@
 
 import type { VirtualMachine } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
-import { namesOfSome } from '../../phrases';
+import { formatSomeNames } from '../../phrases';
 import { machinesIn } from '../../queries/elements';
 import { labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -18,10 +18,10 @@ export const passthroughShared: DeclarationRule = {
 function shared({ cluster, facts }: Checked, machine: VirtualMachine): readonly Found[] {
   return machine.passthroughDisks.flatMap((passthrough) => {
     const disk = cluster.disks.get(passthrough.disk.key);
-    const users = [...new Set(facts.passedTo(passthrough.disk.key))];
+    const users = [...new Set(facts.passthroughUsers(passthrough.disk.key))];
     if (!disk || users[1] !== machine) return [];
     return {
-      message: `Disk ${disk.name} is a pass-through disk of ${namesOfSome(users)}, but only one virtual machine can use it at a time: while one of them is running, the others cannot start.`,
+      message: `Disk ${disk.name} is a pass-through disk of ${formatSomeNames(users)}, but only one virtual machine can use it at a time: while one of them is running, the others cannot start.`,
       place: labelOf(passthrough),
       related: users
         .filter((user) => user !== machine)

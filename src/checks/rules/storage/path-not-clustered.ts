@@ -8,9 +8,9 @@ import type { Resolution } from '../../../model/paths';
 import { ofEach } from '../../../util/arrays';
 import { addToCluster } from '../../edits/resources';
 import type { ClusteredFile } from '../../facts/types';
-import { failsToStart } from '../../phrases';
-import { clusteredRoots, isMountFault, withoutRoot } from '../../queries/disks';
-import { filesIn, localText } from '../../queries/files';
+import { describeFailedStart } from '../../phrases';
+import { clusteredRoots, isMountHalfClustered, withoutRoot } from '../../queries/disks';
+import { filesIn, describeLocalDrive } from '../../queries/files';
 import { labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -26,22 +26,22 @@ export const pathNotClustered: DeclarationRule = {
   check: (declaration, design) =>
     ofEach(
       filesIn(declaration, design).filter(({ role }) => role !== 'parent'),
-      (file) => leftBehind(design.cluster, file),
+      (file) => unmovableFile(design.cluster, file),
     ),
 };
 
-function leftBehind(cluster: Cluster, file: ClusteredFile): readonly Found[] {
+function unmovableFile(cluster: Cluster, file: ClusteredFile): readonly Found[] {
   const { path, resource, group, resolution } = file;
   const disk = unclusteredDisk(cluster, resolution);
   const where =
     resolution.kind === 'local'
-      ? `on ${localText(cluster, resolution)}`
+      ? `on ${describeLocalDrive(cluster, resolution)}`
       : disk && `on disk ${disk.name}, which is not clustered`;
   if (where === undefined) return [];
   const user = isVirtualMachine(resource) ? resource.name : userOf(file);
   return [
     {
-      message: `${path.text} is ${where}: ${failsToStart(cluster, group, user)}, because the file does not move with it.`,
+      message: `${path.text} is ${where}: ${describeFailedStart(cluster, group, user)}, because the file does not move with it.`,
       place: path.place,
       related: disk ? [{ place: labelOf(disk), message: `Disk ${disk.name} is declared here.` }] : [],
       fixes: [...moves(cluster, file), ...(disk ? [addToCluster(disk)] : [])],
@@ -55,7 +55,7 @@ function leftBehind(cluster: Cluster, file: ClusteredFile): readonly Found[] {
  */
 function unclusteredDisk(cluster: Cluster, resolution: Resolution): Disk | undefined {
   if (resolution.kind !== 'volume' || resolution.disk.values.clustered) return undefined;
-  return isMountFault(cluster, resolution.volume) ? undefined : resolution.disk;
+  return isMountHalfClustered(cluster, resolution.volume) ? undefined : resolution.disk;
 }
 
 /** Returns the name of the virtual machine that uses the configuration, or else that of the configuration. */

@@ -5,7 +5,7 @@ import type { Disk } from '../../../model/elements';
 import { formatSpace, missingSpace, poolSpace, poolsWithReplicas, type PoolSpace } from '../../../model/pool-space';
 import { isPool } from '../../../model/pools';
 import { setAttribute } from '../../edits/text';
-import { isBroken, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
 
 export const poolOverfull: DesignRule = {
@@ -55,7 +55,7 @@ function overfull(space: PoolSpace): Found {
 
 function moreDrives(space: PoolSpace): readonly Fix[] {
   const { storage, servers } = space.pool;
-  if (isBroken(storage.declaration) || space.driveSize === 0) return [];
+  if (hasSyntaxErrors(storage.declaration) || space.driveSize === 0) return [];
   const drives = space.drives + Math.ceil(missingSpace(space) / (servers.length * space.driveSize));
   return [
     {
@@ -69,7 +69,7 @@ function moreDrives(space: PoolSpace): readonly Fix[] {
 function smallerVolume(space: PoolSpace): { readonly disk: Disk; readonly fix: Fix } | undefined {
   const [disk] = space.volumes.flatMap(({ disks }) => disks).sort((one, other) => sizeOf(other) - sizeOf(one));
   const alike = disk && space.volumes.find(({ disks }) => disks.includes(disk));
-  if (!disk || !alike || isBroken(disk.declaration)) return undefined;
+  if (!disk || !alike || hasSyntaxErrors(disk.declaration)) return undefined;
   const fitting = sizeOf(disk) - (missingSpace(space) * alike.size) / alike.footprint;
   const unit = fitting >= 10 * sizeUnits.TB ? sizeUnits.TB : sizeUnits.GB;
   const size = Math.floor(fitting / unit) * unit;

@@ -3,7 +3,7 @@
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
-import { defaultResiliency, isPool, serversOf, unsuitable } from '../../../model/pools';
+import { defaultResiliency, isPool, serversOf, whyResiliencyUnsupported } from '../../../model/pools';
 import { attributeIn, removeStatement } from '../../edits/text';
 import { writtenValueOf } from '../../queries/syntax';
 import { disksIn } from '../../queries/elements';
@@ -36,7 +36,7 @@ function unsupported(cluster: Cluster, disk: Disk): readonly Found[] {
     ];
   }
   const pool = serversOf(cluster, storage);
-  const reason = unsuitable(resiliency, pool);
+  const reason = whyResiliencyUnsupported(resiliency, pool);
   const suitable = defaultResiliency(pool);
   if (reason === undefined || pool.servers.length < 2) return [];
   return [

@@ -21,7 +21,9 @@ export const sharedDiskGroups: DeclarationRule = {
   check: (declaration, design) =>
     ofEach(disksIn(declaration), (disk) => {
       const groups = groupsOnDisk(design, disk);
-      return groups.length > 1 && design.facts.passedTo(disk.key).length === 0 ? torn(design, disk, groups) : [];
+      return groups.length > 1 && design.facts.passthroughUsers(disk.key).length === 0
+        ? torn(design, disk, groups)
+        : [];
     }),
 };
 

@@ -12,9 +12,9 @@ import { nearest } from '../../../util/text';
 import { insertion, insertStatements, lineBreakOf } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { mountHostOf } from '../../queries/disks';
-import { disksIn, groupsIn, looseMachinesIn } from '../../queries/elements';
-import { filesOf, hasFiles, loosePathsOf, namesFile } from '../../queries/files';
-import { isBroken } from '../../queries/syntax';
+import { disksIn, groupsIn, standaloneMachinesIn } from '../../queries/elements';
+import { filesOfResource, hasFiles, standalonePathsOf, namesFile } from '../../queries/files';
+import { hasSyntaxErrors } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -25,7 +25,9 @@ export const unknownVolume: DeclarationRule = {
   about: ['disk', 'group', 'virtual_machine'],
   oncePerPlace: true,
   check: (bound, design) =>
-    isBroken(bound.declaration) ? [] : ofEach(ownersIn(bound, design), (owner) => unknownIn(bound, design, owner)),
+    hasSyntaxErrors(bound.declaration)
+      ? []
+      : ofEach(ownersIn(bound, design), (owner) => unknownIn(bound, design, owner)),
 };
 
 /** The owner of a path: a group, a virtual machine outside groups, or a mounted disk. */
@@ -48,10 +50,10 @@ function ownersIn(bound: BoundDeclaration, design: Checked): readonly PathOwner[
       const paths = ofEach(group.resources, (resource) => unknownPathsOf(design, resource));
       return paths.length === 0 ? [] : [{ name: group.name, group, paths }];
     }),
-    looseMachinesIn(bound).map((machine) => ({
+    standaloneMachinesIn(bound).map((machine) => ({
       name: machine.name,
       group: undefined,
-      paths: loosePathsOf(machine, cluster).flatMap(({ path, resolution }) => {
+      paths: standalonePathsOf(machine, cluster).flatMap(({ path, resolution }) => {
         if (resolution.kind === 'unknown') return [{ path, volume: resolution.volume }];
         const { host } = machine.values;
         const isElsewhere = resolution.kind === 'local' && host && !resolution.nodes.includes(host.key);
@@ -70,7 +72,7 @@ function ownersIn(bound: BoundDeclaration, design: Checked): readonly PathOwner[
 
 function unknownPathsOf(design: Checked, resource: Resource): readonly UnknownPath[] {
   if (!hasFiles(resource)) return otherPathOf(design.cluster, resource);
-  return ofEach(filesOf(design, resource), ({ path, role, resolution }) => {
+  return ofEach(filesOfResource(design, resource), ({ path, role, resolution }) => {
     if (resolution.kind !== 'unknown' || (role === 'parent' && !namesFile(path.text))) return [];
     return [{ path, volume: resolution.volume }];
   });

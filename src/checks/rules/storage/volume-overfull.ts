@@ -52,14 +52,14 @@ function overfull(design: Checked, disk: Disk): readonly Found[] {
   const vhds = [...new Map(stored.map((vhd) => [vhd.path.text.toLowerCase(), vhd])).values()];
   const fixed = vhds.filter(({ isFixed }) => isFixed);
   const taken = sizeOf(fixed);
-  const most = sizeOf(vhds);
+  const max = sizeOf(vhds);
   const place = writtenValueOf(disk, 'size');
   if (taken > size) {
     const message = `The virtual hard disks on disk ${disk.name} need ${writeSize(taken)}, but it has only ${writeSize(size)}.`;
     return [{ message, place, related: largest(fixed) }];
   }
-  if (most <= size) return [];
-  const message = `The virtual hard disks on disk ${disk.name} can grow to ${writeSize(most)}, but it has only ${writeSize(size)}: when it is full, the virtual machines on it are paused.`;
+  if (max <= size) return [];
+  const message = `The virtual hard disks on disk ${disk.name} can grow to ${writeSize(max)}, but it has only ${writeSize(size)}: when it is full, the virtual machines on it are paused.`;
   return [{ message, place, related: largest(vhds), severity: 'info' }];
 }
 

@@ -31,7 +31,7 @@ export const limit: DeclarationRule = {
     ),
 };
 
-/** The limits of clusters, nodes and pools. Groups, which come by the thousand, have none of these. */
+/** The limits of clusters, nodes and pools. They are skipped for groups, of which there can be thousands. */
 const counts = [tooManyNodes, tooManyMembers, tooManyMachines, crowdedNodes, tooManyPoolServers, tooManyInRack];
 
 /** Reported once, at the first node over the limit. */
@@ -89,16 +89,16 @@ function crowdedNodes(bound: BoundDeclaration, { cluster, facts }: Checked): rea
 /** The limit applies to all pools of the cluster together. Reported once, at the pool that exceeds it. */
 function tooManyPoolServers(bound: BoundDeclaration, { cluster }: Checked): readonly Found[] {
   const own = elementsIn(bound, 'storage').filter(isPool);
-  const most = cluster.profile.maximumPoolServers;
-  if (own.length === 0 || most === undefined) return [];
+  const max = cluster.profile.maximumPoolServers;
+  if (own.length === 0 || max === undefined) return [];
   const pools = cluster.storages.all.filter(isPool);
   const serversIn = (some: readonly Storage[]): number =>
     cluster.nodes.all.filter((node) => some.some((pool) => reaches(node, pool))).length;
-  const first = pools.find((_, index) => serversIn(pools.slice(0, index + 1)) > most);
+  const first = pools.find((_, index) => serversIn(pools.slice(0, index + 1)) > max);
   return own
     .filter(({ block }) => block === first?.block)
     .map((pool) => ({
-      message: `Storage Spaces Direct supports at most ${String(most)} servers in a cluster; this design has ${String(serversIn(pools))}.`,
+      message: `Storage Spaces Direct supports at most ${String(max)} servers in a cluster; this design has ${String(serversIn(pools))}.`,
       place: writtenValueOf(pool, 'nodes'),
     }));
 }
@@ -110,10 +110,10 @@ function tooManyInRack(bound: BoundDeclaration, { cluster }: Checked): readonly 
   return elementsIn(bound, 'storage')
     .filter(isPool)
     .flatMap((pool) => {
-      const most = Math.max(0, ...(serversOf(cluster, pool).racks ?? []).map((rack) => rack.length));
-      if (most <= maxInRack) return [];
+      const max = Math.max(0, ...(serversOf(cluster, pool).racks ?? []).map((rack) => rack.length));
+      if (max <= maxInRack) return [];
       return {
-        message: `A Storage Spaces Direct pool over two racks supports at most ${String(maxInRack)} servers in each rack; ${pool.name} has ${String(most)} in one.`,
+        message: `A Storage Spaces Direct pool over two racks supports at most ${String(maxInRack)} servers in each rack; ${pool.name} has ${String(max)} in one.`,
         place: writtenValueOf(pool, 'nodes'),
       };
     });
@@ -135,9 +135,9 @@ const largest: ReadonlyMap<Version, MachineLimits> = new Map(
 );
 
 function oversized(machine: VirtualMachine, { cluster: { profile } }: Checked): readonly Found[] {
-  const most = largest.get(profile.version);
+  const max = largest.get(profile.version);
   const { values, name, vhds, passthroughDisks } = machine;
-  if (!most) return [];
+  if (!max) return [];
   const found: Found[] = [];
   const report = (limit: string, own: string, place: Place): void => {
     const message = `A virtual machine on ${releaseName(profile.version)} supports at most ${limit}: ${name} with ${own} cannot run.`;
@@ -145,33 +145,33 @@ function oversized(machine: VirtualMachine, { cluster: { profile } }: Checked): 
   };
   for (const attribute of ['memory', 'minimum_memory', 'maximum_memory'] as const) {
     const size = values[attribute];
-    if (size === undefined || size <= most.memory) continue;
-    report(`${writeSize(most.memory)} of memory`, writeSize(size), writtenValueOf(machine, attribute));
+    if (size === undefined || size <= max.memory) continue;
+    report(`${writeSize(max.memory)} of memory`, writeSize(size), writtenValueOf(machine, attribute));
   }
-  if (values.processors > most.processors) {
+  if (values.processors > max.processors) {
     const place = writtenValueOf(machine, 'processors');
-    report(`${String(most.processors)} virtual processors`, String(values.processors), place);
+    report(`${String(max.processors)} virtual processors`, String(values.processors), place);
   }
   const disks = vhds.length + passthroughDisks.length;
-  if (disks > most.disks) report(`${String(most.disks)} disks`, String(disks), headerOf(machine));
+  if (disks > max.disks) report(`${String(max.disks)} disks`, String(disks), headerOf(machine));
   return found;
 }
 
 /** The size that every format supports. For smaller disks, which are most, the format does not matter. */
-const leastAdvised = Math.min(...diskFormats.map(({ advised }) => advised));
+const minAdvisedSize = Math.min(...diskFormats.map(({ recommendedMax: advised }) => advised));
 
 function largeDisks({ vhds }: VirtualMachine): readonly Found[] {
   return ofEach(vhds, (vhd): readonly Found[] => {
     const { size } = vhd.values;
-    if (size === undefined || size <= leastAdvised) return [];
+    if (size === undefined || size <= minAdvisedSize) return [];
     const format = diskFormatOf(vhd.path.text);
-    if (!format || size <= format.advised) return [];
+    if (!format || size <= format.recommendedMax) return [];
     const isRefused = size > format.largest;
     const consequence = isRefused ? 'cannot be created' : 'may not be allowed';
     return [
       {
         severity: isRefused ? 'error' : 'warning',
-        message: `A ${format.name} file can have at most ${writeSize(format.advised)}: ${vhd.path.text} with ${writeSize(size)} ${consequence}.`,
+        message: `A ${format.name} file can have at most ${writeSize(format.recommendedMax)}: ${vhd.path.text} with ${writeSize(size)} ${consequence}.`,
         place: writtenValueOf(vhd, 'size'),
       },
     ];

@@ -4,10 +4,10 @@ import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { isConfiguration, isVirtualMachine, type Group, type VirtualMachine } from '../../../model/elements';
 import { requireAll } from '../../edits/dependency';
-import { failsToStart } from '../../phrases';
+import { describeFailedStart } from '../../phrases';
 import { requires, waitsFor } from '../../queries/dependencies';
 import { ofResources } from '../../queries/elements';
-import { headerOf, isBroken, isUnreadable, labelOf } from '../../queries/syntax';
+import { headerOf, hasSyntaxErrors, isUnreadable, labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /**
@@ -26,12 +26,12 @@ function independent(cluster: Cluster, group: Group, machine: VirtualMachine): r
   const configuration = ref && cluster.resources.get(ref.key);
   if (!configuration || !isConfiguration(configuration) || configuration.group !== group.key) return [];
   if (requires(machine.values.depends_on, configuration.key)) return [];
-  if (isBroken(machine.declaration) || isUnreadable(machine, 'depends_on')) return [];
+  if (hasSyntaxErrors(machine.declaration) || isUnreadable(machine, 'depends_on')) return [];
   const title = `Make ${machine.name} depend on ${configuration.name}`;
   const fix: Fix = { title, preferred: true, edits: requireAll(machine, [configuration.name]) };
   return [
     {
-      message: `${machine.name} does not depend on its configuration ${configuration.name}, so it may come online before it: ${failsToStart(cluster, group, machine.name)}.`,
+      message: `${machine.name} does not depend on its configuration ${configuration.name}, so it may come online before it: ${describeFailedStart(cluster, group, machine.name)}.`,
       place: headerOf(machine),
       related: [{ place: labelOf(configuration), message: `${configuration.name} is declared here.` }],
       fixes: waitsFor(cluster, configuration, machine.key) ? [] : [fix],

@@ -14,13 +14,13 @@ import { configurationFile, configurationName } from '../../../model/implied/pla
 import { addDiskResources, configurationBlock, nameConfiguration } from '../../edits/resources';
 import { insertStatements } from '../../edits/text';
 import type { Checked } from '../../facts/types';
-import { failsToStart } from '../../phrases';
+import { describeFailedStart } from '../../phrases';
 import { unclaimedConfiguration } from '../../queries/configurations';
 import { waitsFor } from '../../queries/dependencies';
 import { diskHomeOf, groupsOnDisk, isBuiltIn } from '../../queries/disks';
 import { ofResources } from '../../queries/elements';
-import { filesOf, managedPath } from '../../queries/files';
-import { headerOf, isBroken, isUnreadable, writtenValueOf } from '../../queries/syntax';
+import { filesOfResource, managedPath } from '../../queries/files';
+import { headerOf, hasSyntaxErrors, isUnreadable, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds clustered virtual machines without a configuration resource. Other nodes cannot start them. */
@@ -37,7 +37,7 @@ function unregistered(design: Checked, group: Group, machine: VirtualMachine): r
   const ref = machine.values.configuration;
   const named = ref && cluster.resources.get(ref.key);
   if (ref && (!named || isConfiguration(named))) return [];
-  if (isBroken(machine.declaration) || isUnreadable(machine, 'configuration')) return [];
+  if (hasSyntaxErrors(machine.declaration) || isUnreadable(machine, 'configuration')) return [];
   const unclaimed = unclaimedConfiguration(design, group, machine);
   const fix = unclaimed ? useConfiguration(cluster, machine, unclaimed) : addConfiguration(design, group, machine);
   const what = ref
@@ -45,7 +45,7 @@ function unregistered(design: Checked, group: Group, machine: VirtualMachine): r
     : `${machine.name} has no configuration resource`;
   return [
     {
-      message: `${what}: it is only registered on the node on which it was created, and ${failsToStart(cluster, group, machine.name)}.`,
+      message: `${what}: it is only registered on the node on which it was created, and ${describeFailedStart(cluster, group, machine.name)}.`,
       place: ref ? writtenValueOf(machine, 'configuration') : headerOf(machine),
       fixes: fix ? [fix] : [],
     },
@@ -97,7 +97,7 @@ function placeForFile(
   design: Checked,
   machine: VirtualMachine,
 ): { readonly folder: string; readonly disk: Disk } | undefined {
-  for (const { path, role, resolution } of filesOf(design, machine)) {
+  for (const { path, role, resolution } of filesOfResource(design, machine)) {
     if (role !== 'vhd' || resolution.kind !== 'volume' || !resolution.disk.values.clustered) continue;
     const managed = managedPath(path.text, resolution.volume);
     const cut = managed?.lastIndexOf('\\') ?? -1;

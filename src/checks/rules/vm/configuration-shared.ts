@@ -12,11 +12,11 @@ import { resolvePath } from '../../../model/paths';
 import { ofEach, together } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
 import type { Checked } from '../../facts/types';
-import { failsToStart } from '../../phrases';
+import { describeFailedStart } from '../../phrases';
 import { orphanConfigurations } from '../../queries/configurations';
 import { groupsOnDisk } from '../../queries/disks';
 import { groupsIn } from '../../queries/elements';
-import { headerOf, isBroken, isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
+import { headerOf, hasSyntaxErrors, isUnreadable, labelOf, writtenValueOf } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -37,7 +37,7 @@ export const configurationShared: DeclarationRule = {
 
 /** Reports configurations that several virtual machines use, or one of another group. */
 function misused(design: Checked, group: Group, configuration: VirtualMachineConfiguration): readonly Found[] {
-  const machines = design.facts.claims(configuration.key);
+  const machines = design.facts.configurationUsers(configuration.key);
   const owner = machines.find((one) => one.group === group.key) ?? machines[0];
   const wrong = machines.find((one) => one !== owner) ?? machines.find((one) => one.group !== group.key);
   if (!owner || !wrong) return [];
@@ -48,7 +48,7 @@ function misused(design: Checked, group: Group, configuration: VirtualMachineCon
       message:
         machines.length > 1
           ? `${names} use the same configuration resource, ${configuration.name}. It can only register one virtual machine, so only ${owner.name} can start on another node.`
-          : `${configuration.name}, the configuration of ${wrong.name}, is in group ${group.name}, not ${whereIs(design, wrong)}: they move separately, and ${failsToStart(design.cluster, group, wrong.name)}.`,
+          : `${configuration.name}, the configuration of ${wrong.name}, is in group ${group.name}, not ${whereIs(design, wrong)}: they move separately, and ${describeFailedStart(design.cluster, group, wrong.name)}.`,
       place: writtenValueOf(wrong, 'configuration'),
       related: [
         { place: labelOf(configuration), message: `${configuration.name} is declared here.` },
@@ -81,7 +81,7 @@ function isDiskNeededByBoth(
 function unused({ declaration, findings }: BoundDeclaration, design: Checked, group: Group): readonly Found[] {
   const orphans = orphanConfigurations(design, group);
   if (orphans.length === 0) return [];
-  if (isBroken(declaration) || findings.some(({ code }) => code === 'language/unknown-block')) return [];
+  if (hasSyntaxErrors(declaration) || findings.some(({ code }) => code === 'language/unknown-block')) return [];
   if (group.resources.some((one) => isVirtualMachine(one) && isUnreadable(one, 'configuration'))) return [];
   return orphans
     .filter(({ key }) => !mayBeUnread(design, key, declaration))

@@ -16,8 +16,8 @@ const generations = [1, 2] as const;
 interface Limited {
   readonly limit: keyof MachineLimits;
   readonly measure: (machine: VirtualMachine) => number | undefined;
-  readonly placeOf: (machine: VirtualMachine, most: number) => Place;
-  readonly say: (value: number) => string;
+  readonly placeOf: (machine: VirtualMachine, max: number) => Place;
+  readonly describe: (value: number) => string;
 }
 
 const limited: readonly Limited[] = [
@@ -25,29 +25,29 @@ const limited: readonly Limited[] = [
     limit: 'memory',
     measure: ({ values }) => values.memory,
     placeOf: (machine) => writtenValueOf(machine, 'memory'),
-    say: (bytes) => `${writeSize(bytes)} of memory`,
+    describe: (bytes) => `${writeSize(bytes)} of memory`,
   },
   {
     limit: 'memory',
     measure: ({ values }) => values.maximum_memory,
     placeOf: (machine) => writtenValueOf(machine, 'maximum_memory'),
-    say: (bytes) => `${writeSize(bytes)} of memory`,
+    describe: (bytes) => `${writeSize(bytes)} of memory`,
   },
   {
     limit: 'processors',
     measure: ({ values }) => values.processors,
     placeOf: (machine) => writtenValueOf(machine, 'processors'),
-    say: (count) => `${String(count)} virtual processors`,
+    describe: (count) => `${String(count)} virtual processors`,
   },
   {
     limit: 'disks',
     measure: ({ vhds, passthroughDisks }) => vhds.length + passthroughDisks.length,
-    placeOf: (machine, most) => {
+    placeOf: (machine, max) => {
       const disks = [...machine.vhds, ...machine.passthroughDisks];
-      const surplus = disks.sort((one, other) => one.block.span.start - other.block.span.start)[most];
+      const surplus = disks.sort((one, other) => one.block.span.start - other.block.span.start)[max];
       return surplus ? labelOf(surplus) : headerOf(machine);
     },
-    say: (count) => `${String(count)} disks`,
+    describe: (count) => `${String(count)} disks`,
   },
 ];
 
@@ -64,15 +64,15 @@ export const generation: DeclarationRule = {
 /** Limits of all generations, and generations that the release does not support, are checked by another rule. */
 function excess({ profile, version }: Cluster, machine: VirtualMachine, one: Limited): readonly Found[] {
   const own = generations.find((number) => number === machine.values.generation);
-  const most = own && profile.machineLimits[own]?.[one.limit];
+  const max = own && profile.machineLimits[own]?.[one.limit];
   const value = one.measure(machine);
-  if (own === undefined || most === undefined || value === undefined || value <= most) return [];
+  if (own === undefined || max === undefined || value === undefined || value <= max) return [];
   const other = generations.find((number) => value <= (profile.machineLimits[number]?.[one.limit] ?? 0));
   if (other === undefined) return [];
   return [
     {
-      message: `${machine.name} has ${one.say(value)}, but a generation ${String(own)} virtual machine supports at most ${one.say(most)} on Windows Server ${version}, so it cannot start. Generation ${String(other)} supports it.`,
-      place: one.placeOf(machine, most),
+      message: `${machine.name} has ${one.describe(value)}, but a generation ${String(own)} virtual machine supports at most ${one.describe(max)} on Windows Server ${version}, so it cannot start. Generation ${String(other)} supports it.`,
+      place: one.placeOf(machine, max),
     },
   ];
 }

@@ -4,11 +4,11 @@ import type { Fix } from '../../../language/declaration';
 import type { VirtualMachine } from '../../../model/elements';
 import type { Checked } from '../../facts/types';
 import { disksOfContents } from '../../high-availability/parts';
-import { planHighAvailability, type HighAvailabilityPlan } from '../../high-availability/plan';
-import { figures, namesOfSome } from '../../phrases';
+import { planHighAvailability, type HighAvailabilityChange } from '../../high-availability/plan';
+import { thresholds, formatSomeNames } from '../../phrases';
 import { diskHomeOf } from '../../queries/disks';
-import { looseMachinesIn } from '../../queries/elements';
-import { headerOf, isBroken, labelOf } from '../../queries/syntax';
+import { standaloneMachinesIn } from '../../queries/elements';
+import { headerOf, hasSyntaxErrors, labelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds virtual machines outside groups. No cluster monitors them. */
@@ -16,7 +16,7 @@ export const notHighlyAvailable: DeclarationRule = {
   code: 'vm/not-highly-available',
   severity: 'warning',
   about: ['virtual_machine'],
-  check: (bound, design) => looseMachinesIn(bound).map((machine) => unprotected(design, machine)),
+  check: (bound, design) => standaloneMachinesIn(bound).map((machine) => unprotected(design, machine)),
 };
 
 function unprotected(design: Checked, machine: VirtualMachine): Found {
@@ -25,7 +25,7 @@ function unprotected(design: Checked, machine: VirtualMachine): Found {
     message: `${machine.name} is not highly available: if ${host ?? 'its host'} fails, it stays down until ${host ?? 'the host'} is back.`,
     place: headerOf(machine),
   };
-  if (isBroken(machine.declaration)) return found;
+  if (hasSyntaxErrors(machine.declaration)) return found;
   const spokesman = machineWithFix(design, machine);
   if (spokesman && spokesman !== machine) {
     const related = [{ place: labelOf(spokesman), message: `${machine.name} is included with ${spokesman.name}.` }];
@@ -48,14 +48,14 @@ const ownable: ReadonlySet<string> = new Set(['available', 'group']);
 function machineWithFix(design: Checked, machine: VirtualMachine): VirtualMachine | undefined {
   const sharing = disksOfContents(design, machine)
     .filter((disk) => ownable.has(diskHomeOf(design.cluster, disk).kind))
-    .map((disk) => design.facts.looseOnDisk(disk.key))
-    .find((machines) => machines.length > figures.machinesOfferedEach);
+    .map((disk) => design.facts.standaloneOnDisk(disk.key))
+    .find((machines) => machines.length > thresholds.machinesOfferedEach);
   return sharing?.reduce((first, one) => (one.key < first.key ? one : first));
 }
 
-function makeHighlyAvailable(plan: HighAvailabilityPlan): Fix {
+function makeHighlyAvailable(plan: HighAvailabilityChange): Fix {
   const others = plan.parts.filter(({ shared }) => shared).map(({ machine }) => machine);
-  const along = others.length > 0 ? `, together with ${namesOfSome(others)}` : '';
+  const along = others.length > 0 ? `, together with ${formatSomeNames(others)}` : '';
   const where = plan.target?.kind === 'existing' ? ` in group ${plan.target.name}` : '';
   return {
     title: `Make ${plan.machine.name} highly available${where}${along}`,

@@ -1,10 +1,10 @@
 /** The rule `vm/running-while-clustered`, explained in docs/rules/vm/running-while-clustered.md. */
 
-import { looseMachinesIn } from '../../queries/elements';
+import { standaloneMachinesIn } from '../../queries/elements';
 import { mustBeStopped } from '../../high-availability/parts';
 import { releaseName } from '../../queries/releases';
 import type { DeclarationRule } from '../../rule';
-import { isBroken, writtenValueOf } from '../../queries/syntax';
+import { hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
 
 /** Finds running virtual machines outside groups, in releases where they must be stopped to become highly available. */
 export const runningWhileClustered: DeclarationRule = {
@@ -13,8 +13,8 @@ export const runningWhileClustered: DeclarationRule = {
   about: ['virtual_machine'],
   oncePerPlace: true,
   check: (bound, { cluster }) =>
-    looseMachinesIn(bound)
-      .filter((machine) => mustBeStopped(cluster, machine) && !isBroken(machine.declaration))
+    standaloneMachinesIn(bound)
+      .filter((machine) => mustBeStopped(cluster, machine) && !hasSyntaxErrors(machine.declaration))
       .map((machine) => ({
         message: `${machine.name} is running: on ${releaseName(cluster.version)}, turn it off, shut it down or save it before you make it highly available.`,
         place: writtenValueOf(machine, 'state'),

@@ -6,7 +6,7 @@ import { lacksProcessors } from '../../../model/processors';
 import { ofEach, together } from '../../../util/arrays';
 import { shortListOf } from '../../../util/text';
 import { anyKey } from '../../facts/fact';
-import { looseMachinesIn, ofResources } from '../../queries/elements';
+import { standaloneMachinesIn, ofResources } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -22,7 +22,7 @@ export const tooManyProcessors: DeclarationRule = {
       ofResources(bound, isVirtualMachine, (machine, group) =>
         machine.values.processors > fewest ? onNodes(machine, possibleOwners(cluster, group)) : [],
       ),
-      ofEach(looseMachinesIn(bound), (machine) => {
+      ofEach(standaloneMachinesIn(bound), (machine) => {
         const host = machine.values.processors > fewest ? cluster.nodes.get(machine.values.host?.key) : undefined;
         return host ? onNodes(machine, [host]) : [];
       }),

@@ -4,7 +4,7 @@ import type { Fix } from '../../../language/declaration';
 import { isVirtualMachine, type VirtualMachine, type Workload } from '../../../model/elements';
 import { attributeIn, attributeText, insertStatements } from '../../edits/text';
 import { groupsIn } from '../../queries/elements';
-import { headerOf, isBroken, writtenValueOf } from '../../queries/syntax';
+import { headerOf, hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds workloads that nothing monitors. Guest clusters and NLB clusters monitor their own. */
@@ -24,7 +24,7 @@ export const workloadUnmonitored: DeclarationRule = {
 function unwatched(machine: VirtualMachine, workload: Workload): readonly Found[] {
   const written = attributeIn(workload.block, 'monitored');
   const isRead = !written || (written.value?.kind === 'name' && written.value.text.toLowerCase() === 'false');
-  if (workload.values.monitored || !isRead || isBroken(workload.declaration)) return [];
+  if (workload.values.monitored || !isRead || hasSyntaxErrors(workload.declaration)) return [];
   return [
     {
       message: `Nothing monitors ${workload.name}: if it fails while ${machine.name} keeps running, the cluster does not react and no one is notified. Monitor it, or run it in a guest cluster or NLB cluster.`,

@@ -93,7 +93,7 @@ function resourceNode(resource: Resource, group: string, input: SceneInput): Sce
   };
 }
 
-function looseMachines(machines: readonly VirtualMachine[], input: SceneInput): readonly SceneNode[] {
+function standaloneMachines(machines: readonly VirtualMachine[], input: SceneInput): readonly SceneNode[] {
   if (machines.length === 0) return [];
   const id = containers.notClustered;
   const plain = { parent: undefined, state: undefined } as const;
@@ -137,7 +137,7 @@ export function dependenciesScene(input: SceneInput): Graph {
     }
   }
   nodes.push(
-    ...looseMachines(
+    ...standaloneMachines(
       cluster.virtualMachines.all.filter((machine) => machine.group === ''),
       input,
     ),

@@ -184,7 +184,7 @@ export function unsharedDiskFiles({ vhds }: VirtualMachine, cluster: Cluster): s
  * first one starts. Such a disk needs a SCSI controller. Empty for other disks.
  */
 export function diskSharingParameters(path: string, cluster: Cluster): string {
-  const isShared = diskFormatOf(path)?.ending === '.vhds' || sharedFilesOf(cluster).has(path.toLowerCase());
+  const isShared = diskFormatOf(path)?.extension === '.vhds' || sharedFilesOf(cluster).has(path.toLowerCase());
   return isShared && isAtLeast(cluster.version, '2012R2') ? ' -ControllerType SCSI -SupportPersistentReservations' : '';
 }
 

@@ -5,7 +5,7 @@ import { atVersion, isAtLeast, type Version } from '../../../language/schema/ver
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { defaultResiliency, isPool, serversOf, type Resiliency } from '../../../model/pools';
-import { isStated, type DeclaredElement } from '../../../model/stated';
+import { isStated, type AnyElement } from '../../../model/stated';
 import { literal } from './text';
 
 /** A property and its value in PowerShell, for example `['Priority', '3000']`. */
@@ -102,7 +102,7 @@ export function propertyOf(kind: string, name: string, value: unknown, version: 
 
 /** The properties of an element that the design states. */
 export function statedProperties(
-  element: DeclaredElement,
+  element: AnyElement,
   of: keyof typeof propertyAttributes,
   cluster: Cluster,
 ): readonly Property[] {
